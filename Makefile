@@ -28,7 +28,7 @@ test: export AOT :=
 test: STYLES :=
 test: kit-tests simulated smoke
 
-.PHONY: test test-all all-kit-tests long-kit-tests simulated smoke realtime pictures scenarios kit-tests checker-soak grade mistakes power marks-of-mistakes causes scripts-of-mistakes correct-variants handout freeze lint format
+.PHONY: test test-all all-kit-tests long-kit-tests simulated smoke realtime pictures scenarios kit-tests checker-soak grade handout freeze lint format
 
 # ---- Files that are made from runs: the pictures of the manual, or the one that PICTURE names, and what the kit's own
 # tests expect of scripts and of made-up runs.
@@ -188,51 +188,33 @@ grade: export GRADE_TYPED := $(GRADE_TYPED)
 grade: target/kit.jar
 	@exec env GRADE_BY=make sh build/grade run
 
-# ---- Known mistakes, made in copies of the solutions; docs/internals/mistakes.md describes the variables.
+# ---- Programs that run the labs' tests on many solutions or seeds, and print a table. docs/internals/mistakes.md
+# describes them and their variables.
 
-# Compiles the class in file $(2), which runs the labs' tests on edited solutions, into the folder $(1).
-TEST_CLASSES := $(shell sed -n 's/^[a-z][a-z0-9]* *[0-9A-Z]* *\([a-zA-Z.]*\) .*/\1/p' build/labs | sort -u)
-WITH_LAB_TESTS = $(call FRESH,$(1),@target/solution.files \
-  $(foreach test,$(TEST_CLASSES),src/test/java/$(subst .,/,$(test)).java) src/test/java/$(2))
+# Which test finds each known mistake.
+mistakes: TABLE := mistakes.Table
+mistakes: TABLE_FLAGS = $(if $(SHOW),-show) $(if $(filter-out 0,$(RACE)),-race) $(MISTAKE)
+# How many of OF seeds find it. The default plan of the grader takes its numbers of seeds from the file that this writes.
+power: TABLE := mistakes.PowerTable
+# What the default plan gives to it, to right solutions and to the skeleton.
+marks-of-mistakes: TABLE := mistakes.MarksTable
+# What the first line of its failure says.
+causes: TABLE := mistakes.Causes
+# Whether the script that the kit writes after its failure shows it, too.
+scripts-of-mistakes: TABLE := mistakes.ScriptsOfMistakes
+# Whether correct solutions pass that differ from the reference.
+correct-variants: TABLE := correct.VariantTable
+correct-variants: TABLE_FLAGS = $(VARIANT)
+# The hash of each run of the reference.
+hashes: TABLE := mistakes.RunHashes
 
-mistakes: target/solution.files
-	@$(call WITH_LAB_TESTS,target/mistakes/table,mistakes/Table.java)
-	@exec $(call RUN_FRESH,target/mistakes/table,mistakes.Table -j $(or $(J),1) $(if $(LAST_SEED),-seeds $(LAST_SEED)) \
-	  $(if $(OF),-of $(OF)) $(if $(WITH),-tests '$(WITH)') $(if $(SHOW),-show) $(if $(filter-out 0,$(RACE)),-race) $(MISTAKE))
-
-# How many of OF seeds find each mistake. The default plan of the grader takes its numbers of seeds from the file that
-# this writes.
-power: target/solution.files
-	@$(call WITH_LAB_TESTS,target/mistakes/power,mistakes/PowerTable.java)
-	@exec $(call RUN_FRESH,target/mistakes/power,mistakes.PowerTable -of $(or $(OF),20) $(MISTAKE))
-
-# What the default plan of the grader gives to each mistake, to right solutions and to the skeleton. MISTAKE: some of
-# them; WITH=3C,3D: run the tests of these parts. The runs are kept below target/marks-of-mistakes.
-marks-of-mistakes: target/solution.files
-	@$(call WITH_LAB_TESTS,target/mistakes/marks,mistakes/MarksTable.java)
-	@exec $(call RUN_FRESH,target/mistakes/marks,mistakes.MarksTable -j $(or $(J),1) $(if $(LAST_SEED),-seeds $(LAST_SEED)) \
-	  $(if $(WITH),-tests '$(WITH)') $(MISTAKE))
-
-# What the first line of each failure says, in solutions that lack the later parts; with FINISHED=1 they lack none.
-# WHY=1 searches up to 20 s for the choices that a failure needs.
-causes: target/solution.files
-	@$(call WITH_LAB_TESTS,target/mistakes/table,mistakes/Causes.java)
-	@exec $(call RUN_FRESH,target/mistakes/table,mistakes.Causes -j $(or $(J),1) $(if $(LAST_SEED),-seeds $(LAST_SEED)) \
-	  $(if $(WHY),-why) $(if $(FINISHED),-finished) $(MISTAKE))
-
-# Whether the script that the kit writes after a failure shows the mistake, too.
-scripts-of-mistakes: target/solution.files
-	@$(call WITH_LAB_TESTS,target/mistakes/scripts-table,mistakes/ScriptsOfMistakes.java $(SCRIPT_TESTS))
-	@exec $(call RUN_FRESH,target/mistakes/scripts-table,mistakes.ScriptsOfMistakes $(MISTAKE))
-SCRIPT_TESTS := $(wildcard src/test/java/*/ScriptTest.java)
-
-# ---- Correct solutions that differ from the reference. VARIANT: names of some. Each test runs with the seeds 1 to
-# LAST_SEED; WITH: a regular expression for the tests.
-
-correct-variants: target/solution.files
-	@$(call WITH_LAB_TESTS,target/correct/table,correct/VariantTable.java)
-	@exec $(call RUN_FRESH,target/correct/table,correct.VariantTable -j $(or $(J),1) $(if $(LAST_SEED),-seeds $(LAST_SEED)) \
-	  $(if $(WITH),-tests '$(WITH)') $(VARIANT))
+TABLES := mistakes power marks-of-mistakes causes scripts-of-mistakes correct-variants hashes
+TABLE_FLAGS = $(MISTAKE)
+.PHONY: $(TABLES)
+$(TABLES): target/solution.files
+	@$(call FRESH,target/tables/$@,@target/solution.files $(LAB_TESTS) src/test/java/$(subst .,/,$(TABLE)).java)
+	@exec $(call RUN_FRESH,target/tables/$@,$(TABLE) -j $(or $(J),1) $(if $(LAST_SEED),-seeds $(LAST_SEED)) \
+	  $(if $(OF),-of $(OF)) $(if $(WITH),-tests '$(WITH)') $(if $(WHY),-why) $(if $(FINISHED),-finished) $(TABLE_FLAGS))
 
 # ---- Compares the checkers on N random histories, which depend on SEED.
 

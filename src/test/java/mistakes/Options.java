@@ -25,7 +25,7 @@ public final class Options {
   Optional<Integer> lastSeed = Optional.empty();
 
   @Option(names = "-of", description = "count those that fail of the seeds 1 to this one")
-  int counted;
+  Optional<Integer> counted = Optional.empty();
 
   @Option(names = "-tests", description = "other tests than usual")
   Optional<String> tests = Optional.empty();

@@ -26,6 +26,7 @@ final class PowerTable {
           "# How often known mistakes fail a script, or else the test that is to find them: TEST FAILED of SEEDS MISTAKE.",
           "# Written by `make power`.");
 
+  private static final int SEEDS = 20;
   private static final int FEW_SEEDS = 4;
 
   private PowerTable() {}
@@ -38,7 +39,7 @@ final class PowerTable {
     List<String> lines = new ArrayList<>(TestPower.all().stream().map(TestPower::toLine).toList());
     for (EditedSolution mistake : options.mistakes()) {
       if (mistake.finder().isFailure()) {
-        String line = measure(mistake, options.counted).toLine();
+        String line = measure(mistake, options.counted.orElse(SEEDS)).toLine();
         System.out.println(line);
         lines.removeIf(other -> other.endsWith(" " + mistake));
         lines.add(line);

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -28,5 +29,18 @@ class SameRunTest {
     List<String> lines =
         LabRun.of(Optional.empty(), LabRun.lab(lab), tests, "-sim", "-seed", "1", "-twice");
     assertThat(lines).contains("PASS").noneMatch(line -> line.contains("not deterministic"));
+  }
+
+  @Test
+  void hashesAreTheSameInEachProcessAndDifferBetweenSeeds() {
+    String testClass = LabRun.lab("lock1").testClass();
+    List<String> lines = RunHashes.lines(testClass, 2);
+    assertThat(lines)
+        .isEqualTo(RunHashes.lines(testClass, 2))
+        .allMatch(line -> line.matches(".* seed [12]: PASSED \\p{XDigit}+"))
+        .filteredOn(line -> line.contains(" TestManyClientsUnreliable "))
+        .map(line -> line.substring(line.lastIndexOf(' ')))
+        .hasSize(2)
+        .doesNotHaveDuplicates();
   }
 }

@@ -7,9 +7,9 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import labkit.Lab;
 import labkit.grader.marks.TestList;
 import labkit.runner.TypedCommand;
 import labkit.runner.workers.ChoiceList;
@@ -19,7 +19,6 @@ import org.apache.commons.text.CaseUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import released.Release;
@@ -31,15 +30,6 @@ import released.Release;
 class ScriptsTest {
 
   private static final Path SCRIPTS = Path.of("scripts");
-
-  /** By the folder of their scripts. */
-  private static final Map<String, String> TARGETS =
-      Map.of(
-          "kvsrv", "kvsrv1",
-          "raft", "raft1",
-          "rsm", "rsm1",
-          "kvraft", "kvraft1",
-          "shardkv", "shardkv");
 
   /** A script and the title of its mistake. */
   record About(String script, String mistake) {
@@ -106,8 +96,17 @@ class ScriptsTest {
         .allSatisfy(about -> assertThat(names).anyMatch(name -> name.startsWith(about.test())));
   }
 
+  /** The packages of the labs that have scripts, which are also the folders of these. */
+  static List<String> packages() throws IOException {
+    return Lab.all().stream()
+        .map(Lab::testPackage)
+        .distinct()
+        .filter(folder -> Files.isDirectory(SCRIPTS.resolve(folder)))
+        .toList();
+  }
+
   @ParameterizedTest
-  @CsvSource({"kvsrv", "raft", "rsm", "kvraft", "shardkv"})
+  @MethodSource("packages")
   @Tag("long")
   void theReferencePasses(String lab) throws Exception {
     try (TestProcess process = TestProcess.ofScripts(Optional.empty(), lab, "")) {
@@ -172,12 +171,14 @@ class ScriptsTest {
   @ParameterizedTest
   @MethodSource("solutions")
   void otherSolutionsPass(Path solution) throws Exception {
-    for (String lab : TARGETS.keySet()) {
+    for (String lab : packages()) {
       if (Files.exists(solution.resolve(lab))) {
+        Lab first =
+            Lab.all().stream().filter(it -> it.testPackage().equals(lab)).findFirst().orElseThrow();
         TypedCommand.Printed said =
             TypedCommand.run(
                 "make SOLUTION=%s SCRIPT=scripts/%s SEEDS=1-50 %s"
-                    .formatted(solution, lab, TARGETS.get(lab)));
+                    .formatted(solution, lab, first.name()));
         assertThat(said.status()).as(said.text()).isZero();
       }
     }

@@ -23,7 +23,8 @@ final class Table {
 
   private static int print(Options options) throws Exception {
     int lastSeed = options.lastSeed.orElse(Hunt.LAST_SEED);
-    Hunt.Plan plan = new Hunt.Plan(options.tests, 1, lastSeed, options.counted, Search.NONE);
+    Hunt.Plan plan =
+        new Hunt.Plan(options.tests, 1, lastSeed, options.counted.orElse(0), Search.NONE);
     System.out.println(HEAD);
     List<Hunt> hunts =
         options.printRows(options.mistakes(), mistake -> huntAloud(mistake, plan), Table::row);

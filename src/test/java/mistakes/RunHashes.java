@@ -1,0 +1,46 @@
+package mistakes;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import labkit.Lab;
+import labkit.runner.workers.TaskResult;
+
+/**
+ * Prints the hash of each simulated run of the reference. A change that only rearranges the kit
+ * leaves the output as it is, and so the replay lines that users have kept.
+ */
+final class RunHashes {
+
+  private static final int LAST_SEED = 1;
+
+  private RunHashes() {}
+
+  public static void main(String[] arguments) throws Exception {
+    Options.run(arguments, RunHashes::print);
+  }
+
+  private static int print(Options options) throws Exception {
+    int lastSeed = options.lastSeed.orElse(LAST_SEED);
+    options.printRows(
+        Lab.all().stream().map(Lab::testClass).distinct().toList(),
+        testClass -> lines(testClass, lastSeed),
+        lines -> String.join("\n", lines));
+    return 0;
+  }
+
+  /** A line for each test and seed. */
+  static List<String> lines(String testClass, int lastSeed) {
+    List<String> lines = new ArrayList<>();
+    try (TestProcess process = new TestProcess(Optional.empty(), testClass)) {
+      for (String test : process.tests()) {
+        for (int seed = 1; seed <= lastSeed; seed++) {
+          TaskResult run = process.run(test, seed);
+          lines.add(
+              "%s %s seed %d: %s %s".formatted(testClass, test, seed, run.kind(), run.hash()));
+        }
+      }
+    }
+    return lines;
+  }
+}
