@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: one thread, but any thread may call {@link #stop}.
  */
-public final class Auditor implements AutoCloseable {
+public final class Auditor {
 
   /**
    * Even what fails every other time, and passed all simulated runs by luck, hardly ever fails all
@@ -56,8 +56,14 @@ public final class Auditor implements AutoCloseable {
    */
   public Finding audit(Lab lab, String test, List<String> classPaths)
       throws IOException, MachineException {
+    return audit(lab, test, classPaths, TIMES);
+  }
+
+  /** The same with another number of tries on each Raft. */
+  Finding audit(Lab lab, String test, List<String> classPaths, int times)
+      throws IOException, MachineException {
     String last = "";
-    for (int time = 1; time <= TIMES; time++) {
+    for (int time = 1; time <= times; time++) {
       for (String classPath : classPaths) {
         Optional<Failure> failure = run(lab, test, time, classPath);
         if (failure.isEmpty()) {
@@ -67,19 +73,6 @@ public final class Auditor implements AutoCloseable {
       }
     }
     return new Finding(test, last);
-  }
-
-  /**
-   * Runs a test once, and once more for each other Raft. Returns whether one of them has passed.
-   */
-  public boolean passesOnce(Lab lab, String test, List<String> classPaths)
-      throws IOException, MachineException {
-    for (String classPath : classPaths) {
-      if (run(lab, test, 1, classPath).isEmpty()) {
-        return true;
-      }
-    }
-    return false;
   }
 
   /** Runs a test once. Returns its failure; empty if it has passed. */
@@ -143,11 +136,5 @@ public final class Auditor implements AutoCloseable {
     if (running != null) {
       running.toHandle().destroyForcibly();
     }
-  }
-
-  @Override
-  public void close() throws IOException {
-    stop();
-    sandbox.close();
   }
 }

@@ -49,8 +49,8 @@ final class CalibrateCommand implements Callable<Integer> {
     before.requireKnownRuns(SKELETON);
     GradingSettings settings = options.settings(out);
     int status =
-        RunCommand.grade(settings, List.of(KitClasses.skeleton()), options.jobs(settings.plan()))
-            .map(RunCommand.Graded::status)
+        Grading.of(settings, List.of(KitClasses.skeleton()), options.jobs(settings.plan()))
+            .map(Summary::status)
             .orElse(GraderCommand.INCOMPLETE);
     if (status != GraderCommand.ALL_GRADED) {
       return status;

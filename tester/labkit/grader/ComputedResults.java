@@ -28,19 +28,20 @@ record ComputedResults(Marks marks, OutFolder out) {
 
   /** Computes and writes all results. Returns the exit status. */
   int merge() throws IOException {
+    List<String> ids = out.ids();
     Summary summary = new Summary();
+    summary.expect(ids.size());
     // All are computed before any is written: a journal may have what this kit does not know.
     List<SubmissionResult> all = new ArrayList<>();
-    for (String id : out.ids()) {
-      Optional<IntakeFile> intake = out.intake(id);
+    for (String id : ids) {
+      Optional<IntakeFile> intake = IntakeFile.read(out.folder(id));
       if (intake.isPresent()) {
         all.add(of(intake.get()));
       } else {
         System.err.println(id + ": its intake.json is broken; grade it again");
-        summary.addIncomplete();
       }
     }
-    keepEarlierMarks(out.ids());
+    keepEarlierMarks(ids);
     for (SubmissionResult result : all) {
       for (String problem : write(result)) {
         System.err.println(result.id() + ": " + problem);

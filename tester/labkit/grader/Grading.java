@@ -4,162 +4,124 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.stream.IntStream;
-import labkit.grader.SubmissionGrading.Assignment;
-import labkit.grader.WorkQueue.Work;
+import labkit.grader.WorkQueue.Job;
 import labkit.grader.marks.SubmissionResult;
-import labkit.grader.submissions.MachineException;
-import labkit.grader.submissions.Sandbox;
 import labkit.grader.submissions.Submission;
-import labkit.grader.submissions.SubmissionPreparation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Grades submissions with several threads, each of which makes one run after another of any
- * submission. An error of one submission does not affect the others. An error of the disk or the
- * machine ends the grading, and the same command continues it later.
+ * Grades submissions: makes all of their runs, then their audits. An error of one submission does
+ * not affect the others. An error of the disk or the machine ends the grading, and the same command
+ * continues it later.
  */
 final class Grading {
 
-  private final GradingSettings settings;
-  private final GradingProgress progress;
-  private final Summary summary;
-  private final List<Runnable> stops = new CopyOnWriteArrayList<>();
+  /** An audit has many processes, but they mostly wait. */
+  private static final int CORES_OF_A_REPETITION = 4;
 
-  private final WorkQueue<SubmissionGrading> queue;
-  private final AuditPhase audits;
+  /** So many for each core: an audit mostly waits for elections and clients. */
+  private static final int FIRST_TRIES = 2;
+
+  private final GradingSettings settings;
+  private final int threads;
+  private final GradingProgress progress;
+  private final WorkQueue queue;
+  private final Summary summary = new Summary();
+
+  /** The prepared submissions whose runs are missing, and those whose audit is. */
+  private final Queue<SubmissionGrading> undecided = new ConcurrentLinkedQueue<>();
+
+  private final Queue<SubmissionGrading> unaudited = new ConcurrentLinkedQueue<>();
 
   /** Why the grading has ended early, if no user has stopped it. */
   private final AtomicReference<@Nullable String> fatal = new AtomicReference<>();
 
-  private volatile boolean isStopped;
-
-  /** Prepares to grade submissions, and to count them in a summary. */
-  Grading(
-      GradingSettings settings,
-      List<Submission> submissions,
-      GradingProgress progress,
-      Summary summary) {
-    this.summary = summary;
+  private Grading(GradingSettings settings, int threads, GradingProgress progress) {
     this.settings = settings;
-    this.queue = new WorkQueue<>(submissions);
+    this.threads = threads;
     this.progress = progress;
-    audits = new AuditPhase(settings, new AuditListener());
+    queue = new WorkQueue(settings::newRunner, this::fail);
   }
 
-  /** Grades until all runs are decided or it is stopped. Returns the exit status. */
-  int run(int jobs) throws InterruptedException, IOException {
-    inThreads(jobs, this::work);
-    if (audits.size() > 0 && !isStopped) {
-      progress.begin("audits", audits.size());
-      audits.run(jobs);
+  /** Grades the submissions. Empty if a signal ends the process; decided runs are kept. */
+  static Optional<Summary> of(GradingSettings settings, List<Submission> submissions, int threads)
+      throws Exception {
+    try (GradingProgress progress =
+        new GradingProgress("submissions", submissions.size(), settings.runsOfEach())) {
+      Grading grading = new Grading(settings, threads, progress);
+      EqualSubmissions equal = new EqualSubmissions(settings.out(), submissions);
+      return Signals.during(grading.queue::stop, () -> grading.grade(equal));
     }
-    finishIncomplete();
-    progress.clear();
-    settings.out().writeManifest();
+  }
+
+  private Summary grade(EqualSubmissions equal) throws InterruptedException, IOException {
+    grade(equal.first());
+    if (summary.status() != GraderCommand.INCOMPLETE
+        && !queue.isStopped()
+        && !equal.copies().isEmpty()) {
+      equal.shareRuns();
+      progress.begin("submissions with the same files as others", equal.copies().size());
+      grade(equal.copies());
+    }
     String why = fatal.get();
     if (why != null) {
       System.err.println(why + "; decided runs are kept, and the same command continues");
-      return GraderCommand.INCOMPLETE;
+      summary.fail();
     }
-    return summary.status();
+    return summary;
   }
 
-  /** Does the work in several threads, and returns when all have ended. */
-  static void inThreads(int count, Runnable work) throws InterruptedException {
-    List<Thread> threads = new ArrayList<>();
-    IntStream.range(0, count)
-        .forEach(i -> threads.add(Thread.ofPlatform().name("grader-" + i).start(work)));
-    for (Thread thread : threads) {
-      thread.join();
+  private void grade(List<Submission> submissions) throws InterruptedException, IOException {
+    summary.expect(submissions.size());
+    queue.run(submissions.stream().map(this::preparation).toList(), threads);
+    if (!unaudited.isEmpty() && !queue.isStopped()) {
+      audit();
     }
-  }
-
-  void stop() {
-    isStopped = true;
-    queue.stop();
-    audits.stop();
-    stops.forEach(Runnable::run);
+    for (SubmissionGrading stopped : undecided) {
+      try {
+        finish(stopped);
+      } catch (IOException e) {
+        fail(e);
+      }
+    }
+    progress.clear();
+    settings.out().writeManifest();
   }
 
   private void fail(Exception e) {
-    if (!isStopped) {
+    if (!queue.isStopped()) {
       String text = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
       boolean isOfFile = e instanceof IOException;
       fatal.compareAndSet(null, (isOfFile ? "a file cannot be read or written: " : "") + text);
     }
-    stop();
+    queue.stop();
   }
 
-  private void work() {
-    try (SubmissionRunner runner = settings.newRunner();
-        Sandbox sandbox = Sandbox.of(settings.level())) {
-      stops.add(runner::stop);
-      SubmissionPreparation preparation =
-          new SubmissionPreparation(settings.kit(), sandbox, settings.rafts());
-      for (Optional<Work> next = queue.next(); next.isPresent(); next = queue.next()) {
-        switch (next.get()) {
-          case Work.Preparation(Submission submission) -> prepare(submission, preparation);
-          case Work.Runs(Assignment assignment) -> work(assignment, runner);
-        }
+  // ---- Runs
+
+  private Job preparation(Submission submission) {
+    return runner -> {
+      SubmissionGrading grading = new SubmissionGrading(settings, submission, progress);
+      for (String problem : grading.prepare(runner.sandbox())) {
+        progress.clear();
+        System.err.println(submission.id() + ": " + problem);
       }
-    } catch (CancellationException _) {
-      // Stopped by the user, or by an error in another thread.
-    } catch (InterruptedException _) {
-      Thread.currentThread().interrupt();
-    } catch (IOException | MachineException | RuntimeException e) {
-      fail(e);
-    }
-  }
-
-  private void work(Assignment assignment, SubmissionRunner runner)
-      throws IOException, MachineException {
-    SubmissionGrading grading = assignment.grading();
-    boolean isLast = grading.work(assignment, runner, progress::run);
-    queue.worked(grading);
-    if (isLast) {
-      finish(grading);
-    }
-  }
-
-  private void prepare(Submission submission, SubmissionPreparation preparation)
-      throws IOException {
-    SubmissionGrading grading = new SubmissionGrading(settings, submission);
-    for (String problem : grading.prepare(preparation)) {
-      progress.clear();
-      System.err.println(grading.id() + ": " + problem);
-    }
-    boolean isDecided = grading.isDecided();
-    queue.prepared(grading);
-    if (isDecided) {
-      finish(grading);
-    }
+      undecided.add(grading);
+      queue.add(grading, _ -> finish(grading));
+    };
   }
 
   private void finish(SubmissionGrading grading) throws IOException {
+    undecided.remove(grading);
     SubmissionResult result = grading.finish();
     progress.finished();
     if (grading.missingAudits().isEmpty()) {
       report(result);
     } else {
-      audits.add(grading);
-    }
-  }
-
-  private final class AuditListener implements AuditPhase.Listener {
-
-    @Override
-    public void audited(SubmissionResult result) throws IOException {
-      report(result);
-      progress.finished();
-    }
-
-    @Override
-    public void failed(Exception e) {
-      fail(e);
+      unaudited.add(grading);
     }
   }
 
@@ -171,21 +133,41 @@ final class Grading {
     settings.out().log(line);
   }
 
-  /** Writes results for submissions that were begun but not finished. */
-  private void finishIncomplete() {
-    for (int i = 0; i < queue.unprepared(); i++) {
-      summary.addIncomplete();
+  // ---- Audits
+
+  /**
+   * Audits run in real time, where a busy machine fails correct code. So each test runs once while
+   * others do, and what has failed is repeated when the machine is free.
+   */
+  private void audit() throws InterruptedException, IOException {
+    progress.begin("audits", unaudited.size());
+    List<Job> firstTries = new ArrayList<>();
+    for (SubmissionGrading grading : unaudited) {
+      grading.missingAudits().forEach(test -> firstTries.add(firstTry(grading, test)));
     }
-    for (int i = 0; i < audits.size(); i++) {
-      summary.addIncomplete();
-    }
-    for (SubmissionGrading grading : queue.active()) {
-      try {
-        finish(grading);
-      } catch (IOException e) {
-        summary.addIncomplete();
-        fail(e);
+    queue.run(firstTries, FIRST_TRIES * threads);
+    List<Job> repetitions = unaudited.stream().map(this::repetition).toList();
+    queue.run(repetitions, Math.max(1, threads / CORES_OF_A_REPETITION));
+  }
+
+  private Job firstTry(SubmissionGrading grading, String test) {
+    return runner -> {
+      if (grading.tryAudit(runner.auditor(), test)) {
+        audited(grading);
       }
-    }
+    };
+  }
+
+  private Job repetition(SubmissionGrading grading) {
+    return runner -> {
+      grading.audit(runner.auditor());
+      audited(grading);
+    };
+  }
+
+  private void audited(SubmissionGrading grading) throws IOException {
+    unaudited.remove(grading);
+    report(grading.finish());
+    progress.finished();
   }
 }

@@ -19,7 +19,7 @@ final class GradingProgress implements AutoCloseable {
   private final Thread printer;
 
   // Guarded by this.
-  private String what = "submissions";
+  private String what;
   private int all;
   private long startNanos = System.nanoTime();
   private boolean isOnScreen;
@@ -31,7 +31,8 @@ final class GradingProgress implements AutoCloseable {
    *
    * @param runsOfEach the most runs that a submission can have; 0 if that is unknown
    */
-  GradingProgress(int submissions, long runsOfEach) {
+  GradingProgress(String what, int submissions, long runsOfEach) {
+    this.what = what;
     all = submissions;
     this.runsOfEach = runsOfEach;
     printer = Thread.ofVirtual().name("progress").start(this::print);

@@ -1,8 +1,11 @@
 package labkit.grader;
 
 import java.util.EnumSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import labkit.Lab;
 import labkit.grader.marks.Isolation;
 import labkit.grader.marks.Marks;
 import labkit.grader.marks.Plan;
@@ -23,20 +26,34 @@ record GradingSettings(
   }
 
   SubmissionRunner newRunner() {
-    return new SubmissionRunner(plan.limits(), level, kit.classPathOfSolution());
+    return new SubmissionRunner(MemoryShare.of(plan.limits()), level, kit.classPathOfSolution());
+  }
+
+  Lab lab(String test) {
+    return testList.lab(test);
+  }
+
+  /** The labs that have tests in the plan. */
+  List<Lab> labs() {
+    return plan.labs(testList);
+  }
+
+  /** The class paths of a compiled submission for each Raft; empty if classes are missing. */
+  Map<RaftChoice, String> classPaths(String id) {
+    return kit.classPaths(out.folder(id), rafts());
   }
 
   /** The Rafts on which submissions are run. */
   Set<RaftChoice> rafts() {
     return plan.tests()
-        .flatMap(test -> plan.rafts(testList.lab(test.name())).stream())
+        .flatMap(test -> plan.rafts(lab(test.name())).stream())
         .collect(Collectors.toCollection(() -> EnumSet.noneOf(RaftChoice.class)));
   }
 
   /** The most runs that a submission can have. */
   long runsOfEach() {
     return plan.tests()
-        .mapToLong(test -> (long) test.seeds() * plan.rafts(testList.lab(test.name())).size())
+        .mapToLong(test -> (long) test.seeds() * plan.rafts(lab(test.name())).size())
         .sum();
   }
 }

@@ -6,7 +6,6 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import labkit.grader.marks.AboutFile;
@@ -59,26 +58,18 @@ record OutFolder(Path path) {
   void requireKnown(Predicate<String> hasJournal) throws IOException {
     JsonFile.requireKnown(path.resolve(PlanFile.NAME));
     JsonFile.requireKnownLines(path.resolve(MANIFEST));
-    requireKnown(path.resolve(FACTS), Facts.class);
+    // A file that is missing or broken is written again, or reported where it is needed.
+    JsonFile.find(path.resolve(FACTS), Facts.class);
     for (Path folder : folders()) {
-      String id = folder.getFileName().toString();
-      intake(id);
-      requireKnown(folder.resolve(SubmissionResult.NAME), SubmissionResult.class);
-      requireKnown(folder.resolve(AboutFile.NAME), AboutFile.class);
-      requireKnown(folder.resolve(StudentsFile.NAME), StudentsFile.class);
-      requireKnown(folder.resolve(AuditFile.NAME), AuditFile.class);
-      requireKnown(folder.resolve(ReplaysFile.NAME), ReplaysFile.class);
-      if (hasJournal.test(id)) {
+      JsonFile.find(folder.resolve(IntakeFile.NAME), IntakeFile.class);
+      JsonFile.find(folder.resolve(SubmissionResult.NAME), SubmissionResult.class);
+      JsonFile.find(folder.resolve(AboutFile.NAME), AboutFile.class);
+      JsonFile.find(folder.resolve(StudentsFile.NAME), StudentsFile.class);
+      JsonFile.find(folder.resolve(AuditFile.NAME), AuditFile.class);
+      JsonFile.find(folder.resolve(ReplaysFile.NAME), ReplaysFile.class);
+      if (hasJournal.test(folder.getFileName().toString())) {
         RunJournal.requireKnown(folder);
       }
-    }
-  }
-
-  private static void requireKnown(Path file, Class<? extends Record> type) throws IOException {
-    try {
-      JsonFile.read(file, type);
-    } catch (BrokenFileException _) {
-      // Missing or broken: it is written again, or reported where it is needed.
     }
   }
 
@@ -127,20 +118,6 @@ record OutFolder(Path path) {
 
   Path folder(String id) {
     return path.resolve(id);
-  }
-
-  /** What is known about a submission besides its runs; empty if the file is missing or broken. */
-  Optional<IntakeFile> intake(String id) throws IOException {
-    try {
-      return Optional.of(JsonFile.read(folder(id).resolve(IntakeFile.NAME), IntakeFile.class));
-    } catch (BrokenFileException _) {
-      return Optional.empty(); // it will be written again
-    }
-  }
-
-  /** Writes what is known about a submission to its folder. */
-  void write(IntakeFile intake) throws IOException {
-    JsonFile.writeLine(folder(intake.id()).resolve(IntakeFile.NAME), intake);
   }
 
   /** The ids of all submissions that were taken in, sorted. */

@@ -10,11 +10,10 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Queue;
-import java.util.concurrent.CancellationException;
-import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.Set;
+import java.util.stream.Collectors;
 import labkit.Lab;
+import labkit.grader.WorkQueue.Job;
 import labkit.grader.marks.ClassResults;
 import labkit.grader.marks.DecidedRun;
 import labkit.grader.marks.DecidedRun.GradingIdentity;
@@ -32,8 +31,8 @@ import labkit.grader.submissions.MachineException;
 import labkit.grader.submissions.Submission;
 
 /**
- * When all marks are made, looks for public seeds that fail as the hidden ones did. So students can
- * see their failures without knowing the seeds of their marks.
+ * When all marks are made, looks for public seeds with which a submission fails as with the hidden
+ * ones. So students can see their failures without knowing the seeds of their marks.
  *
  * <p>It changes no mark. If it fails, it prints why, and the same command continues it.
  */
@@ -45,124 +44,96 @@ final class PublicSeedSearch {
   private final GradingSettings settings;
   private final int lastSeed;
   private final GradingProgress progress;
-  private final Queue<TestSearch> waiting = new ConcurrentLinkedQueue<>();
-  private final List<Runnable> stops = new CopyOnWriteArrayList<>();
-  private volatile boolean isStopped;
+  private final SubmissionResult result;
+  private final Path folder;
 
-  PublicSeedSearch(GradingSettings settings, int lastSeed, GradingProgress progress) {
+  // Guarded by this.
+  private final List<ReplayLine> known = new ArrayList<>();
+  private int testsLeft;
+
+  private PublicSeedSearch(
+      GradingSettings settings, int lastSeed, GradingProgress progress, SubmissionResult result) {
     this.settings = settings;
     this.lastSeed = lastSeed;
     this.progress = progress;
+    this.result = result;
+    folder = settings.out().folder(result.id());
   }
 
-  /** The search for the failures of one test. Each can have a thread of its own. */
-  private record TestSearch(FoundReplays found, TestResult test, String classPath) {}
-
-  /** What is known about the failures of one submission. */
-  private final class FoundReplays {
-
-    private final Path folder;
-    private final SubmissionResult result;
-
-    // Guarded by this.
-    private final List<ReplayLine> lines;
-    private int searches;
-
-    FoundReplays(Path folder, SubmissionResult result, ReplaysFile known) {
-      this.folder = folder;
-      this.result = result;
-      this.lines = new ArrayList<>(known.lines());
-    }
-
-    synchronized void begin() {
-      searches++;
-    }
-
-    double secondsOfARun() {
-      return result.cost().cpuSeconds() / Math.max(1, result.cost().runs());
-    }
-
-    /** Writes the lines in the order of the tests, whichever was finished first. */
-    synchronized void add(List<ReplayLine> found) throws IOException {
-      List<String> order = result.tests().stream().map(TestResult::name).toList();
-      lines.addAll(found);
-      lines.sort(Comparator.comparingInt(line -> order.indexOf(line.test())));
-      new ReplaysFile(result.submission(), lines).write(folder);
-      searches--;
-      if (searches == 0) {
-        progress.finished();
+  /** Searches for the failures of these submissions, first of those whose runs are short. */
+  static void run(GradingSettings settings, List<Submission> submissions, int lastSeed, int threads)
+      throws Exception {
+    EqualSubmissions equal = new EqualSubmissions(settings.out(), submissions);
+    Set<String> ids = equal.first().stream().map(Submission::id).collect(Collectors.toSet());
+    try (GradingProgress progress =
+        new GradingProgress("submissions searched for public seeds", ids.size(), 0)) {
+      List<Job> jobs = new ArrayList<>();
+      try {
+        ClassResults all = ClassResults.read(settings.out().path());
+        ClassCode code = new ClassCode(all);
+        for (SubmissionResult result : quickestFirst(all, ids)) {
+          jobs.addAll(new PublicSeedSearch(settings, lastSeed, progress, result).jobs(code));
+        }
+      } catch (IOException e) {
+        hasEnded(e, progress);
       }
+      WorkQueue queue = new WorkQueue(settings::newRunner, e -> hasEnded(e, progress));
+      Signals.during(
+          queue::stop,
+          () -> {
+            queue.run(jobs, threads);
+            return jobs.size();
+          });
     }
+    equal.shareReplays();
   }
 
-  /** Searches for the failures of these submissions. Returns their number. */
-  int run(List<Submission> submissions, int jobs) throws InterruptedException {
-    progress.begin("submissions searched for public seeds", submissions.size());
-    try {
-      ClassCode code = new ClassCode(ClassResults.read(settings.out().path()));
-      List<TestSearch> all = new ArrayList<>();
-      for (Submission submission : submissions) {
-        all.addAll(searches(settings.out().folder(submission.id()), code));
-      }
-      all.sort(Comparator.comparingDouble(search -> search.found().secondsOfARun()));
-      waiting.addAll(all);
-      Grading.inThreads(jobs, this::work);
-    } catch (IOException e) {
-      hasEnded(e);
-    }
-    progress.clear();
-    return submissions.size();
+  private static List<SubmissionResult> quickestFirst(ClassResults all, Set<String> ids) {
+    return all.results().stream()
+        .filter(result -> ids.contains(result.id()))
+        .sorted(
+            Comparator.comparingDouble(
+                result -> result.cost().cpuSeconds() / Math.max(1, result.cost().runs())))
+        .toList();
   }
 
-  void stop() {
-    isStopped = true;
-    stops.forEach(Runnable::run);
-  }
-
-  private void work() {
-    try (SubmissionRunner runner = settings.newRunner()) {
-      stops.add(runner::stop);
-      for (TestSearch next = waiting.poll(); !isStopped && next != null; next = waiting.poll()) {
-        next.found().add(find(next, runner));
-      }
-    } catch (CancellationException _) {
-      // Stopped by the user.
-    } catch (IOException | MachineException | RuntimeException e) {
-      hasEnded(e);
-    }
-  }
-
-  private void hasEnded(Exception e) {
+  private static void hasEnded(Exception e, GradingProgress progress) {
     progress.clear();
     System.err.println("the search for public seeds has ended: " + e.getMessage());
   }
 
-  /** The missing searches for a submission. There are none for parts that it has not written. */
-  private List<TestSearch> searches(Path folder, ClassCode code) throws IOException {
-    SubmissionResult result;
-    ReplaysFile known;
+  /** A job for each test whose search is missing. There are none for parts that are not written. */
+  private synchronized List<Job> jobs(ClassCode code) throws IOException {
+    List<TestResult> tests = List.of();
     try {
-      result = SubmissionResult.read(folder);
-      known = ReplaysFile.read(folder, result);
-    } catch (BrokenFileException _) {
-      progress.finished();
-      return List.of(); // reported when the results are read
-    }
-    Map<RaftChoice, String> classPaths = settings.kit().classPaths(folder, settings.rafts());
-    boolean hasOwnRaft = Files.isDirectory(folder.resolve("src").resolve("raft"));
-    FoundReplays found = new FoundReplays(folder, result, known);
-    List<TestSearch> searches =
-        classPaths.isEmpty()
-            ? List.of()
-            : result.tests().stream()
-                .filter(test -> isMissing(test, known) && !code.isUnwritten(result, test))
-                .map(test -> new TestSearch(found, test, classPath(test, classPaths, hasOwnRaft)))
+      ReplaysFile before = ReplaysFile.read(folder, result);
+      known.addAll(before.lines());
+      if (!settings.classPaths(result.id()).isEmpty()) {
+        tests =
+            result.tests().stream()
+                .filter(test -> isMissing(test, before) && !code.isUnwritten(result, test))
                 .toList();
-    searches.forEach(_ -> found.begin());
-    if (searches.isEmpty()) {
+      }
+    } catch (BrokenFileException _) {
+      // Reported when the results are read.
+    }
+    testsLeft = tests.size();
+    if (testsLeft == 0) {
       progress.finished();
     }
-    return searches;
+    return tests.stream().<Job>map(test -> runner -> add(find(test, runner))).toList();
+  }
+
+  /** Writes the lines in the order of the tests, whichever was finished first. */
+  private synchronized void add(List<ReplayLine> found) throws IOException {
+    List<String> order = result.tests().stream().map(TestResult::name).toList();
+    known.addAll(found);
+    known.sort(Comparator.comparingInt(line -> order.indexOf(line.test())));
+    new ReplaysFile(result.submission(), known).write(folder);
+    testsLeft--;
+    if (testsLeft == 0) {
+      progress.finished();
+    }
   }
 
   private static boolean isMissing(TestResult test, ReplaysFile known) {
@@ -173,10 +144,10 @@ final class PublicSeedSearch {
    * The classes on which the command will run at the student's machine: with the student's own
    * Raft, unless there is none or the plan does not use it.
    */
-  private String classPath(
-      TestResult test, Map<RaftChoice, String> classPaths, boolean hasOwnRaft) {
-    boolean isOnGiven =
-        settings.plan().rafts(settings.testList().lab(test.name())).contains(RaftChoice.GIVEN);
+  private String classPath(Lab lab) {
+    Map<RaftChoice, String> classPaths = settings.classPaths(result.id());
+    boolean hasOwnRaft = Files.isDirectory(folder.resolve("src").resolve("raft"));
+    boolean isOnGiven = settings.plan().rafts(lab).contains(RaftChoice.GIVEN);
     String own = classPaths.get(RaftChoice.OWN);
     return own == null || (isOnGiven && !hasOwnRaft)
         ? Objects.requireNonNull(classPaths.get(RaftChoice.GIVEN))
@@ -187,11 +158,10 @@ final class PublicSeedSearch {
    * Runs a test with one seed after another until each kind of its failures has occurred. Returns a
    * line for each kind, without a command if no seed shows it.
    */
-  private List<ReplayLine> find(TestSearch search, SubmissionRunner runner)
-      throws MachineException {
-    TestResult test = search.test();
-    Lab lab = settings.testList().lab(test.name());
-    GradingIdentity identity = settings.marks().identity(search.found().result.submission());
+  private List<ReplayLine> find(TestResult test, SubmissionRunner runner) throws MachineException {
+    Lab lab = settings.lab(test.name());
+    String classPath = classPath(lab);
+    GradingIdentity identity = settings.marks().identity(result.submission());
     Map<String, FailureGroup> wanted = new HashMap<>();
     List<ReplayLine> lines = new ArrayList<>();
     for (FailureGroup failure : test.failures()) {
@@ -207,7 +177,7 @@ final class PublicSeedSearch {
         seed <= lastSeed && !wanted.isEmpty() && System.nanoTime() < endNanos;
         seed++) {
       RunKey key = new RunKey(test.name(), RaftChoice.OWN, seed);
-      DecidedRun run = runner.run(search.classPath(), identity, lab, key, seed);
+      DecidedRun run = runner.run(classPath, identity, lab, key, seed);
       progress.run();
       FailureGroup failure = run.hasPassed() ? null : wanted.remove(run.likeness());
       if (failure != null) {

@@ -14,7 +14,6 @@ import java.util.concurrent.Callable;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import labkit.Lab;
 import labkit.grader.marks.Plan;
 import labkit.grader.submissions.Submission;
 import labkit.runner.UsageException;
@@ -99,23 +98,18 @@ final class RunCommand implements Callable<Integer> {
     GradingSettings settings = begin(ids);
     List<Submission> chosen = read(ids, settings);
     int jobs = options.jobs(settings.plan());
-    Optional<Graded> graded = grade(settings, chosen, jobs);
+    Optional<Summary> graded = Grading.of(settings, chosen, jobs);
     settings.out().writeReports();
     if (graded.isEmpty()) {
       return GraderCommand.INCOMPLETE;
     }
     int status = graded.get().status();
     if (status != GraderCommand.INCOMPLETE && publicSeeds > 0) {
-      try (GradingProgress progress = new GradingProgress(chosen.size(), 0)) {
-        PublicSeedSearch search = new PublicSeedSearch(settings, publicSeeds, progress);
-        EqualSubmissions equal = new EqualSubmissions(settings.out(), chosen);
-        Signals.during(search::stop, () -> search.run(equal.first(), jobs));
-        equal.shareReplays();
-      }
+      PublicSeedSearch.run(settings, chosen, publicSeeds, jobs);
       settings.out().writeReports();
     }
     new UnknownIds(settings.out(), all).notes(settings.plan()).forEach(System.err::println);
-    System.out.println(graded.get().summary());
+    System.out.println(graded.get().line());
     System.out.println("report: " + settings.out().report().toAbsolutePath().normalize());
     return status;
   }
@@ -139,9 +133,8 @@ final class RunCommand implements Callable<Integer> {
 
   /** Reads the submissions with these ids: what the labs of the plan need of them. */
   private List<Submission> read(List<String> ids, GradingSettings settings) throws IOException {
-    List<Lab> labs = settings.plan().labs(settings.testList());
     Map<String, Submission> all =
-        Submission.allIn(submissions, isStored(out), labs).stream()
+        Submission.allIn(submissions, isStored(out), settings.labs()).stream()
             .map(submission -> settings.kit().complete(submission, settings.plan().given()))
             .collect(Collectors.toMap(Submission::id, submission -> submission));
     return ids.stream().map(id -> Objects.requireNonNull(all.get(id), id)).toList();
@@ -185,28 +178,5 @@ final class RunCommand implements Callable<Integer> {
   /** Splits a list at commas, unless the whole text is an id, which may contain commas. */
   private static Stream<String> typedIds(String typed, List<String> all) {
     return all.contains(typed) ? Stream.of(typed) : Arrays.stream(typed.split(","));
-  }
-
-  /** The exit status of a grading, and a line about all submissions. */
-  record Graded(int status, String summary) {}
-
-  /** Grades the submissions. Empty if a signal ends the process; decided runs are kept. */
-  static Optional<Graded> grade(GradingSettings settings, List<Submission> submissions, int jobs)
-      throws Exception {
-    try (GradingProgress progress =
-        new GradingProgress(submissions.size(), settings.runsOfEach())) {
-      Summary summary = new Summary();
-      EqualSubmissions equal = new EqualSubmissions(settings.out(), submissions);
-      Grading first = new Grading(settings, equal.first(), progress, summary);
-      Optional<Integer> status = Signals.during(first::stop, () -> first.run(jobs));
-      boolean isComplete = status.isPresent() && status.get() != GraderCommand.INCOMPLETE;
-      if (isComplete && !equal.copies().isEmpty()) {
-        equal.shareRuns();
-        progress.begin("submissions with the same files as others", equal.copies().size());
-        Grading others = new Grading(settings, equal.copies(), progress, summary);
-        status = Signals.during(others::stop, () -> others.run(jobs));
-      }
-      return status.map(its -> new Graded(its, summary.line()));
-    }
   }
 }

@@ -17,7 +17,7 @@ import java.util.Queue;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import labkit.Lab;
+import labkit.grader.WorkQueue.Job;
 import labkit.grader.marks.AboutFile;
 import labkit.grader.marks.AuditFile.Finding;
 import labkit.grader.marks.DecidedRun;
@@ -33,6 +33,7 @@ import labkit.grader.marks.StudentsFile;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.SubmissionResult.Status;
 import labkit.grader.submissions.MachineException;
+import labkit.grader.submissions.Sandbox;
 import labkit.grader.submissions.Submission;
 import labkit.grader.submissions.SubmissionPreparation;
 import org.jspecify.annotations.Nullable;
@@ -50,10 +51,10 @@ final class SubmissionGrading implements WorkQueue.Source {
 
   private final GradingSettings settings;
   private final Submission submission;
+  private final GradingProgress progress;
   private final Path folder;
   private final GradingIdentity identity;
 
-  private Map<RaftChoice, String> classPaths = Map.of();
   private @Nullable JournalWriter writer;
 
   // Guarded by this.
@@ -62,15 +63,16 @@ final class SubmissionGrading implements WorkQueue.Source {
   private final Map<Assignment, Threads> running = new LinkedHashMap<>();
   private long failedNanos;
 
-  SubmissionGrading(GradingSettings settings, Submission submission) {
+  SubmissionGrading(GradingSettings settings, Submission submission, GradingProgress progress) {
     this.settings = settings;
+    this.progress = progress;
     this.submission = submission;
     folder = settings.out().folder(submission.id());
     identity = settings.marks().identity(submission.hash());
   }
 
   /** All seeds of a test on one Raft. Several threads may share them. */
-  record Assignment(SubmissionGrading grading, PlannedTest test, RaftChoice raft) {}
+  private record Assignment(PlannedTest test, RaftChoice raft) {}
 
   /** The threads that work on an assignment, and the seeds that they run now. */
   private static final class Threads {
@@ -78,7 +80,7 @@ final class SubmissionGrading implements WorkQueue.Source {
     private final Set<Integer> seeds = new HashSet<>();
   }
 
-  String id() {
+  private String id() {
     return submission.id();
   }
 
@@ -88,23 +90,13 @@ final class SubmissionGrading implements WorkQueue.Source {
    * Compiles the submission if necessary, and finds out which runs are missing. Returns sentences
    * about problems of its journal.
    */
-  synchronized List<String> prepare(SubmissionPreparation preparation) throws IOException {
+  synchronized List<String> prepare(Sandbox sandbox) throws IOException {
     new StudentsFile(submission.students()).write(folder);
     if (submission.isRefused()) {
-      settings.out().write(preparation.prepare(submission, folder, allowed(), labs()));
+      takeIn(sandbox);
       return List.of();
     }
-    Optional<IntakeFile> before =
-        settings
-            .out()
-            .intake(id())
-            .filter(known -> known.submission().equals(submission.hash()))
-            .filter(known -> known.kit().equals(settings.kit().hash()))
-            // Verified again, as the teacher may have changed build/allowed.
-            .filter(known -> known.status() != Status.REFUSED);
-    if (!AboutFile.read(folder).map(AboutFile::allowedCode).orElse(List.of()).equals(allowed())) {
-      before = Optional.empty();
-    }
+    Optional<IntakeFile> before = validIntake();
     if (before.isPresent() && !before.get().isRun()) {
       return List.of();
     }
@@ -114,14 +106,10 @@ final class SubmissionGrading implements WorkQueue.Source {
         .tests()
         .sorted(Comparator.comparingInt(test -> settings.testList().order(test.name())))
         .forEach(test -> missing(test).ifPresent(waiting::add)); // each lab has its own workers
-    classPaths = settings.kit().classPaths(folder, settings.rafts());
-    if (before.isPresent() && !classPaths.isEmpty() && waiting.isEmpty()) {
+    if (before.isPresent() && !settings.classPaths(id()).isEmpty() && waiting.isEmpty()) {
       return journal.problems();
     }
-    IntakeFile intake = preparation.prepare(submission, folder, allowed(), labs());
-    settings.out().write(intake);
-    if (intake.isRun()) {
-      classPaths = settings.kit().classPaths(folder, settings.rafts());
+    if (takeIn(sandbox).isRun()) {
       writer = JournalWriter.in(folder);
       Files.deleteIfExists(folder.resolve(ReplaysFile.NAME)); // of other runs
     } else {
@@ -130,8 +118,23 @@ final class SubmissionGrading implements WorkQueue.Source {
     return journal.problems();
   }
 
-  private List<Lab> labs() {
-    return settings.plan().labs(settings.testList());
+  /** What an earlier grading has found out about the same files; empty if it may be outdated. */
+  private Optional<IntakeFile> validIntake() throws IOException {
+    List<String> allowedThen = AboutFile.read(folder).map(AboutFile::allowedCode).orElse(List.of());
+    return IntakeFile.read(folder)
+        .filter(known -> known.submission().equals(submission.hash()))
+        .filter(known -> known.kit().equals(settings.kit().hash()) && allowedThen.equals(allowed()))
+        // Verified again, as the teacher may have changed build/allowed.
+        .filter(known -> known.status() != Status.REFUSED);
+  }
+
+  /** Compiles and verifies the submission, and stores the outcome. */
+  private IntakeFile takeIn(Sandbox sandbox) throws IOException {
+    IntakeFile intake =
+        new SubmissionPreparation(settings.kit(), sandbox, settings.rafts())
+            .prepare(submission, folder, allowed(), settings.labs());
+    intake.write(folder);
+    return intake;
   }
 
   private List<String> allowed() {
@@ -140,44 +143,40 @@ final class SubmissionGrading implements WorkQueue.Source {
 
   /** The first Raft on which runs of a test are missing. */
   private synchronized Optional<Assignment> missing(PlannedTest test) {
-    return settings.marks().missing(test, journal).map(raft -> new Assignment(this, test, raft));
+    return settings.marks().missing(test, journal).map(raft -> new Assignment(test, raft));
   }
 
   // ---- Runs
 
   /** Prefers a lab of which no other thread runs tests. */
   @Override
-  public synchronized Optional<Assignment> take() {
+  public synchronized Optional<Job> take() {
     Set<String> others = running.keySet().stream().map(this::testClass).collect(Collectors.toSet());
     Optional<Assignment> next =
         waiting.stream()
             .filter(assignment -> !others.contains(testClass(assignment)))
             .findFirst()
             .or(() -> Optional.ofNullable(waiting.peek()));
-    next.ifPresent(assignment -> {
-      waiting.remove(assignment);
-      join(assignment);
-    });
-    return next;
+    next.ifPresent(waiting::remove);
+    return next.map(this::join);
   }
 
   /** Each has a worker of its own, and to start one takes as long as some runs. */
   private String testClass(Assignment assignment) {
-    return settings.testList().lab(assignment.test().name()).testClass();
+    return settings.lab(assignment.test().name()).testClass();
   }
 
   @Override
-  public synchronized Optional<Assignment> share() {
-    Optional<Assignment> next =
-        running.keySet().stream()
-            .filter(assignment -> seedsLeft(assignment).count() >= LEAST_SHARED)
-            .findFirst();
-    next.ifPresent(this::join);
-    return next;
+  public synchronized Optional<Job> share() {
+    return running.keySet().stream()
+        .filter(assignment -> seedsLeft(assignment).count() >= LEAST_SHARED)
+        .findFirst()
+        .map(this::join);
   }
 
-  private void join(Assignment assignment) {
+  private Job join(Assignment assignment) {
     running.computeIfAbsent(assignment, _ -> new Threads()).count++;
+    return runner -> work(assignment, runner);
   }
 
   @Override
@@ -192,29 +191,29 @@ final class SubmissionGrading implements WorkQueue.Source {
 
   /**
    * Works on an assignment until no seed is left, or until others should come first, because its
-   * failures take long. Returns whether this was the last work.
+   * failures take long.
    */
-  boolean work(Assignment assignment, SubmissionRunner runner, Runnable made)
+  private void work(Assignment assignment, SubmissionRunner runner)
       throws IOException, MachineException {
     String test = assignment.test().name();
-    String classPath = Objects.requireNonNull(classPaths.get(assignment.raft()));
+    String classPath = classPath(assignment.raft());
     Duration enough = failed().plus(WorkQueue.LONG);
     OptionalInt k = begin(assignment);
     while (k.isPresent()) {
       RunKey key = new RunKey(test, assignment.raft(), k.getAsInt());
       long seed = settings.key().seed(settings.plan().name(), test, key.k());
       long startNanos = System.nanoTime();
-      DecidedRun run = runner.run(classPath, identity, settings.testList().lab(test), key, seed);
+      DecidedRun run = runner.run(classPath, identity, settings.lab(test), key, seed);
       Objects.requireNonNull(writer).add(run);
       synchronized (this) {
         journal.add(run);
         threads(assignment).seeds.remove(key.k());
         failedNanos += run.hasPassed() ? 0 : System.nanoTime() - startNanos;
       }
-      made.run();
+      progress.run();
       k = failed().compareTo(enough) < 0 ? begin(assignment) : OptionalInt.empty();
     }
-    return leave(assignment);
+    leave(assignment);
   }
 
   private synchronized Threads threads(Assignment assignment) {
@@ -240,14 +239,13 @@ final class SubmissionGrading implements WorkQueue.Source {
             .filter(k -> journal.run(new RunKey(test.name(), assignment.raft(), k)).isEmpty());
   }
 
-  private synchronized boolean leave(Assignment assignment) {
+  private synchronized void leave(Assignment assignment) {
     Threads threads = threads(assignment);
     threads.count--;
     if (threads.count == 0) {
       running.remove(assignment);
       missing(assignment.test()).ifPresent(waiting::add); // perhaps on another Raft
     }
-    return isDecided();
   }
 
   // ---- After the runs
@@ -263,9 +261,7 @@ final class SubmissionGrading implements WorkQueue.Source {
   }
 
   private IntakeFile intake() throws IOException {
-    return settings
-        .out()
-        .intake(id())
+    return IntakeFile.read(folder)
         .orElseThrow(() -> new IOException(folder + " has no " + IntakeFile.NAME));
   }
 
@@ -274,16 +270,12 @@ final class SubmissionGrading implements WorkQueue.Source {
     return settings.results().missingAudits(intake());
   }
 
-  /** Runs the missing audits and computes the result again. */
-  SubmissionResult audit(Auditor auditor) throws IOException, MachineException {
-    List<String> missing = missingAudits();
-    while (!missing.isEmpty()) {
+  /** Runs the missing audits, each several times if necessary. */
+  void audit(Auditor auditor) throws IOException, MachineException {
+    for (List<String> missing = missingAudits(); !missing.isEmpty(); missing = missingAudits()) {
       String test = missing.getFirst();
-      Lab lab = settings.testList().lab(test);
-      record(auditor.audit(lab, test, classPaths(lab)));
-      missing = missingAudits();
+      record(auditor.audit(settings.lab(test), test, classPaths(test)));
     }
-    return finish();
   }
 
   /**
@@ -291,15 +283,16 @@ final class SubmissionGrading implements WorkQueue.Source {
    * finished, which only one of several threads learns.
    */
   boolean tryAudit(Auditor auditor, String test) throws IOException, MachineException {
-    Lab lab = settings.testList().lab(test);
-    return auditor.passesOnce(lab, test, classPaths(lab)) && record(new Finding(test, ""));
+    Finding finding = auditor.audit(settings.lab(test), test, classPaths(test), 1);
+    return finding.agrees() && record(finding);
   }
 
-  private List<String> classPaths(Lab lab) throws IOException {
-    Map<RaftChoice, String> compiled = settings.kit().classPaths(folder, settings.rafts());
-    return settings.plan().rafts(lab).stream()
-        .map(raft -> Objects.requireNonNull(compiled.get(raft), folder + " has no classes"))
-        .toList();
+  private List<String> classPaths(String test) {
+    return settings.plan().rafts(settings.lab(test)).stream().map(this::classPath).toList();
+  }
+
+  private String classPath(RaftChoice raft) {
+    return Objects.requireNonNull(settings.classPaths(id()).get(raft), folder + " has no classes");
   }
 
   /** Keeps a finding. Returns whether no other audit is missing. */

@@ -2,6 +2,7 @@ package labkit.grader;
 
 import java.io.IOException;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -24,11 +25,11 @@ import org.jspecify.annotations.Nullable;
 /**
  * Runs submissions for one thread. It keeps a worker process for several runs of the same
  * submission and lab, and a second one to check that runs are deterministic, if there is memory for
- * both.
+ * both. Its sandboxes and processes are made when they are first needed.
  *
  * <p>Threading: one thread, but any thread may call {@link #stop}.
  */
-public final class SubmissionRunner implements AutoCloseable {
+final class SubmissionRunner implements AutoCloseable {
 
   /** Seeds whose number is a multiple of this are run in two processes. */
   private static final int COMPARED_EVERY = 20;
@@ -42,11 +43,9 @@ public final class SubmissionRunner implements AutoCloseable {
   private final boolean isSmall;
   private final KeptWorker first = new KeptWorker();
   private final KeptWorker second = new KeptWorker();
+  private @Nullable Sandbox ownSandbox;
+  private volatile @Nullable Auditor auditor;
   private volatile boolean isClosed;
-
-  public SubmissionRunner(RunLimits limits, Isolation level, String kitClassPath) {
-    this(MemoryShare.of(limits), level, kitClassPath);
-  }
 
   SubmissionRunner(MemoryShare memory, Isolation level, String kitClassPath) {
     this.limits = memory.fitting();
@@ -55,56 +54,77 @@ public final class SubmissionRunner implements AutoCloseable {
     isSmall = memory.isSmall();
   }
 
-  private record Job(String classPath, String testClass, Task task, RunResults results) {}
+  /** A run that a worker shall make. */
+  private record Order(String classPath, String testClass, Task task, RunResults results) {}
 
   /**
    * Makes a run. Repeats it if its process crashed, and sometimes to check that it is
    * deterministic. Throws a {@link CancellationException} after {@link #stop}: then it is
    * undecided.
    */
-  public DecidedRun run(String classPath, GradingIdentity identity, Lab lab, RunKey key, long seed)
+  DecidedRun run(String classPath, GradingIdentity identity, Lab lab, RunKey key, long seed)
       throws MachineException {
-    Job job =
-        new Job(
+    Order order =
+        new Order(
             classPath,
             lab.testClass(),
             SandboxedWorker.task(key.k(), lab, key.test(), seed, "SIM=1"),
             new RunResults(identity, level, lab, key));
-    DecidedRun run = first.run(job);
+    DecidedRun run = first.run(order);
     if (run.outcome() == Outcome.CRASHED) {
       first.discard();
-      return run.isLike(first.run(job))
+      return run.isLike(first.run(order))
           ? run
           : run.notDeterministic(
               "not deterministic: its process came to an end once (%s), and not once more"
                   .formatted(run.reason()));
     }
-    return key.k() % COMPARED_EVERY == 0 ? compared(run, job) : run;
+    return key.k() % COMPARED_EVERY == 0 ? compared(run, order) : run;
   }
 
-  private DecidedRun compared(DecidedRun run, Job job) throws MachineException {
+  private DecidedRun compared(DecidedRun run, Order order) throws MachineException {
     if (isSmall) {
       first.discard(); // its successor makes the second run, and then the next ones
     }
-    DecidedRun other = (isSmall ? first : second).run(job);
+    DecidedRun other = (isSmall ? first : second).run(order);
     return run.isLike(other)
         ? run
         : run.notDeterministic(
             "not deterministic: in another process the same seed gives another run");
   }
 
+  /** The sandbox for everything but simulated runs. */
+  Sandbox sandbox() throws IOException, MachineException {
+    if (ownSandbox == null) {
+      ownSandbox = Sandbox.of(level);
+    }
+    return ownSandbox;
+  }
+
+  /** Makes an auditor that {@link #stop} stops, in place of the last one. */
+  Auditor auditor() throws IOException, MachineException {
+    Auditor next = new Auditor(sandbox(), kitClassPath);
+    auditor = next;
+    stopIfClosed();
+    return next;
+  }
+
   /** Stops the current run. No run is decided from now on. May be called by any thread. */
-  public void stop() {
+  void stop() {
     isClosed = true;
     first.discard();
     second.discard();
+    Optional.ofNullable(auditor).ifPresent(Auditor::stop);
   }
 
   @Override
   public void close() throws IOException {
     stop();
-    first.closeSandbox();
-    second.closeSandbox();
+    for (Sandbox opened : Arrays.asList(ownSandbox, first.sandbox, second.sandbox)) {
+      if (opened != null) {
+        opened.close();
+      }
+    }
   }
 
   private void stopIfClosed() {
@@ -122,14 +142,14 @@ public final class SubmissionRunner implements AutoCloseable {
     private @Nullable Sandbox sandbox;
     private int runs;
 
-    DecidedRun run(Job job) throws MachineException {
+    DecidedRun run(Order order) throws MachineException {
       for (int killed = 0; ; killed++) {
         Worker ready;
         try {
-          ready = ready(job);
+          ready = ready(order);
         } catch (Worker.NotStartedException e) {
           if (killed == MOST_KILLED) {
-            return notStarted(job, e);
+            return notStarted(order, e);
           }
           discard();
           continue; // it may have been killed, too: no code of the submission has run yet
@@ -140,7 +160,7 @@ public final class SubmissionRunner implements AutoCloseable {
             new CompletableFuture<Boolean>()
                 .completeOnTimeout(true, limits.longestRun().toSeconds(), TimeUnit.SECONDS);
         CompletableFuture<Void> _ = isOver.thenAccept(over -> closeIf(over, ready));
-        Optional<TaskResult> result = ready.run(job.task());
+        Optional<TaskResult> result = ready.run(order.task());
         boolean isTooLong = !isOver.complete(false);
         Duration cpu = ready.cpu().minus(before);
         if (cpu.isNegative()) {
@@ -151,14 +171,14 @@ public final class SubmissionRunner implements AutoCloseable {
           if (ready.isSpent()) {
             discard();
           }
-          return job.results().of(result.get(), cpu);
+          return order.results().of(result.get(), cpu);
         }
         Failure failure = isTooLong ? tooLong() : ready.whyItDied();
         boolean wasKilled = !isTooLong && ready.wasKilled();
         discard();
         stopIfClosed();
         if (!wasKilled || killed == MOST_KILLED) {
-          return job.results().dead(failure, cpu);
+          return order.results().dead(failure, cpu);
         }
       }
     }
@@ -177,28 +197,29 @@ public final class SubmissionRunner implements AutoCloseable {
     }
 
     /** Finds out whether the submission or this machine is to blame, by starting the kit's own. */
-    private DecidedRun notStarted(Job job, Worker.NotStartedException why) throws MachineException {
+    private DecidedRun notStarted(Order order, Worker.NotStartedException why)
+        throws MachineException {
       discard();
       stopIfClosed();
       try {
-        start(kitClassPath, job.testClass());
+        start(kitClassPath, order.testClass());
         discard();
       } catch (Worker.NotStartedException e) {
         throw new MachineException(e);
       }
       Failure failure = Failure.of(Failure.Kind.PANIC, String.valueOf(why.getMessage()));
-      return job.results().dead(failure, Duration.ZERO);
+      return order.results().dead(failure, Duration.ZERO);
     }
 
-    private Worker ready(Job job) throws MachineException, Worker.NotStartedException {
+    private Worker ready(Order order) throws MachineException, Worker.NotStartedException {
       stopIfClosed();
-      boolean isSame = classPath.equals(job.classPath()) && testClass.equals(job.testClass());
+      boolean isSame = classPath.equals(order.classPath()) && testClass.equals(order.testClass());
       if (!isSame || runs >= limits.runsPerWorker()) {
         discard();
       }
       SandboxedWorker kept = worker;
       if (kept == null) {
-        kept = start(job.classPath(), job.testClass());
+        kept = start(order.classPath(), order.testClass());
       }
       stopIfClosed();
       return kept.worker();
@@ -228,13 +249,6 @@ public final class SubmissionRunner implements AutoCloseable {
       worker = null;
       if (old != null) {
         old.close();
-      }
-    }
-
-    void closeSandbox() throws IOException {
-      Sandbox opened = sandbox;
-      if (opened != null) {
-        opened.close();
       }
     }
   }

@@ -3,29 +3,36 @@ package labkit.grader;
 import java.util.Locale;
 import labkit.grader.marks.PlainText;
 import labkit.grader.marks.SubmissionResult;
+import labkit.grader.marks.SubmissionResult.Status;
 
 /** Counts submissions by status, and formats a line for each. */
 final class Summary {
 
+  private int all;
   private int graded;
   private int others;
-  private int incomplete;
+  private boolean hasFailed;
+
+  /** Counts more submissions, which are incomplete until they have another result. */
+  synchronized void expect(int submissions) {
+    all += submissions;
+  }
 
   synchronized void add(SubmissionResult result) {
-    switch (result.status()) {
-      case GRADED -> graded++;
-      case REFUSED, NOT_COMPILED, REVIEW -> others++;
-      case INCOMPLETE -> incomplete++;
+    if (result.status() == Status.GRADED) {
+      graded++;
+    } else if (result.status() != Status.INCOMPLETE) {
+      others++;
     }
   }
 
-  /** Counts a submission without a result, for example because the disk is full. */
-  synchronized void addIncomplete() {
-    incomplete++;
+  /** An error has ended the grading, for example because the disk is full. */
+  synchronized void fail() {
+    hasFailed = true;
   }
 
   synchronized int status() {
-    if (incomplete > 0) {
+    if (hasFailed || graded + others < all) {
       return GraderCommand.INCOMPLETE;
     }
     return others > 0 ? GraderCommand.SOME_NOT : GraderCommand.ALL_GRADED;
@@ -33,7 +40,7 @@ final class Summary {
 
   synchronized String line() {
     return "%d graded, %d refused, not compiling or for review, %d incomplete"
-        .formatted(graded, others, incomplete);
+        .formatted(graded, others, all - graded - others);
   }
 
   /** The line of a submission in the log. */

@@ -1,47 +1,64 @@
 package labkit.grader;
 
+import java.io.IOException;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Queue;
+import java.util.concurrent.CancellationException;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
-import labkit.grader.SubmissionGrading.Assignment;
-import labkit.grader.submissions.Submission;
+import java.util.function.Supplier;
+import labkit.grader.submissions.MachineException;
 
 /**
- * Distributes the work of a grading among its threads: submissions to prepare, and tests to run. A
- * thread waits while others may still bring it work, for example because they compile the only
- * submission.
+ * Distributes jobs among threads: submissions to prepare, tests to run or to audit, and searches
+ * for public seeds. A thread waits while others may still bring it work, for example because they
+ * compile the only submission.
  *
  * <p>Threading: any thread.
  */
-final class WorkQueue<G extends WorkQueue.Source> {
+final class WorkQueue {
 
   /** After so much time for failed runs, a submission waits for the others. */
   static final Duration LONG = Duration.ofSeconds(30);
 
+  private final Supplier<SubmissionRunner> newRunner;
+  private final Consumer<Exception> onError;
+  private final List<SubmissionRunner> runners = new CopyOnWriteArrayList<>();
+
   // Guarded by this.
-  private final Queue<Submission> unprepared;
-  private final List<G> active = new ArrayList<>();
-  private int preparing;
+  private final Queue<Job> waiting = new ArrayDeque<>();
+  private final Map<Source, Job> lastJobs = new LinkedHashMap<>();
+  private int running;
   private boolean isStopped;
 
-  WorkQueue(List<Submission> submissions) {
-    unprepared = new ArrayDeque<>(submissions);
+  /**
+   * Each thread gets a runner of its own. A thread ends if its job fails, and reports the error.
+   */
+  WorkQueue(Supplier<SubmissionRunner> newRunner, Consumer<Exception> onError) {
+    this.newRunner = newRunner;
+    this.onError = onError;
   }
 
-  /** A prepared submission, as far as this queue must know it. */
+  interface Job {
+    void run(SubmissionRunner runner) throws IOException, MachineException;
+  }
+
+  /** A prepared submission, whose next jobs depend on the results of earlier ones. */
   interface Source {
 
     /** Takes a test that no thread works on; empty if there is none. */
-    Optional<Assignment> take();
+    Optional<Job> take();
 
     /** Takes a part of a test that other threads work on; empty if they need no help. */
-    Optional<Assignment> share();
+    Optional<Job> share();
 
     /** Whether all of its runs are made. */
     boolean isDecided();
@@ -50,39 +67,69 @@ final class WorkQueue<G extends WorkQueue.Source> {
     Duration failed();
   }
 
-  /** What a thread does next. */
-  sealed interface Work {
-
-    /** Its thread must call {@link #prepared} afterwards. */
-    record Preparation(Submission submission) implements Work {}
-
-    record Runs(Assignment assignment) implements Work {}
+  /**
+   * Does these jobs, and those of the sources that they add. Returns when all threads have ended.
+   */
+  void run(List<Job> jobs, int threads) throws InterruptedException {
+    synchronized (this) {
+      waiting.addAll(jobs);
+    }
+    List<Thread> started = new ArrayList<>();
+    for (int i = 0; i < threads; i++) {
+      started.add(Thread.ofPlatform().name("grader-" + i).start(this::work));
+    }
+    for (Thread thread : started) {
+      thread.join();
+    }
   }
 
-  /**
-   * Waits for work. Prefers tests that no thread works on, then new submissions, then the tests of
-   * other threads. Submissions whose failures take long come last, so that they hold nobody up.
-   * Empty if there is nothing more to do.
-   */
-  synchronized Optional<Work> next() throws InterruptedException {
-    Predicate<G> isQuick = grading -> grading.failed().compareTo(LONG) < 0;
+  /** Threads get the jobs of a source from now on, and the last job when it is decided. */
+  synchronized void add(Source source, Job last) {
+    lastJobs.put(source, last);
+    notifyAll();
+  }
+
+  /** Stops the running jobs. No other one begins. */
+  void stop() {
+    synchronized (this) {
+      isStopped = true;
+      notifyAll();
+    }
+    runners.forEach(SubmissionRunner::stop);
+  }
+
+  synchronized boolean isStopped() {
+    return isStopped;
+  }
+
+  private void work() {
+    try (SubmissionRunner runner = newRunner.get()) {
+      runners.add(runner);
+      for (Optional<Job> job = next(); job.isPresent(); job = next()) {
+        try {
+          job.get().run(runner);
+        } finally {
+          ended();
+        }
+      }
+    } catch (CancellationException _) {
+      // Stopped by the user, or by an error in another thread.
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    } catch (IOException | MachineException | RuntimeException e) {
+      onError.accept(e);
+    }
+  }
+
+  /** Waits for a job. Empty if there is nothing more to do. */
+  private synchronized Optional<Job> next() throws InterruptedException {
     while (!isStopped) {
-      Optional<Assignment> runs = first(isQuick, Source::take);
-      if (runs.isPresent()) {
-        return Optional.of(new Work.Runs(runs.get()));
+      Optional<Job> job = mostUrgent();
+      if (job.isPresent()) {
+        running++;
+        return job;
       }
-      if (!unprepared.isEmpty()) {
-        preparing++;
-        return Optional.of(new Work.Preparation(unprepared.remove()));
-      }
-      runs =
-          first(isQuick, Source::share)
-              .or(() -> first(_ -> true, Source::take))
-              .or(() -> first(_ -> true, Source::share));
-      if (runs.isPresent()) {
-        return Optional.of(new Work.Runs(runs.get()));
-      }
-      if (preparing == 0 && active.isEmpty()) {
+      if (running == 0) {
         break;
       }
       wait();
@@ -90,48 +137,33 @@ final class WorkQueue<G extends WorkQueue.Source> {
     return Optional.empty();
   }
 
-  private Optional<Assignment> first(
-      Predicate<G> isWanted, Function<G, Optional<Assignment>> choice) {
-    return active.stream()
+  private synchronized void ended() {
+    running--;
+    notifyAll();
+  }
+
+  /**
+   * Prefers last jobs, then tests that no thread works on, then new jobs, then the tests of other
+   * threads. Submissions whose failures take long come last, so that they hold nobody up.
+   */
+  private Optional<Job> mostUrgent() {
+    Predicate<Source> isQuick = source -> source.failed().compareTo(LONG) < 0;
+    return first(Source::isDecided, source -> Optional.ofNullable(lastJobs.remove(source)))
+        .or(() -> first(isQuick, Source::take))
+        .or(() -> Optional.ofNullable(waiting.poll()))
+        .or(() -> first(isQuick, Source::share))
+        .or(() -> first(_ -> true, Source::take))
+        .or(() -> first(_ -> true, Source::share));
+  }
+
+  private Optional<Job> first(Predicate<Source> isWanted, Function<Source, Optional<Job>> choice) {
+    return List.copyOf(lastJobs.keySet()).stream()
         .filter(isWanted)
-        .map(grading -> Map.entry(grading, grading.failed())) // which changes meanwhile
+        .map(source -> Map.entry(source, source.failed())) // which changes meanwhile
         .sorted(Map.Entry.comparingByValue())
         .map(Map.Entry::getKey)
         .map(choice)
         .flatMap(Optional::stream)
         .findFirst();
-  }
-
-  /** A submission is prepared. If it needs runs, threads get them from now on. */
-  synchronized void prepared(G grading) {
-    preparing--;
-    if (!grading.isDecided()) {
-      active.add(grading);
-    }
-    notifyAll();
-  }
-
-  /** A thread has ended its runs, after which there may be others. */
-  synchronized void worked(G grading) {
-    if (grading.isDecided()) {
-      active.remove(grading);
-    }
-    notifyAll();
-  }
-
-  /** No thread gets work from now on. */
-  synchronized void stop() {
-    isStopped = true;
-    notifyAll();
-  }
-
-  /** Submissions that nobody has prepared. */
-  synchronized int unprepared() {
-    return unprepared.size();
-  }
-
-  /** Submissions whose runs are not finished. */
-  synchronized List<G> active() {
-    return List.copyOf(active);
   }
 }

@@ -4,8 +4,9 @@
  * submission can reach them.
  *
  * <p>Read first: {@link labkit.grader.GraderCommand}, and the class of each command; {@link
- * labkit.grader.Grading}, which grades with several threads; {@link
- * labkit.grader.SubmissionGrading}, one submission; {@link labkit.grader.OutFolder}, the files.
+ * labkit.grader.Grading}, which grades with the threads of a {@link labkit.grader.WorkQueue};
+ * {@link labkit.grader.SubmissionGrading}, one submission; {@link labkit.grader.OutFolder}, the
+ * files.
  *
  * <p>{@link labkit.grader.SubmissionRunner} makes single runs in workers, which are processes in a
  * sandbox. Afterwards {@link labkit.grader.Auditor} repeats some tests with each server and each

@@ -1,6 +1,9 @@
 package labkit.grader.marks;
 
+import java.io.IOException;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import labkit.grader.marks.SubmissionResult.Status;
 
 /**
@@ -18,6 +21,15 @@ public record IntakeFile(
 
   public IntakeFile {
     why = why.stream().map(sentence -> PlainText.line(sentence, LONGEST_SENTENCE)).toList();
+  }
+
+  /** Reads the file in a submission's folder; empty if it is missing or broken. */
+  public static Optional<IntakeFile> read(Path folder) throws IOException {
+    return JsonFile.find(folder.resolve(NAME), IntakeFile.class);
+  }
+
+  public void write(Path folder) throws IOException {
+    JsonFile.writeLine(folder.resolve(NAME), this);
   }
 
   public boolean isRun() {

@@ -138,6 +138,15 @@ public final class JsonFile {
     }
   }
 
+  /** The same, but empty if the file is missing or broken. */
+  public static <T extends Record> Optional<T> find(Path file, Class<T> type) throws IOException {
+    try {
+      return Optional.of(read(file, type));
+    } catch (BrokenFileException _) {
+      return Optional.empty();
+    }
+  }
+
   /** A file in one line, with the fields that it has. */
   public static String line(Path file) throws BrokenFileException {
     return LINE.toJson(json(file));

@@ -48,7 +48,7 @@ class EarlierGradingTest {
     stored = named.withFloors(Map.of("TestBasic4A", 0.5));
     out.begin(stored, FACTS);
     for (String id : List.of("s01", "s02")) {
-      out.write(new IntakeFile(id, id, "files", "kit", Status.GRADED, List.of()));
+      new IntakeFile(id, id, "files", "kit", Status.GRADED, List.of()).write(out.folder(id));
     }
   }
 
@@ -122,7 +122,7 @@ class EarlierGradingTest {
 
     out.gradeClass(List.of("s01", "s02"));
     assertThat(out.ids()).containsExactly("s01", "s02");
-    assertThat(out.intake("s02")).isPresent();
+    assertThat(IntakeFile.read(out.folder("s02"))).isPresent();
   }
 
   /** Late submissions can come in a folder of their own. */

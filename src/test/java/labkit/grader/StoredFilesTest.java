@@ -68,7 +68,8 @@ class StoredFilesTest {
     SeedKey seeds = SeedKey.of(Path.of(key));
     OutFolder stored = new OutFolder(out);
     stored.begin(read, new OutFolder.Facts("kit", seeds.hash()));
-    stored.write(new IntakeFile("ada", "class/ada", "files", "kit", Status.GRADED, List.of()));
+    new IntakeFile("ada", "class/ada", "files", "kit", Status.GRADED, List.of())
+        .write(stored.folder("ada"));
     GradingIdentity identity = new GradingIdentity("files", read.hashOfRuns(), "kit", seeds.hash());
     try (JournalWriter journal = JournalWriter.in(stored.folder("ada"))) {
       journal.add(passed(identity, 1));

@@ -1,57 +1,63 @@
 package labkit.grader;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
-import java.nio.file.Path;
+import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeMap;
-import java.util.concurrent.CompletableFuture;
-import labkit.grader.SubmissionGrading.Assignment;
-import labkit.grader.WorkQueue.Work;
-import labkit.grader.marks.Plan.PlannedTest;
-import labkit.grader.marks.Plan.RaftChoice;
-import labkit.grader.submissions.Submission;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CopyOnWriteArrayList;
+import labkit.grader.WorkQueue.Job;
+import labkit.grader.marks.Isolation;
+import labkit.grader.marks.Plan.RunLimits;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
+@Timeout(30)
 class WorkQueueTest {
 
-  private static final Duration LONG = Duration.ofSeconds(30);
-  private static final Submission ADA =
-      new Submission("ada", "ada", Path.of("ada"), new TreeMap<>(), List.of(), List.of());
+  private final List<String> done = new CopyOnWriteArrayList<>();
+  private final Set<Thread> threads = ConcurrentHashMap.newKeySet();
+  private final WorkQueue queue = new WorkQueue(this::newRunner, e -> done.add(e.toString()));
 
-  private final WorkQueue<Tests> queue = new WorkQueue<>(List.of(ADA));
+  private SubmissionRunner newRunner() {
+    threads.add(Thread.currentThread());
+    return new SubmissionRunner(MemoryShare.of(RunLimits.DEFAULT), Isolation.NONE, "");
+  }
 
-  /** A submission with tests to run. Threads can share them if nobody has finished one. */
-  private static final class Tests implements WorkQueue.Source {
+  /** A submission with one test: one job begins it, and another one shares and finishes it. */
+  private final class OneTest implements WorkQueue.Source {
 
-    private int waiting;
-    private int running;
-    private Duration failed = Duration.ZERO;
+    private final String name;
+    private final Duration failed;
+    private int jobsLeft = 2;
 
-    Tests(int count) {
-      waiting = count;
+    OneTest(String name, Duration failed) {
+      this.name = name;
+      this.failed = failed;
     }
 
     @Override
-    public Optional<Assignment> take() {
-      if (waiting == 0) {
-        return Optional.empty();
-      }
-      waiting--;
-      running++;
-      return Optional.of(assignment(failed.isZero() ? "new" : "again after " + failed));
+    public Optional<Job> take() {
+      return jobIf(jobsLeft == 2, "runs ");
     }
 
     @Override
-    public Optional<Assignment> share() {
-      return running == 0 ? Optional.empty() : Optional.of(assignment("shared"));
+    public Optional<Job> share() {
+      return jobIf(jobsLeft == 1, "shares ");
+    }
+
+    private Optional<Job> jobIf(boolean isThere, String what) {
+      jobsLeft -= isThere ? 1 : 0;
+      return isThere ? Optional.of(_ -> done.add(what + name)) : Optional.empty();
     }
 
     @Override
     public boolean isDecided() {
-      return waiting + running == 0;
+      return done.contains("shares " + name);
     }
 
     @Override
@@ -60,89 +66,69 @@ class WorkQueueTest {
     }
   }
 
-  @SuppressWarnings("NullAway") // the queue does not look at the submission
-  private static Assignment assignment(String name) {
-    return new Assignment(null, new PlannedTest(name, 1, 1, 0), RaftChoice.OWN);
+  private Job preparation(String name, int minutesOfFailures) {
+    return _ -> {
+      done.add("prepares " + name);
+      OneTest source = new OneTest(name, Duration.ofMinutes(minutesOfFailures));
+      queue.add(source, _ -> done.add("finishes " + name));
+    };
+  }
+
+  private void awaitWaitingThread() {
+    Thread me = Thread.currentThread();
+    await()
+        .until(() ->
+            threads.stream()
+                .anyMatch(it -> !it.equals(me) && it.getState() == Thread.State.WAITING));
   }
 
   @Test
   void threadsWaitWhileAnotherOnePreparesTheOnlySubmission() throws Exception {
-    assertThat(queue.next()).hasValue(new Work.Preparation(ADA));
-    CompletableFuture<String> other = nextInAnotherThread();
-    assertThat(other).isNotDone();
+    Job slow =
+        runner -> {
+          awaitWaitingThread();
+          preparation("ada", 0).run(runner);
+          await().until(() -> done.contains("finishes ada")); // by the other thread
+        };
 
-    queue.prepared(new Tests(1));
+    queue.run(List.of(slow), 2);
 
-    assertThat(other).succeedsWithin(LONG).isEqualTo("new");
-  }
-
-  @Test
-  void aThreadWithoutATestOfItsOwnSharesThatOfAnother() throws Exception {
-    queue.next();
-    Tests tests = new Tests(1);
-    queue.prepared(tests);
-    assertThat(nameOf(queue.next())).isEqualTo("new");
-
-    assertThat(nameOf(queue.next())).isEqualTo("shared");
-
-    tests.running = 0;
-    queue.worked(tests);
-    assertThat(queue.next()).isEmpty();
-    assertThat(queue.active()).isEmpty();
+    assertThat(done).containsExactly("prepares ada", "runs ada", "shares ada", "finishes ada");
   }
 
   @Test
   void endlessLoopsHoldNobodyUp() throws Exception {
-    WorkQueue<Tests> all = new WorkQueue<>(List.of(ADA, ADA, ADA));
-    for (int minutes : new int[] {5, 1}) {
-      assertThat(all.next()).as("new ones first").hasValue(new Work.Preparation(ADA));
-      Tests loops = new Tests(1);
-      loops.failed = Duration.ofMinutes(minutes);
-      all.prepared(loops);
-    }
-    assertThat(all.next()).hasValue(new Work.Preparation(ADA));
-    Tests right = new Tests(1);
-    all.prepared(right);
-    assertThat(List.of(nameOf(all.next()), nameOf(all.next()))).containsExactly("new", "shared");
-    right.running = 0;
-    assertThat(List.of(nameOf(all.next()), nameOf(all.next())))
-        .containsExactly("again after PT1M", "again after PT5M");
+    queue.run(List.of(preparation("5", 5), preparation("1", 1), preparation("right", 0)), 1);
+
+    assertThat(String.join(", ", done))
+        .isEqualTo(
+            "prepares 5, prepares 1, prepares right, runs right, shares right, finishes right, "
+                + "runs 1, runs 5, shares 1, finishes 1, shares 5, finishes 5");
   }
 
   @Test
   void threadsThatWaitEndWhenTheGradingIsStopped() throws Exception {
-    queue.next();
-    CompletableFuture<String> other = nextInAnotherThread();
+    Job stops =
+        _ -> {
+          awaitWaitingThread();
+          queue.stop();
+          await().until(() -> threads.stream().anyMatch(thread -> !thread.isAlive()));
+        };
 
-    queue.stop();
+    queue.run(List.of(stops), 2);
 
-    assertThat(other).succeedsWithin(LONG).isEqualTo("nothing");
+    assertThat(done).isEmpty();
   }
 
-  private CompletableFuture<String> nextInAnotherThread() throws InterruptedException {
-    CompletableFuture<String> next = new CompletableFuture<>();
-    Thread thread =
-        Thread.ofPlatform()
-            .daemon()
-            .start(() -> {
-              try {
-                next.complete(nameOf(queue.next()));
-              } catch (InterruptedException e) {
-                next.completeExceptionally(e);
-              }
-            });
-    while (thread.isAlive() && thread.getState() != Thread.State.WAITING) {
-      Thread.sleep(1);
-    }
-    return next;
-  }
+  @Test
+  void anErrorIsReportedAndEndsOnlyItsThread() throws Exception {
+    Job fails =
+        _ -> {
+          throw new IOException("full");
+        };
 
-  private static String nameOf(Optional<Work> work) {
-    return work.map(some ->
-            switch (some) {
-              case Work.Preparation(Submission submission) -> submission.id();
-              case Work.Runs(Assignment assignment) -> assignment.test().name();
-            })
-        .orElse("nothing");
+    queue.run(List.of(fails, preparation("ada", 0)), 2);
+
+    assertThat(done).contains("java.io.IOException: full", "finishes ada");
   }
 }

@@ -53,10 +53,12 @@ class AuditorTest {
   }
 
   private Finding audit(Isolation level) throws Exception {
-    try (Sandbox sandbox = Sandboxes.of(level);
-        Auditor auditor = new Auditor(sandbox, KIT)) {
-      return auditor.audit(
-          TestList.read().lab(TEST), TEST, List.of(compiled(sandbox) + File.pathSeparator + KIT));
+    try (Sandbox sandbox = Sandboxes.of(level)) {
+      return new Auditor(sandbox, KIT)
+          .audit(
+              TestList.read().lab(TEST),
+              TEST,
+              List.of(compiled(sandbox) + File.pathSeparator + KIT));
     }
   }
 
