@@ -24,9 +24,7 @@ import picocli.CommandLine.Option;
       "Writes into a plan what the skeleton passes, so that it earns no points.",
       "This is only needed for tests of your own: the skeleton passes none of the kit's."
     },
-    footerHeading = GraderCommand.EXAMPLE,
     footer = "  build/grade calibrate --plan plan.json",
-    exitCodeListHeading = GraderCommand.STATUS,
     exitCodeList = {
       GraderCommand.IS_DONE,
       GraderCommand.IS_UNUSABLE,

@@ -31,12 +31,10 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "check",
     description = "Prints which submissions would be rejected, and why. It runs no test.",
-    footerHeading = GraderCommand.EXAMPLE,
     footer = {
       "  build/grade check submissions            # each one in this folder, or in a zip of the class",
       "  build/grade check submissions/ada.zip"
     },
-    exitCodeListHeading = GraderCommand.STATUS,
     exitCodeList = {
       "0:all are accepted",
       "1:some would be rejected, or do not compile",

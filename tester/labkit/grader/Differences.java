@@ -76,7 +76,7 @@ final class Differences {
     Map<String, String> facts = new LinkedHashMap<>();
     facts.put("files", result.submission());
     facts.put("kit", result.kit());
-    facts.put("plan", result.plan().name() + " " + result.plan().hash());
+    facts.put("plan", result.plan().label());
     facts.put("key", result.keyHash());
     facts.put("isolation", result.isolation().toString());
     facts.put("status", result.status().name());

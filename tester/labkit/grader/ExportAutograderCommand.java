@@ -21,10 +21,8 @@ import picocli.CommandLine.Parameters;
 @Command(
     name = "export-autograder",
     description = "Writes the folder and the zip for a hosted autograder.",
-    footerHeading = GraderCommand.EXAMPLE,
     footer =
         "  build/grade export-autograder gradescope upload --plan plan.json --key plan.json.key",
-    exitCodeListHeading = GraderCommand.STATUS,
     exitCodeList = {GraderCommand.IS_DONE, GraderCommand.IS_UNUSABLE})
 final class ExportAutograderCommand implements Callable<Integer> {
 

@@ -29,7 +29,6 @@ import picocli.CommandLine.Spec;
     synopsisSubcommandLabel = "COMMAND",
     description = "Grades the submissions of a class by a plan. docs/grading.md is the manual.",
     commandListHeading = "%nCommands:%n",
-    footerHeading = GraderCommand.EXAMPLE,
     footer = {
       "  build/grade run --submissions FOLDER",
       "  build/grade help run",
@@ -59,8 +58,6 @@ public final class GraderCommand {
   static final int INCOMPLETE = 3;
 
   // Parts of the help.
-  static final String EXAMPLE = "%nExample:%n";
-  static final String STATUS = "%nExit status:%n";
   static final String IS_DONE = "0:done";
   static final String IS_UNUSABLE = "2:the command, plan, isolation or a stored file is unusable";
   static final String KEY = "The key of the hidden seeds, for example grading/plan.json.key.";
@@ -94,6 +91,11 @@ public final class GraderCommand {
             .setUsageHelpWidth(100)
             .setParameterExceptionHandler((e, _) -> isMistyped(e))
             .setExecutionExceptionHandler((e, _, _) -> failed(e));
+    line.getCommandSpec().usageMessage().footerHeading("%nExample:%n");
+    line.getSubcommands().values().stream()
+        .map(command -> command.getCommandSpec().usageMessage())
+        .filter(help -> help.footer().length > 0)
+        .forEach(help -> help.footerHeading("%nExample:%n").exitCodeListHeading("%nExit status:%n"));
     if (arguments.length == 0) {
       line.usage(System.err);
       return USAGE;
@@ -167,16 +169,14 @@ public final class GraderCommand {
         "Computes all results again, from the runs in OUT.",
         "Use it after you have changed the points in OUT/plan.json."
       },
-      footerHeading = EXAMPLE,
       footer = "  build/grade merge grading/marks",
-      exitCodeListHeading = STATUS,
       exitCodeList = {RunCommand.ALL, RunCommand.SOME, IS_UNUSABLE, RunCommand.MISSING})
   int merge(@Parameters(paramLabel = "OUT", description = OUT) Path path) throws IOException {
     OutFolder out = OutFolder.open(path);
     TestList testList = TestList.read();
     OutFolder.Facts facts = out.facts();
     Plan plan = out.plan(testList);
-    new UnknownIds(out, List.of()).notes(plan).forEach(System.err::println);
+    out.unknownIds(plan, List.of()).forEach(System.err::println);
     return new ComputedResults(new Marks(plan, testList, facts.kit(), facts.keyHash()), out)
         .merge();
   }
@@ -184,9 +184,7 @@ public final class GraderCommand {
   @Command(
       name = "export",
       description = "Writes the results for another program, such as Excel.",
-      footerHeading = EXAMPLE,
       footer = "  build/grade export excel grading/marks",
-      exitCodeListHeading = STATUS,
       exitCodeList = {IS_DONE, IS_UNUSABLE})
   int export(
       @Parameters(paramLabel = "FORMAT", description = "One of ${COMPLETION-CANDIDATES}.")
@@ -202,9 +200,7 @@ public final class GraderCommand {
   @Command(
       name = "diff",
       description = "Prints the differences between the results of two gradings.",
-      footerHeading = EXAMPLE,
       footer = "  build/grade diff grading/marks grading/marks-again",
-      exitCodeListHeading = STATUS,
       exitCodeList = {"0:no differences", "1:there are differences", IS_UNUSABLE})
   int diff(
       @Parameters(paramLabel = "OUT1", description = OUT) Path one,
@@ -221,9 +217,7 @@ public final class GraderCommand {
   @Command(
       name = "replay",
       description = {"Prints the command that repeats a run.", "It contains a hidden seed."},
-      footerHeading = EXAMPLE,
       footer = "  build/grade replay grading/marks ada TestBasic4A 17 --key grading/plan.json.key",
-      exitCodeListHeading = STATUS,
       exitCodeList = {IS_DONE, IS_UNUSABLE})
   int replay(
       @Parameters(paramLabel = "OUT", description = OUT) Path out,
@@ -244,9 +238,7 @@ public final class GraderCommand {
         "Their pages get the commands that repeat these failures. Use it after the deadline, and",
         "another name or key for the next plan."
       },
-      footerHeading = EXAMPLE,
       footer = "  build/grade reveal grading/marks --key grading/plan.json.key",
-      exitCodeListHeading = STATUS,
       exitCodeList = {IS_DONE, IS_UNUSABLE})
   int reveal(
       @Parameters(paramLabel = "OUT", description = OUT) Path out,

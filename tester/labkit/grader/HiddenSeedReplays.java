@@ -9,7 +9,7 @@ import labkit.grader.marks.ClassResults;
 import labkit.grader.marks.Plan;
 import labkit.grader.marks.Plan.RaftChoice;
 import labkit.grader.marks.ReplaysFile;
-import labkit.grader.marks.ReplaysFile.ReplayLine;
+import labkit.grader.marks.ReplaysFile.Replay;
 import labkit.grader.marks.ReplaysFile.Seed;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.TestList;
@@ -56,11 +56,11 @@ record HiddenSeedReplays(OutFolder out, Plan plan, TestList testList, SeedKey ke
   int reveal() throws IOException {
     ClassResults all = ClassResults.read(out.path());
     for (SubmissionResult result : all.results()) {
-      List<ReplayLine> lines = new ArrayList<>();
+      List<Replay> lines = new ArrayList<>();
       for (TestResult test : result.tests()) {
         for (FailureGroup failure : test.failures()) {
           String command = withSeed("", test.name(), failure.run());
-          lines.add(new ReplayLine(test.name(), failure.run(), Seed.REVEALED, command));
+          lines.add(new Replay(test.name(), failure.run(), Seed.REVEALED, command));
         }
       }
       new ReplaysFile(result.submission(), lines).write(all.folder(result));

@@ -1,5 +1,8 @@
 package labkit.grader;
 
+import java.util.ArrayList;
+import java.util.Set;
+import java.util.TreeSet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -120,6 +123,10 @@ record OutFolder(Path path) {
     return path.resolve(id);
   }
 
+  boolean has(String id) {
+    return Files.isDirectory(folder(id));
+  }
+
   /** The ids of all submissions that were taken in, sorted. */
   List<String> ids() throws IOException {
     return folders().stream()
@@ -157,6 +164,37 @@ record OutFolder(Path path) {
     System.err.printf(
         "no longer in the tables, as there is no submission: %s; the marks are in %s%n",
         names, left);
+  }
+
+  /**
+   * A line for each id to which a plan allows something, and that no submission has here or in the
+   * class. Else a mistyped id would have no effect, and nobody would notice.
+   */
+  List<String> unknownIds(Plan plan, Collection<String> ofClass) throws IOException {
+    Set<String> known = new TreeSet<>(ofClass);
+    known.addAll(ids());
+    List<String> notes = new ArrayList<>();
+    for (String named : new TreeSet<>(plan.allowed().keySet())) {
+      if (!known.contains(named)) {
+        String similar = String.join(" or ", similarIds(named, known));
+        notes.add(
+            "note: the plan allows something to %s, but there is no such submission%s"
+                .formatted(named, similar.isEmpty() ? "" : "; did you mean " + similar + "?"));
+      }
+    }
+    return notes;
+  }
+
+  /** The ids with other capital letters, or of students with this name. */
+  private List<String> similarIds(String named, Set<String> known) throws IOException {
+    List<String> similar = new ArrayList<>();
+    for (String id : known) {
+      String name = AboutFile.read(folder(id)).map(AboutFile::name).orElse(id);
+      if (id.equalsIgnoreCase(named) || name.equalsIgnoreCase(named)) {
+        similar.add(id);
+      }
+    }
+    return similar;
   }
 
   private List<Path> folders() throws IOException {

@@ -24,7 +24,6 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "plan",
     description = "Writes a first plan, whose tests, points and seeds you can edit.",
-    footerHeading = GraderCommand.EXAMPLE,
     footer = {
       "  build/grade plan --update --seeds 100  # more seeds; all else stays as it is in the plan",
       "  build/grade plan --labs 4              # Lab 4 alone",
@@ -32,7 +31,6 @@ import picocli.CommandLine.Spec;
       "  build/grade plan 3a.json --labs 3A     # a part of a lab",
       "  build/grade plan --labs backup         # a lab of your own"
     },
-    exitCodeListHeading = GraderCommand.STATUS,
     exitCodeList = {GraderCommand.IS_DONE, "2:the file exists already, or the command is wrong"})
 final class PlanCommand implements Callable<Integer> {
 

@@ -21,7 +21,7 @@ import labkit.grader.marks.DecidedRun.RunKey;
 import labkit.grader.marks.JsonFile.BrokenFileException;
 import labkit.grader.marks.Plan.RaftChoice;
 import labkit.grader.marks.ReplaysFile;
-import labkit.grader.marks.ReplaysFile.ReplayLine;
+import labkit.grader.marks.ReplaysFile.Replay;
 import labkit.grader.marks.ReplaysFile.Seed;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.TestResult;
@@ -48,7 +48,7 @@ final class PublicSeedSearch {
   private final Path folder;
 
   // Guarded by this.
-  private final List<ReplayLine> known = new ArrayList<>();
+  private final List<Replay> known = new ArrayList<>();
   private int testsLeft;
 
   private PublicSeedSearch(
@@ -125,7 +125,7 @@ final class PublicSeedSearch {
   }
 
   /** Writes the lines in the order of the tests, whichever was finished first. */
-  private synchronized void add(List<ReplayLine> found) throws IOException {
+  private synchronized void add(List<Replay> found) throws IOException {
     List<String> order = result.tests().stream().map(TestResult::name).toList();
     known.addAll(found);
     known.sort(Comparator.comparingInt(line -> order.indexOf(line.test())));
@@ -158,12 +158,12 @@ final class PublicSeedSearch {
    * Runs a test with one seed after another until each kind of its failures has occurred. Returns a
    * line for each kind, without a command if no seed shows it.
    */
-  private List<ReplayLine> find(TestResult test, SubmissionRunner runner) throws MachineException {
+  private List<Replay> find(TestResult test, SubmissionRunner runner) throws MachineException {
     Lab lab = settings.lab(test.name());
     String classPath = classPath(lab);
     GradingIdentity identity = settings.marks().identity(result.submission());
     Map<String, FailureGroup> wanted = new HashMap<>();
-    List<ReplayLine> lines = new ArrayList<>();
+    List<Replay> lines = new ArrayList<>();
     for (FailureGroup failure : test.failures()) {
       if (failure.kind().equals(DecidedRun.NOT_DETERMINISTIC)) {
         lines.add(line(test, failure, "")); // no seed shows it for sure
@@ -188,7 +188,7 @@ final class PublicSeedSearch {
     return lines;
   }
 
-  private static ReplayLine line(TestResult test, FailureGroup failure, String command) {
-    return new ReplayLine(test.name(), failure.run(), Seed.PUBLIC, command);
+  private static Replay line(TestResult test, FailureGroup failure, String command) {
+    return new Replay(test.name(), failure.run(), Seed.PUBLIC, command);
   }
 }

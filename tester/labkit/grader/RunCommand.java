@@ -29,14 +29,12 @@ import picocli.CommandLine.Option;
       "It writes the marks, a page about the class and a page for each student.",
       "You can stop it at any time: the same command continues."
     },
-    footerHeading = GraderCommand.EXAMPLE,
     footer = {
       "  build/grade run --submissions submissions",
       "  build/grade run --submissions submissions --only ada,bob",
       "",
       "make grade SUBMISSIONS=submissions does the same, but ends with 0 instead of 1."
     },
-    exitCodeListHeading = GraderCommand.STATUS,
     exitCodeList = {
       RunCommand.ALL,
       RunCommand.SOME,
@@ -51,13 +49,7 @@ final class RunCommand implements Callable<Integer> {
   static final String MISSING = "3:runs are missing; the same command continues";
 
   @Mixin private RunOptions options = new RunOptions();
-
-  @Option(
-      names = "--submissions",
-      paramLabel = "FOLDER",
-      required = true,
-      description = "A folder with a folder, zip or tar for each student (make: SUBMISSIONS).")
-  private Path submissions = Path.of("");
+  @Mixin private ClassOption submissions = new ClassOption();
 
   @Option(
       names = "--out",
@@ -88,15 +80,15 @@ final class RunCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     GradeVariables.notes().forEach(System.err::println);
-    List<String> all = ids(submissions, out);
-    List<String> ids = chosen(all);
     OutFolder before = new OutFolder(out);
+    List<String> all = submissions.ids(before);
+    List<String> ids = chosen(all);
     before.requireKnown(_ -> false); // many processes of a cluster may do this at once
     for (String id : ids) {
       before.requireKnownRuns(id);
     }
     GradingSettings settings = begin(ids);
-    List<Submission> chosen = read(ids, settings);
+    List<Submission> chosen = submissions.read(ids, settings);
     int jobs = options.jobs(settings.plan());
     Optional<Summary> graded = Grading.of(settings, chosen, jobs);
     settings.out().writeReports();
@@ -108,7 +100,7 @@ final class RunCommand implements Callable<Integer> {
       PublicSeedSearch.run(settings, chosen, publicSeeds, jobs);
       settings.out().writeReports();
     }
-    new UnknownIds(settings.out(), all).notes(settings.plan()).forEach(System.err::println);
+    settings.out().unknownIds(settings.plan(), all).forEach(System.err::println);
     System.out.println(graded.get().line());
     System.out.println("report: " + settings.out().report().toAbsolutePath().normalize());
     return status;
@@ -131,37 +123,6 @@ final class RunCommand implements Callable<Integer> {
     return settings;
   }
 
-  /** Reads the submissions with these ids: what the labs of the plan need of them. */
-  private List<Submission> read(List<String> ids, GradingSettings settings) throws IOException {
-    Map<String, Submission> all =
-        Submission.allIn(submissions, isStored(out), settings.labs()).stream()
-            .map(submission -> settings.kit().complete(submission, settings.plan().given()))
-            .collect(Collectors.toMap(Submission::id, submission -> submission));
-    return ids.stream().map(id -> Objects.requireNonNull(all.get(id), id)).toList();
-  }
-
-  /** The ids of a class, at least one. Those that have results in OUT are kept. */
-  static List<String> ids(Path folder, Path out) throws IOException {
-    if (!Files.exists(folder)) {
-      throw new UsageException("there is no folder " + folder);
-    }
-    List<String> all;
-    try {
-      all = Submission.ids(folder, isStored(out));
-    } catch (NotDirectoryException _) {
-      throw new UsageException(folder + " is neither a folder nor a zip");
-    }
-    if (all.isEmpty()) {
-      throw new UsageException("there is no submission in " + folder);
-    }
-    return all;
-  }
-
-  private static Predicate<String> isStored(Path out) {
-    OutFolder stored = new OutFolder(out);
-    return id -> Files.isDirectory(stored.folder(id));
-  }
-
   private List<String> chosen(List<String> all) {
     if (only.isEmpty()) {
       return all;
@@ -169,7 +130,7 @@ final class RunCommand implements Callable<Integer> {
     List<String> chosen = only.stream().flatMap(typed -> typedIds(typed, all)).distinct().toList();
     for (String id : chosen) {
       if (!all.contains(id)) {
-        throw new UsageException("there is no submission %s in %s".formatted(id, submissions));
+        throw new UsageException("there is no submission %s in %s".formatted(id, submissions.folder));
       }
     }
     return chosen;

@@ -31,22 +31,14 @@ import picocli.CommandLine.Option;
       "Writes scripts that grade a class on a Slurm cluster.",
       "It prints the command that starts them. All paths must be the same on all nodes."
     },
-    footerHeading = GraderCommand.EXAMPLE,
     footer = "  build/grade slurm --submissions submissions --out marks --cpus 4",
-    exitCodeListHeading = GraderCommand.STATUS,
     exitCodeList = {GraderCommand.IS_DONE, GraderCommand.IS_UNUSABLE})
 final class SlurmCommand implements Callable<Integer> {
 
   private static final List<String> SCRIPTS = List.of("submit.sh", "element.sh", "merge.sh");
 
   @Mixin private RunOptions options = new RunOptions();
-
-  @Option(
-      names = "--submissions",
-      paramLabel = "FOLDER",
-      required = true,
-      description = "A folder with a folder, zip or tar for each student (make: SUBMISSIONS).")
-  private Path submissions = Path.of("");
+  @Mixin private ClassOption submissions = new ClassOption();
 
   @Option(
       names = "--out",
@@ -81,8 +73,8 @@ final class SlurmCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    List<String> ids = RunCommand.ids(submissions, out);
     OutFolder results = new OutFolder(out);
+    List<String> ids = submissions.ids(results);
     results.requireKnown(_ -> true);
     TestList testList = TestList.read();
     Plan plan = options.plan(testList);
@@ -97,7 +89,7 @@ final class SlurmCommand implements Callable<Integer> {
     Map<String, Object> settings =
         Map.of(
             "KIT", Path.of("").toAbsolutePath(),
-            "SUBMISSIONS", submissions.toAbsolutePath(),
+            "SUBMISSIONS", submissions.folder.toAbsolutePath(),
             "PLAN", options.planFile.toAbsolutePath(),
             "KEY", options.keyFile().toAbsolutePath(),
             "ISOLATION", isolation,

@@ -28,11 +28,7 @@ public record AboutFile(String id, String name, List<String> allowed, List<Strin
 
   /** Reads the file in a submission's folder; empty if it is missing or broken. */
   public static Optional<AboutFile> read(Path folder) throws IOException {
-    try {
-      return Optional.of(JsonFile.read(folder.resolve(NAME), AboutFile.class));
-    } catch (BrokenFileException _) {
-      return Optional.empty();
-    }
+    return JsonFile.find(folder.resolve(NAME), AboutFile.class);
   }
 
   public void write(Path folder) throws IOException {

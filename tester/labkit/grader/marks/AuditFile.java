@@ -35,20 +35,10 @@ public record AuditFile(
    */
   public static AuditFile of(Path folder, SubmissionResult result, Isolation least)
       throws IOException {
-    AuditFile none = new AuditFile(result.submission(), result.kit(), least, List.of());
-    if (Files.notExists(folder.resolve(NAME))) {
-      return none;
-    }
-    try {
-      AuditFile read = JsonFile.read(folder.resolve(NAME), AuditFile.class);
-      boolean isOfThis =
-          read.submission.equals(result.submission())
-              && read.kit.equals(result.kit())
-              && read.isolation.compareTo(least) <= 0;
-      return isOfThis ? read : none;
-    } catch (BrokenFileException _) {
-      return none; // it will be written again
-    }
+    return JsonFile.find(folder.resolve(NAME), AuditFile.class)
+        .filter(read -> read.submission.equals(result.submission()))
+        .filter(read -> read.kit.equals(result.kit()) && read.isolation.isAtLeast(least))
+        .orElse(new AuditFile(result.submission(), result.kit(), least, List.of()));
   }
 
   /** The finding for a test; empty if it was not audited. */

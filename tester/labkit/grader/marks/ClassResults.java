@@ -1,5 +1,6 @@
 package labkit.grader.marks;
 
+import labkit.grader.marks.SubmissionResult.PartResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -55,6 +56,15 @@ public record ClassResults(Path out, List<SubmissionResult> results, List<Missin
           .sorted(Comparator.comparing(entry -> entry.getFileName().toString()))
           .toList();
     }
+  }
+
+  /** The names of the parts of all results. */
+  public List<String> parts() {
+    return results.stream()
+        .flatMap(result -> result.parts().stream())
+        .map(PartResult::name)
+        .distinct()
+        .toList();
   }
 
   /** What people should know of a submission; empty for results of earlier versions. */

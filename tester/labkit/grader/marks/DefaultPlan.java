@@ -1,5 +1,6 @@
 package labkit.grader.marks;
 
+import java.util.stream.Stream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
@@ -53,15 +54,10 @@ public final class DefaultPlan {
    * mistakes are known, it has as many as with {@link #SEEDS}.
    */
   public static Plan withNeededSeeds(Plan plan) {
-    return plan.with(
-        plan.name(),
-        plan.parts().stream()
-            .map(part ->
-                part.withSeeds(
-                    part.tests().stream().anyMatch(test -> TestPower.isMeasured(test.name()))
-                        ? DefaultPlan::neededSeeds
-                        : test -> seeds(test, SEEDS)))
-            .toList());
+    return plan.with(part ->
+        part.tests().stream().anyMatch(test -> TestPower.isMeasured(test.name()))
+            ? part.withSeeds(DefaultPlan::neededSeeds)
+            : part.withSeeds(test -> seeds(test, SEEDS)));
   }
 
   private static int neededSeeds(String test) {
@@ -90,22 +86,16 @@ public final class DefaultPlan {
 
   private static List<PlannedTest> tests(TestList testList, Part part, int seeds) {
     List<String> all = testList.tests(part);
-    Optional<CoursePart> ofCourse = CoursePart.named(part.name());
-    if (ofCourse.isEmpty()) {
+    if (CoursePart.named(part.name()).isEmpty()) {
       return all.stream().map(test -> test(test, POINTS, seeds)).toList();
     }
-    int seedsOfOthers = (int) Math.ceil(SEEDS_OF_OTHERS * seeds);
-    List<PlannedTest> tests = new ArrayList<>();
-    all.stream()
-        .filter(test -> !isOther(test))
-        .forEach(test -> tests.add(test(test, POINTS, seeds)));
-    all.stream()
-        .filter(DefaultPlan::isOwn)
-        .forEach(test -> tests.add(test(test, POINTS_OF_OTHERS, seedsOfOthers)));
-    KnownTest.tortureTests(part.name()).stream()
-        .filter(all::contains)
-        .forEach(test -> tests.add(test(test, POINTS_OF_OTHERS, seedsOfOthers)));
-    return tests;
+    return Stream.of(
+            all.stream().filter(test -> !isOther(test)),
+            all.stream().filter(DefaultPlan::isOwn),
+            KnownTest.tortureTests(part.name()).stream().filter(all::contains))
+        .flatMap(tests -> tests)
+        .map(test -> test(test, isOther(test) ? POINTS_OF_OTHERS : POINTS, seeds(test, seeds)))
+        .toList();
   }
 
   private static PlannedTest test(String name, double points, int seeds) {

@@ -24,9 +24,9 @@ import java.math.BigDecimal;
 public final class FileFormat {
 
   /** The highest number that this kit knows, which it writes. */
-  public static final int LATEST = 1;
+  private static final int LATEST = 1;
 
-  public static final String FIELD = "format";
+  private static final String FIELD = "format";
 
   /** How a line with the latest number begins. */
   static final String START = "{\"" + FIELD + "\":" + LATEST + ",";
@@ -47,31 +47,29 @@ public final class FileFormat {
   }
 
   /** Requires that this kit knows the format of a file or a line. */
-  public static void require(String place, JsonObject json) throws UnknownFormatException {
-    if (json.has(FIELD) && !isKnown(json.get(FIELD))) {
+  static void require(String place, JsonElement json) throws UnknownFormatException {
+    JsonElement number = json instanceof JsonObject object ? object.get(FIELD) : null;
+    if (number != null && !JsonShape.isWhole(number, 1, LATEST)) {
       throw new UnknownFormatException(
           "%s has format %s, but this kit knows formats up to %d only: use the newer kit that wrote it"
-              .formatted(place, PlainText.line(json.get(FIELD).toString(), 40), LATEST));
+              .formatted(place, PlainText.line(number.toString(), 40), LATEST));
     }
   }
 
-  private static boolean isKnown(JsonElement number) {
-    try {
-      int value =
-          number instanceof JsonPrimitive primitive && primitive.isNumber()
-              ? new BigDecimal(primitive.getAsString()).intValueExact()
-              : 0;
-      return 1 <= value && value <= LATEST;
-    } catch (ArithmeticException _) {
-      return false; // a fraction, or more than an int holds
+  /** Requires the same, and removes the number. */
+  static JsonElement unnumbered(String place, JsonElement json) throws UnknownFormatException {
+    require(place, json);
+    if (json instanceof JsonObject object) {
+      object.remove(FIELD);
     }
+    return json;
   }
 
-  /** A copy that begins with the latest number. */
-  public static JsonObject numbered(JsonObject json) {
+  /** A copy of an object that begins with the latest number. */
+  static JsonObject numbered(JsonElement json) {
     JsonObject numbered = new JsonObject();
     numbered.addProperty(FIELD, LATEST);
-    json.entrySet().forEach(field -> numbered.add(field.getKey(), field.getValue()));
+    json.getAsJsonObject().asMap().forEach(numbered::add);
     return numbered;
   }
 }

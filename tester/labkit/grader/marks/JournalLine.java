@@ -40,18 +40,12 @@ final class JournalLine {
     if (!parts.matches() || !parts.group(1).equals(ShortHash.of(parts.group(2)))) {
       throw new ParseException(damage(place, line), 0);
     }
-    try {
-      JsonElement run = JsonParser.parseString(parts.group(2));
-      JsonShape.check(run, DecidedRun.class);
-      return GSON.fromJson(run, DecidedRun.class);
-    } catch (IllegalArgumentException e) {
-      throw new UnknownFormatException(place + ": " + e.getMessage());
-    }
+    return JsonFile.convert(place, JsonParser.parseString(parts.group(2)), DecidedRun.class);
   }
 
   /** Another kit's line may look different, but it has the number of its format. */
   private static String damage(String place, String line) throws UnknownFormatException {
-    if (!(JsonFile.parse(line).orElse(null) instanceof JsonObject object)) {
+    if (!(JsonFile.parse(line) instanceof JsonObject object)) {
       return "is cut off or damaged";
     }
     FileFormat.require(place, object);

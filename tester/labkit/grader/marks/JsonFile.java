@@ -3,7 +3,7 @@ package labkit.grader.marks;
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
 import com.google.gson.JsonElement;
-import com.google.gson.JsonObject;
+import com.google.gson.JsonNull;
 import com.google.gson.JsonParseException;
 import com.google.gson.JsonParser;
 import com.google.gson.Strictness;
@@ -84,13 +84,11 @@ public final class JsonFile {
   // ---- Writing
 
   static void write(Path file, Record content) throws IOException {
-    writeText(
-        file, GSON.toJson(FileFormat.numbered(GSON.toJsonTree(content).getAsJsonObject())) + "\n");
+    writeText(file, GSON.toJson(FileFormat.numbered(GSON.toJsonTree(content))) + "\n");
   }
 
   public static void writeLine(Path file, Record content) throws IOException {
-    writeText(
-        file, LINE.toJson(FileFormat.numbered(LINE.toJsonTree(content).getAsJsonObject())) + "\n");
+    writeText(file, LINE.toJson(FileFormat.numbered(LINE.toJsonTree(content))) + "\n");
   }
 
   /**
@@ -122,20 +120,27 @@ public final class JsonFile {
 
   /** Reads a record. An unknown format, field or value is another error than a broken file. */
   public static <T extends Record> T read(Path file, Class<T> type) throws IOException {
-    JsonElement json = json(file);
-    if (json instanceof JsonObject object) {
-      FileFormat.require(file.toString(), object);
-      object.remove(FileFormat.FIELD);
+    return convert(file.toString(), FileFormat.unnumbered(file.toString(), json(file)), type);
+  }
+
+  /** Makes a record of JSON that has exactly its fields; {@code place} is where the JSON is from. */
+  static <T extends Record> T convert(String place, JsonElement json, Class<T> type)
+      throws UnknownFormatException {
+    List<String> problems = JsonShape.problems(json, type);
+    if (!problems.isEmpty()) {
+      throw new UnknownFormatException(place + ": " + firstLine(problems.getFirst()));
     }
     try {
-      JsonShape.check(json, type);
       return GSON.fromJson(json, type);
     } catch (RuntimeException e) {
       // Gson wraps exceptions from a record's constructor.
       Throwable cause = e.getCause() == null ? e : e.getCause();
-      String problem = String.valueOf(cause.getMessage()).lines().findFirst().orElse("unreadable");
-      throw new UnknownFormatException(file + ": " + problem);
+      throw new UnknownFormatException(place + ": " + firstLine(String.valueOf(cause.getMessage())));
     }
+  }
+
+  private static String firstLine(String problem) {
+    return problem.lines().findFirst().orElse("unreadable");
   }
 
   /** The same, but empty if the file is missing or broken. */
@@ -155,9 +160,7 @@ public final class JsonFile {
   /** Requires that this kit knows the format of a file. The file may be missing or broken. */
   public static void requireKnown(Path file) throws UnknownFormatException {
     try {
-      if (json(file) instanceof JsonObject object) {
-        FileFormat.require(file.toString(), object);
-      }
+      FileFormat.require(file.toString(), json(file));
     } catch (BrokenFileException _) {
       // It has no number.
     }
@@ -171,9 +174,8 @@ public final class JsonFile {
     int number = 0;
     for (String line : lines(file)) {
       number++;
-      if (!line.startsWith(FileFormat.START) // most lines need not be parsed
-          && parse(line).orElse(null) instanceof JsonObject object) {
-        FileFormat.require(file + ", line " + number, object);
+      if (!line.startsWith(FileFormat.START)) { // most lines need not be parsed
+        FileFormat.require(file + ", line " + number, parse(line));
       }
     }
   }
@@ -189,33 +191,42 @@ public final class JsonFile {
   }
 
   private static JsonElement json(Path file) throws BrokenFileException {
+    String problem;
     try {
       if (Files.size(file) > MOST_BYTES) {
-        throw new BrokenFileException(file, "it has more than %s bytes".formatted(MOST_BYTES));
+        problem = "it has more than %s bytes".formatted(MOST_BYTES);
+      } else {
+        JsonElement json = parse(Files.readString(file));
+        if (!json.isJsonNull()) {
+          return json;
+        }
+        problem = "it is no JSON, or only half of it";
       }
-      return parse(Files.readString(file))
-          .orElseThrow(() -> new BrokenFileException(file, "it is no JSON, or only half of it"));
-    } catch (BrokenFileException e) {
-      throw e;
     } catch (NoSuchFileException _) {
-      throw new BrokenFileException(file, "there is no such file");
+      problem = "there is no such file";
     } catch (CharacterCodingException _) {
-      throw new BrokenFileException(file, "this is no UTF-8 text");
+      problem = "this is no UTF-8 text";
     } catch (IOException e) {
-      throw new BrokenFileException(file, "it cannot be read: " + e.getMessage());
+      problem = "it cannot be read: " + e.getMessage();
+    }
+    throw new BrokenFileException(file, problem);
+  }
+
+  /** Parses a text; JSON's null if it is not exactly one JSON value. */
+  static JsonElement parse(String text) {
+    try {
+      return parseOrThrow(withoutByteOrderMark(text));
+    } catch (JsonParseException | IOException _) {
+      return JsonNull.INSTANCE;
     }
   }
 
-  /** Parses a text; empty if it is not exactly one JSON value. */
-  static Optional<JsonElement> parse(String text) {
-    try (JsonReader reader = new JsonReader(new StringReader(withoutByteOrderMark(text)))) {
-      reader.setStrictness(Strictness.STRICT);
-      JsonElement json = JsonParser.parseReader(reader);
-      return json.isJsonNull() || reader.peek() != JsonToken.END_DOCUMENT
-          ? Optional.empty()
-          : Optional.of(json);
-    } catch (JsonParseException | IOException _) {
-      return Optional.empty();
-    }
+  /** Parses exactly one JSON value. The message of the exception says where the text is wrong. */
+  static JsonElement parseOrThrow(String text) throws IOException {
+    JsonReader reader = new JsonReader(new StringReader(text));
+    reader.setStrictness(Strictness.STRICT);
+    JsonElement json = JsonParser.parseReader(reader);
+    JsonToken _ = reader.peek(); // throws if more text follows
+    return json;
   }
 }

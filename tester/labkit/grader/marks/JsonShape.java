@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * {@code @Nullable} may be missing. Gson itself would read any missing field as null or 0 and
  * ignore unknown ones.
  */
-public final class JsonShape {
+final class JsonShape {
 
   private static final Gson GSON = new Gson();
 
@@ -44,16 +44,10 @@ public final class JsonShape {
   private JsonShape() {}
 
   /** All differences between JSON and a record, a sentence with the path of the field each. */
-  public static List<String> problems(JsonElement json, Class<? extends Record> type) {
+  static List<String> problems(JsonElement json, Class<? extends Record> type) {
     JsonShape shape = new JsonShape();
     shape.check(json, type, "");
     return shape.problems;
-  }
-
-  /** Requires that JSON has the shape of a record. The exception has the first difference. */
-  static void check(JsonElement json, Class<? extends Record> type) {
-    List<String> problems = problems(json, type);
-    Validate.isTrue(problems.isEmpty(), "%s", problems.isEmpty() ? "" : problems.getFirst());
   }
 
   private void check(JsonElement json, Type type, String path) {
@@ -63,10 +57,9 @@ public final class JsonShape {
       checkList(json, list.getActualTypeArguments()[0], path);
     } else if (type == OptionalDouble.class) {
       require(json.isJsonNull() || isNumber(json), path, "must be a number");
-    } else if (type == int.class) {
-      require(isWhole(json, Integer.MAX_VALUE), path, "must be a whole number, at least 0");
-    } else if (type == long.class) {
-      require(isWhole(json, Long.MAX_VALUE), path, "must be a whole number, at least 0");
+    } else if (type == int.class || type == long.class) {
+      long most = type == int.class ? Integer.MAX_VALUE : Long.MAX_VALUE;
+      require(isWhole(json, 0, most), path, "must be a whole number, at least 0");
     } else if (type == double.class || type == Double.class) {
       require(isNumber(json), path, "must be a number");
     } else if (type == String.class) {
@@ -118,14 +111,8 @@ public final class JsonShape {
       return;
     }
     for (int i = 0; i < array.size(); i++) {
-      boolean hasName =
-          array.get(i) instanceof JsonObject object
-              && object.has("name")
-              && isText(object.get("name"));
-      String name =
-          hasName
-              ? PlainText.line(array.get(i).getAsJsonObject().get("name").getAsString(), 40)
-              : String.valueOf(i);
+      JsonElement own = array.get(i) instanceof JsonObject object ? object.get("name") : null;
+      String name = own != null && isText(own) ? PlainText.line(own.getAsString(), 40) : String.valueOf(i);
       check(array.get(i), element, path + "[" + name + "]");
     }
   }
@@ -140,10 +127,10 @@ public final class JsonShape {
         && Double.isFinite(primitive.getAsDouble());
   }
 
-  private static boolean isWhole(JsonElement json, long most) {
+  static boolean isWhole(JsonElement json, long least, long most) {
     try {
       long value = isNumber(json) ? new BigDecimal(json.getAsString()).longValueExact() : -1;
-      return 0 <= value && value <= most;
+      return least <= value && value <= most;
     } catch (ArithmeticException _) {
       return false; // a fraction, or more than a long holds
     }

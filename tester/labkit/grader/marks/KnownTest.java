@@ -26,14 +26,14 @@ record KnownTest(Pattern name, Map<String, String> facts) {
   private static final Pattern LINE =
       Pattern.compile("[\\w*]+(?= )(?: in \\w+)?(?: floor [0-9.]+)?(?: after \\w+)?");
 
-  private static final List<KnownTest> ALL = read();
+  private static final List<KnownTest> ALL = lines(FILE).stream().map(KnownTest::parse).toList();
 
-  private static List<KnownTest> read() {
-    try (InputStream file = KnownTest.class.getResourceAsStream(FILE)) {
+  /** The lines of a table in this package, without comments. */
+  static List<String> lines(String table) {
+    try (InputStream file = KnownTest.class.getResourceAsStream(table)) {
       return new String(Objects.requireNonNull(file).readAllBytes(), UTF_8)
           .lines()
           .filter(line -> !line.isEmpty() && !line.startsWith("#"))
-          .map(KnownTest::parse)
           .toList();
     } catch (IOException e) {
       throw new UncheckedIOException(e);

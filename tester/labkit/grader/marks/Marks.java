@@ -1,5 +1,6 @@
 package labkit.grader.marks;
 
+import labkit.grader.marks.SubmissionResult.PlanId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -86,7 +87,7 @@ public record Marks(Plan plan, TestList testList, String kit, String key) {
         intake.id(),
         intake.submission(),
         kit,
-        new SubmissionResult.Plan(plan.name(), plan.hash()),
+        new PlanId(plan.name(), plan.hash()),
         key,
         journal.isolation().orElse(plan.isolation()),
         status,

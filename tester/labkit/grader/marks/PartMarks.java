@@ -1,5 +1,6 @@
 package labkit.grader.marks;
 
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -10,7 +11,7 @@ import labkit.grader.marks.Plan.LabPart;
 import labkit.grader.marks.Plan.PlannedTest;
 import labkit.grader.marks.SubmissionResult.PartResult;
 
-/** Computes the points of parts from those of their tests. */
+/** Computes the points of parts from those of their tests, and explains them to students. */
 final class PartMarks {
 
   private final Plan plan;
@@ -105,33 +106,40 @@ final class PartMarks {
   private PartResult result(
       LabPart part, List<PlannedTest> own, List<PlannedTest> counted, boolean hasPassed) {
     double of = Marks.rounded(part.of());
-    PointsInWords words = new PointsInWords(part.name());
-    part.tests().stream().filter(this::isAllowed).forEach(test -> words.allowed(test.name()));
-    part.tests()
-        .forEach(test ->
-            result(test)
-                .whyItDoesNotApply()
-                .ifPresent(why -> words.doesNotApply(test.name(), why)));
+    List<String> why = whyTestsDoNotCount(part);
     if (own.isEmpty()) { // nothing else shows what the part is worth
-      return new PartResult(part.name(), of, of, words.text());
+      return new PartResult(part.name(), of, of, String.join(" ", why));
     }
-    double earned = points(counted);
-    if (counted.size() < own.size() && points(own) > 0) {
-      words.notCounted(own.size() - counted.size());
+    int excused = own.size() - counted.size();
+    if (excused > 0 && points(own) > 0) {
+      why.add(
+          "%d of its tests %s not count, because mistakes of an earlier part fail %s, too."
+              .formatted(excused, excused == 1 ? "does" : "do", excused == 1 ? "it" : "them"));
     } else if (!hasPassed && own.stream().anyMatch(this::isOfEarlierMistake)) {
-      words.allCounted();
+      why.add(
+          "Mistakes of an earlier part may fail its tests, too; they count, as nothing is left without them.");
     }
-    double most = most(counted);
-    double floor = floor(part, counted);
     double left = hasPassed ? 1 : part.leftWithFailures();
-    // Without floors and tests that do not count, this is the sum of the points of its tests.
-    boolean isSum = most == of && floor == 0;
-    double share = isSum ? earned : (earned - floor) / (most - floor) * of;
-    double points = earned <= floor ? 0 : Math.min(Marks.rounded(share * left), of);
-    if (earned > 0 && (points == 0 || (!hasPassed && (floor > 0 || left < 1)))) {
-      words.calculation(earned, most, floor, of, left, points);
+    Calculation sum = new Calculation(points(counted), most(counted), floor(part, counted), of, left);
+    if (sum.earned > 0 && (sum.points() == 0 || (!hasPassed && (sum.floor > 0 || left < 1)))) {
+      why.addAll(sum.inWords(part.name()));
     }
-    return new PartResult(part.name(), points, of, words.text());
+    return new PartResult(part.name(), sum.points(), of, String.join(" ", why));
+  }
+
+  private List<String> whyTestsDoNotCount(LabPart part) {
+    List<String> why = new ArrayList<>();
+    for (PlannedTest test : part.tests()) {
+      if (isAllowed(test)) {
+        why.add(test.name() + " does not count for this submission: the teacher has allowed it.");
+      }
+    }
+    for (PlannedTest test : part.tests()) {
+      result(test)
+          .whyItDoesNotApply()
+          .ifPresent(reason -> why.add("%s does not count: %s.".formatted(test.name(), reason)));
+    }
+    return why;
   }
 
   private static double most(List<PlannedTest> counted) {
@@ -148,5 +156,56 @@ final class PartMarks {
   /** The points of tests without those that a solution without this part earns. */
   private static double worth(LabPart part, List<PlannedTest> counted) {
     return most(counted) - floor(part, counted);
+  }
+
+  /**
+   * How the points of a part follow from those of its tests that count.
+   *
+   * @param earned what the tests earn, of {@code most}
+   * @param floor what they earn without this part
+   * @param of the maximum of the part's points
+   * @param left the share that failed runs leave
+   */
+  private record Calculation(double earned, double most, double floor, double of, double left) {
+
+    /** Without floors and tests that do not count, the points are those of the tests. */
+    private boolean isSum() {
+      return floor == 0 && most == of;
+    }
+
+    double points() {
+      double share = isSum() ? earned : (earned - floor) / (most - floor) * of;
+      return earned <= floor ? 0 : Math.min(Marks.rounded(share * left), of);
+    }
+
+    List<String> inWords(String part) {
+      List<String> words = new ArrayList<>();
+      words.add("Its tests earn %s of %s points.".formatted(text(earned), text(most)));
+      if (floor > 0) {
+        String without = "A solution without %s earns %s".formatted(part, text(floor));
+        words.add(
+            points() == 0
+                ? without + ", so they do not count."
+                : "%s of them, too, which do not count: %s of %s are left."
+                    .formatted(without, text(earned - floor), text(most - floor)));
+      }
+      if (points() == 0) {
+        return words;
+      }
+      String product =
+          isSum()
+              ? text(earned)
+              : "%s / %s × %s".formatted(text(earned - floor), text(most - floor), text(of));
+      if (left < 1) {
+        words.add("Failed runs cost %s %% of that.".formatted(text(100 * (1 - left))));
+        product += " × " + text(left);
+      }
+      words.add("So %s has %s = %s points.".formatted(part, product, text(points())));
+      return words;
+    }
+
+    private static String text(double number) {
+      return PlainText.number(number, 2);
+    }
   }
 }

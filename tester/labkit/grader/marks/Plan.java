@@ -287,9 +287,10 @@ public record Plan(
     return parts.stream().mapToDouble(LabPart::of).sum();
   }
 
-  /** The same settings for other parts. */
-  public Plan with(String itsName, List<LabPart> itsParts) {
-    return new Plan(itsName, raft, isolation, audit, limits, stops, itsParts, allowed, given);
+  /** The plan with other parts, each made from one of its own. */
+  Plan with(UnaryOperator<LabPart> change) {
+    List<LabPart> changed = parts.stream().map(change).toList();
+    return new Plan(name, raft, isolation, audit, limits, stops, changed, allowed, given);
   }
 
   /**
@@ -308,33 +309,20 @@ public record Plan(
 
   /** The plan in which each test has as many seeds as in a default plan with this number. */
   public Plan withSeeds(int seeds) {
-    return with(
-        name,
-        parts.stream()
-            .map(part -> part.withSeeds(test -> DefaultPlan.seeds(test, seeds)))
-            .toList());
-  }
-
-  /** The plan with new floors. Tests that are not in the map keep theirs. */
-  public Plan withFloors(Map<String, Double> floors) {
-    return with(name, parts.stream().map(part -> withFloors(part, floors)).toList());
+    return with(part -> part.withSeeds(test -> DefaultPlan.seeds(test, seeds)));
   }
 
   /**
-   * In a part with the field {@code withFailures}, a floor is never lowered: the skeleton passes
-   * less than a solution without just this part.
+   * The plan with new floors. Tests that are not in the map keep theirs. In a part with the field
+   * {@code withFailures}, a floor is never lowered: the skeleton passes less than a solution without
+   * just this part.
    */
-  private static LabPart withFloors(LabPart part, Map<String, Double> floors) {
-    return part.with(test ->
-        new PlannedTest(
-            test.name(),
-            test.points(),
-            test.seeds(),
-            floor(part, test, floors.getOrDefault(test.name(), test.floor())),
-            test.after()));
-  }
-
-  private static double floor(LabPart part, PlannedTest test, double measured) {
-    return part.withFailures() == null ? measured : Math.max(test.floor(), measured);
+  public Plan withFloors(Map<String, Double> floors) {
+    return with(part ->
+        part.with(test -> {
+          double measured = floors.getOrDefault(test.name, test.floor);
+          double floor = part.withFailures == null ? measured : Math.max(test.floor, measured);
+          return new PlannedTest(test.name, test.points, test.seeds, floor, test.after);
+        }));
   }
 }

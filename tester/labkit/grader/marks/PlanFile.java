@@ -49,8 +49,7 @@ public final class PlanFile {
   }
 
   public static void write(Path file, Plan plan) throws IOException {
-    JsonObject json = FileFormat.numbered(plan.json());
-    JsonFile.writeText(file, PlanText.of(json) + "\n");
+    JsonFile.writeText(file, PlanText.of(FileFormat.numbered(plan.json())) + "\n");
   }
 
   // ---- Reading
@@ -61,11 +60,9 @@ public final class PlanFile {
    * @throws UsageException with all errors of the plan, a line each
    */
   public static Plan read(Path file, TestList testList) throws UnknownFormatException {
-    if (!(parse(file) instanceof JsonObject json)) {
+    if (!(FileFormat.unnumbered(file.toString(), parse(file)) instanceof JsonObject json)) {
       throw new UsageException(file + " is no plan: it is not an object in braces");
     }
-    FileFormat.require(file.toString(), json);
-    json.remove(FileFormat.FIELD);
     addDefaults(json);
     requireNone(file, JsonShape.problems(json, Plan.class));
     Plan plan = GSON.fromJson(json, Plan.class);
@@ -82,13 +79,8 @@ public final class PlanFile {
 
   private static JsonElement parse(Path file) {
     String text = text(file);
-    try (JsonReader reader = new JsonReader(new StringReader(text))) {
-      reader.setStrictness(Strictness.STRICT);
-      JsonElement json = JsonParser.parseReader(reader);
-      if (reader.peek() != JsonToken.END_DOCUMENT) {
-        throw new UsageException(file + ": there is more text after the end of the plan");
-      }
-      return json;
+    try {
+      return JsonFile.parseOrThrow(text);
     } catch (JsonParseException | IOException e) {
       String message = String.valueOf(e.getMessage());
       throw new UsageException(file + ", " + JsonMistake.describe(text, message));
@@ -131,6 +123,7 @@ public final class PlanFile {
     });
   }
 
+  /** The objects in a list that is a field; none if it is something else. */
   private static List<JsonObject> objects(JsonObject json, String name) {
     return json.get(name) instanceof JsonArray array
         ? array.asList().stream()

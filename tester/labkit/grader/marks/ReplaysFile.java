@@ -12,7 +12,7 @@ import labkit.grader.marks.TestResult.FailureGroup;
  * {@code replays.json} beside a result: commands that repeat failures for a student. They have a
  * file of their own because they are added later and do not change the result.
  */
-public record ReplaysFile(String submission, List<ReplayLine> lines) {
+public record ReplaysFile(String submission, List<Replay> lines) {
 
   public static final String NAME = "replays.json";
 
@@ -28,7 +28,7 @@ public record ReplaysFile(String submission, List<ReplayLine> lines) {
    * @param run the run of its {@link FailureGroup}
    * @param line the command to type; empty if none was found
    */
-  public record ReplayLine(String test, int run, Seed seed, String line) {
+  public record Replay(String test, int run, Seed seed, String line) {
 
     private boolean isOf(String itsTest, FailureGroup failure) {
       return run == failure.run() && test.equals(itsTest);
@@ -46,7 +46,7 @@ public record ReplaysFile(String submission, List<ReplayLine> lines) {
   }
 
   /** The command for a failure of a test. */
-  public Optional<ReplayLine> of(String test, FailureGroup failure) {
+  public Optional<Replay> of(String test, FailureGroup failure) {
     return lines.stream()
         .filter(line -> line.isOf(test, failure) && !line.line().isEmpty())
         .findFirst();

@@ -33,11 +33,7 @@ public record StudentsFile(List<Student> students) {
 
   /** Reads the file in a submission's folder; without students if it is missing or broken. */
   public static StudentsFile read(Path folder) throws IOException {
-    try {
-      return JsonFile.read(folder.resolve(NAME), StudentsFile.class);
-    } catch (BrokenFileException _) {
-      return new StudentsFile(List.of());
-    }
+    return JsonFile.find(folder.resolve(NAME), StudentsFile.class).orElse(new StudentsFile(List.of()));
   }
 
   /** Writes the file if the system tells more than names. */

@@ -24,7 +24,7 @@ public record SubmissionResult(
     String id,
     String submission,
     String kit,
-    Plan plan,
+    PlanId plan,
     String keyHash,
     Isolation isolation,
     Status status,
@@ -95,8 +95,7 @@ public record SubmissionResult(
 
   /** The same mark, while runs for a newer plan are missing. */
   public SubmissionResult ofEarlierPlan() {
-    List<String> sentences = Stream.concat(why.stream(), Stream.of(OF_EARLIER_PLAN)).toList();
-    return isOfEarlierPlan() ? this : with(status, sentences, points, audit, cost);
+    return isOfEarlierPlan() ? this : withNote(OF_EARLIER_PLAN);
   }
 
   /** Whether its mark is that of an earlier plan than the class has now. */
@@ -127,7 +126,13 @@ public record SubmissionResult(
         itsCost);
   }
 
-  public record Plan(String name, String hash) {}
+  public record PlanId(String name, String hash) {
+
+    /** Both in one text, as tables have them. */
+    public String label() {
+      return name + " " + hash;
+    }
+  }
 
   /**
    * A part of a lab, such as 4A.

@@ -34,19 +34,7 @@ public record TestPower(String test, int failed, int runs, String mistake) {
 
   private static final class Known {
 
-    private static final List<TestPower> ALL = read();
-
-    private static List<TestPower> read() {
-      try (InputStream file = TestPower.class.getResourceAsStream(FILE)) {
-        return new String(Objects.requireNonNull(file).readAllBytes(), UTF_8)
-            .lines()
-            .filter(line -> !line.startsWith("#"))
-            .map(TestPower::parse)
-            .toList();
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
-      }
-    }
+    private static final List<TestPower> ALL = KnownTest.lines(FILE).stream().map(TestPower::parse).toList();
   }
 
   private static TestPower parse(String line) {

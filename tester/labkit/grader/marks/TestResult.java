@@ -91,6 +91,11 @@ public record TestResult(
     return failures.stream().mapToInt(FailureGroup::count).sum();
   }
 
+  /** The seeds that were left out. */
+  public int notRun() {
+    return seeds - passed - failed();
+  }
+
   /** The share of seeds that passed; 0 if there was none. */
   public double rate() {
     return seeds == 0 ? 0 : (double) passed / seeds;

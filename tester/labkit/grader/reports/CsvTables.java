@@ -67,7 +67,7 @@ final class CsvTables {
             text(String.join(" ", result.why())),
             text(result.submission()),
             text(result.kit()),
-            text(result.plan().name() + " " + result.plan().hash()),
+            text(result.plan().label()),
             text(result.keyHash())));
     return line;
   }

@@ -74,7 +74,7 @@ final class GradescopeOutput {
     Map<String, String> data = new LinkedHashMap<>();
     data.put("submission", result.submission());
     data.put("kit", result.kit());
-    data.put("plan", result.plan().name() + " " + result.plan().hash());
+    data.put("plan", result.plan().label());
     data.put("key", result.keyHash());
     data.put("isolation", result.isolation().name());
     data.put("audit", result.audit().verdict().name());

@@ -71,7 +71,7 @@ class EarlierGradingTest {
             allowed,
             List.of());
     String unknown = "note: the plan allows something to %s, but there is no such submission";
-    assertThat(new UnknownIds(out, List.of("s03")).notes(plan))
+    assertThat(out.unknownIds(plan, List.of("s03")))
         .containsExactly(
             unknown.formatted("Müller, Ada") + "; did you mean s02?",
             unknown.formatted("S01") + "; did you mean s01?",

@@ -212,7 +212,7 @@ class ResultFileTest {
   void replayLinesAreThoseOfTheSameFilesOnly() throws IOException {
     SubmissionResult result = SubmissionResult.read(folder);
     assertThat(ReplaysFile.read(folder, result)).isEqualTo(ReplaysFile.NONE);
-    var line = new ReplaysFile.ReplayLine("TestBasic4A", 17, ReplaysFile.Seed.PUBLIC, "make ...");
+    var line = new ReplaysFile.Replay("TestBasic4A", 17, ReplaysFile.Seed.PUBLIC, "make ...");
     new ReplaysFile("5a5a", List.of(line)).write(folder);
     assertThat(ReplaysFile.read(folder, result).of("TestBasic4A", failure(2, 17))).contains(line);
     assertThat(ReplaysFile.read(folder, result).of("TestBasic4A", failure(2, 18))).isEmpty();

@@ -1,5 +1,6 @@
 package labkit.grader.marks;
 
+import labkit.grader.marks.SubmissionResult.PlanId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -179,7 +180,7 @@ public final class SampleClass {
         id,
         "5ub" + Integer.toHexString(id.hashCode()),
         "k17",
-        new SubmissionResult.Plan("lab3", "p1a4"),
+        new PlanId("lab3", "p1a4"),
         "ke7",
         Isolation.BOX,
         status,

@@ -1,5 +1,6 @@
 package labkit.grader.marks;
 
+import labkit.grader.marks.SubmissionResult.PlanId;
 import java.util.List;
 import java.util.OptionalDouble;
 import labkit.grader.marks.SubmissionResult.PartResult;
@@ -24,7 +25,7 @@ final class Samples {
         id,
         "5a5a",
         "k1",
-        new SubmissionResult.Plan("lab4", "p1"),
+        new PlanId("lab4", "p1"),
         "key1",
         Isolation.BOX,
         SubmissionResult.Status.GRADED,

@@ -2,6 +2,7 @@ package labkit.grader.reports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import labkit.grader.marks.SubmissionResult.PlanId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -43,7 +44,7 @@ class ClassCodeTest {
             "ada",
             "files",
             "kit",
-            new SubmissionResult.Plan("lab4", "plan"),
+            new PlanId("lab4", "plan"),
             "key",
             Isolation.NONE,
             Status.GRADED,

@@ -146,7 +146,7 @@ class ClassReportTest {
     String line = "make SIM=1 SEED=7 RUN=\"-run '^TestRejoin3B$'\" raft1";
     new ReplaysFile(
             hal.submission(),
-            List.of(new ReplaysFile.ReplayLine("TestRejoin3B", 17, ReplaysFile.Seed.PUBLIC, line)))
+            List.of(new ReplaysFile.Replay("TestRejoin3B", 17, ReplaysFile.Seed.PUBLIC, line)))
         .write(out.resolve("hal"));
     ClassReport.write(out);
     String escaped = "make SIM=1 SEED=7 RUN=&quot;-run &#39;^TestRejoin3B$&#39;&quot; raft1";
@@ -174,7 +174,7 @@ class ClassReportTest {
     new ReplaysFile(
             hal.submission(),
             List.of(
-                new ReplaysFile.ReplayLine(
+                new ReplaysFile.Replay(
                     "TestBasic4A", failure.run(), ReplaysFile.Seed.PUBLIC, line)))
         .write(out.resolve("hal"));
     ClassResults all = ClassResults.read(out);
