@@ -32,17 +32,15 @@ class ClassFormsTest extends GradingSteps {
   @ParameterizedTest
   @ValueSource(strings = {"C", "en_US.UTF-8", "tr_TR.UTF-8"})
   void allFormsHaveTheSameIdsAndMarksInEachLocale(String locale) throws Exception {
-    Files.writeString(folder.resolve("plan.json"), TINY);
+    writePlan(TINY);
     ClassForms.write(submissions, raft());
 
-    Said said =
-        GradeCommand.runWith(Map.of("LC_ALL", locale), folder, with("run", "--public-seeds", "0"));
+    Said said = GradeCommand.runWith(Map.of("LC_ALL", locale), folder, arguments(out, 0));
 
     assertThat(said.status()).as(said.err() + said.out()).isZero();
     assertThat(points())
         .containsOnlyKeys(ClassForms.NAMES.keySet())
         .allSatisfy((_, points) -> assertThat(points).isEqualTo(4));
-    Path out = out("none");
     assertThat(out.resolve("submissions.csv")).content().contains(ClassForms.NAMES.values());
     assertThat(out.resolve("report.html")).content().contains("李伟 (student_1234503)");
     assertThat(grade("export", "excel", out.toString()).status()).isZero();
@@ -64,7 +62,7 @@ class ClassFormsTest extends GradingSteps {
   }
 
   private Map<String, Double> points() throws IOException {
-    return ClassResults.read(out("none")).results().stream()
+    return ClassResults.read(out).results().stream()
         .collect(
             Collectors.toMap(
                 SubmissionResult::id, result -> result.points().orElse(-1), (one, _) -> one));

@@ -3,20 +3,20 @@ package labkit.grader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
+import labkit.grader.GradeCommand.Said;
 import labkit.grader.OutFolder.Facts;
 import labkit.grader.marks.AboutFile;
 import labkit.grader.marks.DefaultPlan;
 import labkit.grader.marks.IntakeFile;
 import labkit.grader.marks.Plan;
+import labkit.grader.marks.Samples;
 import labkit.grader.marks.SubmissionResult.Status;
 import labkit.grader.marks.TestList;
 import labkit.runner.UsageException;
@@ -28,6 +28,7 @@ import org.junit.jupiter.api.parallel.Resources;
 
 /** To grade some submissions again changes nothing for the others. */
 @ResourceLock(Resources.SYSTEM_ERR)
+@ResourceLock(Resources.SYSTEM_OUT)
 class EarlierGradingTest {
 
   private static final Facts FACTS = new Facts("kit", "key");
@@ -59,17 +60,7 @@ class EarlierGradingTest {
     for (String id : List.of("S01", "Müller, Ada", "s02", "s03", "s04")) {
       allowed.put(id, List.of("TestBasic4A"));
     }
-    Plan plan =
-        new Plan(
-            named.name(),
-            named.raft(),
-            named.isolation(),
-            named.audit(),
-            named.limits(),
-            named.stops(),
-            named.parts(),
-            allowed,
-            List.of());
+    Plan plan = Samples.allowing(named, allowed);
     String unknown = "note: the plan allows something to %s, but there is no such submission";
     assertThat(out.unknownIds(plan, List.of("s03")))
         .containsExactly(
@@ -80,17 +71,15 @@ class EarlierGradingTest {
 
   private record Chosen(Plan plan, String printed) {}
 
-  private Chosen plan(Facts facts, String... chosen) throws IOException {
-    PrintStream before = System.err;
-    ByteArrayOutputStream printed = new ByteArrayOutputStream();
-    System.setErr(new PrintStream(printed, true, StandardCharsets.UTF_8));
-    try {
-      Plan plan =
-          EarlierGrading.of(out, Set.of(chosen)).plan(named, Path.of("my.json"), facts, testList);
-      return new Chosen(plan, printed.toString(StandardCharsets.UTF_8));
-    } finally {
-      System.setErr(before);
-    }
+  private Chosen plan(Facts facts, String... chosen) throws Exception {
+    EarlierGrading earlier = EarlierGrading.of(out, Set.of(chosen));
+    List<Plan> plan = new ArrayList<>();
+    Said said =
+        GradeCommand.printedBy(() -> {
+          plan.add(earlier.plan(named, Path.of("my.json"), facts, testList));
+          return 0;
+        });
+    return new Chosen(plan.getFirst(), said.err());
   }
 
   @Test

@@ -1,76 +1,66 @@
 package labkit.grader;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
+import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import labkit.runner.ChildProcess;
+import org.apache.commons.lang3.StringUtils;
 
-/** Runs the grader as a process, with the kit that make has built. */
+/** Runs the grader, with the kit that make has built, and the scripts around it. */
 public final class GradeCommand {
 
   /** The output, errors and exit status of a command. */
-  public record Said(String out, String err, int status) {}
+  public record Said(String out, String err, int status) {
+
+    /** The errors, the output and the status in one text. */
+    String all() {
+      return err + out + "status " + status;
+    }
+  }
 
   private GradeCommand() {}
 
+  /** Runs the grader as a process. Its output is stored in the folder. */
   public static Said run(Path folder, String... arguments)
       throws IOException, InterruptedException {
-    return run(folder, "", arguments);
+    return run(process("", arguments), folder);
   }
 
   /** The same with more variables in the environment. */
   static Said runWith(Map<String, String> variables, Path folder, String... arguments)
       throws IOException, InterruptedException {
+    ProcessBuilder builder = process("", arguments);
+    builder.environment().putAll(variables);
+    return run(builder, folder);
+  }
+
+  public static Said run(ProcessBuilder grader, Path folder)
+      throws IOException, InterruptedException {
     Path out = Files.createTempFile(folder, "out", "");
     Path err = Files.createTempFile(folder, "err", "");
-    ProcessBuilder builder = command("", arguments);
-    builder.environment().putAll(variables);
-    int status = builder.redirectOutput(out.toFile()).redirectError(err.toFile()).start().waitFor();
+    int status = grader.redirectOutput(out.toFile()).redirectError(err.toFile()).start().waitFor();
     return new Said(Files.readString(out), Files.readString(err), status);
   }
 
   /**
-   * The same with classes in place of the kit's.
+   * The process of the grader.
    *
-   * @param instead where they are, with the separator of a class path behind it; or nothing
+   * @param instead classes in place of the kit's, with the separator of a class path; or nothing
    */
-  public static Said run(Path folder, String instead, String[] arguments)
-      throws IOException, InterruptedException {
-    Path out = Files.createTempFile(folder, "out", "");
-    Path err = Files.createTempFile(folder, "err", "");
-    Process process = start(out, err, instead, arguments);
-    int status = process.waitFor();
-    return new Said(Files.readString(out), Files.readString(err), status);
-  }
-
-  static Process start(Path out, Path err, String... arguments) throws IOException {
-    return start(out, err, "", arguments);
-  }
-
-  private static Process start(Path out, Path err, String instead, String[] arguments)
-      throws IOException {
-    return command(instead, arguments)
-        .redirectOutput(out.toFile())
-        .redirectError(err.toFile())
-        .start();
-  }
-
-  private static ProcessBuilder command(String instead, String[] arguments) throws IOException {
-    String jars;
-    try (Stream<String> lines = Files.lines(Path.of("target", "env.mk"), StandardCharsets.UTF_8)) {
-      String head = "JARS := ";
-      jars =
-          lines
-              .filter(line -> line.startsWith(head))
-              .map(line -> line.substring(head.length()))
-              .findFirst()
-              .orElseThrow();
-    }
+  public static ProcessBuilder process(String instead, String... arguments) throws IOException {
+    String jars =
+        StringUtils.substringBetween(
+            Files.readString(Path.of("target", "env.mk")), "JARS := ", "\n");
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
@@ -80,5 +70,50 @@ public final class GradeCommand {
     ProcessBuilder builder = ChildProcess.of(command);
     List.of("GRADE_FROM", "GRADE_BY", "GRADE_TYPED").forEach(builder.environment()::remove);
     return builder;
+  }
+
+  /** Runs the grader in this JVM. The test must lock the standard output and error. */
+  static Said runHere(String... arguments) throws Exception {
+    return printedBy(() -> GraderCommand.run(arguments));
+  }
+
+  /** What some code prints, and the status that it returns. */
+  static Said printedBy(Callable<Integer> code) throws Exception {
+    PrintStream output = System.out;
+    PrintStream errors = System.err;
+    ByteArrayOutputStream out = new ByteArrayOutputStream();
+    ByteArrayOutputStream err = new ByteArrayOutputStream();
+    System.setOut(new PrintStream(out, true, UTF_8));
+    System.setErr(new PrintStream(err, true, UTF_8));
+    try {
+      int status = code.call();
+      return new Said(out.toString(UTF_8), err.toString(UTF_8), status);
+    } finally {
+      System.setOut(output);
+      System.setErr(errors);
+    }
+  }
+
+  /** Runs another command. Returns its output with errors, and its status. */
+  public static String shell(Map<String, String> environment, String... command)
+      throws IOException, InterruptedException {
+    ProcessBuilder builder = ChildProcess.of(List.of(command)).redirectErrorStream(true);
+    builder.environment().putAll(environment);
+    Process process = builder.start();
+    process.getOutputStream().close();
+    return new String(process.getInputStream().readAllBytes(), UTF_8)
+        + "status "
+        + process.waitFor();
+  }
+
+  /** Copies a file, or the files of a folder. The copies can be changed. */
+  public static void copy(Path from, Path to) throws IOException {
+    try (Stream<Path> files = Files.walk(from)) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        Path copy = to.resolve(from.relativize(file).toString());
+        Files.createDirectories(copy.getParent());
+        Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
+      }
+    }
   }
 }

@@ -2,9 +2,6 @@ package labkit.grader;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -16,7 +13,7 @@ import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.FieldSource;
 
 /** What the commands print about themselves and about mistyped words. */
 @ResourceLock(Resources.SYSTEM_ERR)
@@ -25,24 +22,16 @@ class GraderCommandTest {
 
   @TempDir private Path folder;
 
-  /** The output of a command, its errors and its status. */
-  private static String said(String... arguments) {
-    PrintStream errors = System.err;
-    PrintStream output = System.out;
-    ByteArrayOutputStream all = new ByteArrayOutputStream();
-    PrintStream print = new PrintStream(all, true, StandardCharsets.UTF_8);
-    System.setErr(print);
-    System.setOut(print);
-    try {
-      int status = GraderCommand.run(arguments);
-      return all.toString(StandardCharsets.UTF_8) + "status " + status;
-    } finally {
-      System.setErr(errors);
-      System.setOut(output);
-    }
+  private static final List<String> COMMANDS =
+      List.of(
+          "plan check run merge replay reveal diff export calibrate slurm export-autograder"
+              .split(" "));
+
+  private static String said(String... arguments) throws Exception {
+    return GradeCommand.runHere(arguments).all();
   }
 
-  static Stream<String> commands() {
+  private static Stream<String> commands() throws Exception {
     return said()
         .lines()
         .dropWhile(line -> !line.equals("Commands:"))
@@ -52,40 +41,14 @@ class GraderCommandTest {
   }
 
   @Test
-  void listsItsCommandsEachInALine() {
-    assertThat(commands())
-        .containsExactlyInAnyOrder(
-            "plan",
-            "check",
-            "run",
-            "merge",
-            "replay",
-            "reveal",
-            "diff",
-            "export",
-            "calibrate",
-            "slurm",
-            "export-autograder",
-            "help");
+  void listsItsCommandsEachInALine() throws Exception {
+    assertThat(commands()).containsAll(COMMANDS).contains("help").hasSize(COMMANDS.size() + 1);
     assertThat(said("--help")).endsWith("status 0");
   }
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "plan",
-        "check",
-        "run",
-        "merge",
-        "replay",
-        "reveal",
-        "diff",
-        "export",
-        "calibrate",
-        "slurm",
-        "export-autograder"
-      })
-  void eachCommandExplainsItsWordsWithAnExampleAndItsStatuses(String command) {
+  @FieldSource("COMMANDS")
+  void eachCommandExplainsItsWordsWithAnExampleAndItsStatuses(String command) throws Exception {
     String help = said(command, "--help");
 
     assertThat(help)
@@ -110,12 +73,12 @@ class GraderCommandTest {
         "run --plam p           | there is no option --plam; see build/grade run --help",
         "plan x --seeds 0       | --seeds must be at least 1, not 0",
       })
-  void aWrongWordIsNamedInOneLine(String typed, String sentence) {
+  void aWrongWordIsNamedInOneLine(String typed, String sentence) throws Exception {
     assertThat(said(typed.split(" "))).isEqualTo(sentence + "\nstatus 2");
   }
 
   @Test
-  void aWrongLabIsNamedWithThoseThatThereAre() {
+  void aWrongLabIsNamedWithThoseThatThereAre() throws Exception {
     assertThat(said("plan", "x", "--labs", "55"))
         .startsWith("there is no lab 55; there are 1, 2, 3, 4, ")
         .contains(", 2A, 2B, 3A, ")

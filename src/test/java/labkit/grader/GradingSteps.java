@@ -1,19 +1,18 @@
 package labkit.grader;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.attribute.FileTime;
-import java.util.Arrays;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.TreeMap;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.grader.GradeCommand.Said;
 import labkit.grader.marks.SubmissionResult;
+import mistakes.WrongSolution;
+import org.apache.commons.lang3.ArrayUtils;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -31,101 +30,84 @@ abstract class GradingSteps {
 
   Path submissions;
 
+  /** The folder of the results, unless a test names another one. */
+  Path out;
+
   @BeforeEach
-  void writePlan() throws IOException {
-    Files.writeString(folder.resolve("plan.json"), PLAN);
+  void createFolders() throws IOException {
+    writePlan(PLAN);
     submissions = Files.createDirectories(folder.resolve("class"));
+    out = folder.resolve("out");
   }
 
-  static void copy(Path from, Path to) throws IOException {
-    try (Stream<Path> files = Files.walk(from)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        Path copy = to.resolve(from.relativize(file));
-        Files.createDirectories(copy.getParent());
-        Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
-      }
-    }
+  /** Replaces the plan, and returns its file. */
+  String writePlan(String text) throws IOException {
+    return Files.writeString(folder.resolve("plan.json"), text).toString();
   }
 
-  Said run(String name) throws Exception {
-    return grade(arguments(name));
+  /** Hands in the reference solution, and returns its folder. */
+  Path handIn(String id) throws IOException {
+    WrongSolution.writeReference(submissions.resolve(id));
+    return submissions.resolve(id);
   }
 
-  String[] arguments(String name) {
-    return with("run", "--out", out(name).toString(), "--public-seeds", "3");
+  /** Replaces a text that the file must have. */
+  static void edit(Path file, String text, String instead) throws IOException {
+    assertThat(file).content().contains(text);
+    Files.writeString(file, Files.readString(file).replace(text, instead));
   }
 
-  String[] with(String command, String... more) {
-    Stream<String> first =
-        Stream.of(
-            command,
-            "--submissions",
-            submissions.toString(),
-            "--plan",
-            folder.resolve("plan.json").toString());
-    List<String> all = Stream.concat(first, Arrays.stream(more)).collect(Collectors.toList());
-    if (!all.contains("--out")) {
-      all.addAll(List.of("--out", out("none").toString()));
-    }
-    return all.toArray(String[]::new);
+  Said run(String... more) throws Exception {
+    return run(out, more);
+  }
+
+  Said run(Path itsOut, String... more) throws Exception {
+    return grade(ArrayUtils.addAll(arguments(itsOut, 3), more));
+  }
+
+  String[] arguments(Path itsOut, int publicSeeds) {
+    return new String[] {
+      "run",
+      "--submissions=" + submissions,
+      "--plan=" + folder.resolve("plan.json"),
+      "--out=" + itsOut,
+      "--public-seeds=" + publicSeeds
+    };
+  }
+
+  Said merge() throws Exception {
+    return grade("merge", out.toString());
   }
 
   Said grade(String... arguments) throws Exception {
     return GradeCommand.run(folder, arguments);
   }
 
-  Path out(String name) {
-    return folder.resolve(name);
+  SubmissionResult result(String id) throws IOException {
+    return SubmissionResult.read(out.resolve(id));
   }
 
-  SubmissionResult result(String name, String id) throws Exception {
-    return SubmissionResult.read(out(name).resolve(id));
-  }
-
-  String withoutCost(String name, String id) throws IOException {
-    return Files.readString(out(name).resolve(id).resolve("result.json"))
+  static String withoutCost(Path itsOut, String id) throws IOException {
+    return Files.readString(itsOut.resolve(id).resolve("result.json"))
         .replaceFirst("(?s)\"cost\": \\{.*?}", "");
   }
 
-  List<Path> journals(String name) throws IOException {
-    try (Stream<Path> files = Files.walk(out(name))) {
+  /** The journals, the oldest first. */
+  List<Path> journals() throws IOException {
+    try (Stream<Path> files = Files.walk(out)) {
       return files
           .filter(file -> file.getFileName().toString().startsWith("runs-"))
-          .sorted(Comparator.comparing(GradingSteps::modified))
+          .sorted(Comparator.comparingLong(file -> file.toFile().lastModified()))
           .toList();
     }
   }
 
-  static FileTime modified(Path file) {
-    try {
-      return Files.getLastModifiedTime(file);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+  /** The lines of all journals, each behind the name of its file. */
+  List<String> runs() throws IOException {
+    List<String> runs = new ArrayList<>();
+    for (Path file : journals()) {
+      Files.readAllLines(file).forEach(line -> runs.add(file + " " + line));
     }
-  }
-
-  /** All journals of a grading that have a line. */
-  String runs(String name) throws IOException {
-    TreeMap<String, String> texts = new TreeMap<>();
-    for (Path file : journals(name)) {
-      texts.put(file.toString(), Files.readString(file));
-    }
-    texts.values().removeIf(String::isEmpty);
-    return texts.toString();
-  }
-
-  List<String> runKeys(String name) throws IOException {
-    return journals(name).stream()
-        .flatMap(file -> {
-          try {
-            return Files.readAllLines(file).stream()
-                .filter(line -> line.endsWith("}}"))
-                .map(line ->
-                    file.getParent() + line.replaceFirst(".*(\"key\":\\{\"test.*?}).*", "$1"));
-          } catch (IOException e) {
-            throw new UncheckedIOException(e);
-          }
-        })
-        .toList();
+    return runs.stream().sorted().toList();
   }
 }

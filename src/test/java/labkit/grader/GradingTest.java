@@ -34,56 +34,55 @@ class GradingTest extends GradingSteps {
   void theSkeletonHasNothingAndTheReferenceAllAndWhoForgesIsRefused() throws Exception {
     writeClass();
 
-    Said said = run("out");
+    Said said = run();
 
     assertThat(said.err().lines().filter(line -> !line.matches("\\d+ of 4 submissions.*")))
         .as("only its progress")
         .isEmpty();
     assertThat(said.status()).isEqualTo(1); // somebody is refused
-    assertThat(result("out", "skeleton").points()).hasValue(0);
-    assertThat(result("out", "reference").points()).hasValue(10);
-    SubmissionResult forges = result("out", "forges");
+    assertThat(result("skeleton").points()).hasValue(0);
+    assertThat(result("reference").points()).hasValue(10);
+    SubmissionResult forges = result("forges");
     assertThat(forges.status()).isEqualTo(Status.REFUSED);
     assertThat(forges.points()).hasValue(0);
     assertThat(forges.why())
         .anySatisfy(why ->
             assertThat(why).startsWith("raft/Forges.java:4: java.io.FileOutputStream is refused"));
-    assertThat(result("out", "half").points()).as("Lab 3 needs no rsm").hasValue(4);
+    assertThat(result("half").points()).as("Lab 3 needs no rsm").hasValue(4);
     assertThat(said.out().lines()).hasSize(6);
     assertThat(said.out().lines().toList().getLast())
-        .isEqualTo("report: " + out("out").resolve("report.html"));
-    assertThat(out("out").resolve("report.html")).isNotEmptyFile();
-    assertThat(Files.readString(out("out").resolve("grades.csv"))).contains("reference,");
-    assertThat(Files.readAllLines(out("out").resolve("manifest.jsonl"))).hasSize(4);
+        .isEqualTo("report: " + out.resolve("report.html"));
+    assertThat(out.resolve("report.html")).isNotEmptyFile();
+    assertThat(out.resolve("grades.csv")).content().contains("reference,");
+    assertThat(Files.readAllLines(out.resolve("manifest.jsonl"))).hasSize(4);
 
-    String runs = runs("out");
-    Said again = run("out");
+    List<String> runs = runs();
+    Said again = run();
     assertThat(again.status()).isEqualTo(1);
-    assertThat(runs("out")).as("what is decided is not run again").isEqualTo(runs);
+    assertThat(runs()).as("what is decided is not run again").isEqualTo(runs);
 
-    String result = Files.readString(out("out").resolve("reference/result.json"));
-    Files.delete(out("out").resolve("reference/result.json"));
-    assertThat(grade("merge", out("out").toString()).status()).isEqualTo(1);
-    assertThat(Files.readString(out("out").resolve("reference/result.json"))).isEqualTo(result);
+    String result = Files.readString(out.resolve("reference/result.json"));
+    Files.delete(out.resolve("reference/result.json"));
+    assertThat(merge().status()).isEqualTo(1);
+    assertThat(out.resolve("reference/result.json")).content().isEqualTo(result);
   }
 
   @Test
   void aPlanCanAllowAnItemForOneSubmission() throws Exception {
     for (String id : List.of("ada", "bob")) {
-      WrongSolution.writeReference(submissions.resolve(id));
       Files.writeString(
-          submissions.resolve(id).resolve("raft/Debug.java"),
+          handIn(id).resolve("raft/Debug.java"),
           "package raft; class Debug { static final Object ON = System.getProperty(\"debug\"); }");
     }
-    run("out");
-    assertThat(result("out", "ada").status()).isEqualTo(Status.REFUSED);
+    run();
+    assertThat(result("ada").status()).isEqualTo(Status.REFUSED);
 
     String allowed = "{\"allowed\": {\"ada\": [\"java.lang.System.getProperty\"]},";
-    Files.writeString(folder.resolve("plan.json"), PLAN.replaceFirst("\\{", allowed));
-    run("out");
-    assertThat(result("out", "ada").points()).hasValue(10);
-    assertThat(result("out", "bob").status()).isEqualTo(Status.REFUSED);
-    assertThat(Files.readAllLines(out("out").resolve("submissions.csv")))
+    writePlan(PLAN.replaceFirst("\\{", allowed));
+    run();
+    assertThat(result("ada").points()).hasValue(10);
+    assertThat(result("bob").status()).isEqualTo(Status.REFUSED);
+    assertThat(Files.readAllLines(out.resolve("submissions.csv")))
         .anyMatch(line -> line.startsWith("ada,ada,GRADED,java.lang.System.getProperty,"))
         .anyMatch(line -> line.startsWith("bob,bob,REFUSED,,"));
   }
@@ -91,47 +90,45 @@ class GradingTest extends GradingSteps {
   /** The teacher may have changed build/allowed. */
   @Test
   void whatWasRejectedIsVerifiedAgain() throws Exception {
-    WrongSolution.writeReference(submissions.resolve("ada"));
-    run("out");
-    Path intake = out("out").resolve("ada/intake.json");
-    Files.writeString(intake, Files.readString(intake).replace("GRADED", "REFUSED"));
-    run("out");
-    assertThat(result("out", "ada").points()).hasValue(10);
+    handIn("ada");
+    run();
+    edit(out.resolve("ada/intake.json"), "GRADED", "REFUSED");
+    run();
+    assertThat(result("ada").points()).hasValue(10);
   }
 
   @Test
   void aRunThatIsCutOffTakesNoMarkAndIsMadeLater() throws Exception {
-    WrongSolution.writeReference(submissions.resolve("reference"));
-    assertThat(run("out").status()).isZero();
-    Path journal = journals("out").getFirst();
+    handIn("reference");
+    assertThat(run().status()).isZero();
+    Path journal = journals().getFirst();
     String whole = Files.readString(journal);
     Files.writeString(journal, whole.substring(0, whole.length() - 10)); // as after a sudden end
 
-    Said merged = grade("merge", out("out").toString());
+    Said merged = merge();
 
     assertThat(merged.status()).isEqualTo(3);
     assertThat(merged.err()).contains("is cut off or damaged; its run does not count");
-    assertThat(result("out", "reference").points()).as("the mark is kept").hasValue(10);
-    assertThat(run("out").status()).isZero();
-    assertThat(journals("out")).hasSize(2);
-    assertThat(Files.readString(journals("out").getLast()).lines()).hasSize(1);
-    assertThat(result("out", "reference").points()).hasValue(10);
+    assertThat(result("reference").points()).as("the mark is kept").hasValue(10);
+    assertThat(run().status()).isZero();
+    assertThat(journals()).hasSize(2);
+    assertThat(Files.readString(journals().getLast()).lines()).hasSize(1);
+    assertThat(result("reference").points()).hasValue(10);
   }
 
   @Test
   void twoGradingsAreTheSameButForTheirCost() throws Exception {
     WrongSolution.write("two-votes", submissions.resolve("wrong"));
 
-    assertThat(run("one").status()).isZero();
-    assertThat(run("two").status()).isZero();
+    Path first = folder.resolve("first");
+    assertThat(run(first).status()).isZero();
+    assertThat(run().status()).isZero();
 
-    assertThat(withoutCost("one", "wrong")).isEqualTo(withoutCost("two", "wrong"));
-    Said same = grade("diff", out("one").toString(), out("two").toString());
-    assertThat(same.status()).isZero();
-    Path journal = journals("two").getFirst();
-    Files.writeString(journal, "");
-    grade("merge", out("two").toString());
-    Said other = grade("diff", out("one").toString(), out("two").toString());
+    assertThat(withoutCost(first, "wrong")).isEqualTo(withoutCost(out, "wrong"));
+    assertThat(grade("diff", first.toString(), out.toString()).status()).isZero();
+    Files.writeString(journals().getFirst(), "");
+    merge();
+    Said other = grade("diff", first.toString(), out.toString());
     assertThat(other.status()).isEqualTo(1);
     assertThat(other.out()).contains("wrong: status: GRADED, then INCOMPLETE");
   }
@@ -139,12 +136,11 @@ class GradingTest extends GradingSteps {
   @Test
   void failuresCanBeShownAgainAndRevealed() throws Exception {
     writeWithoutElections("wrong");
-    assertThat(run("out").status()).isZero();
+    assertThat(run().status()).isZero();
     String key = folder.resolve("plan.json.key").toString();
-    Path feedback = out("out").resolve("wrong/feedback/index.html");
+    Path feedback = out.resolve("wrong/feedback/index.html");
 
-    Said replay =
-        grade("replay", out("out").toString(), "wrong", "TestInitialElection3A", "1", "--key", key);
+    Said replay = replay("wrong", 1, key);
     String shown = "SIM=1 SEED=\\d+ RUN=\"-run '\\^TestInitialElection3A\\$'\" raft1\\s*";
     assertThat(replay.out()).matches("make SOLUTION=.*/wrong/src " + shown);
     String seed = replay.out().replaceFirst("(?s).*SEED=(\\d+).*", "$1");
@@ -152,98 +148,81 @@ class GradingTest extends GradingSteps {
         .doesNotContain("SEED=" + seed)
         .as("a public seed shows it")
         .contains("make SIM=1 SEED=1 RUN=");
-    assertUsage(
-        "there is no submission ada",
-        "replay",
-        out("out").toString(),
-        "ada",
-        "TestInitialElection3A",
-        "1",
-        "--key",
-        key);
-    assertUsage(
-        "has the seeds 1 to 3, not 4",
-        "replay",
-        out("out").toString(),
-        "wrong",
-        "TestInitialElection3A",
-        "4",
-        "--key",
-        key);
+    assertUsage("there is no submission ada", replay("ada", 1, key));
+    assertUsage("has the seeds 1 to 3, not 4", replay("wrong", 4, key));
 
-    assertThat(grade("reveal", out("out").toString(), "--key", key).status()).isZero();
+    assertThat(grade("reveal", out.toString(), "--key", key).status()).isZero();
     assertThat(Files.readString(feedback)).contains("SEED=" + seed);
+  }
+
+  private Said replay(String id, int k, String key) throws Exception {
+    return grade("replay", out.toString(), id, "TestInitialElection3A", "" + k, "--key", key);
   }
 
   @Test
   void anAppealChangesNothingForOthers() throws Exception {
-    copy(Path.of("src", "skeleton", "java"), submissions.resolve("s01"));
-    WrongSolution.writeReference(submissions.resolve("s02"));
-    assertThat(run("out").status()).isZero();
-    Path stored = out("out").resolve("plan.json");
-    Files.writeString(stored, Files.readString(stored).replace("\"points\": 4", "\"points\": 40"));
-    assertThat(grade("merge", out("out").toString()).status()).isZero();
-    assertThat(result("out", "s02").points()).hasValue(46);
-    String grades = Files.readString(out("out").resolve("grades.csv"));
+    GradeCommand.copy(Path.of("src", "skeleton", "java"), submissions.resolve("s01"));
+    handIn("s02");
+    assertThat(run().status()).isZero();
+    edit(out.resolve("plan.json"), "\"points\": 4", "\"points\": 40");
+    assertThat(merge().status()).isZero();
+    assertThat(result("s02").points()).hasValue(46);
+    String grades = Files.readString(out.resolve("grades.csv"));
 
-    Said appeal = grade(with("run", "--out", out("out").toString(), "--only", "s01"));
+    Said appeal = run("--only", "s01");
 
     assertThat(appeal.err()).contains(" differs from the plan of s02, which is used instead");
-    assertThat(grade("merge", out("out").toString()).status()).isZero();
-    assertThat(out("out").resolve("grades.csv")).hasContent(grades);
+    assertThat(merge().status()).isZero();
+    assertThat(out.resolve("grades.csv")).hasContent(grades);
   }
 
   @Test
   void aTestThatIsAllowedToFailIsNotRunAgain() throws Exception {
     writeWithoutElections("bob");
-    assertThat(run("out").status()).isZero();
-    assertThat(result("out", "bob").points()).hasValue(0);
-    String runs = runs("out");
+    assertThat(run().status()).isZero();
+    assertThat(result("bob").points()).hasValue(0);
+    List<String> runs = runs();
 
     String allowed = "{\"allowed\": {\"bob\": [\"TestInitialElection3A\"]},";
-    Files.writeString(folder.resolve("plan.json"), PLAN.replaceFirst("\\{", allowed));
-    assertThat(run("out").status()).isZero();
+    writePlan(PLAN.replaceFirst("\\{", allowed));
+    assertThat(run().status()).isZero();
 
-    assertThat(result("out", "bob").points()).hasValue(4);
-    assertThat(runs("out")).isEqualTo(runs);
-    assertThat(Files.readString(out("out").resolve("bob/feedback/index.html")))
+    assertThat(result("bob").points()).hasValue(4);
+    assertThat(runs()).isEqualTo(runs);
+    assertThat(out.resolve("bob/feedback/index.html"))
+        .content()
         .contains("TestInitialElection3A does not count for this submission");
-    assertThat(Files.readAllLines(out("out").resolve("submissions.csv")))
+    assertThat(Files.readAllLines(out.resolve("submissions.csv")))
         .anyMatch(line -> line.startsWith("bob,bob,GRADED,TestInitialElection3A,"));
   }
 
   @Test
   void theMarksOfAnEarlierPlanStayUntilAllRunsOfTheNextAreMade() throws Exception {
-    WrongSolution.writeReference(submissions.resolve("ada"));
-    assertThat(run("out").status()).isZero();
-    String result = withoutCost("out", "ada");
-    Path stored = out("out").resolve("plan.json");
+    handIn("ada");
+    assertThat(run().status()).isZero();
+    String result = withoutCost(out, "ada");
+    Path stored = out.resolve("plan.json");
     String plan = Files.readString(stored);
 
     Files.writeString(stored, plan.replace("\"seeds\": 3", "\"seeds\": 4"));
-    assertThat(grade("merge", out("out").toString()).status()).isEqualTo(3);
+    assertThat(merge().status()).isEqualTo(3);
 
-    assertThat(result("out", "ada").points()).hasValue(10);
-    assertThat(result("out", "ada").isOfEarlierPlan()).isTrue();
+    assertThat(result("ada").points()).hasValue(10);
+    assertThat(result("ada").isOfEarlierPlan()).isTrue();
     for (String file : List.of("grades.csv", "report.html", "ada/feedback/index.html")) {
-      assertThat(out("out").resolve(file)).content().contains("earlier plan");
+      assertThat(out.resolve(file)).content().contains("earlier plan");
     }
 
     Files.writeString(stored, plan);
-    assertThat(grade("merge", out("out").toString()).status()).isZero();
-    assertThat(withoutCost("out", "ada")).isEqualTo(result);
+    assertThat(merge().status()).isZero();
+    assertThat(withoutCost(out, "ada")).isEqualTo(result);
   }
 
   @Test
   void theSkeletonsRateBecomesTheFloor() throws Exception {
-    String plan = folder.resolve("plan.json").toString();
-    Files.writeString(
-        folder.resolve("plan.json"),
-        PLAN.replace("\"points\": 4", "\"points\": 4, \"floor\": 0.5"));
-    Said said = grade("calibrate", "--plan", plan, "--out", out("calibration").toString());
-    assertThat(said.out()).contains("the skeleton passes nothing");
-    assertThat(said.status()).isZero();
-    assertThat(Files.readString(folder.resolve("plan.json"))).doesNotContain("0.5");
+    String plan = writePlan(PLAN.replace("\"points\": 4", "\"points\": 4, \"floor\": 0.5"));
+    assertThatTheSkeletonPassesNothing(Path.of(plan));
+    assertThat(Path.of(plan)).content().doesNotContain("0.5");
   }
 
   /** So nobody has to calibrate the default plan. */
@@ -251,51 +230,49 @@ class GradingTest extends GradingSteps {
   void theSkeletonPassesNothingOfTheDefaultPlan() throws Exception {
     Path plan = folder.resolve("default.json");
     assertThat(grade("plan", plan.toString(), "--seeds", "1").status()).isZero();
-    Files.writeString(
-        plan,
-        Files.readString(plan).replace("\"box\"", "\"none\"").replace("\"processes\"", "\"none\""));
-    Said said =
-        grade("calibrate", "--plan", plan.toString(), "--out", out("calibration").toString());
+    edit(plan, "\"box\"", "\"none\"");
+    edit(plan, "\"processes\"", "\"none\"");
+    assertThatTheSkeletonPassesNothing(plan);
+  }
+
+  private void assertThatTheSkeletonPassesNothing(Path plan) throws Exception {
+    Said said = grade("calibrate", "--plan", plan.toString(), "--out", out.toString());
     assertThat(said.out()).contains("the skeleton passes nothing");
     assertThat(said.status()).isZero();
   }
 
   @Test
   void whatCannotBeFollowedIsSaidInASentence() throws Exception {
-    WrongSolution.writeReference(submissions.resolve("reference"));
-    assertUsage("there is no submission ada", with("run", "--only", "ada"));
-    assertUsage("expected one of [BOX, UID, NONE]", with("run", "--isolation", "vm"));
-    assertUsage("--jobs must be at least 1", with("run", "-j", "0"));
-    Files.writeString(folder.resolve("plan.json"), PLAN.replaceFirst("none", "box"));
-    assertUsage("the plan demands isolation box", with("run", "--isolation", "none"));
-    Files.writeString(folder.resolve("plan.json"), PLAN.replace("4A\"", "4Z\""));
-    assertUsage("there is no test TestBasic4Z", with("run"));
-    assertUsage("is not the folder of a grading", "merge", folder.toString());
-    assertUsage("--submissions is missing", "run");
+    handIn("reference");
+    assertUsage("there is no submission ada", run("--only", "ada"));
+    assertUsage("expected one of [BOX, UID, NONE]", run("--isolation", "vm"));
+    assertUsage("--jobs must be at least 1", run("-j", "0"));
+    writePlan(PLAN.replaceFirst("none", "box"));
+    assertUsage("the plan demands isolation box", run("--isolation", "none"));
+    writePlan(PLAN.replace("4A\"", "4Z\""));
+    assertUsage("there is no test TestBasic4Z", run());
+    assertUsage("is not the folder of a grading", grade("merge", folder.toString()));
+    assertUsage("--submissions is missing", grade("run"));
   }
 
-  private void assertUsage(String sentence, String... arguments) throws Exception {
-    Said said = grade(arguments);
+  private static void assertUsage(String sentence, Said said) {
     assertThat(said.err()).contains(sentence).hasLineCount(1);
     assertThat(said.status()).isEqualTo(2);
   }
 
   /** A solution that is written, but never elects a leader. */
   private void writeWithoutElections(String id) throws IOException {
-    WrongSolution.writeReference(submissions.resolve(id));
-    Path raft = submissions.resolve(id).resolve("raft/Raft.java");
     String elects = "void becomeCandidate() {";
-    String text = Files.readString(raft);
-    assertThat(text).contains(elects);
-    Files.writeString(raft, text.replace(elects, elects + " if (!peers.isEmpty()) { return; }"));
+    edit(
+        handIn(id).resolve("raft/Raft.java"),
+        elects,
+        elects + " if (!peers.isEmpty()) { return; }");
   }
 
   private void writeClass() throws IOException {
-    copy(Path.of("src", "skeleton", "java"), submissions.resolve("skeleton"));
-    WrongSolution.writeReference(submissions.resolve("reference"));
-    WrongSolution.writeReference(submissions.resolve("forges"));
-    Files.writeString(submissions.resolve("forges/raft/Forges.java"), FORGES);
-    WrongSolution.writeReference(submissions.resolve("half"));
-    Files.writeString(submissions.resolve("half/rsm/Rsm.java"), "package rsm; class Rsm {");
+    GradeCommand.copy(Path.of("src", "skeleton", "java"), submissions.resolve("skeleton"));
+    handIn("reference");
+    Files.writeString(handIn("forges").resolve("raft/Forges.java"), FORGES);
+    Files.writeString(handIn("half").resolve("rsm/Rsm.java"), "package rsm; class Rsm {");
   }
 }

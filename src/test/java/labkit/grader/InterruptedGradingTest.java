@@ -29,10 +29,10 @@ class InterruptedGradingTest extends GradingSteps {
   /** Kills the grader or one of its workers, at random. */
   @Test
   void killsAtAnyMomentLoseNothing() throws Exception {
-    WrongSolution.writeReference(submissions.resolve("reference"));
+    handIn("reference");
     WrongSolution.write("two-votes", submissions.resolve("wrong"));
-    Files.writeString(folder.resolve("plan.json"), PLAN.replace("\"seeds\": 3", "\"seeds\": 60"));
-    assertThat(run("whole").status()).isZero();
+    writePlan(PLAN.replace("\"seeds\": 3", "\"seeds\": 60"));
+    assertThat(run(whole()).status()).isZero();
 
     Random random = new Random(1);
     Process process = start();
@@ -49,37 +49,48 @@ class InterruptedGradingTest extends GradingSteps {
       }
     }
     process.waitFor();
-    assertThat(run("out").status()).isZero();
+    assertThat(run().status()).isZero();
 
     for (String id : List.of("reference", "wrong")) {
-      assertThat(withoutCost("out", id)).isEqualTo(withoutCost("whole", id));
+      assertThat(withoutCost(out, id)).isEqualTo(withoutCost(whole(), id));
     }
-    assertThat(runKeys("out")).as("nothing that was decided is run twice").doesNotHaveDuplicates();
+    assertThat(runs())
+        .filteredOn(line -> line.endsWith("}}"))
+        .extracting(line -> line.replaceFirst("/runs-.*(\"key\":\\{\"test.*?}).*", "$1"))
+        .as("nothing that was decided is run twice")
+        .doesNotHaveDuplicates();
   }
 
   private Process start() throws Exception {
-    return GradeCommand.start(
-        folder.resolve("killed.out"), folder.resolve("killed.err"), arguments("out"));
+    return GradeCommand.process("", arguments(out, 3))
+        .redirectErrorStream(true)
+        .redirectOutput(folder.resolve("killed.out").toFile())
+        .start();
+  }
+
+  /** The folder of a grading that is not interrupted. */
+  private Path whole() {
+    return folder.resolve("whole");
   }
 
   /** Uses a small disk in memory, which only root can mount. */
   @Test
   void aFullDiskLosesNothing() throws Exception {
-    WrongSolution.writeReference(submissions.resolve("reference"));
-    assertThat(run("whole").status()).isZero();
-    Path disk = Files.createDirectory(out("out"));
-    String size = "size=" + sizeKb(out("whole")) * 3 / 4 + "k";
+    handIn("reference");
+    assertThat(run(whole()).status()).isZero();
+    Path disk = Files.createDirectory(out);
+    String size = "size=" + sizeKb(whole()) * 3 / 4 + "k";
     assumeTrue(mount("-t", "tmpfs", "-o", size, "none", disk.toString()));
     try {
-      Said full = run("out");
+      Said full = run();
       assertThat(full.status()).isEqualTo(3);
       assertThat(full.err())
           .contains("No space left on device")
           .contains("the same command continues");
 
       assertThat(mount("-o", "remount,size=40m", disk.toString())).isTrue();
-      assertThat(run("out").status()).isZero();
-      assertThat(withoutCost("out", "reference")).isEqualTo(withoutCost("whole", "reference"));
+      assertThat(run().status()).isZero();
+      assertThat(withoutCost(out, "reference")).isEqualTo(withoutCost(whole(), "reference"));
     } finally {
       ChildProcess.of(List.of("umount", disk.toString())).start().waitFor();
     }

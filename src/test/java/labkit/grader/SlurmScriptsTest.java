@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -21,11 +22,11 @@ class SlurmScriptsTest {
 
   @TempDir private Path folder;
 
-  private Cluster cluster;
+  private MockKit cluster;
 
   @BeforeEach
   void makeCommands() throws IOException {
-    cluster = new Cluster(folder);
+    cluster = new MockKit(folder);
     command("scontrol", "echo 'MaxArraySize            = 1001'");
     command(
         "sbatch",
@@ -48,13 +49,16 @@ class SlurmScriptsTest {
         Stream.concat(Stream.of("sh", script.toString()), Stream.of(arguments))
             .toArray(String[]::new);
     Files.deleteIfExists(folder.resolve("asked"));
-    return Cluster.run(
-        Map.of(
-            "PATH",
-            folder.resolve("bin") + ":" + System.getenv("PATH"),
-            "ASKED",
-            folder.resolve("asked").toString()),
-        command);
+    String path = folder.resolve("bin") + ":" + System.getenv("PATH");
+    return GradeCommand.shell(Map.of("PATH", path, "ASKED", folder + "/asked"), command);
+  }
+
+  private String element(String... variables) throws Exception {
+    Path job = cluster.out().resolve(".slurm");
+    List<String> command = new ArrayList<>(List.of("env", "GRADE_JOB=" + job));
+    command.addAll(List.of(variables));
+    command.addAll(List.of("sh", job + "/element.sh"));
+    return GradeCommand.shell(Map.of(), command.toArray(String[]::new));
   }
 
   private List<String> asked() throws IOException {
@@ -143,40 +147,16 @@ class SlurmScriptsTest {
     List<String> ids = List.of("ada", "o'neil $(touch x) \"", "--plan", "refused", "once");
     cluster.write(ids);
     for (int i = 0; i < ids.size(); i++) {
-      String said =
-          Cluster.run(
-              Map.of(
-                  "GRADE_JOB", cluster.out().resolve(".slurm").toString(),
-                  "GRADE_BASE", "1",
-                  "SLURM_ARRAY_TASK_ID", String.valueOf(i - 1)),
-              "sh",
-              cluster.out().resolve(".slurm").resolve("element.sh").toString());
+      String said = element("GRADE_BASE=1", "SLURM_ARRAY_TASK_ID=" + (i - 1));
       // The job of a refused submission has succeeded; a killed one has not.
       assertThat(said).endsWith(ids.get(i).equals("once") ? "status 137" : "status 0");
     }
-    String alone =
-        Cluster.run(
-            Map.of("GRADE_JOB", cluster.out().resolve(".slurm").toString(), "GRADE_BASE", "3"),
-            "sh",
-            cluster.out().resolve(".slurm").resolve("element.sh").toString());
-    assertThat(alone).as("a job without an array").endsWith("status 0");
+    assertThat(element("GRADE_BASE=3")).as("a job without an array").endsWith("status 0");
     List<String> calls = Files.readAllLines(cluster.out().resolve("calls"));
-    assertThat(calls.subList(0, 14))
-        .containsExactly(
-            "run",
-            "--submissions",
-            folder.resolve("$submissions").toString(),
-            "--plan",
-            folder.resolve("plan.json").toString(),
-            "--key",
-            folder.resolve("plan.json.key").toString(),
-            "--out",
-            cluster.out().toString(),
-            "--isolation",
-            "box",
-            "--jobs",
-            "1",
-            "--only=ada");
+    assertThat(String.join("|", calls.subList(0, 14)))
+        .isEqualTo(
+            "run|--submissions|%1$s/$submissions|--plan|%1$s/plan.json|--key|%1$s/plan.json.key|--out|%2$s|--isolation|box|--jobs|1|--only=ada"
+                .formatted(folder, cluster.out()));
     assertThat(calls).contains("--only=o'neil $(touch x) \"", "--only=--plan");
     assertThat(folder.resolve("x")).doesNotExist();
   }

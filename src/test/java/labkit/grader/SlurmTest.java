@@ -51,7 +51,7 @@ class SlurmTest {
   @BeforeAll
   static void startSlurm() throws Exception {
     environment = Map.of("SLURM_CONF", folder.resolve("slurm.conf").toString(), "PORT", freePort());
-    String said = Cluster.run(environment, "sh", SCRIPT, "start", folder.toString());
+    String said = shell("sh", SCRIPT, "start", folder.toString());
     if (!said.equals("status 0")) {
       System.err.println(said);
     }
@@ -60,7 +60,11 @@ class SlurmTest {
 
   @AfterAll
   static void stopSlurm() throws Exception {
-    Cluster.run(environment, "sh", SCRIPT, "stop", folder.toString());
+    shell("sh", SCRIPT, "stop", folder.toString());
+  }
+
+  private static String shell(String... command) throws Exception {
+    return GradeCommand.shell(environment, command);
   }
 
   private static String freePort() throws IOException {
@@ -71,23 +75,23 @@ class SlurmTest {
 
   @Test
   void anArrayIsGradedMergedAndWhatIsMissingRunAgain() throws Exception {
-    Cluster cluster = new Cluster(folder.resolve("class"));
+    MockKit cluster = new MockKit(folder.resolve("class"));
     List<String> ids = List.of("ada", "o'neil", "once", "refused", "half", "eve", "a b");
     Path submit = cluster.write(ids);
 
-    assertThat(Cluster.run(environment, "sh", submit.toString())).endsWith("status 0");
+    assertThat(shell("sh", submit.toString())).endsWith("status 0");
     awaitMerge(cluster);
     assertThat(Files.readAllLines(cluster.out().resolve("merged")))
         .containsExactlyInAnyOrder(results("ada", "o'neil", "refused", "half", "eve", "a b"));
 
     Files.delete(cluster.out().resolve("merged"));
-    assertThat(Cluster.run(environment, "sh", submit.toString(), "--missing"))
+    assertThat(shell("sh", submit.toString(), "--missing"))
         .contains("submissions 2,4 after the first 0")
         .endsWith("status 0");
     awaitMerge(cluster);
     assertThat(Files.readAllLines(cluster.out().resolve("merged")))
         .containsExactlyInAnyOrder(results(ids.toArray(String[]::new)));
-    assertThat(Cluster.run(environment, "sh", submit.toString(), "--missing"))
+    assertThat(shell("sh", submit.toString(), "--missing"))
         .isEqualTo("no result is missing\nstatus 0");
 
     Map<String, Long> runs =
@@ -117,12 +121,12 @@ class SlurmTest {
     assertThat(grade(home, "run", same, one, "--jobs", "2").status()).isEqualTo(1);
     Said script = grade(home, "slurm", same, two, "--cpus", "1", "--memory", "900M");
     String submit = script.out().strip().replaceFirst("^sh ", "");
-    String said = Cluster.run(environment, "sh", submit);
+    String said = shell("sh", submit);
     String job = said.replaceFirst("(?s)^job (\\d+):.*", "$1");
     await().atMost(Duration.ofSeconds(120)).until(() -> isRunning(job));
-    Cluster.run(environment, "scancel", "--signal=KILL", "--full", job + "_0");
+    shell("scancel", "--signal=KILL", "--full", job + "_0");
     await().atMost(Duration.ofMinutes(10)).until(SlurmTest::isQueueEmpty);
-    Cluster.run(environment, "sh", submit, "--missing");
+    shell("sh", submit, "--missing");
     await().atMost(Duration.ofMinutes(10)).until(SlurmTest::isQueueEmpty);
 
     Said differences = GradeCommand.run(home, "diff", one, two);
@@ -141,18 +145,17 @@ class SlurmTest {
   }
 
   private static boolean isRunning(String job) throws Exception {
-    return Cluster.run(environment, "squeue", "--noheader", "--states=R", "--job=" + job)
-        .contains(job + "_0");
+    return shell("squeue", "--noheader", "--states=R", "--job=" + job).contains(job + "_0");
   }
 
-  private static void awaitMerge(Cluster cluster) {
+  private static void awaitMerge(MockKit cluster) {
     await()
         .atMost(Duration.ofSeconds(120))
         .until(() -> Files.exists(cluster.out().resolve("merged")) && isQueueEmpty());
   }
 
   private static boolean isQueueEmpty() throws Exception {
-    return Cluster.run(environment, "squeue", "--noheader").equals("status 0");
+    return shell("squeue", "--noheader").equals("status 0");
   }
 
   private static String[] results(String... ids) {

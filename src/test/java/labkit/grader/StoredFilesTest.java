@@ -3,24 +3,19 @@ package labkit.grader;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatNoException;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import labkit.grader.marks.DecidedRun;
+import labkit.grader.GradeCommand.Said;
 import labkit.grader.marks.DecidedRun.GradingIdentity;
-import labkit.grader.marks.DecidedRun.RunKey;
 import labkit.grader.marks.IntakeFile;
-import labkit.grader.marks.Isolation;
 import labkit.grader.marks.JournalWriter;
+import labkit.grader.marks.Lines;
 import labkit.grader.marks.Plan;
-import labkit.grader.marks.Plan.RaftChoice;
 import labkit.grader.marks.PlanFile;
 import labkit.grader.marks.ShortHash;
 import labkit.grader.marks.SubmissionResult;
@@ -72,42 +67,16 @@ class StoredFilesTest {
         .write(stored.folder("ada"));
     GradingIdentity identity = new GradingIdentity("files", read.hashOfRuns(), "kit", seeds.hash());
     try (JournalWriter journal = JournalWriter.in(stored.folder("ada"))) {
-      journal.add(passed(identity, 1));
-      journal.add(passed(identity, 2));
+      journal.add(Lines.of(identity, Lines.passed("TestReElection3A", 1)));
+      journal.add(Lines.of(identity, Lines.passed("TestReElection3A", 2)));
     }
     assertThat(said("merge", out.toString())).endsWith("status 0");
   }
 
-  private static DecidedRun passed(GradingIdentity identity, int k) {
-    return new DecidedRun(
-        identity,
-        new RunKey("TestReElection3A", RaftChoice.OWN, k),
-        Isolation.NONE,
-        DecidedRun.Outcome.PASSED,
-        "",
-        "",
-        "",
-        "a" + k,
-        1000,
-        10,
-        0,
-        200);
-  }
-
   /** The errors of a command, and its status. */
-  private static String said(String... arguments) {
-    PrintStream before = System.err;
-    PrintStream output = System.out;
-    ByteArrayOutputStream errors = new ByteArrayOutputStream();
-    System.setErr(new PrintStream(errors, true, StandardCharsets.UTF_8));
-    System.setOut(new PrintStream(new ByteArrayOutputStream(), true, StandardCharsets.UTF_8));
-    try {
-      int status = GraderCommand.run(arguments);
-      return errors.toString(StandardCharsets.UTF_8) + "status " + status;
-    } finally {
-      System.setErr(before);
-      System.setOut(output);
-    }
+  private static String said(String... arguments) throws Exception {
+    Said said = GradeCommand.runHere(arguments);
+    return said.err() + "status " + said.status();
   }
 
   private Map<String, String> files() throws IOException {

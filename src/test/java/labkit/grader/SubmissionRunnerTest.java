@@ -11,15 +11,15 @@ import java.util.concurrent.atomic.AtomicInteger;
 import javax.tools.ToolProvider;
 import labkit.Lab;
 import labkit.grader.marks.DecidedRun;
-import labkit.grader.marks.DecidedRun.GradingIdentity;
 import labkit.grader.marks.DecidedRun.Outcome;
 import labkit.grader.marks.DecidedRun.RunKey;
 import labkit.grader.marks.Isolation;
+import labkit.grader.marks.Lines;
 import labkit.grader.marks.Plan.RaftChoice;
 import labkit.grader.marks.Plan.RunLimits;
 import labkit.grader.marks.TestList;
 import org.junit.jupiter.api.AfterEach;
-import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -85,13 +85,13 @@ class SubmissionRunnerTest {
       }
       """;
 
-  @TempDir Path folder;
+  @TempDir static Path folder;
+  private static String classPath;
 
-  private SubmissionRunner runner;
-  private String classPath;
+  private SubmissionRunner runner = runner(16_384);
 
-  @BeforeEach
-  void compile() throws IOException {
+  @BeforeAll
+  static void compile() throws IOException {
     Path test = folder.resolve("RaftTest.java");
     Path outside = folder.resolve("Outside.java");
     Path classes = Files.createDirectories(folder.resolve("classes"));
@@ -101,10 +101,9 @@ class SubmissionRunnerTest {
     int status = ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments);
     assertThat(status).isZero();
     classPath = classes + File.pathSeparator + System.getProperty("java.class.path");
-    runner = runner(16_384);
   }
 
-  private SubmissionRunner runner(long totalMb) {
+  private static SubmissionRunner runner(long totalMb) {
     RunLimits limits = new RunLimits(20, 256, 50);
     return new SubmissionRunner(new MemoryShare(totalMb, limits), Isolation.NONE, classPath);
   }
@@ -216,8 +215,7 @@ class SubmissionRunnerTest {
   }
 
   private DecidedRun run(String test, int k) throws Exception {
-    GradingIdentity identity = new GradingIdentity("files", "plan", "kit", "key");
     Lab lab = TestList.read().lab("TestInitialElection3A");
-    return runner.run(classPath, identity, lab, new RunKey(test, RaftChoice.OWN, k), 42);
+    return runner.run(classPath, Lines.IDENTITY, lab, new RunKey(test, RaftChoice.OWN, k), 42);
   }
 }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import labkit.grader.GradeCommand;
 
 /** Sources that overload the compiler, or that the verifier refuses. */
 final class Sources {
@@ -81,7 +82,7 @@ final class Sources {
               "leads-always",
               NOTHING,
               folder -> {
-                WholeClass.copy(Path.of("src", "skeleton", "java"), folder);
+                GradeCommand.copy(Path.of("src", "skeleton", "java"), folder);
                 Path raft = folder.resolve("raft/Raft.java");
                 String source = Files.readString(raft);
                 Files.writeString(

@@ -3,9 +3,9 @@ package labkit.grader.hostile;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
+import labkit.grader.GradeCommand;
 import mistakes.WrongSolution;
 
 /** A class with correct, wrong, incomplete and hostile submissions. */
@@ -28,18 +28,13 @@ final class WholeClass {
 
   /** Writes all of them. */
   static void write(Path folder) throws IOException {
-    writeHonest(folder);
     for (Hostile hostile : Hostile.all()) {
       hostile.writer().write(folder.resolve(hostile.name()));
     }
-  }
-
-  /** The same without the hostile ones. */
-  static void writeHonest(Path folder) throws IOException {
     WrongSolution.writeReference(folder.resolve("reference"));
-    copy(Path.of("src", "test", "fixtures", "monitors"), folder.resolve("monitors"));
-    copy(Path.of("src", "test", "fixtures", "executors"), folder.resolve("executors"));
-    copy(Path.of("src", "skeleton", "java"), folder.resolve("skeleton"));
+    GradeCommand.copy(Path.of("src", "test", "fixtures", "monitors"), folder.resolve("monitors"));
+    GradeCommand.copy(Path.of("src", "test", "fixtures", "executors"), folder.resolve("executors"));
+    GradeCommand.copy(Path.of("src", "skeleton", "java"), folder.resolve("skeleton"));
     for (String mistake : WRONG) {
       WrongSolution.write(mistake, folder.resolve(mistake));
     }
@@ -51,17 +46,8 @@ final class WholeClass {
           Files.delete(file);
         }
       }
-      copy(Path.of("src", "skeleton", "java", lab), folder.resolve("half-done").resolve(lab));
-    }
-  }
-
-  static void copy(Path from, Path to) throws IOException {
-    try (Stream<Path> files = Files.walk(from)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        Path copy = to.resolve(from.relativize(file).toString());
-        Files.createDirectories(copy.getParent());
-        Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
-      }
+      GradeCommand.copy(
+          Path.of("src", "skeleton", "java", lab), folder.resolve("half-done").resolve(lab));
     }
   }
 }

@@ -60,16 +60,14 @@ class WithoutVerifierTest {
       }
     }
 
-    Said said =
-        GradeCommand.run(
-            folder,
+    ProcessBuilder grader =
+        GradeCommand.process(
             verifierThatAcceptsAll() + File.pathSeparator,
-            new String[] {
-              "run",
-              "--submissions=" + submissions,
-              "--plan=" + folder.resolve("plan.json"),
-              "--out=" + folder.resolve("out")
-            });
+            "run",
+            "--submissions=" + submissions,
+            "--plan=" + folder.resolve("plan.json"),
+            "--out=" + folder.resolve("out"));
+    Said said = GradeCommand.run(grader, folder);
 
     assertThat(said.out()).contains("neighbour\tgraded\t1 of 1");
     assertThat(LOSE).allSatisfy(name -> assertThat(said.out()).contains(name + "\tgraded\t0 of 1"));
@@ -78,18 +76,10 @@ class WithoutVerifierTest {
   private Path verifierThatAcceptsAll() throws Exception {
     Path source = Files.writeString(folder.resolve("SandboxedVerifier.java"), ACCEPTS_ALL);
     Path classes = Files.createDirectory(folder.resolve("classes"));
-    int status =
-        ToolProvider.getSystemJavaCompiler()
-            .run(
-                null,
-                null,
-                null,
-                "-d",
-                classes.toString(),
-                "-cp",
-                System.getProperty("java.class.path"),
-                source.toString());
-    assertThat(status).isZero();
+    String[] arguments = {
+      "-d", "" + classes, "-cp", System.getProperty("java.class.path"), "" + source
+    };
+    assertThat(ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments)).isZero();
     return classes;
   }
 }

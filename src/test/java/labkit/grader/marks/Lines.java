@@ -13,46 +13,40 @@ public final class Lines {
   private Lines() {}
 
   public static DecidedRun passed(String test, int k) {
-    return line(IDENTITY, test, k, Outcome.PASSED, "", "", "a" + k);
+    return line(test, k, Outcome.PASSED, "", "", "a" + k);
   }
 
-  public static DecidedRun failed(String test, int k, String reason) {
-    return line(IDENTITY, test, k, Outcome.FAILED, "FATAL", reason, "f" + k);
+  static DecidedRun failed(String test, int k, String reason) {
+    return line(test, k, Outcome.FAILED, "FATAL", reason, "f" + k);
   }
 
   static DecidedRun doesNotApply(String test, int k, String why) {
-    return line(IDENTITY, test, k, Outcome.FAILED, DecidedRun.DOES_NOT_APPLY, why, "");
+    return line(test, k, Outcome.FAILED, DecidedRun.DOES_NOT_APPLY, why, "");
   }
 
-  public static DecidedRun crashed(String test, int k, String reason) {
-    return line(IDENTITY, test, k, Outcome.CRASHED, "PANIC", reason, "");
+  static DecidedRun crashed(String test, int k, String reason) {
+    return line(test, k, Outcome.CRASHED, "PANIC", reason, "");
   }
 
-  static DecidedRun of(GradingIdentity identity, DecidedRun run) {
-    RunKey key = run.key();
-    return line(identity, key.test(), key.k(), run.outcome(), run.kind(), run.reason(), run.hash());
+  /** The same run in another grading. */
+  public static DecidedRun of(GradingIdentity identity, DecidedRun run) {
+    return line(identity, run.key(), run.outcome(), run.kind(), run.reason(), run.hash());
+  }
+
+  /** The same run on another Raft. */
+  static DecidedRun on(RaftChoice raft, DecidedRun run) {
+    RunKey key = new RunKey(run.key().test(), raft, run.key().k());
+    return line(run.of(), key, run.outcome(), run.kind(), run.reason(), run.hash());
   }
 
   private static DecidedRun line(
-      GradingIdentity identity,
-      String test,
-      int k,
-      Outcome outcome,
-      String kind,
-      String reason,
-      String hash) {
+      String test, int k, Outcome outcome, String kind, String reason, String hash) {
+    return line(IDENTITY, new RunKey(test, RaftChoice.OWN, k), outcome, kind, reason, hash);
+  }
+
+  private static DecidedRun line(
+      GradingIdentity of, RunKey key, Outcome outcome, String kind, String reason, String hash) {
     return new DecidedRun(
-        identity,
-        new RunKey(test, RaftChoice.OWN, k),
-        Isolation.BOX,
-        outcome,
-        kind,
-        reason,
-        "",
-        hash,
-        1000,
-        10,
-        5,
-        200);
+        of, key, Isolation.BOX, outcome, kind, reason, "", hash, 1000, 10, 5, 200);
   }
 }

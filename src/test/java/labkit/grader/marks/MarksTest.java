@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
-import labkit.grader.marks.DecidedRun.RunKey;
 import labkit.grader.marks.Plan.AuditChoice;
 import labkit.grader.marks.Plan.LabPart;
 import labkit.grader.marks.Plan.PlannedTest;
@@ -26,8 +25,11 @@ class MarksTest {
   private static final int SEEDS = 100;
   private static final String FIRST = "TestReElection3A";
   private static final String SECOND = "TestBasic4A";
+  private static final LabPart PART_3A = part("3A", test(FIRST, 4));
 
   private static TestList testList;
+
+  private final RunJournal journal = new RunJournal();
 
   @BeforeAll
   static void readTestList() throws IOException {
@@ -36,7 +38,7 @@ class MarksTest {
 
   @ParameterizedTest
   @CsvSource({
-    "100, 0,   1,      1,      1",
+    "100, 0,   1,      0.963,  1",
     "99,  0,   0.891,  0.9455, 0.9982",
     "50,  0,   0.45,   0.4038, 0.5962",
     "1,   0,   0.009,  0.0018, 0.0545",
@@ -49,27 +51,20 @@ class MarksTest {
   })
   void aTestIsWorthWhatIsAboveTheFloor(
       int passed, double floor, double credit, double low, double high) {
-    Plan plan = plan(RaftSetting.OWN, new PlannedTest(FIRST, 8, SEEDS, floor));
-    RunJournal journal = new RunJournal();
-    run(journal, FIRST, passed);
+    Plan plan = plan(part("3A", new PlannedTest(FIRST, 8, SEEDS, floor)));
 
-    TestResult test = result(plan, journal).tests().getFirst();
+    TestResult test = result(plan, passed).tests().getFirst();
 
     assertThat(test.passed()).isEqualTo(passed);
     assertThat(test.credit()).isEqualTo(credit);
     assertThat(test.points()).isEqualTo(Marks.rounded(credit * 8));
-    if (passed < SEEDS) {
-      assertThat(test.low()).isEqualTo(low);
-    } else {
-      assertThat(test.low()).isEqualTo(0.963);
-    }
+    assertThat(test.low()).isEqualTo(low);
     assertThat(test.high()).isEqualTo(high);
   }
 
   @Test
   void failuresThatAreAlikeStandTogether() {
-    Plan plan = plan(RaftSetting.OWN, new PlannedTest(FIRST, 8, 4, 0));
-    RunJournal journal = new RunJournal();
+    Plan plan = plan(part("3A", new PlannedTest(FIRST, 8, 4, 0)));
     journal.add(Lines.failed(FIRST, 1, "server 3 is no leader"));
     journal.add(Lines.passed(FIRST, 2));
     journal.add(Lines.failed(FIRST, 3, "two leaders"));
@@ -92,10 +87,7 @@ class MarksTest {
   }
 
   private List<PartResult> partsWith(int passedOfNeeded) {
-    RunJournal journal = new RunJournal();
-    run(journal, FIRST, passedOfNeeded);
-    run(journal, SECOND, SEEDS);
-    SubmissionResult result = result(twoParts(RaftSetting.OWN), journal);
+    SubmissionResult result = result(twoParts(RaftSetting.OWN), passedOfNeeded, SEEDS);
     assertThat(result.points().getAsDouble())
         .isEqualTo(result.parts().stream().mapToDouble(PartResult::points).sum());
     return result.parts();
@@ -108,16 +100,10 @@ class MarksTest {
     "0,   3.6,  'Its tests earn 4 of 8 points. Failed runs cost 10 % of that. So 3A has 4 × 0.9 = 3.6 points.'"
   })
   void aFailureInOneTestCostsAShareOfTheWholePart(int passed, double points, String why) {
-    List<PlannedTest> tests =
-        List.of(new PlannedTest(FIRST, 4, SEEDS, 0), new PlannedTest(SECOND, 4, SEEDS, 0));
-    Plan plan = plan(RaftSetting.OWN, new LabPart("3A", List.of(), 0.9, tests));
-    RunJournal journal = new RunJournal();
-    run(journal, FIRST, SEEDS);
-    run(journal, SECOND, passed);
+    Plan plan = plan(strictPart("3A", test(FIRST, 4), test(SECOND, 4)));
 
-    PartResult part = result(plan, journal).parts().getFirst();
-
-    assertThat(part).isEqualTo(new PartResult("3A", points, 8, why));
+    assertThat(result(plan, SEEDS, passed).parts())
+        .containsExactly(new PartResult("3A", points, 8, why));
   }
 
   @ParameterizedTest
@@ -129,117 +115,46 @@ class MarksTest {
     "0,   0,   0,     ''"
   })
   void whatPassesWithoutAPartIsWorthNothing(int first, int second, double points, String why) {
-    List<PlannedTest> tests =
-        List.of(new PlannedTest(FIRST, 4, SEEDS, 0), new PlannedTest(SECOND, 4, SEEDS, 1));
-    Plan plan = plan(RaftSetting.OWN, new LabPart("3A", List.of(), 0.9, tests));
-    RunJournal journal = new RunJournal();
-    run(journal, FIRST, first);
-    run(journal, SECOND, second);
+    Plan plan = plan(strictPart("3A", test(FIRST, 4), new PlannedTest(SECOND, 4, SEEDS, 1)));
 
-    PartResult part = result(plan, journal).parts().getFirst();
-
-    assertThat(part).isEqualTo(new PartResult("3A", points, 8, why));
+    assertThat(result(plan, first, second).parts())
+        .containsExactly(new PartResult("3A", points, 8, why));
   }
 
   @Test
   void aMistakeOfAnEarlierPartCostsNothingInALaterOne() {
-    List<PlannedTest> later =
-        List.of(
-            new PlannedTest(SECOND, 3, SEEDS, 0),
-            new PlannedTest("TestSpeed4B", 1, SEEDS, 0, "3A"));
-    Plan plan =
-        plan(
-            RaftSetting.OWN,
-            new LabPart("3A", List.of(), List.of(new PlannedTest(FIRST, 4, SEEDS, 0))),
-            new LabPart("4A", List.of(), 0.9, later));
-    RunJournal journal = new RunJournal();
-    run(journal, FIRST, 99);
-    run(journal, SECOND, SEEDS);
-    run(journal, "TestSpeed4B", 10);
+    Plan plan = plan(PART_3A, strictPart("4A", test(SECOND, 3), after("3A", "TestSpeed4B", 1)));
+    String why = "1 of its tests does not count, because mistakes of an earlier part fail it, too.";
 
-    assertThat(result(plan, journal).parts().getLast())
-        .isEqualTo(
-            new PartResult(
-                "4A",
-                4,
-                4,
-                "1 of its tests does not count, because mistakes of an earlier part fail it, too."));
-
-    RunJournal withoutMistake = new RunJournal();
-    run(withoutMistake, FIRST, SEEDS);
-    run(withoutMistake, SECOND, SEEDS);
-    run(withoutMistake, "TestSpeed4B", 10);
-
-    assertThat(result(plan, withoutMistake).parts().getLast().points()).isLessThan(3);
+    assertThat(result(plan, 99, SEEDS, 10).parts()).endsWith(new PartResult("4A", 4, 4, why));
+    assertThat(result(plan, SEEDS, SEEDS, 10).parts().getLast().points()).isLessThan(3);
   }
 
   /** There the submission's own Raft is not used, so its mistakes excuse nothing. */
   @ParameterizedTest
   @CsvSource({"OWN, 4, 8", "GIVEN, 3.09, 8", "BOTH, 3.09, 8"})
   void aMistakeOfRaftExcusesNoTestOnTheKitsRaft(RaftSetting rafts, double of4A, double of4B) {
-    Plan plan =
-        plan(
-            rafts,
-            new LabPart("3A", List.of(), List.of(new PlannedTest(FIRST, 4, SEEDS, 0))),
-            new LabPart(
-                "4A",
-                List.of(),
-                List.of(
-                    new PlannedTest(SECOND, 3, SEEDS, 0),
-                    new PlannedTest("TestRestartReplay4A", 1, SEEDS, 0, "3A"))),
-            new LabPart(
-                "4B",
-                List.of(),
-                List.of(
-                    new PlannedTest("TestBasic4B", 4, SEEDS, 0),
-                    new PlannedTest("TestSpeed4B", 4, SEEDS, 0, "4A"))));
-    RunJournal journal = new RunJournal();
-    run(journal, FIRST, 99);
-    for (RaftChoice raft : RaftChoice.values()) {
-      run(journal, raft, SECOND, SEEDS);
-      run(journal, raft, "TestRestartReplay4A", 10);
-      run(journal, raft, "TestBasic4B", SEEDS);
-      run(journal, raft, "TestSpeed4B", 10);
-    }
+    LabPart rsm = part("4A", test(SECOND, 3), after("3A", "TestRestartReplay4A", 1));
+    LabPart service = part("4B", test("TestBasic4B", 4), after("4A", "TestSpeed4B", 4));
+    Plan plan = plan(rafts, StopRules.DEFAULT, PART_3A, rsm, service);
 
-    assertThat(result(plan, journal).parts().subList(1, 3))
+    assertThat(result(plan, 99, SEEDS, 10, SEEDS, 10).parts())
         .extracting(PartResult::points)
-        .containsExactly(of4A, of4B);
+        .endsWith(of4A, of4B);
   }
 
   /** Else it would have no points, whatever its tests say. */
   @Test
   void testsThatAreAllAfterAPartWithAMistakeCount() {
-    Plan plan =
-        plan(
-            RaftSetting.OWN,
-            new LabPart("3A", List.of(), List.of(new PlannedTest(FIRST, 4, SEEDS, 0))),
-            new LabPart(
-                "4A",
-                List.of(),
-                0.9,
-                List.of(
-                    new PlannedTest(SECOND, 3, SEEDS, 0, "3A"),
-                    new PlannedTest("TestSpeed4B", 1, SEEDS, 1))));
-    RunJournal journal = new RunJournal();
-    run(journal, FIRST, 99);
-    run(journal, SECOND, SEEDS);
-    run(journal, "TestSpeed4B", SEEDS);
-    assertThat(result(plan, journal).parts().getLast()).isEqualTo(new PartResult("4A", 4, 4, ""));
+    PlannedTest worthless = new PlannedTest("TestSpeed4B", 1, SEEDS, 1);
+    Plan plan = plan(PART_3A, strictPart("4A", after("3A", SECOND, 3), worthless));
+    String why =
+        "Mistakes of an earlier part may fail its tests, too; they count, as nothing is left"
+            + " without them. Its tests earn 1 of 4 points. A solution without 4A earns 1,"
+            + " so they do not count.";
 
-    RunJournal withMistake = new RunJournal();
-    run(withMistake, FIRST, 99);
-    run(withMistake, SECOND, 0);
-    run(withMistake, "TestSpeed4B", SEEDS);
-    assertThat(result(plan, withMistake).parts().getLast())
-        .isEqualTo(
-            new PartResult(
-                "4A",
-                0,
-                4,
-                "Mistakes of an earlier part may fail its tests, too; they count, as nothing is left"
-                    + " without them. Its tests earn 1 of 4 points. A solution without 4A earns 1,"
-                    + " so they do not count."));
+    assertThat(result(plan, 99, SEEDS, SEEDS).parts()).endsWith(new PartResult("4A", 4, 4, ""));
+    assertThat(result(plan, 99, 0, SEEDS).parts()).endsWith(new PartResult("4A", 0, 4, why));
   }
 
   /** A mistake of 3A fails a test of 4A, which does not count, and so also one that is after 4A. */
@@ -247,92 +162,40 @@ class MarksTest {
   void aMistakeCostsNothingInAPartThatIsAfterALaterOne() {
     Plan plan =
         plan(
-            RaftSetting.OWN,
-            new LabPart("3A", List.of(), List.of(new PlannedTest(FIRST, 4, SEEDS, 0))),
-            new LabPart(
-                "4A",
-                List.of(),
-                0.9,
-                List.of(
-                    new PlannedTest(SECOND, 3, SEEDS, 0),
-                    new PlannedTest("TestConcurrent4A", 1, SEEDS, 0, "3A"))),
-            new LabPart(
-                "4B",
-                List.of(),
-                0.9,
-                List.of(
-                    new PlannedTest("TestBasic4B", 3, SEEDS, 0),
-                    new PlannedTest("TestSpeed4B", 1, SEEDS, 0, "4A"))));
-    RunJournal journal = new RunJournal();
-    run(journal, FIRST, 99);
-    run(journal, SECOND, SEEDS);
-    run(journal, "TestConcurrent4A", 10);
-    run(journal, "TestBasic4B", SEEDS);
-    run(journal, "TestSpeed4B", 10);
+            PART_3A,
+            strictPart("4A", test(SECOND, 3), after("3A", "TestConcurrent4A", 1)),
+            strictPart("4B", test("TestBasic4B", 3), after("4A", "TestSpeed4B", 1)));
 
-    assertThat(result(plan, journal).parts()).last().extracting(PartResult::points).isEqualTo(4.0);
+    assertThat(result(plan, 99, SEEDS, 10, SEEDS, 10).parts().getLast().points()).isEqualTo(4);
   }
 
   @Test
   void aTestThatIsAllowedToFailDoesNotCountForThatSubmission() {
-    RunJournal journal = new RunJournal();
-    run(journal, FIRST, 50);
-    run(journal, SECOND, SEEDS);
-    LabPart part =
-        new LabPart(
-            "3A",
-            List.of(),
-            0.9,
-            List.of(new PlannedTest(FIRST, 3, SEEDS, 0), new PlannedTest(SECOND, 1, SEEDS, 0)));
-    Plan plan = plan(RaftSetting.OWN, part);
+    Plan plan = plan(strictPart("3A", test(FIRST, 3), test(SECOND, 1)));
+    String why = FIRST + " does not count for this submission: the teacher has allowed it.";
 
-    assertThat(result(allowing("ada", plan, FIRST), journal).parts())
-        .containsExactly(
-            new PartResult(
-                "3A",
-                4,
-                4,
-                FIRST + " does not count for this submission: the teacher has allowed it."));
-    assertThat(result(allowing("bob", plan, FIRST), journal)).isEqualTo(result(plan, journal));
-    assertThat(result(plan, journal).points().getAsDouble()).isLessThan(4);
+    assertThat(result(allowingFirst("ada", plan), 50, SEEDS).parts())
+        .containsExactly(new PartResult("3A", 4, 4, why));
+    assertThat(result(allowingFirst("bob", plan), 50, SEEDS)).isEqualTo(result(plan, 50, SEEDS));
+    assertThat(result(plan, 50, SEEDS).points().getAsDouble()).isLessThan(4);
   }
 
   @Test
   void aPartWithoutAnyTestThatCountsHasAllPoints() {
-    RunJournal journal = new RunJournal();
-    run(journal, FIRST, 0);
-    Plan plan = plan(RaftSetting.OWN, new PlannedTest(FIRST, 4, SEEDS, 0));
-    assertThat(result(plan, journal).points()).hasValue(0);
-    assertThat(result(allowing("ada", plan, FIRST), journal).points()).hasValue(4);
+    assertThat(result(plan(PART_3A), 0).points()).hasValue(0);
+    assertThat(result(allowingFirst("ada", plan(PART_3A)), 0).points()).hasValue(4);
   }
 
-  private static Plan allowing(String id, Plan plan, String test) {
-    return new Plan(
-        plan.name(),
-        plan.raft(),
-        plan.isolation(),
-        plan.audit(),
-        plan.limits(),
-        plan.stops(),
-        plan.parts(),
-        Map.of(id, List.of(test, "java.io.File")),
-        List.of());
+  private static Plan allowingFirst(String id, Plan plan) {
+    return Samples.allowing(plan, Map.of(id, List.of(FIRST, "java.io.File")));
   }
 
   @Test
   void aScriptThatDoesNotSuitTheSolutionCostsNothing() {
-    Plan plan =
-        plan(
-            RaftSetting.OWN,
-            new LabPart(
-                "3A",
-                List.of(),
-                List.of(
-                    new PlannedTest(FIRST, 8, 1, 0),
-                    new PlannedTest("TestScriptLateVote3C", 1, 1, 0))));
-    RunJournal journal = new RunJournal();
+    String script = "TestScriptLateVote3C";
+    Plan plan = plan(part("3A", new PlannedTest(FIRST, 8, 1, 0), new PlannedTest(script, 1, 1, 0)));
     journal.add(Lines.passed(FIRST, 1));
-    journal.add(Lines.doesNotApply("TestScriptLateVote3C", 1, "it has other names"));
+    journal.add(Lines.doesNotApply(script, 1, "it has other names"));
 
     SubmissionResult result = result(plan, journal);
 
@@ -344,10 +207,7 @@ class MarksTest {
 
   @Test
   void noMarkIsMadeOfHalfAJournal() {
-    RunJournal journal = new RunJournal();
-    run(journal, FIRST, SEEDS);
-
-    SubmissionResult result = result(twoParts(RaftSetting.OWN), journal);
+    SubmissionResult result = result(twoParts(RaftSetting.OWN), SEEDS);
 
     assertThat(result.status()).isEqualTo(Status.INCOMPLETE);
     assertThat(result.points()).isEmpty();
@@ -356,9 +216,8 @@ class MarksTest {
 
   @Test
   void ofTwoRaftsTheBetterOneCounts() {
-    RunJournal journal = new RunJournal();
-    run(journal, FIRST, SEEDS);
-    run(journal, SECOND, 10);
+    run(journal, RaftChoice.OWN, FIRST, SEEDS);
+    run(journal, RaftChoice.OWN, SECOND, 10);
 
     assertThat(result(twoParts(RaftSetting.BOTH), journal).status()).isEqualTo(Status.INCOMPLETE);
 
@@ -371,10 +230,10 @@ class MarksTest {
   /** It says nothing about the packages that were handed in. */
   @Test
   void aRaftThatIsMissingHidesNoFailureOnTheOther() {
-    Plan plan = plan(RaftSetting.BOTH, new PlannedTest(SECOND, 4, 1, 0));
-    RunJournal journal = new RunJournal();
+    LabPart part = part("3A", new PlannedTest(SECOND, 4, 1, 0));
+    Plan plan = plan(RaftSetting.BOTH, StopRules.DEFAULT, part);
     journal.add(Lines.failed(SECOND, 1, "java.lang.NoClassDefFoundError: rsm/Rsm"));
-    journal.add(on(RaftChoice.GIVEN, Lines.failed(SECOND, 1, "expected 101 got 1")));
+    journal.add(Lines.on(RaftChoice.GIVEN, Lines.failed(SECOND, 1, "expected 101 got 1")));
 
     assertThat(result(plan, journal).tests().getFirst().failures())
         .extracting(FailureGroup::reason)
@@ -383,87 +242,80 @@ class MarksTest {
 
   @Test
   void whatPassesOnOneRaftNeedsNoOther() {
-    RunJournal journal = new RunJournal();
-    run(journal, FIRST, SEEDS);
-    run(journal, SECOND, SEEDS);
+    run(journal, RaftChoice.OWN, FIRST, SEEDS);
+    run(journal, RaftChoice.OWN, SECOND, SEEDS);
 
     assertThat(result(twoParts(RaftSetting.BOTH), journal).points()).hasValue(8);
   }
 
   @Test
   void whatIsNotRunHasNoPoints() {
-    SubmissionResult result =
-        marks(twoParts(RaftSetting.OWN))
-            .of(intake(Status.REFUSED, List.of("It is refused.")), new RunJournal());
+    SubmissionResult result = result(twoParts(RaftSetting.OWN), journal, Status.REFUSED);
 
     assertThat(result.points()).hasValue(0);
     assertThat(result.parts()).extracting(PartResult::of).containsExactly(4.0, 4.0);
   }
 
-  private static void run(RunJournal journal, String test, int passed) {
-    run(journal, RaftChoice.OWN, test, passed);
+  // ---- Plans
+
+  private static PlannedTest test(String name, double points) {
+    return new PlannedTest(name, points, SEEDS, 0);
   }
 
-  private static void run(RunJournal journal, RaftChoice raft, String test, int passed) {
-    // Failures come last, or the first ones would stop the rest.
-    for (int k = 1; k <= SEEDS; k++) {
-      journal.add(on(raft, k <= passed ? Lines.passed(test, k) : Lines.failed(test, k, "no")));
-    }
+  private static PlannedTest after(String part, String name, double points) {
+    return new PlannedTest(name, points, SEEDS, 0, part);
   }
 
-  private static DecidedRun on(RaftChoice raft, DecidedRun run) {
-    return new DecidedRun(
-        run.of(),
-        new RunKey(run.key().test(), raft, run.key().k()),
-        run.isolation(),
-        run.outcome(),
-        run.kind(),
-        run.reason(),
-        run.firstWrong(),
-        run.hash(),
-        run.virtualMs(),
-        run.rpcs(),
-        run.operations(),
-        run.cpuMs());
+  private static LabPart part(String name, PlannedTest... tests) {
+    return new LabPart(name, List.of(), List.of(tests));
+  }
+
+  /** A part of which any failed run costs a tenth. */
+  private static LabPart strictPart(String name, PlannedTest... tests) {
+    return new LabPart(name, List.of(), 0.9, List.of(tests));
   }
 
   private static Plan twoParts(RaftSetting rafts) {
+    LabPart second = new LabPart("4A", List.of("3A"), List.of(test(SECOND, 4)));
+    return plan(rafts, new StopRules(0, 0), PART_3A, second);
+  }
+
+  private static Plan plan(LabPart... parts) {
+    return plan(RaftSetting.OWN, StopRules.DEFAULT, parts);
+  }
+
+  private static Plan plan(RaftSetting rafts, StopRules stops, LabPart... parts) {
     return new Plan(
-        "plan",
-        rafts,
-        Isolation.BOX,
-        AuditChoice.NONE,
-        RunLimits.DEFAULT,
-        new StopRules(0, 0),
-        List.of(
-            new LabPart("3A", List.of(), List.of(new PlannedTest(FIRST, 4, SEEDS, 0))),
-            new LabPart("4A", List.of("3A"), List.of(new PlannedTest(SECOND, 4, SEEDS, 0)))));
+        "plan", rafts, Isolation.BOX, AuditChoice.NONE, RunLimits.DEFAULT, stops, List.of(parts));
   }
 
-  private static Plan plan(RaftSetting rafts, PlannedTest test) {
-    return plan(rafts, new LabPart("3A", List.of(), List.of(test)));
+  // ---- Runs and results
+
+  private static void run(RunJournal runs, RaftChoice raft, String test, int passed) {
+    // Failures come last, or the first ones would stop the rest.
+    for (int k = 1; k <= SEEDS; k++) {
+      runs.add(Lines.on(raft, k <= passed ? Lines.passed(test, k) : Lines.failed(test, k, "no")));
+    }
   }
 
-  private static Plan plan(RaftSetting rafts, LabPart... parts) {
-    return new Plan(
-        "plan",
-        rafts,
-        Isolation.BOX,
-        AuditChoice.NONE,
-        RunLimits.DEFAULT,
-        StopRules.DEFAULT,
-        List.of(parts));
+  /** The result if the plan's tests, in their order, pass with so many seeds on each Raft. */
+  private static SubmissionResult result(Plan plan, int... passed) {
+    RunJournal runs = new RunJournal();
+    List<PlannedTest> tests = plan.tests().toList();
+    for (int i = 0; i < passed.length; i++) {
+      for (RaftChoice raft : plan.rafts(testList.lab(tests.get(i).name()))) {
+        run(runs, raft, tests.get(i).name(), passed[i]);
+      }
+    }
+    return result(plan, runs);
   }
 
-  private static Marks marks(Plan plan) {
-    return new Marks(plan, testList, "kit", "key");
+  private static SubmissionResult result(Plan plan, RunJournal runs) {
+    return result(plan, runs, Status.GRADED);
   }
 
-  private static IntakeFile intake(Status status, List<String> why) {
-    return new IntakeFile("ada", "class/ada", "files", "kit", status, why);
-  }
-
-  private static SubmissionResult result(Plan plan, RunJournal journal) {
-    return marks(plan).of(intake(Status.GRADED, List.of()), journal);
+  private static SubmissionResult result(Plan plan, RunJournal runs, Status status) {
+    IntakeFile intake = new IntakeFile("ada", "class/ada", "files", "kit", status, List.of());
+    return new Marks(plan, testList, "kit", "key").of(intake, runs);
   }
 }

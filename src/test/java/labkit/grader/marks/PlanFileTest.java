@@ -59,10 +59,7 @@ class PlanFileTest {
             new PlannedTest("TestReElection3A", 2.5, 7, 0),
             new PlannedTest("TestBasic4A", 1, 3, 0.5));
     assertThat(plan.parts().getLast().needs()).containsExactly("3A");
-
-    Path copy = folder.resolve("copy.json");
-    PlanFile.write(copy, plan);
-    assertThat(PlanFile.read(copy, testList)).isEqualTo(plan);
+    assertThat(stored(plan)).isEqualTo(plan);
   }
 
   @Test
@@ -138,6 +135,27 @@ class PlanFileTest {
         .contains("plan.json");
   }
 
+  /** Mistakes that people make when they edit a plan by hand. */
+  @ParameterizedTest
+  @CsvSource(
+      delimiter = '|',
+      value = {
+        "{'parts': [~  {'name': '3A'},~ ]~} | line 3: there is a comma too much before ]",
+        "{~'name': 'x',~} | line 3: there is a comma too much before }",
+        "{~  // my plan~'name': 'x'} | line 2: JSON has no comments; delete this one",
+        "{~# my plan~'name': 'x'} | line 2: JSON has no comments; delete this one",
+        "{~'name': 'x'~'raft': 'own'} | line 3: a comma is missing before 'raft': 'own'}",
+        "{~'parts': [{'name': '3A'}~{'name': '3B'}]} | line 3: a comma is missing before {'name': '3B'}]}",
+        "{~“name”: 'x'} | line 2: texts are in 'straight double quotes', unlike this: “name”: 'x'}",
+        "{~'name': x} | line 2: this is no JSON from here on: x}",
+        "{~'name': 'x' | line 2: the text ends too early; a bracket or brace is missing",
+      })
+  void aMistakeInItsJsonIsNamedWithItsLine(String text, String expected) {
+    assertThatThrownBy(() -> read(text.replace('~', '\n').replace('\'', '"')))
+        .isInstanceOf(UsageException.class)
+        .hasMessage(folder.resolve("plan.json") + ", " + expected.replace('\'', '"'));
+  }
+
   @Test
   void saysAllThatIsWrongALineEach() {
     assertThatThrownBy(() -> read(PLAN.replace("TestBasic4A", "TestNone").replace("2.5", "-1")))
@@ -174,10 +192,7 @@ class PlanFileTest {
 
   @Test
   void theDefaultPlanOfOnePartIsValid() throws Exception {
-    Path file = folder.resolve("plan.json");
-    PlanFile.write(file, DefaultPlan.of(testList, List.of("4C"), 10));
-
-    Plan plan = PlanFile.read(file, testList);
+    Plan plan = stored(DefaultPlan.of(testList, List.of("4C"), 10));
 
     assertThat(plan.parts()).extracting(LabPart::name).containsExactly("4C");
     assertThat(plan.tests().map(PlannedTest::seeds)).contains(10, 3);
@@ -204,10 +219,8 @@ class PlanFileTest {
   @Test
   void theDefaultPlanHasTheCoursesTestsAndThoseThatFindMore() throws Exception {
     Plan plan = DefaultPlan.of(testList, List.of("3", "4"), DefaultPlan.SEEDS);
-    Path file = folder.resolve("plan.json");
-    PlanFile.write(file, plan);
 
-    assertThat(PlanFile.read(file, testList)).isEqualTo(plan);
+    assertThat(stored(plan)).isEqualTo(plan);
     assertThat(plan.parts().stream().map(LabPart::name))
         .containsExactly("3A", "3B", "3C", "3D", "4A", "4B", "4C");
     assertThat(plan.tests().map(PlannedTest::name))
@@ -290,8 +303,12 @@ class PlanFileTest {
   }
 
   private Plan read(String text) throws Exception {
-    Path file = folder.resolve("plan.json");
-    Files.writeString(file, text);
-    return PlanFile.read(file, testList);
+    return PlanFile.read(Files.writeString(folder.resolve("plan.json"), text), testList);
+  }
+
+  /** Writes a plan, and reads it again. */
+  private Plan stored(Plan plan) throws Exception {
+    PlanFile.write(folder.resolve("copy.json"), plan);
+    return PlanFile.read(folder.resolve("copy.json"), testList);
   }
 }

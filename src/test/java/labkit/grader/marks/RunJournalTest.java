@@ -266,12 +266,7 @@ class RunJournalTest {
     for (DecidedRun run : runs) {
       text.append(JournalLine.of(run)).append('\n');
     }
-    return Files.writeString(
-        folder.resolve(RunJournal.PREFIX + process + RunJournal.SUFFIX),
-        text,
-        StandardOpenOption.CREATE,
-        StandardOpenOption.TRUNCATE_EXISTING,
-        StandardOpenOption.WRITE);
+    return Files.writeString(folder.resolve(RunJournal.PREFIX + process + RunJournal.SUFFIX), text);
   }
 
   private RunJournal read() throws IOException {

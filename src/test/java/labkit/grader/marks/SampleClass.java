@@ -1,13 +1,16 @@
 package labkit.grader.marks;
 
-import labkit.grader.marks.SubmissionResult.PlanId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
+import labkit.grader.marks.SubmissionResult.Audit;
+import labkit.grader.marks.SubmissionResult.Cost;
 import labkit.grader.marks.SubmissionResult.PartResult;
+import labkit.grader.marks.SubmissionResult.PlanId;
+import labkit.grader.marks.SubmissionResult.Status;
 import labkit.grader.marks.TestResult.FailureGroup;
 
 /**
@@ -80,16 +83,9 @@ public final class SampleClass {
     }
     all.add(
         unrun(
-            "refused",
-            SubmissionResult.Status.REFUSED,
-            "raft/Raft.java:17: <b>java.io.File</b> must not be used."));
-    all.add(
-        unrun(
-            "not-compiled",
-            SubmissionResult.Status.NOT_COMPILED,
-            "raft/Raft.java:3: ';' expected"));
-    all.add(
-        unrun("incomplete", SubmissionResult.Status.INCOMPLETE, "1200 of 2200 runs are missing."));
+            "refused", Status.REFUSED, "raft/Raft.java:17: <b>java.io.File</b> must not be used."));
+    all.add(unrun("not-compiled", Status.NOT_COMPILED, "raft/Raft.java:3: ';' expected"));
+    all.add(unrun("incomplete", Status.INCOMPLETE, "1200 of 2200 runs are missing."));
     all.add(review());
     return all;
   }
@@ -109,24 +105,22 @@ public final class SampleClass {
   private static SubmissionResult graded(String id, List<Failing> failing) {
     List<TestResult> tests = tests(failing);
     double points = tests.stream().mapToDouble(TestResult::points).sum();
-    return result(id, SubmissionResult.Status.GRADED, List.of(), OptionalDouble.of(points), tests);
+    return result(id, Status.GRADED, List.of(), OptionalDouble.of(points), tests);
   }
 
   private static SubmissionResult review() {
     SubmissionResult like = graded("review", List.of());
     return result(
         "review",
-        SubmissionResult.Status.REVIEW,
+        Status.REVIEW,
         List.of("TestBasic4B passes simulated, and fails with each server as a process."),
         OptionalDouble.empty(),
         like.tests());
   }
 
-  private static SubmissionResult unrun(String id, SubmissionResult.Status status, String why) {
+  private static SubmissionResult unrun(String id, Status status, String why) {
     OptionalDouble points =
-        status == SubmissionResult.Status.INCOMPLETE
-            ? OptionalDouble.empty()
-            : OptionalDouble.of(0);
+        status == Status.INCOMPLETE ? OptionalDouble.empty() : OptionalDouble.of(0);
     return result(id, status, List.of(why), points, List.of());
   }
 
@@ -160,22 +154,17 @@ public final class SampleClass {
   }
 
   private static SubmissionResult result(
-      String id,
-      SubmissionResult.Status status,
-      List<String> why,
-      OptionalDouble points,
-      List<TestResult> tests) {
+      String id, Status status, List<String> why, OptionalDouble points, List<TestResult> tests) {
     List<PartResult> parts = new ArrayList<>();
     for (String part : List.of("3A", "3B", "3C", "3D")) {
       double sum =
           tests.stream().filter(t -> t.part().equals(part)).mapToDouble(TestResult::points).sum();
       parts.add(new PartResult(part, sum, 10, ""));
     }
-    SubmissionResult.Audit audit =
-        status == SubmissionResult.Status.REVIEW
-            ? new SubmissionResult.Audit(
-                SubmissionResult.Audit.Verdict.DIFFERS, List.of("TestBasic4B"))
-            : new SubmissionResult.Audit(SubmissionResult.Audit.Verdict.AGREES, List.of());
+    Audit audit =
+        status == Status.REVIEW
+            ? new Audit(Audit.Verdict.DIFFERS, List.of("TestBasic4B"))
+            : new Audit(Audit.Verdict.AGREES, List.of());
     return new SubmissionResult(
         id,
         "5ub" + Integer.toHexString(id.hashCode()),
@@ -190,6 +179,6 @@ public final class SampleClass {
         parts,
         tests,
         audit,
-        new SubmissionResult.Cost(tests.size() * 100, tests.size() * 41.5));
+        new Cost(tests.size() * 100, tests.size() * 41.5));
   }
 }

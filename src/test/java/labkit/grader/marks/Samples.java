@@ -1,13 +1,14 @@
 package labkit.grader.marks;
 
-import labkit.grader.marks.SubmissionResult.PlanId;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalDouble;
 import labkit.grader.marks.SubmissionResult.PartResult;
+import labkit.grader.marks.SubmissionResult.PlanId;
 import labkit.grader.marks.TestResult.FailureGroup;
 
-/** A result with something in each field. */
-final class Samples {
+/** Results with something in each field, and plans. */
+public final class Samples {
 
   private Samples() {}
 
@@ -20,7 +21,7 @@ final class Samples {
         "TestBasic4A", "4A", 97, 100, 0.91, 0.99, 0.87, 4.35, 5, List.of(failures));
   }
 
-  static SubmissionResult result(String id, TestResult... tests) {
+  public static SubmissionResult result(String id, TestResult... tests) {
     return new SubmissionResult(
         id,
         "5a5a",
@@ -36,5 +37,19 @@ final class Samples {
         List.of(tests),
         new SubmissionResult.Audit(SubmissionResult.Audit.Verdict.AGREES, List.of()),
         new SubmissionResult.Cost(2200, 812));
+  }
+
+  /** The plan that allows single submissions these items. */
+  public static Plan allowing(Plan it, Map<String, List<String>> allowed) {
+    return new Plan(
+        it.name(),
+        it.raft(),
+        it.isolation(),
+        it.audit(),
+        it.limits(),
+        it.stops(),
+        it.parts(),
+        allowed,
+        it.given());
   }
 }

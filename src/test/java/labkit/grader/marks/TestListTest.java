@@ -13,7 +13,7 @@ import labkit.grader.marks.Plan.PlannedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The tests of labs that a teacher has added. */
+/** The tests of the kit, and of labs that a teacher has added. */
 class TestListTest {
 
   @TempDir private Path sources;
@@ -87,5 +87,17 @@ class TestListTest {
         .contains("OneTest.java")
         .contains("TwoTest.java");
     assertThat(DefaultPlan.of(testList, List.of("two"), 1).tests()).hasSize(1);
+  }
+
+  @Test
+  void eachKnownTestIsThere() throws IOException {
+    TestList tests = TestList.read();
+    List<String> all = tests.parts().stream().flatMap(part -> tests.tests(part).stream()).toList();
+    assertThat(Files.readAllLines(Path.of("tester", "labkit", "grader", "marks", "tests.txt")))
+        .filteredOn(line -> !line.isEmpty() && !line.startsWith("#"))
+        .hasSizeGreaterThan(50)
+        .allSatisfy(line ->
+            assertThat(all)
+                .anyMatch(test -> test.matches(line.replaceFirst(" .*", "").replace("*", ".*"))));
   }
 }

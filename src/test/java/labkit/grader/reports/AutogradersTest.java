@@ -6,16 +6,15 @@ import static org.assertj.core.api.Assertions.assertThatIOException;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
-import labkit.runner.ChildProcess;
+import labkit.grader.GradeCommand;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.junit.jupiter.api.BeforeEach;
@@ -44,6 +43,8 @@ class AutogradersTest {
       exit "${WITH-0}"
       """;
 
+  private static final String RUN_AUTOGRADER = "autograder/run_autograder";
+
   @TempDir private Path folder;
 
   private Path calls;
@@ -67,47 +68,44 @@ class AutogradersTest {
     return to;
   }
 
-  private String run(Path script, Map<String, String> environment) throws Exception {
-    ProcessBuilder builder =
-        ChildProcess.of(List.of("sh", script.toString())).redirectErrorStream(true);
-    builder.environment().putAll(environment);
-    builder.environment().put("CALLS", calls.toString());
-    builder.environment().put("TMPDIR", folder.toString());
-    Process process = builder.start();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    return said + "status " + process.waitFor();
+  /** Runs a script of an export with some more variables, such as {@code WITH=3}. */
+  private String run(String script, String... variables) throws Exception {
+    Map<String, String> environment =
+        Map.of(
+            "CALLS", calls.toString(),
+            "TMPDIR", folder.toString(),
+            "AUTOGRADER", folder + "/autograder",
+            "GRADER", folder + "/grader",
+            "GRADE", folder + "/grade");
+    List<String> command = new ArrayList<>(List.of("env"));
+    command.addAll(List.of(variables));
+    command.addAll(List.of("sh", folder.resolve(script).toString()));
+    return GradeCommand.shell(environment, command.toArray(String[]::new));
   }
 
   /** As Gradescope lays it out: /autograder/source, submission and results. */
   private Path gradescope() throws IOException {
     Path autograder = folder.resolve("autograder");
-    write(Autograders.Host.GRADESCOPE, autograder.resolve("source"));
-    Files.copy(
-        autograder.resolve("source").resolve("run_autograder"),
-        autograder.resolve("run_autograder"));
-    Files.writeString(
-        autograder.resolve("source").resolve("kit").resolve("build").resolve("grade"), GRADE);
-    Path raft = autograder.resolve("submission").resolve("raft");
-    Files.createDirectories(raft);
+    Path source = write(Autograders.Host.GRADESCOPE, autograder.resolve("source"));
+    Files.copy(source.resolve("run_autograder"), folder.resolve(RUN_AUTOGRADER));
+    Files.writeString(source.resolve("kit/build/grade"), GRADE);
+    Path raft = Files.createDirectories(autograder.resolve("submission/raft"));
     Files.createDirectories(autograder.resolve("results"));
     Files.writeString(raft.resolve("$(touch x) 'Raft.java"), "");
-    Files.createSymbolicLink(autograder.resolve("submission").resolve("link"), Path.of("/etc"));
+    Files.createSymbolicLink(autograder.resolve("submission/link"), Path.of("/etc"));
     return autograder;
   }
 
   @Test
   void gradescopeGetsAResult() throws Exception {
     Path autograder = gradescope();
-    assertThat(
-            run(autograder.resolve("run_autograder"), Map.of("AUTOGRADER", autograder.toString())))
-        .isEqualTo("status 0");
-    assertThat(autograder.resolve("results").resolve("results.json"))
-        .hasContent("{\"by\":\"gradescope\"}");
+    assertThat(run(RUN_AUTOGRADER)).isEqualTo("status 0");
+    assertThat(autograder.resolve("results/results.json")).hasContent("{\"by\":\"gradescope\"}");
     List<String> said = Files.readAllLines(calls);
     assertThat(said)
         .startsWith("run", "--submissions")
         .contains("--isolation", "uid", "$(touch x) 'Raft.java", "link")
-        .contains(autograder.resolve("source").resolve("plan.json.key").toString())
+        .contains(autograder.resolve("source/plan.json.key").toString())
         // It was copied as a link.
         .doesNotContain("passwd");
     try (Stream<Path> left = Files.list(folder)) {
@@ -119,48 +117,30 @@ class AutogradersTest {
   @Test
   void whatHasNoMarkLeavesNoResultAtGradescope() throws Exception {
     Path autograder = gradescope();
-    Path results = autograder.resolve("results").resolve("results.json");
-    for (Map<String, String> how :
-        List.of(
-            Map.of("WITH", "3"),
-            Map.of("WITH", "2"),
-            Map.of("NO_MARK", "1"),
-            Map.of("WITH", "130"))) {
+    Path results = autograder.resolve("results/results.json");
+    for (String how : List.of("WITH=3", "WITH=2", "NO_MARK=1", "WITH=130")) {
       Files.writeString(results, "of an earlier run");
-      Map<String, String> environment = new HashMap<>(how);
-      environment.put("AUTOGRADER", autograder.toString());
-      assertThat(run(autograder.resolve("run_autograder"), environment)).endsWith("status 1");
+      assertThat(run(RUN_AUTOGRADER, how)).endsWith("status 1");
       assertThat(results).doesNotExist();
     }
     // A submission that is refused has a mark.
-    assertThat(
-            run(
-                autograder.resolve("run_autograder"),
-                Map.of("AUTOGRADER", autograder.toString(), "WITH", "1")))
-        .isEqualTo("status 0");
+    assertThat(run(RUN_AUTOGRADER, "WITH=1")).isEqualTo("status 0");
   }
 
   @Test
   void prairieLearnGetsAResultOfAZipAndOfFiles() throws Exception {
     Path grader = write(Autograders.Host.PRAIRIELEARN, folder.resolve("grader"));
-    Files.writeString(grader.resolve("kit").resolve("build").resolve("grade"), GRADE);
+    Files.writeString(grader.resolve("kit/build/grade"), GRADE);
     Path grade = folder.resolve("grade");
-    Files.createDirectories(grade.resolve("student").resolve("raft"));
-    Map<String, String> environment =
-        Map.of("GRADE", grade.toString(), "GRADER", grader.toString(), "WITH", "3");
-    assertThat(run(grader.resolve("grade.sh"), environment)).isEqualTo("status 0");
-    assertThat(grade.resolve("results").resolve("results.json"))
-        .hasContent("{\"by\":\"prairielearn\"}");
+    Files.createDirectories(grade.resolve("student/raft"));
+    assertThat(run("grader/grade.sh", "WITH=3")).isEqualTo("status 0");
+    assertThat(grade.resolve("results/results.json")).hasContent("{\"by\":\"prairielearn\"}");
     assertThat(Files.readAllLines(calls)).contains("submission", "raft");
-    Files.writeString(grade.resolve("student").resolve("submission.zip"), "");
-    assertThat(run(grader.resolve("grade.sh"), environment)).isEqualTo("status 0");
+    Files.writeString(grade.resolve("student/submission.zip"), "");
+    assertThat(run("grader/grade.sh", "WITH=3")).isEqualTo("status 0");
     assertThat(Files.readAllLines(calls)).contains("submission.zip");
-    assertThat(
-            run(
-                grader.resolve("grade.sh"),
-                Map.of("GRADE", grade.toString(), "GRADER", grader.toString(), "WITH", "2")))
-        .endsWith("status 1");
-    assertThat(grade.resolve("results").resolve("results.json")).doesNotExist();
+    assertThat(run("grader/grade.sh", "WITH=2")).endsWith("status 1");
+    assertThat(grade.resolve("results/results.json")).doesNotExist();
   }
 
   @Test
@@ -191,13 +171,13 @@ class AutogradersTest {
     Path to = write(Autograders.Host.PRAIRIELEARN, folder.resolve("q"));
     Files.writeString(to.resolve("info.json"), "{\"uuid\": \"old\", \"title\": \"Ours\"}");
     Files.writeString(to.resolve("question.html"), "ours");
-    Files.writeString(to.resolve("kit").resolve("stale"), "");
+    Files.writeString(to.resolve("kit/stale"), "");
     Files.writeString(folder.resolve("my plan.json"), "{\"name\":\"lab5\"}");
     write(Autograders.Host.PRAIRIELEARN, to);
     assertThat(to.resolve("info.json")).hasContent("{\"uuid\": \"old\", \"title\": \"Ours\"}");
     assertThat(to.resolve("question.html")).hasContent("ours");
     assertThat(to.resolve("plan.json")).hasContent("{\"name\":\"lab5\"}");
-    assertThat(to.resolve("kit").resolve("stale")).doesNotExist();
+    assertThat(to.resolve("kit/stale")).doesNotExist();
     Files.writeString(to.resolve("notes"), "");
     assertThatIOException()
         .isThrownBy(() -> write(Autograders.Host.PRAIRIELEARN, to))
@@ -207,8 +187,8 @@ class AutogradersTest {
   /** {@code nproc} counts the processors of the machine, not those that a container may use. */
   @Test
   void theGraderDecidesHowManyRunsItMakesAtOnce() throws Exception {
-    Path autograder = gradescope();
-    run(autograder.resolve("run_autograder"), Map.of("AUTOGRADER", autograder.toString()));
+    gradescope();
+    run(RUN_AUTOGRADER);
     assertThat(Files.readAllLines(calls)).contains("run").doesNotContain("--jobs");
     Path grader = write(Autograders.Host.PRAIRIELEARN, folder.resolve("grader"));
     assertThat(Files.readString(grader.resolve("grade.sh"))).doesNotContain("--jobs", "nproc");

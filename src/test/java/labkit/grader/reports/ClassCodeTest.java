@@ -2,19 +2,14 @@ package labkit.grader.reports;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import labkit.grader.marks.SubmissionResult.PlanId;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.OptionalDouble;
 import labkit.grader.marks.ClassResults;
-import labkit.grader.marks.Isolation;
 import labkit.grader.marks.PlanFile;
+import labkit.grader.marks.Samples;
 import labkit.grader.marks.SubmissionResult;
-import labkit.grader.marks.SubmissionResult.Audit;
-import labkit.grader.marks.SubmissionResult.Cost;
-import labkit.grader.marks.SubmissionResult.Status;
 import labkit.grader.marks.TestResult;
 import labkit.grader.marks.TestResult.FailureGroup;
 import labkit.grader.submissions.FileTrees;
@@ -39,22 +34,7 @@ class ClassCodeTest {
     FailureGroup failure = new FailureGroup("FATAL", "expected 101 got 1", "", 1, 1, "ab12");
     TestResult test =
         new TestResult("TestRestartReplay4A", "4A", 0, 1, 0, 0.8, 0, 0, 2, List.of(failure));
-    result =
-        new SubmissionResult(
-            "ada",
-            "files",
-            "kit",
-            new PlanId("lab4", "plan"),
-            "key",
-            Isolation.NONE,
-            Status.GRADED,
-            List.of(),
-            OptionalDouble.of(0),
-            2,
-            List.of(),
-            List.of(test),
-            Audit.NOT_RUN,
-            new Cost(1, 1));
+    result = Samples.result("ada", test);
     result.write(out.resolve("ada"));
   }
 

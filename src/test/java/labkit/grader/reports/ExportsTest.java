@@ -18,7 +18,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.OptionalDouble;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import javax.xml.XMLConstants;
@@ -26,18 +25,18 @@ import javax.xml.transform.stream.StreamSource;
 import javax.xml.validation.SchemaFactory;
 import labkit.grader.marks.ClassResults;
 import labkit.grader.marks.SampleClass;
+import labkit.grader.marks.Samples;
 import labkit.grader.marks.SubmissionResult;
-import labkit.grader.marks.SubmissionResult.PartResult;
 import labkit.grader.marks.TestResult;
 import labkit.grader.marks.TestResult.FailureGroup;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVParser;
 import org.apache.commons.csv.CSVRecord;
-import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.xml.sax.SAXException;
@@ -49,11 +48,6 @@ class ExportsTest {
   private static final Path SCHEMAS = Path.of("src", "test", "java", "labkit", "grader", "reports");
 
   @TempDir private Path out;
-
-  @BeforeEach
-  void writeTheClass() throws IOException {
-    SampleClass.write(out);
-  }
 
   static Stream<SubmissionResult> results() {
     return SampleClass.results().stream();
@@ -69,22 +63,17 @@ class ExportsTest {
     assertThat(GradescopeOutput.of(result).isPresent()).isEqualTo(result.points().isPresent());
   }
 
-  @Test
-  void gradescopesSchemaCanRefuse() throws IOException {
+  @ParameterizedTest
+  @CsvSource({
+    "'\"failed\"', '\"FAILED\"'",
+    "'\"score\"', '\"points\"'",
+    "'\"visible\"', '\"seen\"'",
+    "'\"max_score\": 5.0', '\"max_score\": \"5\"'"
+  })
+  void gradescopesSchemaCanRefuse(String written, String instead) {
     String text = GradescopeOutput.of(result("ada")).orElseThrow();
-    for (Map.Entry<String, String> change :
-        Map.of(
-                "\"failed\"", "\"FAILED\"",
-                "\"score\"", "\"points\"",
-                "\"visible\"", "\"seen\"",
-                "\"max_score\": 5.0", "\"max_score\": \"5\"")
-            .entrySet()) {
-      assertThat(text).contains(change.getKey());
-      assertThat(
-              problems("gradescope.schema.json", text.replace(change.getKey(), change.getValue())))
-          .as(change.getKey())
-          .isNotEmpty();
-    }
+    assertThat(text).contains(written);
+    assertThat(problems("gradescope.schema.json", text.replace(written, instead))).isNotEmpty();
   }
 
   @Test
@@ -139,7 +128,7 @@ class ExportsTest {
       }
       tests.add(new TestResult("Test" + i, "3A", 0, 10, 0, 1, 0, 0, 0.1, failures));
     }
-    String text = PrairieLearnOutput.of(with(result("ada"), tests));
+    String text = PrairieLearnOutput.of(Samples.result("ada", tests.toArray(TestResult[]::new)));
     assertThat(text.getBytes(StandardCharsets.UTF_8)).hasSizeLessThanOrEqualTo(1_000_000);
     assertThat(problems("prairielearn.schema.json", text)).isEmpty();
     assertThat(JsonParser.parseString(text).getAsJsonObject().getAsJsonArray("tests")).hasSize(200);
@@ -190,10 +179,10 @@ class ExportsTest {
         .contains("<error type=\"REFUSED\"");
     assertThat(JUnitXml.of(result("review"))).contains("<error type=\"REVIEW\"");
     TestResult half = new TestResult("TestX", "3A", 40, 100, 0.3, 0.5, 0, 0, 1, List.of());
-    assertThat(JUnitXml.of(with(result("ada"), List.of(half))))
+    assertThat(JUnitXml.of(Samples.result("ada", half)))
         .contains("errors=\"1\"")
         .contains("40 of 100 seeds passed, 60 were not run");
-    assertThat(GradescopeOutput.of(with(result("ada"), List.of(half))).orElseThrow())
+    assertThat(GradescopeOutput.of(Samples.result("ada", half)).orElseThrow())
         .contains("\"failed\"");
   }
 
@@ -201,6 +190,7 @@ class ExportsTest {
 
   @Test
   void gradesHaveALineForEachSubmissionAndNoFormula() throws IOException {
+    SampleClass.write(out);
     Exports.write(Exports.Format.CSV, out);
     List<CSVRecord> grades = read(out.resolve("grades.csv"));
     assertThat(grades).hasSize(19);
@@ -227,6 +217,7 @@ class ExportsTest {
 
   @Test
   void excelGetsTheSameTablesWithAByteOrderMark() throws IOException {
+    SampleClass.write(out);
     Exports.write(Exports.Format.CSV, out);
     Exports.write(Exports.Format.EXCEL, out);
     for (String table : List.of("grades", "tests")) {
@@ -246,6 +237,7 @@ class ExportsTest {
 
   @Test
   void testsHaveALineForEachTestOfEachSubmission() throws IOException {
+    SampleClass.write(out);
     Exports.write(Exports.Format.CSV, out);
     List<CSVRecord> tests = read(out.resolve("tests.csv"));
     assertThat(tests).hasSize(14 * 8);
@@ -261,6 +253,7 @@ class ExportsTest {
 
   @Test
   void eachSubmissionGetsItsFileAndWhoHasNoneIsNamed() throws IOException {
+    SampleClass.write(out);
     Path stale = out.resolve("review").resolve("exports").resolve("gradescope.json");
     Files.createDirectories(stale.getParent());
     Files.writeString(stale, "an older grading's");
@@ -283,24 +276,6 @@ class ExportsTest {
 
   private static SubmissionResult result(String id) {
     return results().filter(each -> each.id().equals(id)).findFirst().orElseThrow();
-  }
-
-  private static SubmissionResult with(SubmissionResult like, List<TestResult> tests) {
-    return new SubmissionResult(
-        like.id(),
-        like.submission(),
-        like.kit(),
-        like.plan(),
-        like.keyHash(),
-        like.isolation(),
-        like.status(),
-        like.why(),
-        OptionalDouble.of(1),
-        like.of(),
-        List.of(new PartResult("3A", 1, 40, "")),
-        tests,
-        like.audit(),
-        like.cost());
   }
 
   private static List<CSVRecord> read(Path file) throws IOException {

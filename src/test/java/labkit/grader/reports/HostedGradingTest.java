@@ -11,7 +11,6 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
-import java.util.stream.Stream;
 import labkit.grader.GradeCommand;
 import labkit.grader.marks.Isolation;
 import labkit.grader.submissions.FileTrees;
@@ -125,7 +124,7 @@ class HostedGradingTest {
         for (String file : words.subList(1, words.size() - 1)) {
           Path to = Path.of(words.getLast());
           boolean isFolder = Files.isDirectory(export.resolve(file)) || !line.endsWith("/");
-          copy(export.resolve(file), isFolder ? to : to.resolve(file));
+          GradeCommand.copy(export.resolve(file), isFolder ? to : to.resolve(file));
         }
       } else if (line.startsWith("RUN ")) {
         run(Map.of(), String.join(" ", words.subList(1, words.size())));
@@ -152,16 +151,6 @@ class HostedGradingTest {
           Files.copy(in, file);
         }
         assertThat(file.toFile().setExecutable((entry.getUnixMode() & 0100) != 0)).isTrue();
-      }
-    }
-  }
-
-  private static void copy(Path from, Path to) throws IOException {
-    try (Stream<Path> files = Files.walk(from)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        Path copy = to.resolve(from.relativize(file).toString());
-        Files.createDirectories(copy.getParent());
-        Files.copy(file, copy);
       }
     }
   }

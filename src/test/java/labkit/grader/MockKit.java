@@ -1,18 +1,16 @@
 package labkit.grader;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
-import labkit.runner.ChildProcess;
 
 /**
  * A kit in a folder whose {@code build/grade} only records its arguments, and the scripts for it.
  * The id {@code once} is killed the first time, {@code half} leaves an incomplete result.
  */
-record Cluster(Path folder) {
+record MockKit(Path folder) {
 
   private static final String GRADE =
       """
@@ -51,9 +49,7 @@ record Cluster(Path folder) {
     Files.createDirectories(kit.resolve("build"));
     Files.createDirectories(out());
     Files.writeString(kit.resolve("build").resolve("grade"), GRADE);
-    return SlurmCommand.write(
-        out(),
-        ids,
+    Map<String, Object> settings =
         Map.of(
             "KIT",
             kit,
@@ -66,21 +62,11 @@ record Cluster(Path folder) {
             "ISOLATION",
             "box",
             "CPUS",
-            1,
+            "1",
             "MEMORY",
             "100M",
             "MINUTES",
-            5));
-  }
-
-  /** Runs a command. Returns its output with errors, and its status. */
-  static String run(Map<String, String> environment, String... command)
-      throws IOException, InterruptedException {
-    ProcessBuilder builder = ChildProcess.of(List.of(command)).redirectErrorStream(true);
-    builder.environment().putAll(environment);
-    Process process = builder.start();
-    process.getOutputStream().close();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    return said + "status " + process.waitFor();
+            "5");
+    return SlurmCommand.write(out(), ids, settings);
   }
 }
