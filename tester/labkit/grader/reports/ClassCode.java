@@ -13,7 +13,6 @@ import java.util.SortedMap;
 import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import labkit.grader.marks.ClassResults;
 import labkit.grader.marks.Plan;
 import labkit.grader.marks.Plan.RaftChoice;
@@ -87,7 +86,7 @@ public final class ClassCode {
   }
 
   /** The parts of the plan's tests that the submission has not written. */
-  SortedSet<String> unwritten(SubmissionResult result) {
+  private SortedSet<String> unwritten(SubmissionResult result) {
     SortedSet<String> parts = new TreeSet<>(unwritten.getOrDefault(result.id(), new TreeSet<>()));
     parts.retainAll(result.tests().stream().map(this::part).toList());
     return parts;
@@ -123,8 +122,9 @@ public final class ClassCode {
     return parts;
   }
 
-  /** A list of parts for people: {@code 3A to 3C, 4B}. */
-  String inWords(SortedSet<String> parts) {
+  /** The parts that a submission has not written, for people: {@code 3A to 3C, 4B}. */
+  String unwrittenParts(SubmissionResult result) {
+    SortedSet<String> parts = unwritten(result);
     List<String> ranges = new ArrayList<>();
     int first = 0;
     for (int i = 0; i < ofCourse.size(); i++) {
@@ -136,15 +136,6 @@ public final class ClassCode {
     }
     parts.stream().filter(part -> !ofCourse.contains(part)).forEach(ranges::add);
     return String.join(", ", ranges);
-  }
-
-  /** The submissions without some parts, by these parts in words. */
-  SortedMap<String, List<SubmissionResult>> unwritten(ClassResults all) {
-    return all.results().stream()
-        .filter(result -> !unwritten(result).isEmpty())
-        .collect(
-            Collectors.groupingBy(
-                result -> inWords(unwritten(result)), TreeMap::new, Collectors.toList()));
   }
 
   /** A sentence for each part whose tests fail because it or a part below it is not written. */

@@ -2,22 +2,27 @@ package labkit.grader.reports;
 
 import freemarker.cache.ClassTemplateLoader;
 import freemarker.core.HTMLOutputFormat;
+import freemarker.ext.beans.BeansWrapper;
 import freemarker.template.Configuration;
 import freemarker.template.TemplateException;
 import freemarker.template.TemplateExceptionHandler;
+import freemarker.template.TemplateHashModel;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import labkit.grader.marks.ClassResults;
+import labkit.grader.marks.PlainText;
 import labkit.grader.marks.SubmissionResult;
 
 /**
  * Writes the page of a class, {@code OUT/report.html}, and the feedback for each student, {@code
- * OUT/ID/feedback/}.
+ * OUT/ID/feedback/}. The templates show each text of a result through {@link PlainText}, which they
+ * know as {@code plain}, or through {@link FeedbackText}, which they know as {@code words}.
  */
 public final class ClassReport {
 
@@ -43,19 +48,23 @@ public final class ClassReport {
 
   public static void write(Path out) throws IOException {
     ClassResults all = ClassResults.read(out);
-    ReplayCommands replays = new ReplayCommands(all);
-    ClassCode code = new ClassCode(all);
+    ClassView view = new ClassView(all);
     for (SubmissionResult result : all.results()) {
       Path file = all.folder(result).resolve("feedback").resolve("index.html");
-      write(file, "feedback.ftlh", FeedbackView.of(result, all.about(result), code, replays));
+      write(file, "feedback.ftlh", view.feedback(result));
     }
-    write(out.resolve(NAME), "report.ftlh", ClassView.of(all, code));
+    write(out.resolve(NAME), "report.ftlh", Map.of("it", view));
   }
 
-  private static void write(Path file, String template, Record view) throws IOException {
+  private static void write(Path file, String template, Map<String, Object> data)
+      throws IOException {
     StringWriter page = new StringWriter();
     try {
-      TEMPLATES.getTemplate(template).process(Map.of("it", view), page);
+      TemplateHashModel classes = ((BeansWrapper) TEMPLATES.getObjectWrapper()).getStaticModels();
+      Map<String, Object> names = new HashMap<>(data);
+      names.put("plain", classes.get(PlainText.class.getName()));
+      names.put("words", classes.get(FeedbackText.class.getName()));
+      TEMPLATES.getTemplate(template).process(names, page);
     } catch (TemplateException e) {
       throw new IllegalStateException("the template " + template + " does not fit its data", e);
     }

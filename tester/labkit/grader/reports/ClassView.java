@@ -3,239 +3,244 @@ package labkit.grader.reports;
 import java.io.IOException;
 import java.net.URLEncoder;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.TreeMap;
+import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
+import labkit.grader.marks.AboutFile;
 import labkit.grader.marks.ClassResults;
 import labkit.grader.marks.PlainText;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.SubmissionResult.PartResult;
+import labkit.grader.marks.SubmissionResult.Status;
 import labkit.grader.marks.TestResult;
+import labkit.grader.marks.TestResult.FailureGroup;
+import labkit.grader.reports.FailureCause.Occurrence;
 
-/**
- * The data of the page of a class.
- *
- * @param plan the plan of the grading; several if the results have different ones
- * @param help the submissions that need help, and why
- * @param mistakes what the class got wrong, without what fails because it is not written
- */
-public record ClassView(
-    String plan,
-    Numbers numbers,
-    List<Help> help,
-    List<CommonFailure> mistakes,
-    int moreMistakes,
-    List<Unwritten> unwritten,
-    List<Kind> kinds,
-    List<TestRate> tests,
-    List<String> parts,
-    List<Row> rows,
-    Cost cost) {
+/** What the page of a class shows. Its template calls the public methods. */
+public final class ClassView {
 
-  private static final int MOST_MISTAKES = 10;
+  private static final int MOST_CHARACTERS = 400;
+  private static final int MOST_SENTENCES = 3;
 
-  /** Numbers of submissions by status, and the median mark. */
-  public record Numbers(
-      int submissions, int graded, int full, int unmarked, double median, double of) {}
+  private static final Comparator<SubmissionResult> BY_POINTS =
+      Comparator.comparingDouble(result -> result.points().orElse(-1));
 
-  public record Kind(String name, int submissions, int runs) {}
+  private final ClassResults all;
+  private final ClassCode code;
+  private final ReplayCommands replays;
 
-  /**
-   * The results of one test: the share of runs that passed, and how many submissions passed with
-   * all seeds and with none.
-   */
-  public record TestRate(
-      String name, String part, double percent, int full, int never, int submissions) {}
-
-  /**
-   * A group of similar failures over the whole class.
-   *
-   * @param what was wrong, as reported for one of them
-   * @param hasFirstWrong whether {@code what} is what was wrong first, or only how the run ended
-   * @param ending how one of them ended, with what was expected and found
-   * @param ran the number of submissions that were run
-   * @param percent the share of those that have the mistake
-   * @param replay the command that repeats one of them
-   */
-  public record CommonFailure(
-      String what,
-      boolean hasFirstWrong,
-      String ending,
-      String kind,
-      int submissions,
-      int ran,
-      int percent,
-      int runs,
-      List<String> tests,
-      List<Student> students,
-      String replay) {}
-
-  /** A submission, and the address of its feedback relative to the class's page. */
-  public record Student(String id, String page) {}
-
-  public record Row(Student student, String status, String points, List<Cell> parts) {}
-
-  /** The points for one part, and their share in tenths for the shade of the cell. */
-  public record Cell(String points, int tenths) {}
-
-  /**
-   * A submission that needs help.
-   *
-   * @param status its points, or why it has none
-   */
-  public record Help(Student student, String status, List<String> why) {}
-
-  /** The submissions that have not written the same parts. */
-  public record Unwritten(String parts, List<Student> students) {}
-
-  public record Cost(
-      int runs, double cpuHours, double minutesEach, String most, double mostMinutes) {}
-
-  static ClassView of(ClassResults all) throws IOException {
-    return of(all, new ClassCode(all));
+  ClassView(ClassResults all) throws IOException {
+    this.all = all;
+    code = new ClassCode(all);
+    replays = new ReplayCommands(all);
   }
 
-  static ClassView of(ClassResults all, ClassCode code) throws IOException {
-    CommonFailures mistakes = new CommonFailures(all, code, new ReplayCommands(all));
-    List<CommonFailure> commonest = mistakes.commonest(MOST_MISTAKES);
-    List<String> parts =
-        all.results().stream()
-            .flatMap(result -> result.parts().stream().map(PartResult::name))
-            .distinct()
+  /** The data of a student's page. It has nothing about others and no hidden seeds. */
+  Map<String, Object> feedback(SubmissionResult result) {
+    Optional<AboutFile> about = all.about(result);
+    List<TestResult> failed =
+        result.tests().stream()
+            .filter(test -> !test.hasPassed() && !code.isUnwritten(result, test))
             .toList();
-    return new ClassView(
-        plan(all),
-        numbers(all),
-        new HelpNeeded(all, code).list(),
-        commonest,
-        mistakes.count() - commonest.size(),
-        code.unwritten(all).entrySet().stream()
-            .map(same ->
-                new Unwritten(
-                    same.getKey(),
-                    same.getValue().stream().map(result -> student(all, result)).toList()))
-            .toList(),
-        mistakes.kinds(),
-        tests(all),
-        parts.stream().map(part -> PlainText.line(part, 40)).toList(),
-        rows(all, parts),
-        cost(all));
+    List<FailureCause> causes =
+        FailureCause.mistakes(replays.failures(result), code)
+            .sorted(Comparator.comparingInt(cause -> -cause.tests().size()))
+            .toList();
+    return Map.of(
+        "result",
+        result,
+        "name",
+        about.map(AboutFile::label).orElse(result.id()),
+        "unwritten",
+        code.unwrittenInWords(result),
+        "causes",
+        causes,
+        "failed",
+        failed,
+        "notes",
+        about.map(AboutFile::notes).orElse(List.of()));
   }
 
-  /** A submission with the address of its page, encoded because ids may contain any character. */
-  static Student student(ClassResults all, SubmissionResult result) {
+  // ---- Submissions
+
+  /** The name of a submission, and the address of its feedback; empty if it has none. */
+  public record Link(String name, String page) {}
+
+  /** The address is encoded because ids may contain any character. */
+  public Link link(SubmissionResult result) {
     String folder = URLEncoder.encode(result.id(), StandardCharsets.UTF_8).replace("+", "%20");
-    String label =
+    String name =
         all.about(result)
             .map(about -> PlainText.line(about.label(), 100))
             .orElseGet(() -> PlainText.line(result.id(), 60));
-    return new Student(label, "./" + folder + "/feedback/index.html");
+    return new Link(name, "./" + folder + "/feedback/index.html");
   }
 
-  private static String plan(ClassResults all) {
-    List<String> plans =
-        all.results().stream()
-            .map(result -> result.plan().name() + " (" + result.plan().hash() + ")")
-            .distinct()
-            .toList();
-    return PlainText.line(String.join(", ", plans), 200);
+  public ClassResults all() {
+    return all;
   }
 
-  private static Numbers numbers(ClassResults all) {
-    List<SubmissionResult> graded =
-        all.results().stream()
-            .filter(result -> result.status() == SubmissionResult.Status.GRADED)
-            .sorted(Comparator.comparingDouble(ClassView::points))
-            .toList();
-    int count = graded.size();
-    double median =
-        count == 0 ? 0 : (points(graded.get((count - 1) / 2)) + points(graded.get(count / 2))) / 2;
-    int submissions = all.results().size() + all.missing().size();
-    return new Numbers(
-        submissions,
-        count,
-        (int) graded.stream().filter(result -> points(result) >= result.of()).count(),
-        submissions - count,
-        median,
-        all.results().stream().mapToDouble(SubmissionResult::of).max().orElse(0));
-  }
-
-  /** The mark; without one, a number below all marks. */
-  static double points(SubmissionResult result) {
-    return result.points().orElse(-1);
-  }
-
-  private static List<TestRate> tests(ClassResults all) {
+  /** The plan of the grading; several if the results have different ones. */
+  public String plan() {
     return all.results().stream()
-        .flatMap(result -> result.tests().stream())
-        .collect(Collectors.groupingBy(TestResult::name, LinkedHashMap::new, Collectors.toList()))
-        .values()
-        .stream()
-        .map(ClassView::rate)
+        .map(result -> result.plan().name() + " (" + result.plan().hash() + ")")
+        .distinct()
+        .collect(Collectors.joining(", "));
+  }
+
+  /** All results, the best first. */
+  public List<SubmissionResult> ranked() {
+    return all.results().stream()
+        .sorted(BY_POINTS.reversed().thenComparing(SubmissionResult::id))
         .toList();
   }
 
-  private static TestRate rate(List<TestResult> same) {
-    return new TestRate(
-        PlainText.line(same.getFirst().name(), 80),
-        PlainText.line(same.getFirst().part(), 40),
-        100 * same.stream().mapToDouble(TestResult::rate).average().orElse(0),
-        (int) same.stream().filter(TestResult::hasPassed).count(),
-        (int) same.stream().filter(test -> test.passed() == 0).count(),
-        same.size());
-  }
-
-  private static List<Row> rows(ClassResults all, List<String> parts) {
+  /** The results of those that are graded, the worst first. */
+  public List<SubmissionResult> graded() {
     return all.results().stream()
-        .sorted(
-            Comparator.comparingDouble(ClassView::points)
-                .reversed()
-                .thenComparing(SubmissionResult::id))
-        .map(result -> row(all, result, parts))
+        .filter(result -> result.status() == Status.GRADED)
+        .sorted(BY_POINTS)
         .toList();
   }
 
-  private static Row row(ClassResults all, SubmissionResult result, List<String> parts) {
-    Map<String, Cell> cells = new HashMap<>();
-    if (!result.tests().isEmpty()) {
-      result.parts().forEach(part -> cells.putIfAbsent(part.name(), cell(part)));
+  public double median() {
+    double[] points = graded().stream().mapToDouble(each -> each.points().orElseThrow()).toArray();
+    return points.length == 0
+        ? 0
+        : (points[(points.length - 1) / 2] + points[points.length / 2]) / 2;
+  }
+
+  /** The share of a part's points in tenths, for the shade of its cell. */
+  public int tenths(PartResult part) {
+    return part.of() == 0 ? 10 : (int) Math.floor(10 * part.points() / part.of() + 1e-9);
+  }
+
+  // ---- Who needs help
+
+  /** A submission that needs help; {@code status} is its points, or why it has none. */
+  public record Help(Link link, String status, List<String> why) {
+
+    public Help {
+      why =
+          why.stream()
+              .map(each -> each.replaceFirst("^it does not compile: ", "")) // the status says so
+              .map(each -> PlainText.line(each, MOST_CHARACTERS))
+              .toList();
     }
-    return new Row(
-        student(all, result),
-        result.isOfEarlierPlan() ? "graded by an earlier plan" : inWords(result.status()),
-        result.points().isPresent() ? PlainText.number(points(result), 1) : "no mark",
-        parts.stream().map(part -> cells.getOrDefault(part, new Cell("", 0))).toList());
   }
 
-  private static Cell cell(PartResult part) {
-    int tenths = part.of() == 0 ? 10 : (int) Math.floor(10 * part.points() / part.of() + 1e-9);
-    return new Cell(PlainText.number(part.points(), 1), tenths);
+  /**
+   * Those without a mark of their own, which often lack little, and those with less than half of
+   * the points, the fewest first.
+   */
+  public List<Help> help() {
+    List<Help> help = new ArrayList<>();
+    for (SubmissionResult result : all.results()) {
+      if (result.status() != Status.GRADED) {
+        List<String> why = result.why().stream().limit(MOST_SENTENCES).toList();
+        help.add(new Help(link(result), FeedbackText.inWords(result.status()), why));
+      }
+    }
+    for (ClassResults.Missing missing : all.missing()) {
+      Link link = new Link(PlainText.line(missing.id(), 60), "");
+      help.add(new Help(link, "no result", List.of(missing.why())));
+    }
+    for (SubmissionResult result : graded()) {
+      if (2 * result.points().orElseThrow() < result.of()) {
+        help.add(new Help(link(result), FeedbackText.mark(result), reasons(result)));
+      }
+    }
+    return help;
   }
 
-  static String inWords(SubmissionResult.Status status) {
-    return switch (status) {
-      case GRADED -> "graded";
-      case REFUSED -> "rejected";
-      case NOT_COMPILED -> "does not compile";
-      case REVIEW -> "needs a review";
-      case INCOMPLETE -> "incomplete";
-    };
+  /** What is not written, and the mistake that costs most. */
+  private List<String> reasons(SubmissionResult result) {
+    List<String> reasons = new ArrayList<>();
+    String unwritten = code.unwrittenParts(result);
+    if (!unwritten.isEmpty()) {
+      reasons.add("not written: " + unwritten);
+    }
+    result.tests().stream()
+        .filter(test -> !test.failures().isEmpty() && !code.isUnwritten(result, test))
+        .max(Comparator.comparingDouble(test -> test.of() - test.points()))
+        .map(test ->
+            test.name() + ": " + FeedbackText.cause(test.failures().getFirst(), MOST_CHARACTERS))
+        .ifPresent(reasons::add);
+    return reasons;
   }
 
-  private static Cost cost(ClassResults all) {
-    double seconds = all.results().stream().mapToDouble(each -> each.cost().cpuSeconds()).sum();
-    SubmissionResult most =
+  // ---- Failures
+
+  /** The submissions without some parts, by these parts in words. */
+  public Map<String, List<SubmissionResult>> unwritten() {
+    return all.results().stream()
+        .filter(result -> !code.unwrittenParts(result).isEmpty())
+        .collect(Collectors.groupingBy(code::unwrittenParts, TreeMap::new, Collectors.toList()));
+  }
+
+  /** What the class got wrong. The mistakes of most submissions come first. */
+  public List<FailureCause> mistakes() {
+    return FailureCause.mistakes(all.results().stream().flatMap(replays::failures), code)
+        .sorted(
+            Comparator.comparingInt((FailureCause cause) -> cause.submissions().size())
+                .thenComparingInt(FailureCause::runs)
+                .reversed())
+        .toList();
+  }
+
+  /** All failures by their kind. */
+  public List<FailureCause> kinds() {
+    return FailureCause.grouped(
+            all.results().stream().flatMap(replays::failures), FailureGroup::kind)
+        .sorted(Comparator.comparingInt(kind -> -kind.submissions().size()))
+        .toList();
+  }
+
+  public String replay(Occurrence failure) {
+    return replays.forTeacher(failure);
+  }
+
+  // ---- Tests
+
+  /** The results of each test. */
+  public List<List<TestResult>> tests() {
+    return List.copyOf(
         all.results().stream()
-            .max(Comparator.comparingDouble(each -> each.cost().cpuSeconds()))
-            .orElse(null);
-    return new Cost(
-        all.results().stream().mapToInt(each -> each.cost().runs()).sum(),
-        seconds / 3600,
-        all.results().isEmpty() ? 0 : seconds / 60 / all.results().size(),
-        most == null ? "" : PlainText.line(most.id(), 60),
-        most == null ? 0 : most.cost().cpuSeconds() / 60);
+            .flatMap(result -> result.tests().stream())
+            .collect(
+                Collectors.groupingBy(TestResult::name, LinkedHashMap::new, Collectors.toList()))
+            .values());
+  }
+
+  /** The share of runs that passed. */
+  public double percent(List<TestResult> same) {
+    return 100 * same.stream().mapToDouble(TestResult::rate).average().orElse(0);
+  }
+
+  /** The cost of all submissions, and the id and the cost of the most expensive one. */
+  public record Costs(
+      int runs, double cpuHours, double minutesEach, String most, double mostMinutes) {}
+
+  public Costs costs() {
+    List<SubmissionResult> results = all.results();
+    ToDoubleFunction<SubmissionResult> seconds = result -> result.cost().cpuSeconds();
+    double sum = results.stream().mapToDouble(seconds).sum();
+    int runs = results.stream().mapToInt(result -> result.cost().runs()).sum();
+    return results.stream()
+        .max(Comparator.comparingDouble(seconds))
+        .map(most ->
+            new Costs(
+                runs,
+                sum / 3600,
+                sum / 60 / results.size(),
+                most.id(),
+                seconds.applyAsDouble(most) / 60))
+        .orElse(new Costs(0, 0, 0, "", 0));
   }
 }

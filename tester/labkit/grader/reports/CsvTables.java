@@ -2,6 +2,7 @@ package labkit.grader.reports;
 
 import java.io.IOException;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Collectors;
@@ -32,28 +33,20 @@ final class CsvTables {
 
   /** A line for each submission, including those without a result. */
   static String grades(ClassResults all) throws IOException {
-    List<String> parts =
-        all.results().stream()
-            .flatMap(result -> result.parts().stream())
-            .map(PartResult::name)
-            .distinct()
-            .toList();
+    List<String> parts = all.parts();
     List<String> header = new ArrayList<>(List.of("id", "status", "points", "of"));
     parts.forEach(part -> header.add(text(part)));
     header.addAll(List.of("audit", "isolation", "why", "submission", "kit", "plan", "key"));
-    StringBuilder table = new StringBuilder();
-    try (CSVPrinter out = new CSVPrinter(table, format(header))) {
-      for (SubmissionResult result : all.results()) {
-        out.printRecord(grade(result, parts));
-      }
-      for (ClassResults.Missing missing : all.missing()) {
-        List<Object> line = new ArrayList<>(List.of(text(missing.id()), "NO_RESULT", "", ""));
-        parts.forEach(_ -> line.add(""));
-        line.addAll(List.of("", "", text(missing.why()), "", "", "", ""));
-        out.printRecord(line);
-      }
+    List<List<Object>> lines = new ArrayList<>();
+    all.results().forEach(result -> lines.add(grade(result, parts)));
+    for (ClassResults.Missing missing : all.missing()) {
+      List<Object> line = new ArrayList<>(Collections.nCopies(header.size(), ""));
+      line.set(0, text(missing.id()));
+      line.set(1, "NO_RESULT");
+      line.set(header.lastIndexOf("why"), text(missing.why()));
+      lines.add(line);
     }
-    return table.toString();
+    return table(header, lines);
   }
 
   private static List<Object> grade(SubmissionResult result, List<String> parts) {
@@ -89,22 +82,18 @@ final class CsvTables {
    * Empty for results of earlier versions.
    */
   static String submissions(ClassResults all) throws IOException {
-    StringBuilder table = new StringBuilder();
-    try (CSVPrinter out =
-        new CSVPrinter(table, format(List.of("id", "name", "status", "allowed", "notes")))) {
-      boolean isKnown = false;
-      for (SubmissionResult result : all.results()) {
-        Optional<AboutFile> about = all.about(result);
-        isKnown |= about.isPresent();
-        out.printRecord(
-            text(result.id()),
-            text(about.map(AboutFile::name).orElse(result.id())),
-            result.status(),
-            text(about.map(each -> String.join(" ", each.allowed())).orElse("")),
-            text(about.map(each -> String.join("; ", each.notes())).orElse(""), MOST_IN_NOTES));
-      }
-      return isKnown ? table.toString() : "";
+    List<List<Object>> lines = new ArrayList<>();
+    boolean isKnown = false;
+    for (SubmissionResult result : all.results()) {
+      Optional<AboutFile> stored = all.about(result);
+      isKnown |= stored.isPresent();
+      AboutFile about =
+          stored.orElse(new AboutFile(result.id(), result.id(), List.of(), List.of()));
+      String allowed = text(String.join(" ", about.allowed()));
+      String notes = text(String.join("; ", about.notes()), MOST_IN_NOTES);
+      lines.add(List.of(text(result.id()), text(about.name()), result.status(), allowed, notes));
     }
+    return isKnown ? table(List.of("id", "name", "status", "allowed", "notes"), lines) : "";
   }
 
   /**
@@ -113,39 +102,32 @@ final class CsvTables {
    */
   static String students(ClassResults all) throws IOException {
     List<String> header = List.of("id", "name", "number", "email", "status", "points", "of");
-    StringBuilder table = new StringBuilder();
-    boolean isKnown = false;
-    try (CSVPrinter out = new CSVPrinter(table, format(header))) {
-      for (SubmissionResult result : all.results()) {
-        for (Student student : StudentsFile.read(all.folder(result)).students()) {
-          isKnown = true;
-          out.printRecord(
-              text(result.id()),
-              text(student.name()),
-              text(student.number()),
-              text(student.email()),
-              result.status(),
-              mark(result),
-              result.of());
-        }
+    List<List<Object>> lines = new ArrayList<>();
+    for (SubmissionResult result : all.results()) {
+      for (Student student : StudentsFile.read(all.folder(result)).students()) {
+        lines.add(
+            List.of(
+                text(result.id()),
+                text(student.name()),
+                text(student.number()),
+                text(student.email()),
+                result.status(),
+                mark(result),
+                result.of()));
       }
     }
-    return isKnown ? table.toString() : "";
+    return lines.isEmpty() ? "" : table(header, lines);
   }
 
   /** A line for each test of each submission. */
   static String tests(ClassResults all) throws IOException {
     String header =
         "id,test,part,passed,seeds,rate,low,high,credit,points,of,failures,first_wrong,reason";
-    StringBuilder table = new StringBuilder();
-    try (CSVPrinter out = new CSVPrinter(table, format(List.of(header.split(","))))) {
-      for (SubmissionResult result : all.results()) {
-        for (TestResult test : result.tests()) {
-          out.printRecord(test(result, test));
-        }
-      }
+    List<List<Object>> lines = new ArrayList<>();
+    for (SubmissionResult result : all.results()) {
+      result.tests().forEach(test -> lines.add(test(result, test)));
     }
-    return table.toString();
+    return table(List.of(header.split(",")), lines);
   }
 
   private static List<Object> test(SubmissionResult result, TestResult test) {
@@ -169,8 +151,13 @@ final class CsvTables {
         text(test.failures().isEmpty() ? "" : test.failures().getFirst().reason()));
   }
 
-  private static CSVFormat format(List<String> header) {
-    return CSVFormat.RFC4180.builder().setHeader(header.toArray(String[]::new)).get();
+  private static String table(List<String> header, List<List<Object>> lines) throws IOException {
+    StringBuilder table = new StringBuilder();
+    try (CSVPrinter out = new CSVPrinter(table, CSVFormat.RFC4180)) {
+      out.printRecord(header);
+      out.printRecords(lines);
+    }
+    return table.toString();
   }
 
   private static String text(String text) {

@@ -34,15 +34,11 @@ public final class Exports {
     AUTOLAB("autolab.txt"),
     JUNIT("junit.xml");
 
+    /** The name of the file in a submission's folder {@code exports}. */
     private final String fileName;
 
     Format(String fileName) {
       this.fileName = fileName;
-    }
-
-    /** The name of the file in a submission's folder {@code exports}. */
-    public String fileName() {
-      return fileName;
     }
 
     /** The name on the command line. */
@@ -61,24 +57,14 @@ public final class Exports {
     List<String> notes = new ArrayList<>();
     all.missing().forEach(missing -> notes.add(missing.id() + ": " + missing.why()));
     if (format == Format.CSV || format == Format.EXCEL) {
-      // Without the mark, Excel reads a table in the character set of the machine's language.
-      String mark = format == Format.EXCEL ? BYTE_ORDER_MARK : "";
-      String suffix = format == Format.EXCEL ? "-excel.csv" : ".csv";
-      Files.writeString(out.resolve("grades" + suffix), mark + CsvTables.grades(all));
-      Files.writeString(out.resolve("tests" + suffix), mark + CsvTables.tests(all));
-      for (Map.Entry<String, String> table :
-          Map.of(
-                  "submissions", CsvTables.submissions(all),
-                  "students", CsvTables.students(all))
-              .entrySet()) {
-        if (!table.getValue().isEmpty()) {
-          Files.writeString(out.resolve(table.getKey() + suffix), mark + table.getValue());
-        }
-      }
+      writeTable(format, out, "grades", CsvTables.grades(all));
+      writeTable(format, out, "tests", CsvTables.tests(all));
+      writeTable(format, out, "submissions", CsvTables.submissions(all));
+      writeTable(format, out, "students", CsvTables.students(all));
       return notes;
     }
     for (SubmissionResult result : all.results()) {
-      Path file = all.folder(result).resolve("exports").resolve(format.fileName());
+      Path file = all.folder(result).resolve("exports").resolve(format.fileName);
       if (!write(format, result, file)) {
         notes.add(result.id() + ": it has no mark, so there is no file for " + format + ".");
       }
@@ -86,12 +72,23 @@ public final class Exports {
     return notes;
   }
 
+  /** Writes a table unless it is empty. */
+  private static void writeTable(Format format, Path out, String name, String table)
+      throws IOException {
+    // Without the mark, Excel reads a table in the character set of the machine's language.
+    String mark = format == Format.EXCEL ? BYTE_ORDER_MARK : "";
+    String suffix = format == Format.EXCEL ? "-excel.csv" : ".csv";
+    if (!table.isEmpty()) {
+      Files.writeString(out.resolve(name + suffix), mark + table);
+    }
+  }
+
   /** Says where {@link #write} has written the files. */
   public static String place(Format format, Path out) {
     return switch (format) {
       case CSV -> "%s and tests.csv".formatted(out.resolve("grades.csv"));
       case EXCEL -> "%s and tests-excel.csv".formatted(out.resolve("grades-excel.csv"));
-      default -> out.resolve("ID").resolve("exports").resolve(format.fileName()).toString();
+      default -> out.resolve("ID").resolve("exports").resolve(format.fileName).toString();
     };
   }
 

@@ -5,11 +5,12 @@ import java.util.List;
 import java.util.Locale;
 import labkit.grader.marks.PlainText;
 import labkit.grader.marks.SubmissionResult;
+import labkit.grader.marks.SubmissionResult.Status;
 import labkit.grader.marks.TestResult;
 import labkit.grader.marks.TestResult.FailureGroup;
 
-/** Describes a result in words, for students who read it at a host. */
-final class FeedbackText {
+/** Describes a result in words. The templates of the pages call the public methods. */
+public final class FeedbackText {
 
   /** The most kinds of failures shown for one test. */
   private static final int MOST_KINDS = 10;
@@ -34,15 +35,32 @@ final class FeedbackText {
     return String.join("\n", lines);
   }
 
-  static String points(double points, double of) {
+  public static String inWords(Status status) {
+    return switch (status) {
+      case GRADED -> "graded";
+      case REFUSED -> "rejected";
+      case NOT_COMPILED -> "does not compile";
+      case REVIEW -> "needs a review";
+      case INCOMPLETE -> "incomplete";
+    };
+  }
+
+  public static String mark(SubmissionResult result) {
+    return result.points().isPresent()
+        ? PlainText.number(result.points().getAsDouble(), 1)
+            + " of "
+            + PlainText.number(result.of(), 1)
+        : "no mark yet";
+  }
+
+  private static String points(double points, double of) {
     return PlainText.number(points, 2) + " of " + PlainText.number(of, 2) + " points";
   }
 
   /** The result of a test in one line. */
   static String outcome(TestResult test) {
     String passed = test.passed() + " of " + test.seeds() + " seeds passed";
-    int undecided = test.seeds() - test.passed() - test.failed();
-    return undecided == 0 ? passed : passed + ", " + undecided + " were not run";
+    return test.notRun() == 0 ? passed : passed + ", " + test.notRun() + " were not run";
   }
 
   /**
@@ -77,12 +95,24 @@ final class FeedbackText {
   }
 
   /** What was wrong first, without the words that begin such a line below a failure. */
-  static String firstWrong(FailureGroup failure, int mostCharacters) {
+  public static String firstWrong(FailureGroup failure, int mostCharacters) {
     return PlainText.line(failure.firstWrong().replaceFirst("^first wrong: ", ""), mostCharacters);
   }
 
+  /** What was wrong first, or the reason if that is unknown. */
+  public static String cause(FailureGroup failure, int mostCharacters) {
+    return failure.firstWrong().isBlank()
+        ? PlainText.line(failure.reason(), mostCharacters)
+        : firstWrong(failure, mostCharacters);
+  }
+
+  /** The reason with its line ends. */
+  public static String reason(FailureGroup failure, int mostCharacters) {
+    return PlainText.of(failure.reason().strip(), mostCharacters);
+  }
+
   /** Describes a kind of failure for people who do not know the kit. */
-  static String kind(String kind) {
+  public static String kind(String kind) {
     return switch (kind) {
       case "FATAL" -> "a check of the test failed";
       case "STANDSTILL" -> "nothing moved any more";

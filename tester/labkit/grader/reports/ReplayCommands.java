@@ -3,18 +3,22 @@ package labkit.grader.reports;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.regex.Matcher;
+import java.util.stream.Stream;
 import labkit.grader.marks.ClassResults;
 import labkit.grader.marks.PlainText;
 import labkit.grader.marks.Plan;
 import labkit.grader.marks.ReplaysFile;
+import labkit.grader.marks.ReplaysFile.Replay;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.TestList;
 import labkit.grader.marks.TestResult;
 import labkit.grader.marks.TestResult.FailureGroup;
+import labkit.grader.reports.FailureCause.Occurrence;
 
 /** Finds the commands that repeat failures. */
 final class ReplayCommands {
@@ -33,29 +37,33 @@ final class ReplayCommands {
     }
   }
 
-  /** The command that students may know, if there is one. */
-  Optional<String> open(SubmissionResult result, TestResult test, FailureGroup failure) {
-    return known
-        .getOrDefault(result.id(), ReplaysFile.NONE)
-        .of(test.name(), failure)
-        .map(line -> PlainText.line(line.line(), MOST_CHARACTERS));
+  /** All failures of a submission, each with the command that its student may know. */
+  Stream<Occurrence> failures(SubmissionResult result) {
+    ReplaysFile replays = known.getOrDefault(result.id(), ReplaysFile.NONE);
+    List<Occurrence> failures = new ArrayList<>();
+    for (TestResult test : result.tests()) {
+      for (FailureGroup failure : test.failures()) {
+        String line = replays.of(test.name(), failure).map(Replay::line).orElse("");
+        failures.add(new Occurrence(result, test, failure, PlainText.line(line, MOST_CHARACTERS)));
+      }
+    }
+    return failures.stream();
   }
 
   /** The command for teachers: the public one if there is one, else one that needs the key. */
-  String line(SubmissionResult result, TestResult test, FailureGroup failure) {
-    Path sources = all.folder(result).resolve("src");
-    String itsFiles = quoted(sources.toString()) + (lacksRaft(sources, test) ? GIVEN_RAFT : "");
-    return open(result, test, failure)
-        .map(line ->
-            line.replaceFirst(
-                "^make ", "make SOLUTION=" + Matcher.quoteReplacement(itsFiles) + " "))
-        .orElseGet(() ->
-            "build/grade replay %s %s %s %d --key KEY"
-                .formatted(
-                    quoted(all.out().toString()),
-                    quoted(result.id()),
-                    quoted(test.name()),
-                    failure.run()));
+  String forTeacher(Occurrence it) {
+    if (it.replay().isEmpty()) {
+      return "build/grade replay %s %s %s %d --key KEY"
+          .formatted(
+              quoted(all.out().toString()),
+              quoted(it.result().id()),
+              quoted(it.test().name()),
+              it.failure().run());
+    }
+    Path sources = all.folder(it.result()).resolve("src");
+    String files = quoted(sources.toString()) + (lacksRaft(sources, it.test()) ? GIVEN_RAFT : "");
+    return it.replay()
+        .replaceFirst("^make ", Matcher.quoteReplacement("make SOLUTION=" + files + " "));
   }
 
   /** Whether a test needs a Raft, and the student has handed in none. */

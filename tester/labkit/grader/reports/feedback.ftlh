@@ -13,38 +13,39 @@ body { max-width: 900px; }
 </style>
 </head>
 <body>
-<h1>Feedback for <bdi>${it.id}</bdi></h1>
-<div class="numbers"><span><b>${it.points}</b><#if it.points?contains(" of ")> points</#if></span><span>${it.status}</span>
-<#list it.parts as part><span><bdi>${part.name}</bdi>: ${part.points} of ${part.of}</span></#list></div>
-<#list it.why as why><p class="wrong"><bdi>${why}</bdi></p></#list>
-<#list it.parts as part><#if part.why?has_content><p><b><bdi>${part.name}</bdi></b>: <bdi>${part.why}</bdi></p></#if></#list>
+<h1>Feedback for <bdi>${plain.line(name, 80)}</bdi></h1>
+<div class="numbers"><span><b>${words.mark(result)}</b><#if result.points.present> points</#if></span><span>${words.inWords(result.status)}</span>
+<#list result.parts as part><span><bdi>${plain.line(part.name, 40)}</bdi>: ${plain.number(part.points, 1)} of ${plain.number(part.of, 1)}</span></#list></div>
+<#list result.why as why><p class="wrong"><bdi>${plain.line(why, 2000)}</bdi></p></#list>
+<#list result.parts as part><#if plain.line(part.why, 2000)?has_content><p><b><bdi>${plain.line(part.name, 40)}</bdi></b>: <bdi>${plain.line(part.why, 2000)}</bdi></p></#if></#list>
 
-<#if it.unwritten?size gt 0>
+<#if unwritten?size gt 0>
 <h2>Not written yet</h2>
 <ul>
-<#list it.unwritten as part><li><bdi>${part}</bdi></li></#list>
+<#list unwritten as part><li><bdi>${plain.line(part, 200)}</bdi></li></#list>
 </ul>
 </#if>
 
-<#if it.causes?size gt 0>
+<#if causes?size gt 0>
 <h2>What went wrong</h2>
-<#list it.causes as cause>
+<#list causes as cause>
+<#assign example = cause.exampleForStudent, firstWrong = words.firstWrong(example.failure, 2000)>
 <div class="cause">
-<#if cause.firstWrong?has_content>
-<div class="first">Wrong first: <bdi>${cause.firstWrong}</bdi></div>
-<div>and so, for example, ${cause.kind}:</div>
+<#if firstWrong?has_content>
+<div class="first">Wrong first: <bdi>${firstWrong}</bdi></div>
+<div>and so, for example, ${words.kind(example.failure.kind)}:</div>
 <#else>
-<div class="first">${cause.kind?cap_first}:</div>
+<div class="first">${words.kind(example.failure.kind)?cap_first}:</div>
 </#if>
-<pre>${cause.reason}</pre>
+<pre>${words.reason(example.failure, 2000)}</pre>
 <#assign runs>${cause.runs} run<#if cause.runs != 1>s</#if></#assign>
 <#if cause.tests?size lte 6>
 <div>In <bdi>${cause.tests?join(", ")}</bdi>: ${runs}.</div>
 <#else>
 <details><summary>In ${cause.tests?size} tests: ${runs}</summary><bdi>${cause.tests?join(", ")}</bdi></details>
 </#if>
-<#if cause.replay?has_content>
-<div>To see it on your machine: <code>${cause.replay}</code></div>
+<#if example.replay?has_content>
+<div>To see it on your machine: <code>${example.replay}</code></div>
 <#else>
 <div class="faint">No public seed is known that fails so. Run these tests with many seeds: <code>SEEDS=1-1000</code>.</div>
 </#if>
@@ -52,24 +53,25 @@ body { max-width: 900px; }
 </#list>
 </#if>
 
-<#if it.failed?size gt 0>
+<#if failed?size gt 0>
 <h2>Tests that fail</h2>
 <table>
 <tr><th>test</th><th class="number">runs that pass</th><th class="number">points</th></tr>
-<#list it.failed as test>
-<tr><td><bdi>${test.name}</bdi></td><td class="number">${test.passed} of ${test.seeds}<#if test.notRun gt 0>, ${test.notRun} not made</#if></td><td class="number">${test.points} of ${test.of}</td></tr>
+<#list failed as test>
+<tr><td><bdi>${plain.line(test.name, 80)}</bdi></td><td class="number">${test.passed} of ${test.seeds}<#if test.notRun gt 0>, ${test.notRun} not made</#if></td><td class="number">${plain.number(test.points, 1)} of ${plain.number(test.of, 1)}</td></tr>
 </#list>
 </table>
 </#if>
 
-<#if it.passed?size gt 0>
+<#assign passed = result.tests?filter(test -> test.hasPassed)>
+<#if passed?size gt 0>
 <h2>Passed with all seeds</h2>
-<p><bdi>${it.passed?join(", ")}</bdi></p>
+<p><bdi>${passed?map(test -> plain.line(test.name, 80))?join(", ")}</bdi></p>
 </#if>
-<#if it.notes?size gt 0>
+<#if notes?size gt 0>
 <h2>Notes on the files</h2>
 <ul>
-<#list it.notes as note><li><bdi>${note}</bdi></li></#list>
+<#list notes as note><li><bdi>${note}</bdi></li></#list>
 </ul>
 </#if>
 </body>

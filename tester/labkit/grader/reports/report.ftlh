@@ -47,63 +47,71 @@ td.cell + td:not(.cell) { padding-left: 12px; }
 </style>
 </head>
 <body>
-<h1>Class report<#if it.plan?has_content>: <bdi>${it.plan}</bdi></#if></h1>
+<#assign results = it.all().results, submissions = results?size + it.all().missing?size, graded = it.graded()>
+<h1>Class report<#if it.plan()?has_content>: <bdi>${plain.line(it.plan(), 200)}</bdi></#if></h1>
 <div class="numbers">
-<span><b>${it.numbers.submissions}</b> submissions</span>
-<span><b>${it.numbers.graded}</b> graded</span>
-<span><b>${it.numbers.full}</b> with full marks</span>
-<span><b>${it.numbers.unmarked}</b> not graded</span>
-<span>half of the graded have at least <b>${it.numbers.median?string("0.#")}</b> of ${it.numbers.of?string("0.#")} points</span>
+<span><b>${submissions}</b> submissions</span>
+<span><b>${graded?size}</b> graded</span>
+<span><b>${graded?filter(result -> result.points.asDouble gte result.of)?size}</b> with full marks</span>
+<span><b>${submissions - graded?size}</b> not graded</span>
+<span>half of the graded have at least <b>${it.median()?string("0.#")}</b> of ${(results?map(result -> result.of)?max!0)?string("0.#")} points</span>
 </div>
 
-<#macro link student><#if student.page?has_content><a href="${student.page}"><bdi>${student.id}</bdi></a><#else><bdi>${student.id}</bdi></#if></#macro>
-<#macro links students><#list students as student><@link student/><#sep>, </#list></#macro>
+<#macro link to><#if to.page?has_content><a href="${to.page}"><bdi>${to.name}</bdi></a><#else><bdi>${to.name}</bdi></#if></#macro>
+<#macro links some><#list some as result><@link it.link(result)/><#sep>, </#list></#macro>
 <div class="begin">
 <section>
 <h2 id="help">Who needs help</h2>
-<#if it.help?size == 0><p>Nobody: all are graded and have at least half of the points.</p></#if>
+<#assign help = it.help()>
+<#if help?size == 0><p>Nobody: all are graded and have at least half of the points.</p></#if>
 <ul class="help">
-<#list it.help as each>
-<li><@link each.student/> <span class="wrong">${each.status}</span><#list each.why as why><div><bdi>${why}</bdi></div></#list></li>
+<#list help as each>
+<li><@link each.link/> <span class="wrong">${each.status}</span><#list each.why as why><div><bdi>${why}</bdi></div></#list></li>
 </#list>
 </ul>
 </section>
 
 <section>
 <h2 id="mistakes">What the class got wrong</h2>
-<#if it.unwritten?size gt 0>
-<p id="unwritten">Not written yet: <#list it.unwritten as same>${same.parts} (<@links same.students/>)<#sep>, </#list></p>
+<#assign unwritten = it.unwritten(), mistakes = it.mistakes(), shown = 10, ran = results?filter(result -> result.tests?size gt 0)?size>
+<#if unwritten?size gt 0>
+<p id="unwritten">Not written yet: <#list unwritten as parts, same>${parts} (<@links same/>)<#sep>, </#list></p>
 </#if>
-<#if it.mistakes?size == 0><p>No run has failed<#if it.unwritten?size gt 0> for another reason</#if>.</p></#if>
+<#if mistakes?size == 0><p>No run has failed<#if unwritten?size gt 0> for another reason</#if>.</p></#if>
 <ol class="mistakes">
-<#list it.mistakes as mistake>
+<#list mistakes[0..*shown] as mistake>
+<#assign example = mistake.exampleForTeacher, students = mistake.submissions>
 <li<#if mistake?index gte 3> class="minor"</#if>>
-<div class="count"><b>${mistake.submissions}</b> of ${mistake.ran} submissions
-<span class="bar"><i style="width:${mistake.percent?c}%"></i></span></div>
+<div class="count"><b>${students?size}</b> of ${ran} submissions
+<span class="bar"><i style="width:${(100 * students?size / ran)?round}%"></i></span></div>
 <div>
-<div class="what">${mistake?counter}. <bdi>${mistake.what}</bdi></div>
-<#if mistake.hasFirstWrong><div>and so: <bdi>${mistake.ending}</bdi></div><#else><div class="faint">${mistake.kind}; what was wrong first is not known</div></#if>
+<div class="what">${mistake?counter}. <bdi>${words.cause(example.failure, 300)}</bdi></div>
+<#if plain.line(example.failure.firstWrong, 300)?has_content><div>and so: <bdi>${plain.line(example.failure.reason, 300)}</bdi></div><#else><div class="faint">${words.kind(example.failure.kind)}; what was wrong first is not known</div></#if>
 <div>in <bdi>${mistake.tests?join(", ")}</bdi>, ${mistake.runs} run<#if mistake.runs != 1>s</#if></div>
-<div class="faint">see it: <code>${mistake.replay}</code></div>
-<#if mistake.students?size lte 12>
-<div>submissions: <@links mistake.students/></div>
+<div class="faint">see it: <code>${it.replay(example)}</code></div>
+<#if students?size lte 12>
+<div>submissions: <@links students/></div>
 <#else>
-<details><summary>${mistake.students?size} submissions</summary><@links mistake.students/></details>
+<details><summary>${students?size} submissions</summary><@links students/></details>
 </#if>
 </div>
 </li>
 </#list>
 </ol>
-<#if it.moreMistakes gt 0><p class="faint">and ${it.moreMistakes} more, each in fewer submissions; see the pages of the students, and tests.csv</p></#if>
+<#if mistakes?size gt shown><p class="faint">and ${mistakes?size - shown} more, each in fewer submissions; see the pages of the students, and tests.csv</p></#if>
 </section>
 </div>
 
 <h2 id="submissions">Points by part</h2>
 <div class="wide">
+<#assign parts = it.all().parts>
+<#macro cell part><td class="cell<#if it.tenths(part) lt 10> part-${it.tenths(part)}</#if>">${plain.number(part.points, 1)}</td></#macro>
+<#macro cells result><#list parts as name><#list result.parts?filter(part -> part.name == name && result.tests?size gt 0) as part><@cell part/><#break><#else><td class="cell"></td></#list></#list></#macro>
 <table>
-<tr><th>submission</th><th class="number">points</th><#list it.parts as part><th class="number"><bdi>${part}</bdi></th></#list><th>status</th></tr>
-<#list it.rows as row>
-<tr><td><@link row.student/></td><td class="number">${row.points}</td><#list row.parts as cell><td class="cell<#if cell.points?has_content && cell.tenths lt 10> part-${cell.tenths}</#if>">${cell.points}</td></#list><td<#if row.status != "graded"> class="wrong"</#if>>${row.status}</td></tr>
+<tr><th>submission</th><th class="number">points</th><#list parts as part><th class="number"><bdi>${plain.line(part, 40)}</bdi></th></#list><th>status</th></tr>
+<#list it.ranked() as result>
+<#assign status = result.isOfEarlierPlan()?then("graded by an earlier plan", words.inWords(result.status))>
+<tr><td><@link it.link(result)/></td><td class="number"><#if result.points.present>${plain.number(result.points.asDouble, 1)}<#else>no mark</#if></td><@cells result/><td<#if status != "graded"> class="wrong"</#if>>${status}</td></tr>
 </#list>
 </table>
 </div>
@@ -114,8 +122,8 @@ td.cell + td:not(.cell) { padding-left: 12px; }
 <div class="wide">
 <table>
 <tr><th>test</th><th>part</th><th class="rate">runs that pass</th><th></th><th class="number">pass all seeds</th><th class="number">pass none</th></tr>
-<#list it.tests as test>
-<tr><td><bdi>${test.name}</bdi></td><td><bdi>${test.part}</bdi></td><td class="rate"><span class="bar"><i style="width:${test.percent?string("0.#")}%"></i></span></td><td class="number">${test.percent?string("0.0")} %</td><td class="number">${test.full} of ${test.submissions}</td><td class="number">${test.never}</td></tr>
+<#list it.tests() as same>
+<tr><td><bdi>${plain.line(same[0].name, 80)}</bdi></td><td><bdi>${plain.line(same[0].part, 40)}</bdi></td><td class="rate"><span class="bar"><i style="width:${it.percent(same)?string("0.#")}%"></i></span></td><td class="number">${it.percent(same)?string("0.0")} %</td><td class="number">${same?filter(test -> test.hasPassed)?size} of ${same?size}</td><td class="number">${same?filter(test -> test.passed == 0)?size}</td></tr>
 </#list>
 </table>
 </div>
@@ -124,13 +132,14 @@ td.cell + td:not(.cell) { padding-left: 12px; }
 <h2 id="kinds">Failures by kind</h2>
 <table>
 <tr><th>how a run failed</th><th class="number">submissions</th><th class="number">runs</th></tr>
-<#list it.kinds as kind>
-<tr><td><bdi>${kind.name}</bdi></td><td class="number">${kind.submissions}</td><td class="number">${kind.runs}</td></tr>
+<#list it.kinds() as kind>
+<tr><td><bdi>${words.kind(kind.occurrences[0].failure.kind)}</bdi></td><td class="number">${kind.submissions?size}</td><td class="number">${kind.runs}</td></tr>
 </#list>
 </table>
 <h2 id="cost">Cost</h2>
-<p>${it.cost.runs} runs, ${it.cost.cpuHours?string("0.00")} core hours; ${it.cost.minutesEach?string("0.0")} core minutes a submission.</p>
-<#if it.cost.most?has_content><p class="faint">Most: <bdi>${it.cost.most}</bdi>, ${it.cost.mostMinutes?string("0.0")} core minutes.</p></#if>
+<#assign costs = it.costs()>
+<p>${costs.runs} runs, ${costs.cpuHours?string("0.00")} core hours; ${costs.minutesEach?string("0.0")} core minutes a submission.</p>
+<#if costs.most?has_content><p class="faint">Most: <bdi>${plain.line(costs.most, 60)}</bdi>, ${costs.mostMinutes?string("0.0")} core minutes.</p></#if>
 </section>
 </div>
 
