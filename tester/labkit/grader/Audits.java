@@ -95,8 +95,7 @@ public record Audits(RaftSetting raft) {
   }
 
   private boolean covers(String larger, String test) {
-    return covered(larger).contains(test)
-        || covered(larger).stream().anyMatch(part -> covers(part, test));
+    return covered(larger).stream().anyMatch(part -> part.equals(test) || covers(part, test));
   }
 
   /** Audits of earlier versions had the tests that this one covers instead. */

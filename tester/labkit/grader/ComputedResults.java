@@ -139,11 +139,9 @@ record ComputedResults(Marks marks, OutFolder out) {
   /** Lists the tests that do not count for a submission beside what else it is allowed. */
   private void noteUncounted(String id) throws IOException {
     Optional<AboutFile> before = AboutFile.read(out.folder(id));
-    if (before.isPresent()) {
-      AboutFile now = before.get().withUncounted(marks.plan().uncounted(id));
-      if (!now.equals(before.get())) {
-        now.write(out.folder(id));
-      }
+    Optional<AboutFile> now = before.map(about -> about.withUncounted(marks.plan().uncounted(id)));
+    if (!now.equals(before)) {
+      now.orElseThrow().write(out.folder(id));
     }
   }
 }

@@ -95,7 +95,8 @@ public final class GraderCommand {
     line.getSubcommands().values().stream()
         .map(command -> command.getCommandSpec().usageMessage())
         .filter(help -> help.footer().length > 0)
-        .forEach(help -> help.footerHeading("%nExample:%n").exitCodeListHeading("%nExit status:%n"));
+        .forEach(
+            help -> help.footerHeading("%nExample:%n").exitCodeListHeading("%nExit status:%n"));
     if (arguments.length == 0) {
       line.usage(System.err);
       return USAGE;

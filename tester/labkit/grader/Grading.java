@@ -48,16 +48,17 @@ final class Grading {
 
   /** Grades the submissions. Empty if a signal ends the process; decided runs are kept. */
   static Optional<Summary> of(GradingSettings settings, List<Submission> submissions, int threads)
-      throws Exception {
+      throws IOException, InterruptedException {
     try (GradingProgress progress =
         new GradingProgress("submissions", submissions.size(), settings.runsOfEach())) {
       Grading grading = new Grading(settings, threads, progress);
       EqualSubmissions equal = new EqualSubmissions(settings.out(), submissions);
-      return Signals.during(grading.queue::stop, () -> grading.grade(equal));
+      boolean hasEnded = Signals.during(grading.queue::stop, () -> grading.gradeAll(equal));
+      return hasEnded ? Optional.of(grading.summary) : Optional.empty();
     }
   }
 
-  private Summary grade(EqualSubmissions equal) throws InterruptedException, IOException {
+  private void gradeAll(EqualSubmissions equal) throws InterruptedException, IOException {
     grade(equal.first());
     if (summary.status() != GraderCommand.INCOMPLETE
         && !queue.isStopped()
@@ -71,7 +72,6 @@ final class Grading {
       System.err.println(why + "; decided runs are kept, and the same command continues");
       summary.fail();
     }
-    return summary;
   }
 
   private void grade(List<Submission> submissions) throws InterruptedException, IOException {

@@ -1,14 +1,14 @@
 package labkit.grader;
 
-import java.util.ArrayList;
-import java.util.Set;
-import java.util.TreeSet;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import labkit.grader.marks.AboutFile;

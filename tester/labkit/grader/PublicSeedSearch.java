@@ -62,7 +62,7 @@ final class PublicSeedSearch {
 
   /** Searches for the failures of these submissions, first of those whose runs are short. */
   static void run(GradingSettings settings, List<Submission> submissions, int lastSeed, int threads)
-      throws Exception {
+      throws IOException, InterruptedException {
     EqualSubmissions equal = new EqualSubmissions(settings.out(), submissions);
     Set<String> ids = equal.first().stream().map(Submission::id).collect(Collectors.toSet());
     try (GradingProgress progress =
@@ -78,12 +78,7 @@ final class PublicSeedSearch {
         hasEnded(e, progress);
       }
       WorkQueue queue = new WorkQueue(settings::newRunner, e -> hasEnded(e, progress));
-      Signals.during(
-          queue::stop,
-          () -> {
-            queue.run(jobs, threads);
-            return jobs.size();
-          });
+      Signals.during(queue::stop, () -> queue.run(jobs, threads));
     }
     equal.shareReplays();
   }

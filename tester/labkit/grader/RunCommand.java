@@ -1,18 +1,11 @@
 package labkit.grader;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.grader.marks.Plan;
 import labkit.grader.submissions.Submission;
@@ -130,7 +123,8 @@ final class RunCommand implements Callable<Integer> {
     List<String> chosen = only.stream().flatMap(typed -> typedIds(typed, all)).distinct().toList();
     for (String id : chosen) {
       if (!all.contains(id)) {
-        throw new UsageException("there is no submission %s in %s".formatted(id, submissions.folder));
+        throw new UsageException(
+            "there is no submission %s in %s".formatted(id, submissions.folder));
       }
     }
     return chosen;

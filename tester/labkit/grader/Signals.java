@@ -1,7 +1,6 @@
 package labkit.grader;
 
-import java.util.Optional;
-import java.util.concurrent.Callable;
+import java.io.IOException;
 
 /** Lets work end in order if a signal ends the process. */
 final class Signals {
@@ -10,11 +9,15 @@ final class Signals {
 
   private Signals() {}
 
+  interface Work {
+    void run() throws IOException, InterruptedException;
+  }
+
   /**
    * Does the work on the calling thread. If a signal comes, another thread calls {@code stop}, the
-   * process waits for this thread, and the result is empty.
+   * process waits for this thread, and the result is false.
    */
-  static <T> Optional<T> during(Runnable stop, Callable<T> work) throws Exception {
+  static boolean during(Runnable stop, Work work) throws IOException, InterruptedException {
     Thread worker = Thread.currentThread();
     Thread hook =
         Thread.ofPlatform()
@@ -30,14 +33,13 @@ final class Signals {
     try {
       Runtime.getRuntime().addShutdownHook(hook);
     } catch (IllegalStateException _) {
-      return Optional.empty(); // a signal has come already
+      return false; // a signal has come already
     }
-    T result = work.call();
+    work.run();
     try {
-      Runtime.getRuntime().removeShutdownHook(hook);
-      return Optional.of(result);
+      return Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException _) {
-      return Optional.empty(); // one has come meanwhile
+      return false; // one has come meanwhile
     }
   }
 }

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import labkit.grader.marks.JsonFile.BrokenFileException;
 
 /**
  * {@code OUT/ID/about.json}: what people should know of a submission, but costs nothing. Gradings

@@ -1,12 +1,10 @@
 package labkit.grader.marks;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import labkit.grader.marks.JsonFile.BrokenFileException;
 
 /**
  * {@code audit.json} beside a result: the findings of tests with each server and each clerk as a

@@ -1,6 +1,5 @@
 package labkit.grader.marks;
 
-import labkit.grader.marks.SubmissionResult.PartResult;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -12,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.grader.marks.JsonFile.BrokenFileException;
+import labkit.grader.marks.SubmissionResult.PartResult;
 
 /** All results below a folder, by id, and the submissions without a readable result. */
 public record ClassResults(Path out, List<SubmissionResult> results, List<Missing> missing) {

@@ -1,9 +1,7 @@
 package labkit.grader.marks;
 
-import java.util.stream.Stream;
-import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
+import java.util.stream.Stream;
 import labkit.grader.marks.Plan.AuditChoice;
 import labkit.grader.marks.Plan.LabPart;
 import labkit.grader.marks.Plan.PlannedTest;

@@ -2,9 +2,7 @@ package labkit.grader.marks;
 
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonPrimitive;
 import java.io.IOException;
-import java.math.BigDecimal;
 
 /**
  * The number of the format in which the grader stores files. It is the first field of each JSON

@@ -123,7 +123,9 @@ public final class JsonFile {
     return convert(file.toString(), FileFormat.unnumbered(file.toString(), json(file)), type);
   }
 
-  /** Makes a record of JSON that has exactly its fields; {@code place} is where the JSON is from. */
+  /**
+   * Makes a record of JSON that has exactly its fields; {@code place} is where the JSON is from.
+   */
   static <T extends Record> T convert(String place, JsonElement json, Class<T> type)
       throws UnknownFormatException {
     List<String> problems = JsonShape.problems(json, type);
@@ -135,7 +137,8 @@ public final class JsonFile {
     } catch (RuntimeException e) {
       // Gson wraps exceptions from a record's constructor.
       Throwable cause = e.getCause() == null ? e : e.getCause();
-      throw new UnknownFormatException(place + ": " + firstLine(String.valueOf(cause.getMessage())));
+      throw new UnknownFormatException(
+          place + ": " + firstLine(String.valueOf(cause.getMessage())));
     }
   }
 

@@ -18,7 +18,6 @@ import java.util.OptionalDouble;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.stream.Collectors;
-import org.apache.commons.lang3.Validate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -112,7 +111,8 @@ final class JsonShape {
     }
     for (int i = 0; i < array.size(); i++) {
       JsonElement own = array.get(i) instanceof JsonObject object ? object.get("name") : null;
-      String name = own != null && isText(own) ? PlainText.line(own.getAsString(), 40) : String.valueOf(i);
+      String name =
+          own != null && isText(own) ? PlainText.line(own.getAsString(), 40) : String.valueOf(i);
       check(array.get(i), element, path + "[" + name + "]");
     }
   }

@@ -1,6 +1,5 @@
 package labkit.grader.marks;
 
-import labkit.grader.marks.SubmissionResult.PlanId;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -16,6 +15,7 @@ import labkit.grader.marks.RunJournal.TestRecord;
 import labkit.grader.marks.SubmissionResult.Audit;
 import labkit.grader.marks.SubmissionResult.Cost;
 import labkit.grader.marks.SubmissionResult.PartResult;
+import labkit.grader.marks.SubmissionResult.PlanId;
 import labkit.grader.marks.SubmissionResult.Status;
 import labkit.grader.marks.TestResult.FailureGroup;
 import org.apache.commons.statistics.interval.BinomialConfidenceInterval;

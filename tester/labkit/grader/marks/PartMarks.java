@@ -120,7 +120,8 @@ final class PartMarks {
           "Mistakes of an earlier part may fail its tests, too; they count, as nothing is left without them.");
     }
     double left = hasPassed ? 1 : part.leftWithFailures();
-    Calculation sum = new Calculation(points(counted), most(counted), floor(part, counted), of, left);
+    Calculation sum =
+        new Calculation(points(counted), most(counted), floor(part, counted), of, left);
     if (sum.earned > 0 && (sum.points() == 0 || (!hasPassed && (sum.floor > 0 || left < 1)))) {
       why.addAll(sum.inWords(part.name()));
     }

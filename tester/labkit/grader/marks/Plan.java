@@ -314,8 +314,8 @@ public record Plan(
 
   /**
    * The plan with new floors. Tests that are not in the map keep theirs. In a part with the field
-   * {@code withFailures}, a floor is never lowered: the skeleton passes less than a solution without
-   * just this part.
+   * {@code withFailures}, a floor is never lowered: the skeleton passes less than a solution
+   * without just this part.
    */
   public Plan withFloors(Map<String, Double> floors) {
     return with(part ->

@@ -3,7 +3,6 @@ package labkit.grader.marks;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
-import labkit.grader.marks.JsonFile.BrokenFileException;
 
 /**
  * {@code OUT/ID/students.json}: who has handed in a submission, as the learning system knows them.
@@ -33,7 +32,8 @@ public record StudentsFile(List<Student> students) {
 
   /** Reads the file in a submission's folder; without students if it is missing or broken. */
   public static StudentsFile read(Path folder) throws IOException {
-    return JsonFile.find(folder.resolve(NAME), StudentsFile.class).orElse(new StudentsFile(List.of()));
+    return JsonFile.find(folder.resolve(NAME), StudentsFile.class)
+        .orElse(new StudentsFile(List.of()));
   }
 
   /** Writes the file if the system tells more than names. */

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalDouble;
-import java.util.stream.Stream;
 import labkit.grader.marks.JsonFile.BrokenFileException;
 import org.apache.commons.lang3.Validate;
 

@@ -1,12 +1,6 @@
 package labkit.grader.marks;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
@@ -34,7 +28,8 @@ public record TestPower(String test, int failed, int runs, String mistake) {
 
   private static final class Known {
 
-    private static final List<TestPower> ALL = KnownTest.lines(FILE).stream().map(TestPower::parse).toList();
+    private static final List<TestPower> ALL =
+        KnownTest.lines(FILE).stream().map(TestPower::parse).toList();
   }
 
   private static TestPower parse(String line) {

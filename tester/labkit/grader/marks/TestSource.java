@@ -14,6 +14,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
@@ -33,20 +34,17 @@ record TestSource(List<String> tests, List<Path> included) {
       JavacTask task =
           (JavacTask)
               compiler.getTask(null, manager, null, null, null, manager.getJavaFileObjects(file));
-      List<String> tests = new ArrayList<>();
-      List<Path> included = new ArrayList<>();
-      for (CompilationUnitTree unit : task.parse()) {
-        Scanner scanner = new Scanner();
-        scanner.scan(unit, null);
-        tests.addAll(scanner.tests);
-        scanner.included.forEach(name -> included.addAll(files(root, unit, name)));
-      }
-      return new TestSource(tests, included);
+      CompilationUnitTree unit = task.parse().iterator().next();
+      Scanner scanner = new Scanner();
+      scanner.scan(unit, null);
+      return new TestSource(
+          scanner.tests,
+          scanner.included.stream().flatMap(name -> file(root, unit, name).stream()).toList());
     }
   }
 
-  /** The file of a class that is mentioned in a source: none if it is no file below the root. */
-  private static List<Path> files(Path root, CompilationUnitTree unit, String mentioned) {
+  /** The file of a class that is mentioned in a source: empty if it is no file below the root. */
+  private static Optional<Path> file(Path root, CompilationUnitTree unit, String mentioned) {
     Stream<String> imported =
         unit.getImports().stream()
             .map(ImportTree::getQualifiedIdentifier)
@@ -57,8 +55,7 @@ record TestSource(List<String> tests, List<Path> included) {
         .flatMap(names -> names)
         .map(name -> root.resolve(name.replace('.', '/') + ".java"))
         .filter(Files::exists)
-        .limit(1)
-        .toList();
+        .findFirst();
   }
 
   private static final class Scanner extends TreeScanner<Void, Void> {
