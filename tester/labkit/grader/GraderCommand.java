@@ -77,6 +77,9 @@ public final class GraderCommand {
 
   public static void main(String[] arguments) {
     int status = run(arguments);
+    if (Signals.hasCome()) {
+      return; // the process waits for the end of this thread
+    }
     // Make reports each status but 0 as an error, even if all submissions have their results.
     System.exit(status == SOME_NOT && GradeVariables.areOfMake() ? ALL_GRADED : status);
   }

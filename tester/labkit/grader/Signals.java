@@ -7,7 +7,14 @@ final class Signals {
 
   private static final long STOPPING_MS = 10_000;
 
+  private static volatile boolean hasCome;
+
   private Signals() {}
+
+  /** Whether a signal ends the process. Then {@link System#exit} would block its thread. */
+  static boolean hasCome() {
+    return hasCome;
+  }
 
   interface Work {
     void run() throws IOException, InterruptedException;
@@ -22,6 +29,7 @@ final class Signals {
     Thread hook =
         Thread.ofPlatform()
             .unstarted(() -> {
+              hasCome = true;
               stop.run();
               try {
                 worker.join(STOPPING_MS);

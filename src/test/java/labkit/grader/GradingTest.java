@@ -1,10 +1,12 @@
 package labkit.grader;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import labkit.grader.GradeCommand.Said;
 import labkit.grader.marks.SubmissionResult;
@@ -114,6 +116,30 @@ class GradingTest extends GradingSteps {
     assertThat(journals()).hasSize(2);
     assertThat(Files.readString(journals().getLast()).lines()).hasSize(1);
     assertThat(result("reference").points()).hasValue(10);
+  }
+
+  @Test
+  void aSignalEndsAGradingAtOnceAndKeepsItsRuns() throws Exception {
+    handIn("ada");
+    writePlan(PLAN.replace("\"seeds\": 3", "\"seeds\": 10000"));
+    Path said = folder.resolve("said");
+    Process grader =
+        GradeCommand.process("", arguments(out, 0))
+            .redirectErrorStream(true)
+            .redirectOutput(said.toFile())
+            .start();
+    try {
+      await().atMost(Duration.ofMinutes(3)).ignoreExceptions().until(() -> !runs().isEmpty());
+      grader.destroy();
+      assertThat(grader.waitFor(Duration.ofSeconds(9))).as("before the limit of 10 s").isTrue();
+    } finally {
+      grader.destroyForcibly();
+    }
+
+    assertThat(grader.exitValue()).isEqualTo(143);
+    assertThat(said).content().endsWith("stopped; the same command continues\n");
+    assertThat(result("ada").status()).isEqualTo(Status.INCOMPLETE);
+    assertThat(result("ada").cost().runs()).isPositive();
   }
 
   @Test
