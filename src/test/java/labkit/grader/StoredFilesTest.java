@@ -142,7 +142,7 @@ class StoredFilesTest {
     "ada/intake.json, GRADED,    LATE,     'status must be one of '",
     "ada/result.json, GRADED,    APPEALED, 'status must be one of '",
     "ada/result.json, NOT_RUN,   LATER,    'audit.verdict must be one of '",
-    "ada/result.json, '\"none\"', '\"vm\"', 'isolation must be one of [box, none, uid], not \"vm\"'"
+    "ada/result.json, '\"box\"',  '\"vm\"', 'isolation must be one of [box, none, uid], not \"vm\"'"
   })
   void whatIsUnknownIsNamedAndNothingChanges(
       String name, String written, String instead, String problem) throws Exception {
