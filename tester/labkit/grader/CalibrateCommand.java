@@ -24,9 +24,7 @@ import picocli.CommandLine.Option;
       "Writes into a plan what the skeleton passes, so that it earns no points.",
       "This is only needed for tests of your own: the skeleton passes none of the kit's."
     },
-    footerHeading = GraderCommand.EXAMPLE,
     footer = "  build/grade calibrate --plan plan.json",
-    exitCodeListHeading = GraderCommand.STATUS,
     exitCodeList = {
       GraderCommand.IS_DONE,
       GraderCommand.IS_UNUSABLE,
@@ -49,8 +47,8 @@ final class CalibrateCommand implements Callable<Integer> {
     before.requireKnownRuns(SKELETON);
     GradingSettings settings = options.settings(out);
     int status =
-        RunCommand.grade(settings, List.of(KitClasses.skeleton()), options.jobs(settings.plan()))
-            .map(RunCommand.Graded::status)
+        Grading.of(settings, List.of(KitClasses.skeleton()), options.jobs(settings.plan()))
+            .map(Summary::status)
             .orElse(GraderCommand.INCOMPLETE);
     if (status != GraderCommand.ALL_GRADED) {
       return status;

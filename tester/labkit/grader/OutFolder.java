@@ -4,9 +4,11 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
-import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import labkit.grader.marks.AboutFile;
@@ -59,26 +61,18 @@ record OutFolder(Path path) {
   void requireKnown(Predicate<String> hasJournal) throws IOException {
     JsonFile.requireKnown(path.resolve(PlanFile.NAME));
     JsonFile.requireKnownLines(path.resolve(MANIFEST));
-    requireKnown(path.resolve(FACTS), Facts.class);
+    // A file that is missing or broken is written again, or reported where it is needed.
+    JsonFile.find(path.resolve(FACTS), Facts.class);
     for (Path folder : folders()) {
-      String id = folder.getFileName().toString();
-      intake(id);
-      requireKnown(folder.resolve(SubmissionResult.NAME), SubmissionResult.class);
-      requireKnown(folder.resolve(AboutFile.NAME), AboutFile.class);
-      requireKnown(folder.resolve(StudentsFile.NAME), StudentsFile.class);
-      requireKnown(folder.resolve(AuditFile.NAME), AuditFile.class);
-      requireKnown(folder.resolve(ReplaysFile.NAME), ReplaysFile.class);
-      if (hasJournal.test(id)) {
+      JsonFile.find(folder.resolve(IntakeFile.NAME), IntakeFile.class);
+      JsonFile.find(folder.resolve(SubmissionResult.NAME), SubmissionResult.class);
+      JsonFile.find(folder.resolve(AboutFile.NAME), AboutFile.class);
+      JsonFile.find(folder.resolve(StudentsFile.NAME), StudentsFile.class);
+      JsonFile.find(folder.resolve(AuditFile.NAME), AuditFile.class);
+      JsonFile.find(folder.resolve(ReplaysFile.NAME), ReplaysFile.class);
+      if (hasJournal.test(folder.getFileName().toString())) {
         RunJournal.requireKnown(folder);
       }
-    }
-  }
-
-  private static void requireKnown(Path file, Class<? extends Record> type) throws IOException {
-    try {
-      JsonFile.read(file, type);
-    } catch (BrokenFileException _) {
-      // Missing or broken: it is written again, or reported where it is needed.
     }
   }
 
@@ -129,18 +123,8 @@ record OutFolder(Path path) {
     return path.resolve(id);
   }
 
-  /** What is known about a submission besides its runs; empty if the file is missing or broken. */
-  Optional<IntakeFile> intake(String id) throws IOException {
-    try {
-      return Optional.of(JsonFile.read(folder(id).resolve(IntakeFile.NAME), IntakeFile.class));
-    } catch (BrokenFileException _) {
-      return Optional.empty(); // it will be written again
-    }
-  }
-
-  /** Writes what is known about a submission to its folder. */
-  void write(IntakeFile intake) throws IOException {
-    JsonFile.writeLine(folder(intake.id()).resolve(IntakeFile.NAME), intake);
+  boolean has(String id) {
+    return Files.isDirectory(folder(id));
   }
 
   /** The ids of all submissions that were taken in, sorted. */
@@ -180,6 +164,37 @@ record OutFolder(Path path) {
     System.err.printf(
         "no longer in the tables, as there is no submission: %s; the marks are in %s%n",
         names, left);
+  }
+
+  /**
+   * A line for each id to which a plan allows something, and that no submission has here or in the
+   * class. Else a mistyped id would have no effect, and nobody would notice.
+   */
+  List<String> unknownIds(Plan plan, Collection<String> ofClass) throws IOException {
+    Set<String> known = new TreeSet<>(ofClass);
+    known.addAll(ids());
+    List<String> notes = new ArrayList<>();
+    for (String named : new TreeSet<>(plan.allowed().keySet())) {
+      if (!known.contains(named)) {
+        String similar = String.join(" or ", similarIds(named, known));
+        notes.add(
+            "note: the plan allows something to %s, but there is no such submission%s"
+                .formatted(named, similar.isEmpty() ? "" : "; did you mean " + similar + "?"));
+      }
+    }
+    return notes;
+  }
+
+  /** The ids with other capital letters, or of students with this name. */
+  private List<String> similarIds(String named, Set<String> known) throws IOException {
+    List<String> similar = new ArrayList<>();
+    for (String id : known) {
+      String name = AboutFile.read(folder(id)).map(AboutFile::name).orElse(id);
+      if (id.equalsIgnoreCase(named) || name.equalsIgnoreCase(named)) {
+        similar.add(id);
+      }
+    }
+    return similar;
   }
 
   private List<Path> folders() throws IOException {

@@ -1,20 +1,12 @@
 package labkit.grader;
 
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
-import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.function.Predicate;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import labkit.Lab;
 import labkit.grader.marks.Plan;
 import labkit.grader.submissions.Submission;
 import labkit.runner.UsageException;
@@ -30,14 +22,12 @@ import picocli.CommandLine.Option;
       "It writes the marks, a page about the class and a page for each student.",
       "You can stop it at any time: the same command continues."
     },
-    footerHeading = GraderCommand.EXAMPLE,
     footer = {
       "  build/grade run --submissions submissions",
       "  build/grade run --submissions submissions --only ada,bob",
       "",
       "make grade SUBMISSIONS=submissions does the same, but ends with 0 instead of 1."
     },
-    exitCodeListHeading = GraderCommand.STATUS,
     exitCodeList = {
       RunCommand.ALL,
       RunCommand.SOME,
@@ -52,13 +42,7 @@ final class RunCommand implements Callable<Integer> {
   static final String MISSING = "3:runs are missing; the same command continues";
 
   @Mixin private RunOptions options = new RunOptions();
-
-  @Option(
-      names = "--submissions",
-      paramLabel = "FOLDER",
-      required = true,
-      description = "A folder with a folder, zip or tar for each student (make: SUBMISSIONS).")
-  private Path submissions = Path.of("");
+  @Mixin private ClassOption submissions = new ClassOption();
 
   @Option(
       names = "--out",
@@ -89,33 +73,28 @@ final class RunCommand implements Callable<Integer> {
   @Override
   public Integer call() throws Exception {
     GradeVariables.notes().forEach(System.err::println);
-    List<String> all = ids(submissions, out);
-    List<String> ids = chosen(all);
     OutFolder before = new OutFolder(out);
+    List<String> all = submissions.ids(before);
+    List<String> ids = chosen(all);
     before.requireKnown(_ -> false); // many processes of a cluster may do this at once
     for (String id : ids) {
       before.requireKnownRuns(id);
     }
     GradingSettings settings = begin(ids);
-    List<Submission> chosen = read(ids, settings);
+    List<Submission> chosen = submissions.read(ids, settings);
     int jobs = options.jobs(settings.plan());
-    Optional<Graded> graded = grade(settings, chosen, jobs);
+    Optional<Summary> graded = Grading.of(settings, chosen, jobs);
     settings.out().writeReports();
     if (graded.isEmpty()) {
       return GraderCommand.INCOMPLETE;
     }
     int status = graded.get().status();
     if (status != GraderCommand.INCOMPLETE && publicSeeds > 0) {
-      try (GradingProgress progress = new GradingProgress(chosen.size(), 0)) {
-        PublicSeedSearch search = new PublicSeedSearch(settings, publicSeeds, progress);
-        EqualSubmissions equal = new EqualSubmissions(settings.out(), chosen);
-        Signals.during(search::stop, () -> search.run(equal.first(), jobs));
-        equal.shareReplays();
-      }
+      PublicSeedSearch.run(settings, chosen, publicSeeds, jobs);
       settings.out().writeReports();
     }
-    new UnknownIds(settings.out(), all).notes(settings.plan()).forEach(System.err::println);
-    System.out.println(graded.get().summary());
+    settings.out().unknownIds(settings.plan(), all).forEach(System.err::println);
+    System.out.println(graded.get().line());
     System.out.println("report: " + settings.out().report().toAbsolutePath().normalize());
     return status;
   }
@@ -137,38 +116,6 @@ final class RunCommand implements Callable<Integer> {
     return settings;
   }
 
-  /** Reads the submissions with these ids: what the labs of the plan need of them. */
-  private List<Submission> read(List<String> ids, GradingSettings settings) throws IOException {
-    List<Lab> labs = settings.plan().labs(settings.testList());
-    Map<String, Submission> all =
-        Submission.allIn(submissions, isStored(out), labs).stream()
-            .map(submission -> settings.kit().complete(submission, settings.plan().given()))
-            .collect(Collectors.toMap(Submission::id, submission -> submission));
-    return ids.stream().map(id -> Objects.requireNonNull(all.get(id), id)).toList();
-  }
-
-  /** The ids of a class, at least one. Those that have results in OUT are kept. */
-  static List<String> ids(Path folder, Path out) throws IOException {
-    if (!Files.exists(folder)) {
-      throw new UsageException("there is no folder " + folder);
-    }
-    List<String> all;
-    try {
-      all = Submission.ids(folder, isStored(out));
-    } catch (NotDirectoryException _) {
-      throw new UsageException(folder + " is neither a folder nor a zip");
-    }
-    if (all.isEmpty()) {
-      throw new UsageException("there is no submission in " + folder);
-    }
-    return all;
-  }
-
-  private static Predicate<String> isStored(Path out) {
-    OutFolder stored = new OutFolder(out);
-    return id -> Files.isDirectory(stored.folder(id));
-  }
-
   private List<String> chosen(List<String> all) {
     if (only.isEmpty()) {
       return all;
@@ -176,7 +123,8 @@ final class RunCommand implements Callable<Integer> {
     List<String> chosen = only.stream().flatMap(typed -> typedIds(typed, all)).distinct().toList();
     for (String id : chosen) {
       if (!all.contains(id)) {
-        throw new UsageException("there is no submission %s in %s".formatted(id, submissions));
+        throw new UsageException(
+            "there is no submission %s in %s".formatted(id, submissions.folder));
       }
     }
     return chosen;
@@ -185,28 +133,5 @@ final class RunCommand implements Callable<Integer> {
   /** Splits a list at commas, unless the whole text is an id, which may contain commas. */
   private static Stream<String> typedIds(String typed, List<String> all) {
     return all.contains(typed) ? Stream.of(typed) : Arrays.stream(typed.split(","));
-  }
-
-  /** The exit status of a grading, and a line about all submissions. */
-  record Graded(int status, String summary) {}
-
-  /** Grades the submissions. Empty if a signal ends the process; decided runs are kept. */
-  static Optional<Graded> grade(GradingSettings settings, List<Submission> submissions, int jobs)
-      throws Exception {
-    try (GradingProgress progress =
-        new GradingProgress(submissions.size(), settings.runsOfEach())) {
-      Summary summary = new Summary();
-      EqualSubmissions equal = new EqualSubmissions(settings.out(), submissions);
-      Grading first = new Grading(settings, equal.first(), progress, summary);
-      Optional<Integer> status = Signals.during(first::stop, () -> first.run(jobs));
-      boolean isComplete = status.isPresent() && status.get() != GraderCommand.INCOMPLETE;
-      if (isComplete && !equal.copies().isEmpty()) {
-        equal.shareRuns();
-        progress.begin("submissions with the same files as others", equal.copies().size());
-        Grading others = new Grading(settings, equal.copies(), progress, summary);
-        status = Signals.during(others::stop, () -> others.run(jobs));
-      }
-      return status.map(its -> new Graded(its, summary.line()));
-    }
   }
 }

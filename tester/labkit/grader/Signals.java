@@ -1,24 +1,35 @@
 package labkit.grader;
 
-import java.util.Optional;
-import java.util.concurrent.Callable;
+import java.io.IOException;
 
 /** Lets work end in order if a signal ends the process. */
 final class Signals {
 
   private static final long STOPPING_MS = 10_000;
 
+  private static volatile boolean hasCome;
+
   private Signals() {}
+
+  /** Whether a signal ends the process. Then {@link System#exit} would block its thread. */
+  static boolean hasCome() {
+    return hasCome;
+  }
+
+  interface Work {
+    void run() throws IOException, InterruptedException;
+  }
 
   /**
    * Does the work on the calling thread. If a signal comes, another thread calls {@code stop}, the
-   * process waits for this thread, and the result is empty.
+   * process waits for this thread, and the result is false.
    */
-  static <T> Optional<T> during(Runnable stop, Callable<T> work) throws Exception {
+  static boolean during(Runnable stop, Work work) throws IOException, InterruptedException {
     Thread worker = Thread.currentThread();
     Thread hook =
         Thread.ofPlatform()
             .unstarted(() -> {
+              hasCome = true;
               stop.run();
               try {
                 worker.join(STOPPING_MS);
@@ -30,14 +41,13 @@ final class Signals {
     try {
       Runtime.getRuntime().addShutdownHook(hook);
     } catch (IllegalStateException _) {
-      return Optional.empty(); // a signal has come already
+      return false; // a signal has come already
     }
-    T result = work.call();
+    work.run();
     try {
-      Runtime.getRuntime().removeShutdownHook(hook);
-      return Optional.of(result);
+      return Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException _) {
-      return Optional.empty(); // one has come meanwhile
+      return false; // one has come meanwhile
     }
   }
 }

@@ -5,7 +5,6 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
-import labkit.grader.marks.JsonFile.BrokenFileException;
 
 /**
  * {@code OUT/ID/about.json}: what people should know of a submission, but costs nothing. Gradings
@@ -28,11 +27,7 @@ public record AboutFile(String id, String name, List<String> allowed, List<Strin
 
   /** Reads the file in a submission's folder; empty if it is missing or broken. */
   public static Optional<AboutFile> read(Path folder) throws IOException {
-    try {
-      return Optional.of(JsonFile.read(folder.resolve(NAME), AboutFile.class));
-    } catch (BrokenFileException _) {
-      return Optional.empty();
-    }
+    return JsonFile.find(folder.resolve(NAME), AboutFile.class);
   }
 
   public void write(Path folder) throws IOException {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.grader.marks.JsonFile.BrokenFileException;
+import labkit.grader.marks.SubmissionResult.PartResult;
 
 /** All results below a folder, by id, and the submissions without a readable result. */
 public record ClassResults(Path out, List<SubmissionResult> results, List<Missing> missing) {
@@ -55,6 +56,15 @@ public record ClassResults(Path out, List<SubmissionResult> results, List<Missin
           .sorted(Comparator.comparing(entry -> entry.getFileName().toString()))
           .toList();
     }
+  }
+
+  /** The names of the parts of all results. */
+  public List<String> parts() {
+    return results.stream()
+        .flatMap(result -> result.parts().stream())
+        .map(PartResult::name)
+        .distinct()
+        .toList();
   }
 
   /** What people should know of a submission; empty for results of earlier versions. */

@@ -15,6 +15,7 @@ import labkit.grader.marks.RunJournal.TestRecord;
 import labkit.grader.marks.SubmissionResult.Audit;
 import labkit.grader.marks.SubmissionResult.Cost;
 import labkit.grader.marks.SubmissionResult.PartResult;
+import labkit.grader.marks.SubmissionResult.PlanId;
 import labkit.grader.marks.SubmissionResult.Status;
 import labkit.grader.marks.TestResult.FailureGroup;
 import org.apache.commons.statistics.interval.BinomialConfidenceInterval;
@@ -86,7 +87,7 @@ public record Marks(Plan plan, TestList testList, String kit, String key) {
         intake.id(),
         intake.submission(),
         kit,
-        new SubmissionResult.Plan(plan.name(), plan.hash()),
+        new PlanId(plan.name(), plan.hash()),
         key,
         journal.isolation().orElse(plan.isolation()),
         status,
