@@ -20,7 +20,6 @@ import labkit.solution.SolutionRejectedException;
  */
 final class Play {
 
-  private static final int POLL_MILLIS = 100;
   private static final Path FILES = Path.of("target");
 
   private final LabRun run;
@@ -45,9 +44,7 @@ final class Play {
       while (true) {
         files.remember();
         compile();
-        while (!files.haveChanged()) {
-          Thread.sleep(POLL_MILLIS);
-        }
+        files.awaitChange();
       }
     }
   }

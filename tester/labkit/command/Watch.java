@@ -4,12 +4,10 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
-import java.util.LinkedHashMap;
 import java.util.Map;
-import java.util.Objects;
-import labkit.runner.Flags;
 import labkit.runner.UsageException;
 import labkit.runner.WatchRound;
+import labkit.runner.WatchScreen;
 import labkit.runner.workers.Worker;
 import labkit.solution.SolutionBuild;
 import labkit.solution.SolutionRejectedException;
@@ -22,19 +20,20 @@ import org.jspecify.annotations.Nullable;
 final class Watch {
 
   private static final String FEW_SEEDS = "1-3";
-  private static final int POLL_MILLIS = 100;
 
   private final LabRun run;
   private final String seeds;
   private final WatchedFiles files;
   private final WatchScreen screen;
-  private final Map<String, Long> failed = new LinkedHashMap<>();
+  private Map<String, Long> failed = Map.of();
+  private @Nullable Prepared next;
 
-  /** The process for the next round, which starts while the student still thinks. */
-  private @Nullable Process next;
-
-  /** Its classes come to the folder that is on the class path of that process. */
-  private @Nullable SolutionBuild prepared;
+  /**
+   * A round whose process starts while the student still thinks.
+   *
+   * @param build its classes come to the folder that is on the class path of that process
+   */
+  private record Prepared(SolutionBuild build, WatchRound round) {}
 
   Watch(LabRun run) {
     this.run = run;
@@ -52,11 +51,9 @@ final class Watch {
           round();
         } catch (SolutionRejectedException e) { // for example a file whose name is not allowed
           screen.doesNotCompile(String.valueOf(e.getMessage()));
-          prepared = null;
+          next = null;
         }
-        while (!files.haveChanged()) {
-          Thread.sleep(POLL_MILLIS);
-        }
+        files.awaitChange();
       }
     } catch (Worker.NotStartedException e) {
       throw new UsageException(String.valueOf(e.getMessage()));
@@ -69,39 +66,29 @@ final class Watch {
           SolutionRejectedException,
           Worker.NotStartedException {
     screen.begin();
-    if (prepared == null) {
-      prepared = run.build().inNewFolder();
-      next = WatchRound.startProcess(run.simulatedFlags(prepared));
+    if (next == null) {
+      next = prepare(run.build());
     }
-    Flags flags = run.simulatedFlags(prepared);
-    String problems = compile(prepared);
+    String problems = compile(next.build);
     if (!problems.isEmpty()) {
       screen.doesNotCompile(problems);
       return;
     }
-    Process process = Objects.requireNonNull(next);
-    WatchRound round = new WatchRound(flags, seeds, failed, screen);
-    Thread thread = Thread.ofPlatform().name("watch-round").start(() -> run(round, process));
-    while (thread.isAlive() && !files.haveChanged()) {
-      thread.join(POLL_MILLIS);
-    }
+    Thread thread = Thread.ofPlatform().name("watch-round").start(next.round::run);
+    files.awaitChangeOrEnd(thread);
     if (thread.isAlive()) {
-      round.stop();
+      next.round.stop();
       thread.join();
       screen.interrupted();
     }
-    failed.clear();
-    failed.putAll(round.failed());
-    prepared = prepared.inNewFolder();
-    next = WatchRound.startProcess(run.simulatedFlags(prepared));
+    failed = next.round.failed();
+    next = prepare(next.build);
   }
 
-  private void run(WatchRound round, Process process) {
-    try {
-      round.run(process);
-    } catch (Worker.NotStartedException e) {
-      screen.broken(String.valueOf(e.getMessage()));
-    }
+  private Prepared prepare(SolutionBuild last)
+      throws IOException, SolutionRejectedException, Worker.NotStartedException {
+    SolutionBuild build = last.inNewFolder();
+    return new Prepared(build, new WatchRound(run.simulatedFlags(build), seeds, failed, screen));
   }
 
   /** Compiles, and returns what the compiler says about mistakes. */

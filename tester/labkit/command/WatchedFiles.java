@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 final class WatchedFiles {
 
   private static final int DEPTH = 20;
+  private static final int POLL_MILLIS = 100;
 
   private final List<Path> folders;
   private Map<Path, String> remembered = Map.of();
@@ -41,9 +42,18 @@ final class WatchedFiles {
     remembered = states();
   }
 
-  /** Whether a file differs from when they were remembered, or one was added or deleted. */
-  boolean haveChanged() {
-    return !states().equals(remembered);
+  /** Waits until a file differs from when they were remembered, or one was added or deleted. */
+  void awaitChange() throws InterruptedException {
+    while (states().equals(remembered)) {
+      Thread.sleep(POLL_MILLIS);
+    }
+  }
+
+  /** The same, but no longer than the thread lives. */
+  void awaitChangeOrEnd(Thread thread) throws InterruptedException {
+    while (thread.isAlive() && states().equals(remembered)) {
+      thread.join(POLL_MILLIS);
+    }
   }
 
   private Map<Path, String> states() {

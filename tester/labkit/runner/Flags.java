@@ -278,9 +278,9 @@ public final class Flags {
     if (flags.scriptFile != null) {
       flags.readScripts(flags.scriptFile, isSeedGiven);
     }
-    flags.sim |= flags.seeds != null;
+    flags.sim |= flags.isSweep();
     new FlagRules(flags).check();
-    if (flags.seeds != null) {
+    if (flags.isSweep()) {
       new FlagRules(flags).checkSweep(isSeedGiven);
     }
     flags.verbose |= flags.json;
@@ -349,16 +349,25 @@ public final class Flags {
     return testClass.substring(0, Math.max(0, testClass.lastIndexOf('.')));
   }
 
+  boolean isSweep() {
+    return seeds != null;
+  }
+
+  List<String> workerCommand() {
+    return isSweep()
+        ? WorkerCommand.ofSweep(races(), classPath)
+        : WorkerCommand.single(setup(), classPath, workerOptions);
+  }
+
   WorkerSetup setup() {
-    boolean isSweep = seeds != null;
     Monitors its = monitors == null ? Monitors.of(testClass) : monitors;
     return new WorkerSetup(
         testClass,
         its,
-        isSweep ? its.tracesOfMany() : RunSettings.Traces.KEPT,
+        isSweep() ? its.tracesOfMany() : RunSettings.Traces.KEPT,
         RunSettings.topics(trace),
         new FailureArtifacts(
-            isSweep ? Drawn.NONE : drawn,
+            isSweep() ? Drawn.NONE : drawn,
             visFile == null ? null : visFile.toString(),
             RunSettings.topics(trace).contains(WHOLE_MESSAGES) ? Messages.WHOLE : Messages.SHORT),
         new ProcessMode(processes, debugPort, debugServer),
@@ -378,7 +387,7 @@ public final class Flags {
     if (why && !scripts.isEmpty()) {
       return Search.ASKED;
     }
-    if (seeds != null || twice || !only.isEmpty()) {
+    if (isSweep() || twice || !only.isEmpty()) {
       return Search.NONE;
     }
     return why ? Search.ASKED : Search.IF_CHEAP;
@@ -392,7 +401,7 @@ public final class Flags {
   }
 
   int workers() {
-    return Math.min(jobs, WorkerCommand.mostAtOnce());
+    return isSweep() ? Math.min(jobs, WorkerCommand.mostAtOnce()) : 1;
   }
 
   private static @Nullable String value(Map<String, String> variables, String name) {

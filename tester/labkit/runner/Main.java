@@ -2,12 +2,10 @@ package labkit.runner;
 
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
-import java.time.Duration;
 import java.util.List;
 import java.util.Locale;
 import labkit.runner.workers.Worker;
 import labkit.runner.workers.WorkerCommand;
-import labkit.runner.workers.WorkerSetup;
 import labkit.simulator.Simulation;
 
 /**
@@ -21,9 +19,6 @@ public final class Main {
 
   private static final int FAILED = 1;
   private static final int USAGE = 2;
-
-  /** Then a silent worker is killed; its own watchdog reports a hanging test before. */
-  static final Duration SILENCE = Duration.ofSeconds(60);
 
   private Main() {}
 
@@ -52,16 +47,7 @@ public final class Main {
   /** Runs the tests and ends the process. */
   public static void run(Flags flags, Steps steps) throws InterruptedException {
     try {
-      Console console =
-          new Console(
-              new FileOutputStream(FileDescriptor.out),
-              flags.packageName(),
-              flags.json ? Console.Format.JSON : Console.Format.TEXT);
-      if (flags.seeds == null) {
-        single(flags, steps, console);
-      } else {
-        sweep(flags, flags.seeds, steps, console);
-      }
+      runTests(flags, steps);
     } catch (Worker.RefusedException e) {
       System.err.println(e.getMessage());
       Runtime.getRuntime().halt(USAGE);
@@ -71,65 +57,41 @@ public final class Main {
     }
   }
 
-  private static void single(Flags flags, Steps steps, Console console)
+  private static void runTests(Flags flags, Steps steps)
       throws Worker.NotStartedException, InterruptedException {
-    TestProgress progress = new TestProgress(flags, console);
-    TestLoop run = new TestLoop(flags, progress);
-    RunEnd end = new RunEnd(progress, console, run::stop, steps::atEnd);
-    WorkerSetup setup = flags.setup();
-    // An editor starts this process for debugging with the flags of a simulation: then the tests
-    // run here.
-    boolean isHere = flags.sim && Simulation.isAvailable();
-    if (isHere) {
+    Console console =
+        new Console(
+            new FileOutputStream(FileDescriptor.out),
+            flags.packageName(),
+            flags.json ? Console.Format.JSON : Console.Format.TEXT);
+    Reporter reporter =
+        flags.isSweep() ? new SweepReport(flags, console) : new TestProgress(flags, console);
+    List<String> command = flags.workerCommand();
+    WorkerSlot first = new WorkerSlot(flags, command, flags.setup(), reporter);
+    RunEnd end =
+        new RunEnd(reporter, flags.isSweep() ? (_, _) -> false : first::stop, steps::atEnd);
+    if (flags.sim && !flags.isSweep() && Simulation.isAvailable()) {
+      // An editor has started this process for debugging, with the flags of a simulation.
+      end.watch();
+      first.startInThisProcess();
+    } else {
+      first.startEarly();
+      steps.build();
       end.watch();
     }
-    Worker worker =
-        isHere
-            ? Worker.inThisProcess(setup, progress)
-            : worker(
-                WorkerCommand.single(setup, flags.classPath, flags.workerOptions),
-                setup,
-                progress,
-                steps,
-                end);
+    Suite suite = Suite.of(flags, first.ready().tests());
+    RunList runs = RunList.of(flags, suite);
+    reporter.runStarted(suite);
     end.limit(flags.timeout);
-    try {
-      run.all(Suite.of(flags, worker.tests()), worker);
-    } catch (Worker.NotStartedException e) { // the second one, with which -twice compares
-      end.broken(String.valueOf(e.getMessage()));
-    }
-    if (!flags.workerOptions.isEmpty()) {
-      worker.end(); // its JVM may have to write a file when it ends
-    }
-    end.normal();
-  }
-
-  private static void sweep(Flags flags, SeedRange seeds, Steps steps, Console console)
-      throws Worker.NotStartedException, InterruptedException {
-    SweepReport report = new SweepReport(flags, console);
-    RunEnd end = new RunEnd(report, console, (_, _) -> false, steps::atEnd);
-    List<String> command = WorkerCommand.ofSweep(flags.races(), flags.classPath);
-    Worker first = worker(command, flags.setup(), report, steps, end);
-    Suite suite = Suite.of(flags, first.tests());
-    SweepOrder order = SweepOrder.of(flags, seeds, suite);
-    report.runStarted(suite, order, seeds);
-    end.limit(flags.timeout);
-    if (order.isLong(flags.workers())) {
+    if (flags.isSweep() && runs.isLong(flags.workers())) {
       first.end();
       command = WorkerCommand.forLong(command);
-      first = Worker.start(command, flags.setup(), report, SILENCE);
+      first = new WorkerSlot(flags, command, flags.setup(), reporter);
     }
-    new SweepRun(flags, command, order, report).all(first);
+    new WorkerPool(flags, command, runs, reporter).runAll(first);
+    if (!flags.isSweep() && !flags.workerOptions.isEmpty()) {
+      first.end(); // its JVM may have to write a file when it ends
+    }
     end.normal();
-  }
-
-  /** Starts the first worker, whose JVM needs as long for its start as the compiler for a lab. */
-  private static Worker worker(
-      List<String> command, WorkerSetup setup, Worker.Listener listener, Steps steps, RunEnd end)
-      throws Worker.NotStartedException {
-    Process process = Worker.startProcess(command);
-    steps.build();
-    end.watch();
-    return new Worker(process, setup, listener, SILENCE);
   }
 }

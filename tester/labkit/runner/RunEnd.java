@@ -16,18 +16,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class RunEnd implements ExitWatch.Listener {
 
-  /** Reports how the run ends. Called by any thread. */
-  interface Report {
-
-    void cutShort(Failure why);
-
-    /** Nothing more comes: prints the overall result. */
-    void runEnded();
-
-    /** Whether anything has failed; after {@link #runEnded}, also if something has not run. */
-    boolean failed();
-  }
-
   interface Stopper {
 
     /** Returns whether a report may come. */
@@ -42,8 +30,7 @@ final class RunEnd implements ExitWatch.Listener {
 
   private static final Duration GRACE = Duration.ofSeconds(5);
 
-  private final Report report;
-  private final Console console;
+  private final Reporter report;
   private final Stopper stopper;
   private final Runnable atEnd;
   private final AtomicBoolean isEnding = new AtomicBoolean();
@@ -54,9 +41,8 @@ final class RunEnd implements ExitWatch.Listener {
   private record Stop(Failure why, int status) {}
 
   /** Creates it; {@code atEnd} is called after a run that no signal has ended. */
-  RunEnd(Report report, Console console, Stopper stopper, Runnable atEnd) {
+  RunEnd(Reporter report, Stopper stopper, Runnable atEnd) {
     this.report = report;
-    this.console = console;
     this.stopper = stopper;
     this.atEnd = atEnd;
   }
@@ -90,19 +76,12 @@ final class RunEnd implements ExitWatch.Listener {
     finish(stopped == null ? 0 : stopped.status);
   }
 
-  /** The run cannot go on: reports that as a failure, and ends the process. Does not return. */
-  void broken(String why) {
-    begin();
-    report.cutShort(Failure.of(Failure.Kind.PANIC, why));
-    finish(FAILED);
-  }
-
   // Only one thread gets past this; the others wait here until it ends the process.
   private void begin() {
     while (!isEnding.compareAndSet(false, true)) {
       LockSupport.park(this);
     }
-    console.silenceOthers();
+    report.console.silenceOthers();
   }
 
   private void finish(int status) {
@@ -129,7 +108,7 @@ final class RunEnd implements ExitWatch.Listener {
   /** Does not wait any longer for the report on the running test. Does not return. */
   private void endNow(Stop stopped) {
     if (isEnding.compareAndSet(false, true)) {
-      console.silenceOthers();
+      report.console.silenceOthers();
       report.cutShort(stopped.why);
       report.runEnded();
     }

@@ -9,21 +9,18 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Optional;
 import labkit.report.RunPage;
+import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.ScriptRunner;
-import labkit.runner.workers.Task;
-import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.Worker;
-import labkit.runner.workers.WorkerSetup;
+import labkit.runner.workers.WorkerCommand;
 import labkit.script.Forms;
 import labkit.script.Script;
 import labkit.script.ScriptException;
 import labkit.script.ScriptFile;
 import labkit.script.Syntax;
 import org.apache.commons.lang3.StringUtils;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Runs one script after another on a compiled solution, for a page that shows them. They run in a
@@ -61,14 +58,8 @@ public final class ScriptPlayer implements AutoCloseable {
   private final Flags flags;
   private final Path data;
   private final List<String> printed = new ArrayList<>();
+  private final WorkerSlot slot;
   private Forms forms = Forms.OF_ALL_LABS;
-
-  /** A process that waits for its setup; null if the worker has it. */
-  private @Nullable Process next;
-
-  private volatile @Nullable Worker worker;
-  private volatile boolean isClosed;
-  private long tasks;
 
   /**
    * Starts the process. The classes need not be there yet: so both take the same second.
@@ -80,13 +71,15 @@ public final class ScriptPlayer implements AutoCloseable {
     this.flags = flags;
     data = folder.resolve("run-" + ProcessHandle.current().pid() + ".json").toAbsolutePath();
     data.toFile().deleteOnExit();
-    next = WatchRound.startProcess(flags);
+    List<String> command = WorkerCommand.single(flags.setup(), flags.classPath, List.of());
+    slot = new WorkerSlot(flags, command, flags.setup().forPage(data, PATIENCE), new Output());
+    slot.startEarly();
   }
 
   /** The solution has been compiled, and scripts can run. */
   public void open() throws IOException, Worker.NotStartedException {
     forms = formsOf(flags);
-    ready();
+    slot.ready();
   }
 
   /** What a line of a script for this lab can say. */
@@ -108,23 +101,6 @@ public final class ScriptPlayer implements AutoCloseable {
     }
   }
 
-  /** The worker for the next script: another one if the solution has ended the last one. */
-  private Worker ready() throws Worker.NotStartedException {
-    Worker running = worker;
-    if (running != null && !running.isSpent()) {
-      return running;
-    }
-    Process process = next == null ? WatchRound.startProcess(flags) : next;
-    next = null;
-    WorkerSetup setup = flags.setup().forPage(data, PATIENCE);
-    Worker started = new Worker(process, setup, new Output(), Main.SILENCE);
-    worker = started;
-    if (isClosed) {
-      started.close();
-    }
-    return started;
-  }
-
   /** Runs a script in the calm run of seed 1: a changed line changes nothing before it. */
   public Played play(ScriptFile script) throws IOException, Worker.NotStartedException {
     try {
@@ -132,16 +108,12 @@ public final class ScriptPlayer implements AutoCloseable {
     } catch (ScriptException e) {
       return Played.refused(List.of(String.valueOf(e.getMessage())));
     }
-    Worker running = ready();
+    slot.ready(); // what a new worker prints at its start belongs to no script
     synchronized (printed) {
       printed.clear();
     }
     Files.deleteIfExists(data);
-    Task task =
-        new Task(
-            ++tasks, script.test(), 1, new SuggestedCommands(flags).replay(script.test()), script);
-    Optional<TaskResult> result = running.run(task);
-    Failure failure = result.isPresent() ? result.get().failure() : running.whyItDied();
+    Failure failure = slot.run(new Run(script.test(), 1), script).failure();
     synchronized (printed) {
       return new Played(
           failure == null ? List.of() : failure.lines(),
@@ -152,14 +124,7 @@ public final class ScriptPlayer implements AutoCloseable {
 
   @Override
   public void close() {
-    isClosed = true;
-    if (next != null) {
-      next.destroyForcibly();
-    }
-    Worker running = worker;
-    if (running != null) {
-      running.close();
-    }
+    slot.close();
   }
 
   private final class Output implements Worker.Listener {

@@ -1,76 +1,56 @@
 package labkit.runner;
 
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.SequencedMap;
 import java.util.stream.Collectors;
+import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.TestMethod;
 import labkit.runner.workers.TaskResult;
-import labkit.runner.workers.Worker;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Reports a sweep: a line for each test when all its seeds have run, in the order of the tests, and
  * the overall result at the end. What the tests print is dropped. Thread-safe.
  */
-final class SweepReport implements RunEnd.Report, Worker.Listener {
+final class SweepReport extends Reporter {
 
   /**
    * Of so many failed tests all kinds of failures are shown; of each further one only the first.
    */
   private static final int FULL_REPORTS = 3;
 
-  private final Flags flags;
-  private final Console console;
-  private final SuggestedCommands commands;
-  private final SweepProgress progressLine;
-
   /** The tallies of the tests that are not reported yet, in order. Guarded by this. */
   private final SequencedMap<String, TestTally> open = new LinkedHashMap<>();
 
   // Guarded by this.
-  private long startNanos = System.nanoTime();
-  private final Map<SweepOrder.Run, Long> startNanosOfRuns = new HashMap<>();
-  private boolean failed;
-  private boolean hasPassed;
+  private final Map<Run, Long> startNanosOfRuns = new LinkedHashMap<>();
   private boolean isOver;
   private int nameWidth;
   private int failedTests;
   private int shortened;
 
-  /** Knows what is running. Null: nothing yet. */
-  private volatile @Nullable SweepOrder order;
-
   SweepReport(Flags flags, Console console) {
-    this.flags = flags;
-    this.console = console;
-    this.commands = new SuggestedCommands(flags);
-    this.progressLine = SweepProgress.onErrorOutput(flags.terminal);
+    super(flags, console);
   }
 
-  synchronized void runStarted(Suite suite, SweepOrder itsOrder, SeedRange seeds) {
-    order = itsOrder;
-    startNanos = System.nanoTime();
+  @Override
+  synchronized void runStarted(Suite suite) {
+    super.runStarted(suite);
+    SeedRange seeds = Objects.requireNonNull(flags.seeds);
     for (TestMethod test : suite.asked()) {
       long count =
           Suite.seeds(flags, seeds, test.name()).stream().mapToLong(SeedRange::count).sum();
       open.put(test.name(), new TestTally(test, count));
       nameWidth = Math.max(nameWidth, test.name().length());
     }
-    console.started();
-    suite.notes().forEach(this::line);
-    if (open.isEmpty()) {
-      failed = true;
-      line(suite.nothingToRun(flags));
-    }
     reportComplete();
   }
 
-  synchronized void started(SweepOrder.Run run) {
+  @Override
+  synchronized void started(Run run) {
     if (isOver) {
       return;
     }
@@ -83,7 +63,8 @@ final class SweepReport implements RunEnd.Report, Worker.Listener {
     showProgress();
   }
 
-  synchronized void ended(SweepOrder.Run run, TaskResult result) {
+  @Override
+  synchronized void ended(Run run, TaskResult result) {
     if (isOver) {
       return;
     }
@@ -92,14 +73,13 @@ final class SweepReport implements RunEnd.Report, Worker.Listener {
     hasPassed |= result.kind() == TaskResult.Kind.PASSED;
     if (result.isFailure()) {
       failed = true;
-      double seconds = (System.nanoTime() - start) / 1e9;
-      console.seedFailed(run.test(), run.seed(), seconds, result.theFailure().lines());
+      console.seedFailed(run.test(), run.seed(), secondsSince(start), result.theFailure().lines());
     }
     reportComplete();
     showProgress();
   }
 
-  private TestTally tally(SweepOrder.Run run) {
+  private TestTally tally(Run run) {
     return Objects.requireNonNull(open.get(run.test()), "all its seeds had ended");
   }
 
@@ -141,22 +121,24 @@ final class SweepReport implements RunEnd.Report, Worker.Listener {
     }
   }
 
-  /** Something failed that belongs to no seed, and nothing more can be run. */
   @Override
-  public synchronized void failedOutsideTests(Failure failure) {
-    failed = true;
-    failure.lines().forEach(this::line);
+  boolean isLast(TaskResult result) {
+    return flags.failfast && result.isFailure();
   }
 
   @Override
-  public synchronized void cutShort(Failure why) {
+  void broken(Failure why) {
+    failedOutsideTests(why);
+  }
+
+  @Override
+  synchronized void cutShort(Failure why) {
     isOver = true;
     failed = true;
-    String running = whatRuns();
     reportOpen();
     why.lines().forEach(this::line);
     if (why.kind() != Failure.Kind.STOPPED) {
-      line("running: " + running);
+      line("running: " + whatRuns());
     }
   }
 
@@ -176,7 +158,7 @@ final class SweepReport implements RunEnd.Report, Worker.Listener {
   }
 
   @Override
-  public synchronized void runEnded() {
+  synchronized void runEnded() {
     isOver = true;
     failed |= !open.isEmpty() || !hasPassed; // what was not run has not passed
     reportOpen();
@@ -188,26 +170,14 @@ final class SweepReport implements RunEnd.Report, Worker.Listener {
               : "note: of %d failed tests only the first failure is shown; run one of them alone to see all"
                   .formatted(shortened));
     }
-    console.ended(failed, (System.nanoTime() - startNanos) / 1e9);
-  }
-
-  @Override
-  public synchronized boolean failed() {
-    return failed;
+    console.ended(failed, secondsSince(startNanos));
   }
 
   private String whatRuns() {
-    SweepOrder runs = order;
     String running =
-        (runs == null ? List.<SweepOrder.Run>of() : runs.running())
-            .stream()
-                .map(run -> run.test() + " with seed " + run.seed())
-                .collect(Collectors.joining(", "));
+        startNanosOfRuns.keySet().stream()
+            .map(run -> run.test() + " with seed " + run.seed())
+            .collect(Collectors.joining(", "));
     return running.isEmpty() ? "no test" : running;
-  }
-
-  private void line(String line) {
-    progressLine.clear();
-    console.line(line);
   }
 }

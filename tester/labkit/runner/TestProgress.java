@@ -5,11 +5,10 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Locale;
-import java.util.Objects;
+import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
 import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.TaskResult.NeededChoices;
-import labkit.runner.workers.Worker;
 import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 
@@ -18,50 +17,45 @@ import org.jspecify.annotations.Nullable;
  * {@code --- PASS}, and the result of all at the end. The times of simulated tests are virtual,
  * unless the run is cut short. Thread-safe.
  */
-final class TestProgress implements RunEnd.Report, Worker.Listener {
+final class TestProgress extends Reporter {
 
   // With -v=false a test's own lines are shown only if it fails, and not more of them than this.
   private static final int REMEMBERED_LINES = 1000;
 
-  private static final String REPLAY = "    replay: ";
+  static final String REPLAY = "    replay: ";
   private static final String SLOW =
       "    note: the processors were busy, and simulations do not measure speed;"
           + " press Ctrl-C in a replay to see where your code is";
 
-  private final Flags flags;
-  private final Console console;
-  private final SuggestedCommands commands;
-  private final SweepProgress progressLine;
-
   // Guarded by this.
-  private long startNanos = System.nanoTime();
   private final Deque<String> remembered = new ArrayDeque<>();
   private final ShownFailures shown = new ShownFailures();
-  private @Nullable Running running;
+  private @Nullable XmlReport xml;
+  private @Nullable Run running;
+  private long runningSinceNanos;
   private double simulatedSeconds;
-  private boolean failed;
-  private boolean hasPassed;
 
   TestProgress(Flags flags, Console console) {
-    this.flags = flags;
-    this.console = console;
-    this.commands = new SuggestedCommands(flags);
-    this.progressLine = SweepProgress.onErrorOutput(flags.terminal);
+    super(flags, console);
   }
 
-  private record Running(String test, long seed, long startNanos) {}
-
-  synchronized void runStarted() {
-    startNanos = System.nanoTime();
-    console.started();
+  @Override
+  synchronized void runStarted(Suite suite) {
+    super.runStarted(suite);
+    xml = flags.xml == null ? null : new XmlReport(flags.xml, suite, flags.seed);
   }
 
-  synchronized void testStarted(String test, long seed) {
-    running = new Running(test, seed, System.nanoTime());
+  @Override
+  synchronized void started(Run run) {
+    running = run;
+    runningSinceNanos = System.nanoTime();
     remembered.clear();
-    console.testStarted(test);
+    console.testStarted(run.test());
     if (flags.verbose) {
-      console.line("=== RUN   " + test);
+      console.line("=== RUN   " + run.test());
+    }
+    if (xml != null) {
+      xml.started(run);
     }
   }
 
@@ -83,7 +77,7 @@ final class TestProgress implements RunEnd.Report, Worker.Listener {
   @Override
   public synchronized void goesOn(String doing) {
     if (flags.sim && !flags.json && running != null) {
-      progressLine.show(goesOn(running.test, doing, secondsSince(running.startNanos)));
+      progressLine.show(goesOn(running.test(), doing, secondsSince(runningSinceNanos)));
     }
   }
 
@@ -97,11 +91,18 @@ final class TestProgress implements RunEnd.Report, Worker.Listener {
         seconds);
   }
 
-  synchronized void testEnded(TaskResult result) {
+  @Override
+  synchronized void ended(Run run, TaskResult result) {
+    if (xml != null) {
+      xml.ended(run.test(), result);
+    }
+    print(run, result);
+  }
+
+  private void print(Run ended, TaskResult result) {
     progressLine.clear();
-    Running ended = Objects.requireNonNull(running, "no test is running");
     boolean isWhole = result.kind() != TaskResult.Kind.ENDED;
-    double seconds = isWhole ? result.time().toNanos() / 1e9 : secondsSince(ended.startNanos);
+    double seconds = isWhole ? result.time().toNanos() / 1e9 : secondsSince(runningSinceNanos);
     simulatedSeconds += seconds;
     String word =
         switch (result.kind()) {
@@ -124,38 +125,36 @@ final class TestProgress implements RunEnd.Report, Worker.Listener {
           }
         };
     if (flags.verbose || result.isFailure()) {
-      console.line(String.format(Locale.ROOT, "--- %s: %s (%.2fs)", word, ended.test, seconds));
+      console.line(String.format(Locale.ROOT, "--- %s: %s (%.2fs)", word, ended.test(), seconds));
     }
     console.testEnded(word.toLowerCase(Locale.ROOT), seconds);
     running = null;
   }
 
   @Override
-  public synchronized void failedOutsideTests(Failure failure) {
-    failed = true;
-    failure.lines().forEach(console::line);
+  synchronized boolean isLast(TaskResult result) {
+    return result.kind() == TaskResult.Kind.ENDED || (flags.failfast && failed);
   }
 
-  /** The run stops where it is; the test that is running has failed. */
   @Override
-  public synchronized void cutShort(Failure why) {
+  void broken(Failure why) {
+    cutShort(why);
+  }
+
+  @Override
+  synchronized void cutShort(Failure why) {
     if (running == null) {
       failedOutsideTests(why);
     } else {
-      testEnded(TaskResult.ended(0, why));
+      print(running, TaskResult.ended(0, why));
     }
   }
 
-  /** No test has run, which counts as a failure. */
-  synchronized void nothingToRun(String line) {
-    failed = true;
-    console.line(line);
-  }
-
   @Override
-  public synchronized void runEnded() {
+  synchronized void runEnded() {
     if (!hasPassed && !failed) {
-      nothingToRun("testing: warning: no test has passed: all were skipped");
+      failed = true;
+      console.line("testing: warning: no test has passed: all were skipped");
     }
     if (!flags.json) {
       shown.note().forEach(console::line);
@@ -163,16 +162,11 @@ final class TestProgress implements RunEnd.Report, Worker.Listener {
     console.ended(failed, flags.sim ? simulatedSeconds : secondsSince(startNanos));
   }
 
-  @Override
-  public synchronized boolean failed() {
-    return failed;
-  }
-
   /** Other programs get all lines of all failures. */
-  private List<String> failureLines(Running ended, TaskResult result) {
+  private List<String> failureLines(Run ended, TaskResult result) {
     Failure failure = result.theFailure();
     NeededChoices choices = result.details().choices();
-    long seed = choices == null ? ended.seed : choices.seed();
+    long seed = choices == null ? ended.seed() : choices.seed();
     List<String> reason = flags.sim ? failure.linesWithSeed(seed) : failure.lines();
     if (!shown.isNextInFull(result) && !flags.json) {
       List<String> lines = ShownFailures.reason(failure.kind(), reason);
@@ -192,11 +186,11 @@ final class TestProgress implements RunEnd.Report, Worker.Listener {
 
   // In real time a seed gives the same network, not the same schedule. To repeat a test that was
   // blocked most likely ends in the same wait, so there the hunt in a simulation comes first.
-  private List<String> commandLines(Running ended, TaskResult result) {
+  private List<String> commandLines(Run ended, TaskResult result) {
     NeededChoices choices = result.details().choices();
     String replay = REPLAY + replay(ended, choices);
     if (choices != null && !choices.only().isEmpty()) {
-      String whole = commands.replay(ended.test, ended.seed);
+      String whole = commands.replay(ended.test(), ended.seed());
       return List.of(replay, "    with all choices: " + whole);
     }
     if (flags.sim || flags.realTimeOnly) {
@@ -205,19 +199,15 @@ final class TestProgress implements RunEnd.Report, Worker.Listener {
     if (result.details().isSlow()) {
       return List.of(replay, SLOW);
     }
-    String hunt = "    hunt: " + commands.hunt(ended.test);
+    String hunt = "    hunt: " + commands.hunt(ended.test());
     return result.theFailure().kind() == Failure.Kind.STANDSTILL
         ? List.of(hunt, replay)
         : List.of(replay, hunt);
   }
 
-  private String replay(Running ended, @Nullable NeededChoices choices) {
+  private String replay(Run ended, @Nullable NeededChoices choices) {
     return choices == null || choices.only().isEmpty()
-        ? commands.replay(ended.test, ended.seed)
-        : commands.replay(ended.test).with(choices.seed(), choices.only());
-  }
-
-  private static double secondsSince(long startNanos) {
-    return (System.nanoTime() - startNanos) / 1e9;
+        ? commands.replay(ended.test(), ended.seed())
+        : commands.replay(ended.test()).with(choices.seed(), choices.only());
   }
 }

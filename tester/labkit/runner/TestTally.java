@@ -136,7 +136,7 @@ final class TestTally {
   }
 
   double seconds() {
-    return isStarted() ? (System.nanoTime() - startNanos) / 1e9 : 0;
+    return isStarted() ? Reporter.secondsSince(startNanos) : 0;
   }
 
   /** In the words of test2json. A test that has not run with all its seeds has failed. */

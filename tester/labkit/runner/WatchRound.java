@@ -2,16 +2,15 @@ package labkit.runner;
 
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
+import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.TestMethod;
-import labkit.runner.workers.Task;
 import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.Worker;
 import labkit.runner.workers.WorkerCommand;
@@ -26,37 +25,14 @@ import org.jspecify.annotations.Nullable;
  */
 public final class WatchRound {
 
-  /** Receives the results while the round runs. */
-  public interface Listener {
-
-    /** The first failure of a test in this round, as a run of this test alone prints it. */
-    void failed(String test, List<String> lines);
-
-    /** Something else than a test has failed. */
-    void broken(String why);
-
-    /** All tests have run; so many of them have passed with all seeds. */
-    void ended(int passed);
-
-    /** Called after each run of a test. */
-    void progress(int runs, int allRuns);
-
-    /** Called every few seconds while a test runs: which one, and what is done with it. */
-    void goesOn(String what);
-  }
-
-  private record Run(String test, long seed) {}
-
   private final Flags flags;
   private final SeedRange seeds;
   private final Map<String, Long> failedBefore;
-  private final Listener listener;
+  private final WatchScreen screen;
   private final Map<String, Long> failed = new LinkedHashMap<>();
   private final Set<String> passed = new HashSet<>();
-  private volatile @Nullable Worker worker;
+  private volatile WorkerSlot slot;
   private volatile boolean isStopped;
-
-  private boolean onlyCounts;
 
   /** The text of the test that runs. */
   private @Nullable TestProgress progress;
@@ -65,115 +41,96 @@ public final class WatchRound {
   private long startNanos;
 
   /**
-   * Creates a round.
+   * Starts the process that will run the tests. Their classes need not be there yet.
    *
    * @param flags of simulated runs; each test runs with each of these seeds
    * @param failedBefore the tests that failed in the last round, and with which seeds
    */
-  public WatchRound(Flags flags, String seeds, Map<String, Long> failedBefore, Listener listener) {
+  public WatchRound(Flags flags, String seeds, Map<String, Long> failedBefore, WatchScreen screen)
+      throws Worker.NotStartedException {
     this.flags = flags;
     this.seeds = SeedRange.parse(seeds);
     this.failedBefore = new LinkedHashMap<>(failedBefore);
-    this.listener = listener;
+    this.screen = screen;
+    slot = slot(flags.setup());
+    slot.startEarly();
   }
 
-  /** Starts the process that will run the tests. Their classes need not be there yet. */
-  public static Process startProcess(Flags flags) throws Worker.NotStartedException {
-    return Worker.startProcess(WorkerCommand.single(flags.setup(), flags.classPath, List.of()));
+  private WorkerSlot slot(WorkerSetup setup) {
+    List<String> command = WorkerCommand.single(setup, flags.classPath, List.of());
+    return new WorkerSlot(flags, command, setup, new Output());
   }
 
-  /** Runs the tests, and tells the listener the result unless the round was stopped. */
-  public void run(Process process) throws Worker.NotStartedException {
+  /** Runs the tests, and shows the result unless the round was stopped. */
+  public void run() {
     try {
-      List<TestMethod> tests = start(process).tests();
-      List<Run> runs = runs(tests);
-      if (runs.isEmpty()) {
-        listener.broken(Suite.of(flags, tests).nothingToRun(flags));
-        return;
-      }
-      for (int i = 0; i < runs.size() && !isStopped; i++) {
-        Run run = runs.get(i);
-        if (!failed.containsKey(run.test)) {
-          run(run, i + 1);
-        }
-        listener.progress(i + 1, runs.size());
-      }
+      runAll(Suite.of(flags, slot.ready().tests()));
+    } catch (Worker.NotStartedException e) {
       if (!isStopped) {
-        passed.removeAll(failed.keySet());
-        listener.ended(passed.size());
+        screen.broken(String.valueOf(e.getMessage()));
       }
     } finally {
       stop();
     }
   }
 
-  private Worker start(Process process) throws Worker.NotStartedException {
-    WorkerSetup setup = failed.isEmpty() ? flags.setup() : flags.setup().onlyResults();
-    Worker started = new Worker(process, setup, new Output(), Main.SILENCE);
-    worker = started;
-    return started;
-  }
-
-  /** The worker for the next test; only the first failure is explained, which takes time. */
-  private Worker ready() throws Worker.NotStartedException {
-    Worker running = Objects.requireNonNull(worker);
-    boolean explains = !onlyCounts;
-    onlyCounts = !failed.isEmpty();
-    if (running.isSpent() || (onlyCounts && explains)) {
-      running.close();
-      running = start(startProcess(flags));
+  private void runAll(Suite suite) throws Worker.NotStartedException {
+    List<Run> runs = List.copyOf(runs(suite));
+    if (runs.isEmpty()) {
+      screen.broken(suite.nothingToRun(flags));
+      return;
     }
-    return running;
+    for (int i = 0; i < runs.size() && !isStopped; i++) {
+      if (!failed.containsKey(runs.get(i).test())) {
+        run(runs.get(i));
+      }
+      screen.progress(i + 1, runs.size());
+    }
+    if (!isStopped) {
+      passed.removeAll(failed.keySet());
+      screen.ended(passed.size());
+    }
   }
 
   /** First what has failed, then all tests with the first seed, then with the next one. */
-  private List<Run> runs(List<TestMethod> all) {
-    List<TestMethod> tests =
-        Suite.of(flags, all).asked().stream().filter(test -> test.disabled() == null).toList();
-    Set<String> names = new HashSet<>(tests.stream().map(TestMethod::name).toList());
-    List<Run> runs = new ArrayList<>();
-    failedBefore.forEach((test, seed) -> {
-      if (names.contains(test)) {
-        runs.add(new Run(test, seed));
-      }
-    });
+  private Set<Run> runs(Suite suite) {
+    List<String> tests =
+        suite.asked().stream()
+            .filter(test -> test.disabled() == null)
+            .map(TestMethod::name)
+            .toList();
+    Set<Run> runs = new LinkedHashSet<>();
+    failedBefore.forEach((test, seed) -> runs.add(new Run(test, seed)));
+    runs.removeIf(run -> !tests.contains(run.test()));
     for (long seed = seeds.first(); seed <= seeds.last(); seed++) {
-      for (TestMethod test : tests) {
-        Run run = new Run(test.name(), seed);
-        if (!runs.contains(run)) {
-          runs.add(run);
-        }
+      for (String test : tests) {
+        runs.add(new Run(test, seed));
       }
     }
     return runs;
   }
 
-  private void run(Run run, int number) throws Worker.NotStartedException {
+  private void run(Run run) throws Worker.NotStartedException {
     ByteArrayOutputStream text = new ByteArrayOutputStream();
-    Console console = new Console(text, flags.packageName(), Console.Format.TEXT);
-    progress = new TestProgress(flags, console);
-    progress.testStarted(run.test, run.seed);
-    running = run.test;
+    progress = new TestProgress(flags, new Console(text, flags.packageName(), Console.Format.TEXT));
+    progress.started(run);
+    running = run.test();
     startNanos = System.nanoTime();
-    Worker running = ready();
-    if (isStopped) { // while a new process started
-      return;
-    }
-    Task task = new Task(number, run.test, run.seed, new SuggestedCommands(flags).replay(run.test));
-    TaskResult result = running.run(task).orElse(null);
+    TaskResult result = slot.run(run);
     if (isStopped) {
       return;
     }
-    if (result == null) {
-      result = TaskResult.ended(number, running.whyItDied());
+    progress.ended(run, result);
+    if (!result.isFailure()) {
+      passed.add(run.test());
+      return;
     }
-    progress.testEnded(result);
-    if (result.isFailure()) {
-      failed.put(run.test, run.seed);
-      listener.failed(run.test, text.toString(StandardCharsets.UTF_8).lines().toList());
-    } else {
-      passed.add(run.test);
+    if (failed.isEmpty()) { // only the first failure is explained, which takes time
+      slot.close();
+      slot = slot(flags.setup().onlyResults());
     }
+    failed.put(run.test(), run.seed());
+    screen.failed(run.test(), text.toString(StandardCharsets.UTF_8).lines().toList());
   }
 
   /** The tests that have failed, with their seeds; also those of before that have not run yet. */
@@ -190,10 +147,7 @@ public final class WatchRound {
   /** Ends the round at once. */
   public void stop() {
     isStopped = true;
-    Worker running = worker;
-    if (running != null) {
-      running.close();
-    }
+    slot.close();
   }
 
   /** Adds what the worker prints to the text of its test. */
@@ -208,13 +162,12 @@ public final class WatchRound {
 
     @Override
     public void goesOn(String doing) {
-      double seconds = (System.nanoTime() - startNanos) / 1e9;
-      listener.goesOn(TestProgress.goesOn(running, doing, seconds));
+      screen.goesOn(TestProgress.goesOn(running, doing, Reporter.secondsSince(startNanos)));
     }
 
     @Override
     public void failedOutsideTests(Failure failure) {
-      listener.broken(String.join("\n", failure.lines()));
+      screen.broken(String.join("\n", failure.lines()));
     }
   }
 }

@@ -14,6 +14,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
 import labkit.runner.workers.TaskResult;
 import org.apache.commons.lang3.StringUtils;
@@ -37,25 +38,34 @@ final class XmlReport {
       TaskResult.ended(
           0, Failure.of(Failure.Kind.STOPPED, "cut short: the run ended before this test did"));
 
-  private final Path file;
-  private final String testClass;
-  private final long seed;
+  private final Path firstFile;
+  private final Suite suite;
+  private final long firstSeed;
   private final String host = host();
-  private final LocalDateTime begin = LocalDateTime.now().truncatedTo(ChronoUnit.SECONDS);
+
+  // Of the current repetition.
+  private long seed;
+  private LocalDateTime begin;
 
   /** What would be true of each test if the run ended now. */
   private final Map<String, TaskResult> results = new LinkedHashMap<>();
 
-  /** Begins a report on one repetition; that of the second goes to {@code report-2.xml}. */
-  XmlReport(Path file, int repetition, Suite suite, long seed) {
-    this.file = repetition == 0 ? file : numbered(file, repetition + 1);
-    this.seed = seed;
-    this.testClass = suite.testClass();
-    suite.asked().forEach(test -> results.put(test.name(), NOT_RUN));
+  /** Each repetition has a report; that of the second goes to {@code report-2.xml}. */
+  XmlReport(Path file, Suite suite, long seed) {
+    this.firstFile = file;
+    this.suite = suite;
+    this.firstSeed = seed;
+    beginRepetition(seed);
     write();
   }
 
-  private static Path numbered(Path file, int number) {
+  private void beginRepetition(long itsSeed) {
+    seed = itsSeed;
+    begin = LocalDateTime.now().truncatedTo(ChronoUnit.SECONDS);
+    suite.asked().forEach(test -> results.put(test.name(), NOT_RUN));
+  }
+
+  private static Path numbered(Path file, long number) {
     String name = file.getFileName().toString();
     int dot = name.lastIndexOf('.') < 0 ? name.length() : name.lastIndexOf('.');
     return file.resolveSibling(name.substring(0, dot) + "-" + number + name.substring(dot));
@@ -69,8 +79,11 @@ final class XmlReport {
     }
   }
 
-  void started(String test) {
-    ended(test, CUT_SHORT);
+  void started(Run run) {
+    if (run.seed() != seed) {
+      beginRepetition(run.seed());
+    }
+    ended(run.test(), CUT_SHORT);
   }
 
   void ended(String test, TaskResult result) {
@@ -79,6 +92,7 @@ final class XmlReport {
   }
 
   private void write() {
+    Path file = seed == firstSeed ? firstFile : numbered(firstFile, seed - firstSeed + 1);
     try {
       Path whole = Files.createTempFile(file.toAbsolutePath().getParent(), "report", ".tmp");
       Files.writeString(whole, toXml());
@@ -134,7 +148,7 @@ final class XmlReport {
       problem = "<%s message=\"%s\">%2$s</%1$s>".formatted(element, reason);
     }
     return "<testcase name=\"%s()\" classname=\"%s\" time=\"%s\">%s</testcase>"
-        .formatted(name, testClass, seconds(result.nanos()), problem);
+        .formatted(name, suite.testClass(), seconds(result.nanos()), problem);
   }
 
   /** The JUnit XML element for a result; empty for a test that has passed. */

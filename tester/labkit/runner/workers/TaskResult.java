@@ -99,7 +99,7 @@ public record TaskResult(
     return new TaskResult(task, kind, skipped, failure, nanos, hash, warnings, work, others);
   }
 
-  TaskResult failedWith(Failure other) {
+  public TaskResult failedWith(Failure other) {
     return new TaskResult(task, Kind.FAILED, null, other, nanos, hash, warnings, work, details);
   }
 

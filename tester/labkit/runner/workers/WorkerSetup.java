@@ -179,7 +179,7 @@ public record WorkerSetup(
   }
 
   /** The setup of another worker that repeats each simulated run once, for its hash. */
-  WorkerSetup forComparison() {
+  public WorkerSetup forComparison() {
     SimulationSetup its = Objects.requireNonNull(simulation);
     return new WorkerSetup(
         testClass,
@@ -190,11 +190,6 @@ public record WorkerSetup(
         processes,
         its.quick(Runs.ONCE),
         scripts);
-  }
-
-  /** Whether each simulated run is done twice, and the two must be the same. */
-  public boolean runsTwice() {
-    return simulation != null && simulation.runs == Runs.TWICE;
   }
 
   /** Whether only failures leave traces: a simulated run can be repeated for them. */

@@ -27,10 +27,10 @@ class FlagsTest {
         .containsSubsequence("@build/sim.args", "-XX:TieredStopAtLevel=4", "-cp");
   }
 
-  private static SweepOrder order(long lastSeed) {
+  private static RunList order(long lastSeed) {
     SeedRange seeds = new SeedRange(1, lastSeed);
-    return new SweepOrder(
-        List.of(new SweepOrder.Part("TestA", seeds), new SweepOrder.Part("TestB", seeds)));
+    return new RunList(
+        List.of(new RunList.Part("TestA", seeds), new RunList.Part("TestB", seeds)), 1);
   }
 
   @ParameterizedTest

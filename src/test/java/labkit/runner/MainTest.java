@@ -380,29 +380,20 @@ class MainTest {
     "fixtures.Threads, TestHangs",
   })
   void theJsonOfARunThatWasCutShortEndsWithAFailure(Class<?> fixture, String test) {
-    assertEndsWithTwoFailures(run(fixture, "-run", test, "-timeout", "5s", "-json"));
+    assertEndsWithTwoFailures(run(fixture, "-run", test, "-timeout", "5s", "-json").out());
   }
 
   @Tag("long")
   @Test
   void theJsonOfARunThatASignalEndedEndsWithAFailure() {
     Child child = Child.start(folder, Threads.class, "-run", "Hangs", "-json");
-    assertEndsWithTwoFailures(child.printed("about to hang").signal());
-  }
-
-  @Tag("long")
-  @Test
-  void theJsonOfARunThatCannotGoOnEndsWithAFailure() {
-    Child child = Child.startMain(folder, BrokenRun.class.getName());
-    assertEndsWithTwoFailures(child);
-    assertThat(child.out()).contains("panic: no second process");
-    assertThat(child.status()).isEqualTo(1);
+    assertEndsWithTwoFailures(child.printed("about to hang").signal().out());
   }
 
   /** That of the test, and that of the run. */
-  private static void assertEndsWithTwoFailures(Child child) {
-    assertThat(child.out().lines().toList().getLast()).contains("\"Action\":\"fail\"");
-    assertThat(child.out().lines().filter(line -> line.contains("\"Action\":\"fail\""))).hasSize(2);
+  static void assertEndsWithTwoFailures(String json) {
+    assertThat(json.lines().toList().getLast()).contains("\"Action\":\"fail\"");
+    assertThat(json.lines().filter(line -> line.contains("\"Action\":\"fail\""))).hasSize(2);
   }
 
   @Test

@@ -10,9 +10,8 @@ final class SilentRun {
   public static void main(String[] arguments) {
     Console console = new Console(System.out, "fixtures", Console.Format.TEXT);
     TestProgress progress = new TestProgress(Flags.parse("fixtures.Verdicts"), console);
-    new RunEnd(progress, console, (_, _) -> true, () -> {}).watch();
-    progress.runStarted();
-    progress.testStarted("TestPasses", 1);
+    new RunEnd(progress, (_, _) -> true, () -> {}).watch();
+    progress.started(new RunList.Run("TestPasses", 1));
     while (true) {
       LockSupport.park();
     }

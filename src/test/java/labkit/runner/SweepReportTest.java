@@ -8,30 +8,26 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
+import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.TestMethod;
 import labkit.runner.workers.TaskResult;
-import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 /** A sweep passes only if all has run, and something has passed. */
 class SweepReportTest {
 
-  private static final SeedRange SEEDS = new SeedRange(1, 2);
-
-  private static final TaskResult PASSED = answer(TaskResult.Kind.PASSED, null);
-  private static final TaskResult FAILED =
-      answer(TaskResult.Kind.FAILED, Failure.of(Failure.Kind.FATAL, "no leader"));
+  private static final TaskResult PASSED = TaskResult.of(1, TaskResult.Kind.PASSED, null, null, 5);
 
   private final Flags flags = Flags.parse("some.Tests", "-seeds=1-2");
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
-  private final SweepReport report =
+  private SweepReport report =
       new SweepReport(flags, new Console(out, "some", Console.Format.TEXT));
 
   @Test
   void failsIfSeedsOrTestsAreMissing() {
-    begin(new TestMethod("", "TestX", null), new TestMethod("", "TestY", null));
-    pass("TestX", 1);
+    begin("TestX", "TestY");
+    run("TestX", 1, PASSED);
 
     assertThat(end())
         .contains("TestX  2 seeds  1 passed  1 not run")
@@ -40,34 +36,30 @@ class SweepReportTest {
 
   @Test
   void failsIfAllIsSkipped() {
-    begin(new TestMethod("", "TestX", "not yet"));
+    begin(List.of(new TestMethod("", "TestX", "not yet")));
 
     assertThat(end()).startsWith("TestX  skipped: not yet\nFAIL\n");
   }
 
   @Test
-  @SuppressWarnings("NullAway") // it gets no worker, as it does not come so far
   void failsIfItsOwnThreadDies() throws InterruptedException {
-    begin(new TestMethod("", "TestX", null));
-    pass("TestX", 1);
-    pass("TestX", 2);
-    SweepOrder unknown =
-        new SweepOrder(List.of(new SweepOrder.Part("TestZ", SEEDS))); // an error of the runner's
-    new SweepRun(flags, List.of(), unknown, report).all(null);
+    begin("TestX");
+    run("TestX", 1, PASSED);
+    run("TestX", 2, PASSED);
+    RunList unknown = new RunList(List.of(new RunList.Part("TestZ", new SeedRange(1, 2))), 1);
+    new WorkerPool(flags, List.of(), unknown, report)
+        .runAll(new WorkerSlot(flags, List.of(), flags.setup(), report));
 
     assertThat(end()).contains("panic: java.lang.NullPointerException").contains("\nFAIL\n");
   }
 
   @Test
   void showsAllKindsOfFailuresOfThreeTestsAndOneOfEachFurther() {
-    TestMethod[] tests =
-        Stream.of("TestA", "TestB", "TestC", "TestD", "TestE")
-            .map(name -> new TestMethod("", name, null))
-            .toArray(TestMethod[]::new);
+    String[] tests = {"TestA", "TestB", "TestC", "TestD", "TestE"};
     begin(tests);
-    for (TestMethod test : tests) {
-      end(test.name(), 1, "no leader");
-      end(test.name(), 2, "wrong value");
+    for (String test : tests) {
+      run(test, 1, failed("no leader"));
+      run(test, 2, failed("wrong value"));
     }
 
     String printed = end();
@@ -83,26 +75,17 @@ class SweepReportTest {
             """);
   }
 
-  private void end(String test, long seed, String reason) {
-    SweepOrder.Run run = new SweepOrder.Run(test, seed);
-    report.started(run);
-    report.ended(run, answer(TaskResult.Kind.FAILED, Failure.of(Failure.Kind.FATAL, reason)));
-  }
-
   @Test
   void eachTestAndEachSeedThatFailsHasABeginAndATimedEndInItsJson() {
-    Console console = new Console(out, "some", Console.Format.JSON);
-    SweepReport json = new SweepReport(flags, console);
-    begin(json, new TestMethod("", "TestX", null), new TestMethod("", "TestY", null));
-    json.started(new SweepOrder.Run("TestX", 1));
-    json.started(new SweepOrder.Run("TestX", 2));
-    json.ended(new SweepOrder.Run("TestX", 2), FAILED);
-    json.started(new SweepOrder.Run("TestY", 1));
-    json.ended(new SweepOrder.Run("TestX", 1), PASSED);
-    json.runEnded();
+    report = new SweepReport(flags, new Console(out, "some", Console.Format.JSON));
+    begin("TestX", "TestY");
+    report.started(new Run("TestX", 1));
+    run("TestX", 2, failed("no leader"));
+    report.started(new Run("TestY", 1));
+    report.ended(new Run("TestX", 1), PASSED);
 
     List<JsonObject> events =
-        out.toString(StandardCharsets.UTF_8)
+        end()
             .lines()
             .map(line -> JsonParser.parseString(line).getAsJsonObject())
             .filter(event -> !event.get("Action").getAsString().equals("output"))
@@ -129,14 +112,17 @@ class SweepReportTest {
     return event.has("Test") ? action + " " + event.get("Test").getAsString() : action;
   }
 
-  private void begin(TestMethod... tests) {
-    begin(report, tests);
+  private void begin(String... tests) {
+    begin(Stream.of(tests).map(name -> new TestMethod("", name, null)).toList());
   }
 
-  private static void begin(SweepReport report, TestMethod... tests) {
-    List<TestMethod> all = List.of(tests);
-    report.runStarted(
-        new Suite("some.Tests", all, all, List.of()), new SweepOrder(List.of()), SEEDS);
+  private void begin(List<TestMethod> tests) {
+    report.runStarted(new Suite("some.Tests", tests, tests, List.of()));
+  }
+
+  private void run(String test, long seed, TaskResult result) {
+    report.started(new Run(test, seed));
+    report.ended(new Run(test, seed), result);
   }
 
   private String end() {
@@ -144,13 +130,7 @@ class SweepReportTest {
     return out.toString(StandardCharsets.UTF_8);
   }
 
-  private static TaskResult answer(TaskResult.Kind kind, @Nullable Failure failure) {
-    return TaskResult.of(1, kind, null, failure, 5);
-  }
-
-  private void pass(String test, long seed) {
-    SweepOrder.Run run = new SweepOrder.Run(test, seed);
-    report.started(run);
-    report.ended(run, PASSED);
+  private static TaskResult failed(String why) {
+    return TaskResult.of(1, TaskResult.Kind.FAILED, null, Failure.of(Failure.Kind.FATAL, why), 5);
   }
 }

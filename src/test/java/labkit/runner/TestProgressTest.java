@@ -6,44 +6,44 @@ import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import labkit.events.WorkDone;
+import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
 import labkit.runner.workers.TaskResult;
 import org.apache.commons.lang3.ArrayUtils;
 import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What is printed of failures. */
 class TestProgressTest {
 
   private final ByteArrayOutputStream out = new ByteArrayOutputStream();
-  private final TestProgress progress = progress(Console.Format.TEXT);
+  private TestProgress progress = progress();
 
-  @Test
-  void tellsFirstHowToHaveTheSameSeedAgain() {
-    assertThat(ways(Failure.Kind.FATAL)).containsExactly("replay", "hunt");
-  }
+  @ParameterizedTest(name = "{0}")
+  @CsvSource({
+    "first how to have the same seed again,  FATAL,      -v,              replay hunt",
+    "the same after a signal,                STOPPED,    -v,              replay hunt",
+    "a test would stand still again,         STANDSTILL, -v,              hunt replay",
+    "a simulated failure is found already,   STANDSTILL, -sim,            replay",
+    "a test that cannot be simulated,        FATAL,      -real-time-only, replay",
+  })
+  void suggestsCommands(String why, Failure.Kind kind, String flag, String commands) {
+    progress = progress(flag);
+    end("TestFails3A", TaskResult.ended(1, Failure.of(kind, "the reason")));
 
-  @Test
-  void aTestThatStoodStillWouldStandStillAgainSoItIsHuntedFirst() {
-    assertThat(ways(Failure.Kind.STANDSTILL)).containsExactly("hunt", "replay");
-  }
-
-  @Test
-  void aSimulatedTestIsFoundAlready() {
-    assertThat(ways(Failure.Kind.STANDSTILL, "-sim")).containsExactly("replay");
-  }
-
-  @Test
-  void aTestThatCannotBeSimulatedIsNotHunted() {
-    assertThat(ways(Failure.Kind.FATAL, "-real-time-only")).containsExactly("replay");
+    assertThat(printed().lines())
+        .filteredOn(line -> line.matches(" +(replay|hunt): .*TestFails3A.*"))
+        .map(line -> StringUtils.substringBefore(line.strip(), ":"))
+        .containsExactly(commands.split(" "));
   }
 
   @Test
   void noSimulationIsOfferedIfProcessorsWereTooSlow() {
-    progress.testStarted("TestFails3A", 7);
-    progress.testEnded(failed("Operations completed too slowly", true));
+    end("TestFails3A", failed("Operations completed too slowly", true));
 
-    assertThat(out.toString(StandardCharsets.UTF_8))
+    assertThat(printed())
         .contains("replay: ", "simulations do not measure speed")
         .doesNotContain("hunt: ");
   }
@@ -57,11 +57,10 @@ class TestProgressTest {
     fail("TestE", "wrong version");
     progress.runEnded();
 
-    String printed = out.toString(StandardCharsets.UTF_8);
-    assertThat(printed.lines().filter(line -> line.equals("the servers")))
+    assertThat(printed().lines().filter(line -> line.equals("the servers")))
         .as("tables of servers")
         .hasSize(3);
-    assertThat(printed)
+    assertThat(printed())
         .contains(
             """
             === RUN   TestB
@@ -82,17 +81,14 @@ class TestProgressTest {
 
   @Test
   void otherProgramsGetAllOfEachFailure() {
-    TestProgress json = progress(Console.Format.JSON, "-json");
+    progress = progress("-json");
     for (int i = 0; i < 5; i++) {
-      json.testStarted("TestFails3A", 7);
-      json.testEnded(failed("no leader", false));
+      fail("TestFails3A", "no leader");
     }
-    json.runEnded();
+    progress.runEnded();
 
-    assertThat(out.toString(StandardCharsets.UTF_8).lines())
-        .filteredOn(line -> line.contains("the servers"))
-        .hasSize(5);
-    assertThat(out.toString(StandardCharsets.UTF_8)).doesNotContain("shortened");
+    assertThat(printed().lines()).filteredOn(line -> line.contains("the servers")).hasSize(5);
+    assertThat(printed()).doesNotContain("shortened");
   }
 
   /** The run ends with it, and nobody can wait for it again. */
@@ -101,11 +97,9 @@ class TestProgressTest {
     for (int i = 0; i < 5; i++) {
       fail("TestA", "no leader");
     }
-    progress.testStarted("TestHangs", 7);
-    progress.testEnded(TaskResult.ended(1, Failure.of(Failure.Kind.STOPPED, "signal: interrupt")));
+    end("TestHangs", TaskResult.ended(1, Failure.of(Failure.Kind.STOPPED, "signal: interrupt")));
 
-    assertThat(out.toString(StandardCharsets.UTF_8)).contains("^TestHangs$").contains("hunt: ");
-    assertThat(ways(Failure.Kind.STOPPED)).containsExactly("replay", "hunt");
+    assertThat(printed()).contains("^TestHangs$").contains("hunt: ");
   }
 
   @Test
@@ -121,14 +115,39 @@ class TestProgressTest {
         .containsExactly("panic: null", "    Raft.java:7");
   }
 
-  private TestProgress progress(Console.Format format, String... flags) {
-    return new TestProgress(
-        Flags.parse(ArrayUtils.add(flags, "raft.RaftTest")), new Console(out, "raft", format));
+  @Test
+  void theJsonOfARunThatCannotGoOnEndsWithAFailure() throws InterruptedException {
+    progress = progress("-json");
+    Flags flags = progress.flags;
+    List<String> command = List.of("sh", "-c", "echo no process");
+    RunList runs = new RunList(List.of(new RunList.Part("TestA", new SeedRange(1, 2))), 1);
+
+    new WorkerPool(flags, command, runs, progress)
+        .runAll(new WorkerSlot(flags, command, flags.setup(), progress));
+    progress.runEnded();
+
+    assertThat(printed()).contains("panic: a process for tests could not start: no process");
+    MainTest.assertEndsWithTwoFailures(printed());
+    assertThat(progress.failed()).isTrue();
+  }
+
+  private TestProgress progress(String... typed) {
+    Flags flags = Flags.parse(ArrayUtils.add(typed, "raft.RaftTest"));
+    Console.Format format = flags.json ? Console.Format.JSON : Console.Format.TEXT;
+    return new TestProgress(flags, new Console(out, "raft", format));
+  }
+
+  private String printed() {
+    return out.toString(StandardCharsets.UTF_8);
   }
 
   private void fail(String test, String reason) {
-    progress.testStarted(test, 7);
-    progress.testEnded(failed(reason, false));
+    end(test, failed(reason, false));
+  }
+
+  private void end(String test, TaskResult result) {
+    progress.started(new Run(test, 7));
+    progress.ended(new Run(test, 7), result);
   }
 
   private static TaskResult failed(String reason, boolean isSlow) {
@@ -143,19 +162,5 @@ class TestProgressTest {
         WorkDone.NONE,
         new TaskResult.Details(
             List.of("notes"), null, List.of("the servers"), List.of("the page"), isSlow));
-  }
-
-  private static List<String> ways(Failure.Kind kind, String... flags) {
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    Console console = new Console(out, "raft", Console.Format.TEXT);
-    Flags all = Flags.parse(ArrayUtils.add(flags, "raft.RaftTest"));
-    TestProgress progress = new TestProgress(all, console);
-    progress.testStarted("TestFails3A", 7);
-    progress.testEnded(TaskResult.ended(1, Failure.of(kind, "the reason")));
-    return out.toString(StandardCharsets.UTF_8)
-        .lines()
-        .filter(line -> line.matches(" +(replay|hunt): .*TestFails3A.*"))
-        .map(line -> StringUtils.substringBefore(line.strip(), ":"))
-        .toList();
   }
 }

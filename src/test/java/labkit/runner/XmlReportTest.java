@@ -56,7 +56,7 @@ class XmlReportTest {
     report.ended("TestB", failed(TaskResult.Kind.FAILED, Failure.Kind.PANIC));
     report.ended("TestC", failed(TaskResult.Kind.ENDED, Failure.Kind.PANIC));
     report.ended("TestD", answer(TaskResult.Kind.SKIPPED, "not yet", null));
-    report.started("TestE");
+    report.started(new RunList.Run("TestE", 42));
 
     assertThat(problem(0)).isEqualTo("failure assertion: wrong");
     assertThat(problem(1)).isEqualTo("error panic: panic: wrong");
@@ -74,7 +74,7 @@ class XmlReportTest {
     List<TestMethod> tests =
         List.of(names).stream().map(name -> new TestMethod("", name, null)).toList();
     Suite suite = new Suite("rsm.RsmTest", tests, tests, List.of());
-    return new XmlReport(folder.resolve("report.xml"), 0, suite, 42);
+    return new XmlReport(folder.resolve("report.xml"), suite, 42);
   }
 
   private static TaskResult failed(TaskResult.Kind how, Failure.Kind why) {

@@ -1,8 +1,7 @@
-package labkit.command;
+package labkit.runner;
 
 import static java.nio.charset.StandardCharsets.US_ASCII;
 
-import java.io.Console;
 import java.io.IOException;
 import java.time.Duration;
 import java.time.LocalTime;
@@ -11,18 +10,16 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
-import labkit.runner.WatchRound;
 
 /**
  * What {@code -watch} shows: the first failure, as much of it as fits, and the number of the
  * others. On a terminal each round begins with an empty screen, and the last line says what goes
  * on; elsewhere a line does so now and then.
  */
-final class WatchScreen implements WatchRound.Listener {
+public final class WatchScreen {
 
   private static final String CLEAR = "\033[H\033[2J\033[3J";
   private static final String CLEAR_LINE = "\r\033[K";
-  private static final String REPLAY = " replay: ";
   private static final int USUAL_HEIGHT = 40;
   private static final int FEW = 3;
   private static final Duration BETWEEN_LINES = Duration.ofSeconds(30);
@@ -40,12 +37,13 @@ final class WatchScreen implements WatchRound.Listener {
   /** When something was printed last. */
   private long lastNanos;
 
-  WatchScreen(String lab) {
+  public WatchScreen(String lab) {
     this.lab = lab;
-    isTerminal = Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent();
+    isTerminal =
+        Optional.ofNullable(System.console()).filter(java.io.Console::isTerminal).isPresent();
   }
 
-  void begin() {
+  public void begin() {
     failed.clear();
     startNanos = System.nanoTime();
     runs = 0;
@@ -53,13 +51,13 @@ final class WatchScreen implements WatchRound.Listener {
     print((isTerminal ? CLEAR : "\n") + "watching " + lab + ", " + now + "\n");
   }
 
-  void doesNotCompile(String problems) {
+  public void doesNotCompile(String problems) {
     show(problems.lines().toList());
     status("It does not compile. Waiting for the next save.\n");
   }
 
-  @Override
-  public synchronized void failed(String test, List<String> lines) {
+  /** The first failure of a test in this round, as a run of this test alone prints it. */
+  synchronized void failed(String test, List<String> lines) {
     if (failed.isEmpty()) {
       status("");
       show(lines);
@@ -67,8 +65,8 @@ final class WatchScreen implements WatchRound.Listener {
     failed.add(test);
   }
 
-  @Override
-  public synchronized void broken(String why) {
+  /** Something else than a test has failed. */
+  synchronized void broken(String why) {
     status("");
     show(why.lines().toList());
     print("Waiting for the next save.\n");
@@ -82,18 +80,19 @@ final class WatchScreen implements WatchRound.Listener {
     }
     lines.subList(0, Math.max(1, most - 2)).forEach(line -> print(line + "\n"));
     print("    ...\n");
-    lines.stream().filter(line -> line.contains(REPLAY)).forEach(line -> print(line + "\n"));
+    lines.stream()
+        .filter(line -> line.startsWith(TestProgress.REPLAY))
+        .forEach(line -> print(line + "\n"));
   }
 
-  @Override
-  public synchronized void progress(int done, int all) {
+  synchronized void progress(int done, int all) {
     runs = done;
     allRuns = all;
     goesOn("");
   }
 
-  @Override
-  public synchronized void goesOn(String what) {
+  /** Says which test runs, and what is done with it. */
+  synchronized void goesOn(String what) {
     String done = allRuns == 0 ? "" : "%d of %d runs%s".formatted(runs, allRuns, others());
     String separator = done.isEmpty() || what.isEmpty() ? "" : "; ";
     if (isTerminal) {
@@ -104,12 +103,12 @@ final class WatchScreen implements WatchRound.Listener {
   }
 
   /** A file was saved before all tests had run. */
-  synchronized void interrupted() {
+  public synchronized void interrupted() {
     status("Interrupted by a save.\n");
   }
 
-  @Override
-  public synchronized void ended(int passed) {
+  /** All tests have run; so many of them have passed with all seeds. */
+  synchronized void ended(int passed) {
     double seconds = Duration.ofNanos(System.nanoTime() - startNanos).toMillis() / 1e3;
     status(
         String.format(

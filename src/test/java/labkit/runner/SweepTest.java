@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Many seeds: the runner as a program that starts others. */
-class SweepOrderTest {
+class SweepTest {
 
   @TempDir private Path folder;
 

@@ -1,0 +1,77 @@
+package labkit.runner;
+
+import labkit.runner.RunList.Run;
+import labkit.runner.execution.Failure;
+import labkit.runner.workers.TaskResult;
+import labkit.runner.workers.Worker;
+
+/**
+ * Prints the results of a command: {@link TestProgress} each run, {@link SweepReport} a summary of
+ * each test's seeds. Thread-safe.
+ */
+abstract sealed class Reporter implements Worker.Listener permits TestProgress, SweepReport {
+
+  final Flags flags;
+  final Console console;
+  final SuggestedCommands commands;
+  final SweepProgress progressLine;
+
+  // Guarded by this.
+  long startNanos = System.nanoTime();
+  boolean failed;
+  boolean hasPassed;
+
+  Reporter(Flags flags, Console console) {
+    this.flags = flags;
+    this.console = console;
+    this.commands = new SuggestedCommands(flags);
+    this.progressLine = SweepProgress.onErrorOutput(flags.terminal);
+  }
+
+  /** The tests begin. If there are none, the command has failed. */
+  synchronized void runStarted(Suite suite) {
+    startNanos = System.nanoTime();
+    console.started();
+    suite.notes().forEach(this::line);
+    if (suite.asked().isEmpty()) {
+      failed = true;
+      line(suite.nothingToRun(flags));
+    }
+  }
+
+  abstract void started(Run run);
+
+  abstract void ended(Run run, TaskResult result);
+
+  /** Whether nothing is to be run after this result, which has been reported. */
+  abstract boolean isLast(TaskResult result);
+
+  /** Nothing more can be run, because of a problem of the kit or of this machine. */
+  abstract void broken(Failure why);
+
+  /** The command stops where it is; what is running has failed. */
+  abstract void cutShort(Failure why);
+
+  /** Nothing more comes: prints the overall result. */
+  abstract void runEnded();
+
+  @Override
+  public synchronized void failedOutsideTests(Failure failure) {
+    failed = true;
+    failure.lines().forEach(this::line);
+  }
+
+  /** Whether anything has failed; after {@link #runEnded}, also if something has not run. */
+  synchronized boolean failed() {
+    return failed;
+  }
+
+  void line(String line) {
+    progressLine.clear();
+    console.line(line);
+  }
+
+  static double secondsSince(long nanos) {
+    return (System.nanoTime() - nanos) / 1e9;
+  }
+}

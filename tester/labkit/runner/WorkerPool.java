@@ -1,0 +1,131 @@
+package labkit.runner;
+
+import java.util.ArrayList;
+import java.util.List;
+import labkit.runner.RunList.Run;
+import labkit.runner.execution.Failure;
+import labkit.runner.execution.FailureText;
+import labkit.runner.workers.TaskResult;
+import labkit.runner.workers.Worker;
+import labkit.runner.workers.WorkerCommand;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Lets workers do a list of runs, and passes the results to a reporter. A sweep has several
+ * workers: the next test begins while the last seeds of the one before still run. Any other command
+ * has one.
+ */
+final class WorkerPool {
+
+  private final Flags flags;
+  private final List<String> command;
+  private final RunList runs;
+  private final Reporter reporter;
+
+  // Guarded by this.
+  private final List<WorkerSlot> killedAtStop = new ArrayList<>();
+  private long begun;
+  private boolean isStopped;
+
+  WorkerPool(Flags flags, List<String> command, RunList runs, Reporter reporter) {
+    this.flags = flags;
+    this.command = command;
+    this.runs = runs;
+    this.reporter = reporter;
+  }
+
+  /** Does all runs, unless one stops the others. The first slot may have its worker already. */
+  void runAll(WorkerSlot first) throws InterruptedException {
+    List<Thread> threads = new ArrayList<>();
+    for (int i = 0; i < Math.clamp(runs.size(), 1, flags.workers()); i++) {
+      WorkerSlot slot = i == 0 ? first : new WorkerSlot(flags, command, flags.setup(), reporter);
+      if (flags.isSweep()) { // any other command's worker ends with this process
+        killAtStop(slot);
+      }
+      threads.add(Thread.ofPlatform().name("worker-" + i).start(() -> work(slot)));
+    }
+    for (Thread thread : threads) {
+      thread.join();
+    }
+    stop();
+  }
+
+  // Any exception here stops all runs with a failure: otherwise it would look as if all had run.
+  private void work(WorkerSlot slot) {
+    try {
+      WorkerSlot other = flags.twice ? slotForComparison() : null;
+      for (Run run = begin(); run != null; run = begin()) {
+        TaskResult result = slot.run(run);
+        if (flags.isSweep() && slot.mayHaveBeenDamaged()) {
+          result = slot.run(run);
+        }
+        ended(run, other == null ? result : compared(run, result, other));
+      }
+    } catch (Worker.NotStartedException e) {
+      broken(Failure.of(Failure.Kind.PANIC, String.valueOf(e.getMessage())));
+    } catch (Throwable e) {
+      broken(FailureText.of(e));
+    }
+  }
+
+  private WorkerSlot slotForComparison() {
+    List<String> ofSweep = WorkerCommand.ofSweep(flags.races(), flags.classPath);
+    WorkerSlot slot =
+        new WorkerSlot(flags, ofSweep, flags.setup().forComparison(), new Worker.Listener() {});
+    killAtStop(slot);
+    return slot;
+  }
+
+  /**
+   * The result, or a failure if the run differs in another process. This finds values from outside,
+   * such as the time of a file: they can be the same in two runs of one process.
+   */
+  private static TaskResult compared(Run run, TaskResult result, WorkerSlot other)
+      throws Worker.NotStartedException {
+    if (result.hash() == null || result.hash().equals(other.run(run).hash())) {
+      return result;
+    }
+    return result.failedWith(
+        Failure.of(
+            Failure.Kind.ASSERTION,
+            "not deterministic: in another process the same seed gives another run; a value"
+                + " from outside, such as a property or the time of a file, reaches the code"
+                + " under test"));
+  }
+
+  /** Begins the next run; null: there is none. */
+  private synchronized @Nullable Run begin() {
+    if (isStopped || begun == runs.size()) {
+      return null;
+    }
+    Run run = runs.get(begun++);
+    reporter.started(run);
+    return run;
+  }
+
+  /** After a stop, the runs that were going on do not count. */
+  private synchronized void ended(Run run, TaskResult result) {
+    if (!isStopped) {
+      reporter.ended(run, result);
+      if (reporter.isLast(result)) {
+        stop();
+      }
+    }
+  }
+
+  private synchronized void broken(Failure why) {
+    if (!isStopped) {
+      reporter.broken(why);
+      stop();
+    }
+  }
+
+  private synchronized void killAtStop(WorkerSlot slot) {
+    killedAtStop.add(slot);
+  }
+
+  private synchronized void stop() {
+    isStopped = true;
+    killedAtStop.forEach(WorkerSlot::close);
+  }
+}
