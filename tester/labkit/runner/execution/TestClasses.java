@@ -7,6 +7,7 @@ import java.lang.annotation.Annotation;
 import java.lang.classfile.ClassFile;
 import java.lang.reflect.AnnotatedElement;
 import java.lang.reflect.Member;
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
@@ -16,6 +17,7 @@ import java.util.stream.Stream;
 import labkit.cluster.LabTest;
 import labkit.cluster.raft.PlaysScript;
 import labkit.script.ScriptFile;
+import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Disabled;
 import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
@@ -28,6 +30,7 @@ import org.junit.jupiter.api.Test;
  */
 public final class TestClasses {
 
+  private static final String QUICK = "quick";
   private static final String JUNIT = "org.junit.jupiter.";
   private static final Set<Class<? extends Annotation>> SIMULATED =
       Set.of(Test.class, Disabled.class, DisplayName.class, Tag.class, Tags.class);
@@ -77,6 +80,42 @@ public final class TestClasses {
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
+  }
+
+  /**
+   * The order in which tests run: that of their source files, but in each part of a lab, such as
+   * 3B, scripts and the tests that are tagged {@code quick} come first. These take tenths of a
+   * second, and their failures would otherwise come minutes later.
+   */
+  public static List<TestMethod> quickFirst(Class<?> testClass, List<TestMethod> tests) {
+    List<String> quick =
+        of(testClass).stream()
+            .flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
+            .filter(TestClasses::isQuick)
+            .map(Method::getName)
+            .toList();
+    List<TestMethod> others = tests.stream().filter(test -> !quick.contains(test.name())).toList();
+    List<TestMethod> order = new ArrayList<>(others);
+    for (TestMethod test : tests) {
+      if (quick.contains(test.name())) {
+        Optional<TestMethod> firstOfPart =
+            others.stream().filter(other -> part(other).equals(part(test))).findFirst();
+        order.add(firstOfPart.map(order::indexOf).orElse(0), test);
+      }
+    }
+    return order;
+  }
+
+  /** The end of its name, such as 3B; empty if it names no part. */
+  private static String part(TestMethod test) {
+    String end = StringUtils.right(test.name(), 2);
+    return end.matches("\\d[A-Z]") ? end : "";
+  }
+
+  private static boolean isQuick(Method method) {
+    return method.isAnnotationPresent(PlaysScript.class)
+        || Arrays.stream(method.getAnnotationsByType(Tag.class))
+            .anyMatch(tag -> tag.value().equals(QUICK));
   }
 
   /** Why a test class cannot be simulated, which is done without JUnit; empty if it can. */

@@ -8,6 +8,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import labkit.CodeOrigin;
 import labkit.cluster.environment.AllThreads;
+import labkit.simulator.Simulation;
 
 /**
  * Shows on one screen what the threads of this process do, virtual ones included: only those that
@@ -44,8 +45,25 @@ public final class ThreadDump {
     }
   }
 
-  /** The lines to print, sorted by name: the test comes first, since it begins with a capital. */
+  /** The lines to print. */
   public static List<String> take() {
+    try {
+      List<String> lines = ofRealThreads();
+      return lines.isEmpty() && Simulation.isAvailable() ? ofSimulatedThreads() : lines;
+    } catch (RuntimeException e) {
+      return List.of("the threads could not be listed: " + e);
+    }
+  }
+
+  /** The JDK does not list them. */
+  private static List<String> ofSimulatedThreads() {
+    List<Thread> threads =
+        Simulation.threads().filter(thread -> !AllThreads.placeOf(thread).isEmpty()).toList();
+    return threads.isEmpty() ? List.of() : List.of(AllThreads.summary(threads));
+  }
+
+  /** Sorted by name: the test comes first, since it begins with a capital. */
+  private static List<String> ofRealThreads() {
     Map<Activity, List<String>> names = new LinkedHashMap<>();
     AllThreads.stream()
         .sorted(

@@ -6,8 +6,8 @@ import java.time.Duration;
 import java.util.List;
 import labkit.cluster.TestRun;
 import labkit.events.Event;
+import labkit.events.EventLog;
 import labkit.events.RecordedEvent;
-import labkit.events.RecordedRun;
 import labkit.runner.execution.Failure;
 
 /**
@@ -39,8 +39,7 @@ final class BusyProcessors {
   }
 
   boolean explain(Failure failure) {
-    List<RecordedEvent> events =
-        RecordedRun.latest().map(run -> run.log().entries()).orElse(List.of());
+    List<RecordedEvent> events = LatestRun.log().map(EventLog::entries).orElse(List.of());
     return isTooSlow(failure.reason(), events)
         && wereBusy(
             System.nanoTime() - startNanos,

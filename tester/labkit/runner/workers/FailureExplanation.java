@@ -15,20 +15,15 @@ import labkit.simulator.AdverseChoice;
  * @param only the adverse choices of that run, as {@link ChoiceList} reads them; empty: all that
  *     the seed draws
  */
-public record FailureExplanation(
+record FailureExplanation(
     String verdict, List<AdverseChoice> choices, List<String> needs, long seed, String only) {
-
-  public FailureExplanation {
-    choices = List.copyOf(choices);
-    needs = List.copyOf(needs);
-  }
 
   static FailureExplanation of(String verdict, long seed, String only) {
     return new FailureExplanation(verdict, List.of(), List.of(), seed, only);
   }
 
   /** The lines to print, with descriptions of the messages that choices name. */
-  public List<String> lines(UnaryOperator<String> messages) {
+  List<String> lines(UnaryOperator<String> messages) {
     List<String> lines = new ArrayList<>(List.of("why: " + verdict));
     choices.forEach(choice -> lines.add("  " + ChoiceText.line(choice, messages)));
     needs.forEach(line -> lines.add("  " + line));

@@ -8,8 +8,8 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Collectors;
 import java.util.stream.LongStream;
-import labkit.runner.workers.TestRerun.Result;
 import labkit.simulator.AdverseChoice;
 import labkit.simulator.AllowedChoices;
 import labkit.simulator.ChoiceKind;
@@ -21,7 +21,7 @@ import labkit.simulator.ChoiceRecorder;
  * seed or one of the next; then ever fewer of the seed's own choices. This order was the cheapest
  * on known mistakes.
  */
-public final class FailureMinimizer {
+final class FailureMinimizer {
 
   /**
    * Limits the cost of a search. It counts runs and thread switches, not seconds, so that the same
@@ -29,13 +29,37 @@ public final class FailureMinimizer {
    *
    * @param switches in all runs together
    */
-  public record Budget(int runs, long switches) {
+  record Budget(int runs, long switches) {
 
     /** For a user who has asked for an explanation: about 20 s of processor time. */
-    public static final Budget PATIENT = new Budget(400, 12_000_000);
+    static final Budget PATIENT = new Budget(400, 12_000_000);
 
     /** For a user who has not asked: about 5 s of processor time. */
-    public static final Budget SHORT = new Budget(60, 750_000);
+    static final Budget SHORT = new Budget(60, 750_000);
+  }
+
+  /** Repeats the test that has failed, with fewer adverse choices. */
+  interface TestRerun {
+
+    /** Runs the test until it ends, or until a limit in virtual time: then it counts as passed. */
+    Result run(long seed, AllowedChoices allowed, ChoiceRecorder recorder, Duration limit);
+  }
+
+  /**
+   * The result of a run.
+   *
+   * @param failure has the same text for the same kind of failure; empty if the run passed
+   * @param switches the number of thread switches, which measures the work; more if these have
+   *     taken much longer than usual
+   */
+  record Result(
+      Optional<String> failure, Duration time, long switches, List<AdverseChoice> adverse) {
+
+    Set<ChoiceKind> kinds() {
+      Set<ChoiceKind> kinds = EnumSet.noneOf(ChoiceKind.class);
+      adverse.forEach(choice -> kinds.add(choice.kind()));
+      return kinds;
+    }
   }
 
   /** More choices than this say nothing one by one: they only change the timing. */
@@ -53,19 +77,26 @@ public final class FailureMinimizer {
   private static final int COMPARED_SEEDS = 20;
   private static final Duration NO_LIMIT = Duration.ofHours(1);
 
+  /** Other runs are given up after this many times the first failure's time. */
+  private static final double PATIENCE = 1.2;
+
+  private static final Duration LEAST_LIMIT = Duration.ofMillis(100);
+
+  private final TestRerun test;
   private final long seed;
   private final Budget budget;
   private final Result first;
-  private final TestReruns reruns;
+  private int runs;
+  private long switches;
 
   private FailureMinimizer(TestRerun test, long seed, Budget budget, Result first) {
+    this.test = test;
     this.seed = seed;
     this.budget = budget;
     this.first = first;
-    this.reruns = new TestReruns(test, budget, first);
   }
 
-  public static FailureExplanation of(TestRerun test, long seed, Budget budget) {
+  static FailureExplanation of(TestRerun test, long seed, Budget budget) {
     Result first = test.run(seed, AllowedChoices.ALL, ChoiceRecorder.IDENTITIES, NO_LIMIT);
     return first.failure().isEmpty()
         ? FailureExplanation.of("the seed does not fail when it is run again", seed, "")
@@ -73,7 +104,7 @@ public final class FailureMinimizer {
   }
 
   private FailureExplanation explain() {
-    if (reruns.failing(seed, AllowedChoices.NONE).isPresent()) {
+    if (failing(seed, AllowedChoices.NONE).isPresent()) {
       return needsNone(seed);
     }
     Optional<Start> start = oneKindAlone(seed);
@@ -84,11 +115,11 @@ public final class FailureMinimizer {
     if (from.result.adverse().isEmpty()) {
       return needsNone(from.seed);
     }
-    if (budget.equals(Budget.SHORT) && !reruns.canAfford(leastRuns(from.result))) {
+    if (budget.equals(Budget.SHORT) && !canAfford(leastRuns(from.result))) {
       return FailureExplanation.of(ENDED_EARLY, seed, "");
     }
-    List<AdverseChoice> smallest = new ChoiceReduction(reruns, from.seed, from.result).smallest();
-    boolean isEndedEarly = reruns.isOver() && smallest.size() > MOST_LISTED;
+    List<AdverseChoice> smallest = smallest(from);
+    boolean isEndedEarly = isOver() && smallest.size() > MOST_LISTED;
     return isEndedEarly && budget.equals(Budget.SHORT)
         ? FailureExplanation.of(ENDED_EARLY, seed, "")
         : explained(from.seed, smallest);
@@ -106,19 +137,18 @@ public final class FailureMinimizer {
 
   private Optional<Start> oneKindAlone(long itsSeed) {
     return first.kinds().stream()
-        .takeWhile(_ -> !reruns.isOver())
-        .flatMap(kind -> reruns.failing(itsSeed, new AllowedChoices.Kinds(Set.of(kind))).stream())
+        .takeWhile(_ -> !isOver())
+        .flatMap(kind -> failing(itsSeed, new AllowedChoices.Kinds(Set.of(kind))).stream())
         .min(Comparator.comparingInt(result -> result.adverse().size()))
         .map(result -> new Start(itsSeed, result));
   }
 
   // The same mistake often shows more simply with another seed.
   private Optional<Start> withNextSeeds() {
-    for (long next = seed + 1; next <= seed + NEXT_SEEDS && !reruns.isOver(); next++) {
+    for (long next = seed + 1; next <= seed + NEXT_SEEDS && !isOver(); next++) {
       long itsSeed = next;
       Optional<Start> found =
-          reruns
-              .failing(itsSeed, AllowedChoices.NONE)
+          failing(itsSeed, AllowedChoices.NONE)
               .map(result -> new Start(itsSeed, result))
               .or(() -> oneKindAlone(itsSeed));
       if (found.isPresent()) {
@@ -126,6 +156,20 @@ public final class FailureMinimizer {
       }
     }
     return Optional.empty();
+  }
+
+  /** After each run that still fails, it keeps only the choices that were adverse in that run. */
+  private List<AdverseChoice> smallest(Start from) {
+    ListReduction<AdverseChoice> choices =
+        new ListReduction<>(
+            from.result.adverse(),
+            some -> failing(from.seed, only(some)).map(Result::adverse),
+            this::isOver);
+    choices.removeGroups(AdverseChoice::kind);
+    choices.removeLast();
+    choices.removeGroups(AdverseChoice::kind);
+    choices.removeChunks();
+    return choices.smallest();
   }
 
   private FailureExplanation needsNone(long itsSeed) {
@@ -137,8 +181,7 @@ public final class FailureMinimizer {
   }
 
   private FailureExplanation explained(long itsSeed, List<AdverseChoice> smallest) {
-    Optional<Result> described =
-        reruns.failing(itsSeed, TestReruns.only(smallest), ChoiceRecorder.WORDS);
+    Optional<Result> described = failing(itsSeed, only(smallest), ChoiceRecorder.WORDS);
     if (described.isEmpty()) {
       return FailureExplanation.of(
           "not deterministic: the same choices have failed once, and then have not", seed, "");
@@ -170,12 +213,12 @@ public final class FailureMinimizer {
     if (kinds.isEmpty() || kinds.size() > MOST_KINDS) {
       return lines;
     }
-    long all = failing(firstSeed, AllowedChoices.ALL);
+    long all = failingSeeds(firstSeed, AllowedChoices.ALL);
     for (ChoiceKind kind : kinds) {
-      long only = failing(firstSeed, new AllowedChoices.Kinds(Set.of(kind)));
+      long only = failingSeeds(firstSeed, new AllowedChoices.Kinds(Set.of(kind)));
       Set<ChoiceKind> others = EnumSet.complementOf(EnumSet.of(kind));
-      long without = failing(firstSeed, new AllowedChoices.Kinds(others));
-      if (reruns.isOver()) {
+      long without = failingSeeds(firstSeed, new AllowedChoices.Kinds(others));
+      if (isOver()) {
         return lines;
       }
       lines.add(
@@ -185,10 +228,39 @@ public final class FailureMinimizer {
     return lines;
   }
 
-  private long failing(long firstSeed, AllowedChoices allowed) {
+  private long failingSeeds(long firstSeed, AllowedChoices allowed) {
     return LongStream.range(firstSeed, firstSeed + COMPARED_SEEDS)
-        .takeWhile(_ -> !reruns.isOver())
-        .filter(next -> reruns.failing(next, allowed).isPresent())
+        .takeWhile(_ -> !isOver())
+        .filter(next -> failing(next, allowed).isPresent())
         .count();
+  }
+
+  // ---- Runs within the budget
+
+  /** The run with only these choices adverse, if it fails as the first one did. */
+  private Optional<Result> failing(long itsSeed, AllowedChoices allowed) {
+    return failing(itsSeed, allowed, ChoiceRecorder.IDENTITIES);
+  }
+
+  private Optional<Result> failing(long itsSeed, AllowedChoices allowed, ChoiceRecorder recorder) {
+    long nanos = Math.max(LEAST_LIMIT.toNanos(), (long) (first.time().toNanos() * PATIENCE));
+    Result result = test.run(itsSeed, allowed, recorder, Duration.ofNanos(nanos));
+    runs++;
+    switches += result.switches();
+    return Optional.of(result).filter(it -> it.failure().equals(first.failure()));
+  }
+
+  private boolean isOver() {
+    return !canAfford(1);
+  }
+
+  /** Whether the budget has room for so many runs more, each as long as the first one. */
+  private boolean canAfford(int more) {
+    return runs + more <= budget.runs() && switches + more * first.switches() <= budget.switches();
+  }
+
+  private static AllowedChoices only(List<AdverseChoice> choices) {
+    return new AllowedChoices.Only(
+        choices.stream().map(AdverseChoice::id).collect(Collectors.toSet()));
   }
 }

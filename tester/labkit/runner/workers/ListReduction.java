@@ -1,13 +1,16 @@
 package labkit.runner.workers;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.function.BooleanSupplier;
 import java.util.function.Function;
+import java.util.stream.Collectors;
 
 /** Reduces what a failure needs, step by step, to what it cannot do without. */
-public final class ListReduction<E> {
+final class ListReduction<E> {
 
   private final Function<List<E>, Optional<List<E>>> failing;
   private final BooleanSupplier isOver;
@@ -19,15 +22,14 @@ public final class ListReduction<E> {
    * @param failing what was used of these elements, if they fail; empty if they pass
    * @param isOver whether there is no time for another run
    */
-  public ListReduction(
-      List<E> all, Function<List<E>, Optional<List<E>>> failing, BooleanSupplier isOver) {
+  ListReduction(List<E> all, Function<List<E>, Optional<List<E>>> failing, BooleanSupplier isOver) {
     this.smallest = List.copyOf(all);
     this.failing = failing;
     this.isOver = isOver;
   }
 
   /** The smallest list that fails, as far as it is known. */
-  public List<E> smallest() {
+  List<E> smallest() {
     return smallest;
   }
 
@@ -35,8 +37,21 @@ public final class ListReduction<E> {
     return smallest.size();
   }
 
-  boolean isDone() {
+  private boolean isDone() {
     return size() <= 1 || isOver.getAsBoolean();
+  }
+
+  /** Removes one group after another, the largest first: most of its elements are noise. */
+  <G extends Comparable<G>> void removeGroups(Function<E, G> groupOf) {
+    Map<G, Long> sizes =
+        smallest.stream().collect(Collectors.groupingBy(groupOf, Collectors.counting()));
+    List<G> groups = new ArrayList<>(sizes.keySet());
+    groups.sort(Comparator.<G, Long>comparing(sizes::get).reversed().thenComparing(group -> group));
+    for (G group : groups) {
+      if (!isDone()) {
+        keepIfItFails(smallest.stream().filter(it -> !groupOf.apply(it).equals(group)).toList());
+      }
+    }
   }
 
   /** Bisects how many of the first elements are enough. Assumes that more of them fail, too. */
@@ -55,7 +70,7 @@ public final class ListReduction<E> {
   }
 
   /** Removes chunks, the last one first, then smaller ones, down to single elements (ddmin). */
-  public void removeChunks() {
+  void removeChunks() {
     int chunk = Math.max(1, size() / 2);
     while (!isDone()) {
       boolean isReduced = removeChunks(chunk);
@@ -83,7 +98,7 @@ public final class ListReduction<E> {
     return isReduced;
   }
 
-  boolean keepIfItFails(List<E> some) {
+  private boolean keepIfItFails(List<E> some) {
     if (some.size() >= size()) {
       return false;
     }

@@ -23,11 +23,6 @@ final class PrintedLines {
   }
 
   /** From now on all that this process prints comes here. The kit's own output has no limit. */
-  void takeOver() {
-    takeOver(lines);
-  }
-
-  /** The same; what the kit itself prints goes elsewhere. */
   void takeOver(Consumer<String> ofKit) {
     System.setOut(out.toPrintStream());
     System.setErr(err.toPrintStream());

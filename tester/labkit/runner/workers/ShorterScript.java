@@ -7,10 +7,8 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import labkit.events.RecordedRun;
-import labkit.events.TestOutput;
+import java.util.function.Function;
 import labkit.report.RunFiles;
-import labkit.runner.workers.TaskResult.NeededChoices;
 import labkit.script.ScriptFile;
 
 /** Searches for the few lines of a script that its failure needs. */
@@ -20,29 +18,22 @@ final class ShorterScript {
   private static final String ENDING = "-short";
   private static final String WAIT = "wait ";
 
-  private final SimulatedReruns reruns;
-  private final Task task;
+  private final Function<ScriptFile, Optional<String>> failureOf;
   private int runs;
 
-  ShorterScript(SimulatedReruns reruns, Task task) {
-    this.reruns = reruns;
-    this.task = task;
+  /**
+   * @param failureOf runs a script; has the same text for similar failures, and none if it passes
+   */
+  ShorterScript(Function<ScriptFile, Optional<String>> failureOf) {
+    this.failureOf = failureOf;
   }
 
-  /** Writes the shorter script, and says so; empty if the failure does not recur. */
-  Optional<NeededChoices> of(ScriptFile script) {
-    if (!reruns.canRepeat()) {
-      return Optional.empty();
-    }
-    Optional<RecordedRun> recording = RecordedRun.latest();
-    List<String> explanation = TestOutput.explanation();
+  /** Writes the shorter script, and returns lines that say so; empty if the script passes now. */
+  Optional<List<String>> of(ScriptFile script) {
     List<String> all = script.actions();
-    Optional<String> failure = reruns.likeness(task, with(script, all));
-    List<String> needed = failure.isEmpty() ? all : needed(script, all, failure.get());
-    recording.ifPresent(RecordedRun::begin);
-    TestOutput.explain(explanation);
-    return failure.map(
-        _ -> new NeededChoices(lines(script, all.size(), joinWaits(needed)), task.seed(), ""));
+    return failureOf
+        .apply(with(script, all))
+        .map(failure -> lines(script, all.size(), joinWaits(needed(script, all, failure))));
   }
 
   private List<String> needed(ScriptFile script, List<String> all, String failure) {
@@ -51,10 +42,7 @@ final class ShorterScript {
             all,
             some -> {
               runs++;
-              return reruns
-                  .likeness(task, with(script, some))
-                  .filter(failure::equals)
-                  .map(_ -> some);
+              return failureOf.apply(with(script, some)).filter(failure::equals).map(_ -> some);
             },
             () -> runs >= MOST_RUNS);
     reduction.removeChunks();

@@ -20,15 +20,19 @@ import labkit.cluster.RunSettings;
 import labkit.cluster.RunSettings.Traces;
 import labkit.cluster.environment.AttackPlan;
 import labkit.events.Event;
+import labkit.events.EventLog;
+import labkit.events.RecordedEvent;
 import labkit.events.RecordedRun;
 import labkit.events.ServerId;
 import labkit.events.TestOutput;
 import labkit.events.Violation;
-import labkit.runner.execution.Failure;
 import labkit.runner.execution.FailureText;
 import labkit.runner.execution.SimulatedTestExecutor;
 import labkit.runner.execution.TestOutcome;
+import labkit.runner.workers.FailureMinimizer.Budget;
 import labkit.runner.workers.TaskResult.NeededChoices;
+import labkit.runner.workers.WorkerSetup.Monitors;
+import labkit.runner.workers.WorkerSetup.Search;
 import labkit.script.ScriptFile;
 import labkit.simulator.AdverseChoice;
 import labkit.simulator.AllowedChoices;
@@ -37,21 +41,19 @@ import labkit.simulator.Simulation;
 import labkit.simulator.SimulationOptions;
 import labkit.timeline.SimilarRun;
 import org.apache.commons.lang3.StringUtils;
-import org.jspecify.annotations.Nullable;
 
 /**
- * Repeats a simulated run: to see more of it, to do harm in it, or to explain its failure.
+ * Repeats the simulated run of a task: to see more of it, to do harm in it, or to explain its
+ * failure. The whole report of a failure is about one run, as another one may have other servers:
+ * each method leaves that run as the {@link LatestRun}.
  *
- * @param tracesOfFailure those that are needed to see whether a run fails
  * @param failure why a repeated run failed, if it did
- * @param script what a test runs, if it is a script
  */
 record SimulatedReruns(
     SimulatedTestExecutor executor,
-    SimulationOptions options,
-    Traces tracesOfFailure,
-    Function<Simulation.Outcome, Optional<Throwable>> failure,
-    Function<String, Optional<ScriptFile>> script) {
+    WorkerSetup setup,
+    Task task,
+    Function<Simulation.Outcome, Optional<Throwable>> failure) {
 
   private static final int MOST_ATTACKS = 4;
 
@@ -62,28 +64,34 @@ record SimulatedReruns(
   private static final String DIFFERS =
       "note: repeated, the same seed gives another run; -twice shows where they begin to differ";
 
+  private SimulationOptions options() {
+    return Objects.requireNonNull(setup.simulation()).options();
+  }
+
+  private Optional<Throwable> failureOf(RunSettings settings, SimulationOptions options) {
+    return failure.apply(executor.again(task.test(), settings, options));
+  }
+
   /**
    * Repeats a run that has failed, with all its traces. Most runs pass and need none; traces can
    * cost more than the run itself.
    *
-   * @return the same of the repeated run, whose recording is now the latest; if the run cannot be
-   *     repeated, {@code thrown}
+   * @return what the repeated run has thrown; {@code thrown} if it was another run
    */
-  Throwable withTraces(String test, RunSettings settings, TestOutcome first, Throwable thrown) {
-    if (!executor.canRepeat()) {
-      return thrown;
-    }
-    Optional<RecordedRun> recording = RecordedRun.latest();
-    List<String> explanation = TestOutput.explanation();
-    Simulation.Outcome run = executor.again(test, settings.with(Traces.KEPT), options);
+  Throwable withTraces(TestOutcome first, Throwable thrown) {
+    LatestRun before = LatestRun.save();
+    Simulation.Outcome run =
+        executor.again(task.test(), setup.settings(task, Traces.KEPT), options());
     Optional<Throwable> again = failure.apply(run);
     if (Objects.equals(first.hash(), run.hash())) {
       return again.orElse(thrown);
     }
-    recording.ifPresent(RecordedRun::begin);
-    TestOutput.explain(Stream.concat(explanation.stream(), Stream.of(DIFFERS)).toList());
+    before.restore();
+    TestOutput.explain(Stream.concat(before.explanation().stream(), Stream.of(DIFFERS)).toList());
     return thrown;
   }
+
+  // ---- Attacks
 
   /**
    * The violations of a passed run that an attack may follow from. An attack crashes servers. To
@@ -99,37 +107,32 @@ record SimulatedReruns(
         : violations.stream().filter(Violation::isSure).toList();
   }
 
-  record Harm(CheckFailedError cause, String note) {}
-
   /**
    * Repeats a run that has passed though a monitor is sure of a violation, and attacks the server
    * at that moment, until one attack does harm. Only what clients can see makes a test fail: a
    * solution may be right in another way than the monitor expects.
    *
    * @param violations the {@link #attackable} ones
-   * @return the failure, whose recording is now the latest one; empty if no attack has done harm
+   * @return a note that says what has happened
    */
-  Optional<Harm> withAttacks(String test, RunSettings settings, List<Violation> violations) {
-    Optional<RecordedRun> recording = RecordedRun.latest();
-    List<String> explanation = TestOutput.explanation();
+  String attack(List<Violation> violations, TaskReport report) {
+    LatestRun before = LatestRun.save();
     for (AttackPlan attack : attacks(violations)) {
       Optional<Throwable> thrown =
-          failure.apply(executor.again(test, settings.with(attack), options));
+          failureOf(setup.settings(task, setup.traces()).with(attack), options());
       if (thrown.orElse(null) instanceof CheckFailedError check && check.isUnsafe()) {
-        Violation violation = attack.violation();
-        return Optional.of(
-            new Harm(
-                check,
-                String.format(
-                    Locale.ROOT,
-                    "note: the test has passed; repeated with an attack on S%d at %.3f s it fails",
-                    violation.servers().getFirst(),
-                    violation.nanos() / 1e9)));
+        report.fail(LatestRun.failure(check));
+        return String.format(
+            Locale.ROOT,
+            "note: the test has passed; repeated with an attack on S%d at %.3f s it fails",
+            attack.violation().servers().getFirst(),
+            attack.violation().nanos() / 1e9);
       }
     }
-    recording.ifPresent(RecordedRun::begin);
-    TestOutput.explain(explanation);
-    return Optional.empty();
+    before.restore();
+    String note = "note: " + violations.getFirst().headline() + ", but no attack has done harm";
+    report.warn(note);
+    return note;
   }
 
   private static List<AttackPlan> attacks(List<Violation> violations) {
@@ -147,80 +150,61 @@ record SimulatedReruns(
         .toList();
   }
 
-  /**
-   * A failure and perhaps the choices that it needs; its run is the latest one that is recorded.
-   */
-  record Explained(
-      Failure failure, @Nullable NeededChoices choices, Optional<SimilarRun> similarRun) {
+  // ---- What a failure needs
 
-    static Explained of(Throwable thrown, List<Violation> violations) {
-      return new Explained(FailureText.of(thrown).because(violations), null, Optional.empty());
+  /** Searches for the few choices that the failure needs, or for the few lines of a script. */
+  void search(Search search, TaskReport report) {
+    LatestRun before = LatestRun.save();
+    Optional<ScriptFile> script = setup.script(task.test());
+    if (search == Search.ASKED && script.isPresent()) {
+      new ShorterScript(this::likeness)
+          .of(script.get())
+          .map(lines -> new NeededChoices(lines, task.seed(), ""))
+          .ifPresent(needed -> report.needs(needed, Optional.empty()));
+      before.restore();
+      return;
     }
-  }
-
-  /**
-   * Searches for the choices, then repeats the run that was found, with all its traces.
-   *
-   * @param failed the run that has failed, which is the latest one that is recorded. If no simpler
-   *     one was found, it is shown itself.
-   */
-  Optional<Explained> explain(Task task, FailureMinimizer.Budget budget, Explained failed) {
-    if (!executor.canRepeat()) {
-      return Optional.empty();
+    Budget budget = search == Search.ASKED ? Budget.PATIENT : Budget.SHORT;
+    FailureExplanation why = FailureMinimizer.of(this::rerun, task.seed(), budget);
+    if (why.only().isEmpty() && why.seed() == task.seed()) { // no simpler run was found
+      before.restore();
+      report.needs(choices(why), Optional.empty());
+      return;
     }
-    Optional<RecordedRun> recording = RecordedRun.latest();
-    List<String> explanation = TestOutput.explanation();
-    FailureExplanation why =
-        FailureMinimizer.of(
-            (seed, allowed, recorder, limit) -> rerun(task.test(), seed, allowed, recorder, limit),
-            task.seed(),
-            budget);
-    if (why.only().isEmpty() && why.seed() == task.seed()) {
-      recording.ifPresent(RecordedRun::begin);
-      TestOutput.explain(explanation);
-      return Optional.of(new Explained(failed.failure, choices(why), Optional.empty()));
+    Optional<SimilarRun> similarRun = similarRun(why);
+    Optional<Throwable> thrown = repeat(why.seed(), why.only());
+    if (thrown.isEmpty()) {
+      before.restore();
+      return;
     }
-    Optional<SimilarRun> similarRun = similarRun(task.test(), why);
-    Optional<Throwable> again = repeat(task.test(), why.seed(), why.only());
     if (similarRun.isPresent()) {
-      RecordedRun.latest().orElseThrow().log().needs(why.choices().getLast().nanos());
+      LatestRun.log().orElseThrow().needs(why.choices().getLast().nanos());
     }
-    return again
-        .map(thrown -> FailureText.of(thrown).because(RunReport.explanation()))
-        .map(its -> new Explained(its, choices(why), similarRun));
+    report.fail(LatestRun.failure(thrown.get()));
+    report.needs(choices(why), similarRun);
   }
 
-  boolean canRepeat() {
-    return executor.canRepeat();
-  }
-
-  /**
-   * Runs the test with another script. Returns the same text for similar failures; empty if it
-   * passes.
-   */
-  Optional<String> likeness(Task task, ScriptFile other) {
+  /** Runs another script. Returns the same text for similar failures; empty if it passes. */
+  private Optional<String> likeness(ScriptFile other) {
     RunSettings settings =
         new RunSettings(task.seed(), Set.of(), Traces.WATCHED).with(Optional.of(other));
-    return failure
-        .apply(executor.again(task.test(), settings, options))
-        .map(thrown -> FailureText.of(thrown).because(RunReport.explanation()).likeness());
+    return failureOf(settings, options()).map(thrown -> LatestRun.failure(thrown).likeness());
   }
 
-  private Optional<Throwable> repeat(String test, long seed, String only) {
-    SimulationOptions its =
-        only.isEmpty() ? options : options.with(ChoiceList.parse(only), ChoiceRecorder.NONE);
-    RunSettings settings = new RunSettings(seed, Set.of(), Traces.KEPT).with(script.apply(test));
-    return failure.apply(executor.again(test, settings, its));
+  private Optional<Throwable> repeat(long seed, String only) {
+    return failureOf(
+        new RunSettings(seed, Set.of(), Traces.KEPT).with(setup.script(task.test())),
+        only.isEmpty() ? options() : options().with(ChoiceList.parse(only), ChoiceRecorder.NONE));
   }
 
   /** The run without the last choice, if it passes: until that choice both runs are the same. */
-  private Optional<SimilarRun> similarRun(String test, FailureExplanation why) {
+  private Optional<SimilarRun> similarRun(FailureExplanation why) {
     if (why.choices().isEmpty()) {
       return Optional.empty();
     }
     List<AdverseChoice> fewer = why.choices().subList(0, why.choices().size() - 1);
     String only = fewer.isEmpty() ? ChoiceList.NONE : ChoiceList.typed(fewer);
-    return repeat(test, why.seed(), only).isPresent()
+    return repeat(why.seed(), only).isPresent()
         ? Optional.empty()
         : RecordedRun.latest()
             .map(recording -> new SimilarRun(recording, "passes with ONLY=" + only));
@@ -228,34 +212,34 @@ record SimulatedReruns(
 
   private static NeededChoices choices(FailureExplanation why) {
     Map<String, String> messages = new HashMap<>();
-    RecordedRun.latest().stream()
-        .flatMap(recording -> recording.log().entries().stream())
-        .forEach(entry -> {
-          if (entry.event() instanceof Event.Sent sent) {
-            messages.put(
-                "RPC " + sent.rpc(),
-                "%s of %s to S%d".formatted(sent.method(), sent.from(), sent.to()));
-          }
-        });
+    for (RecordedEvent entry : LatestRun.log().map(EventLog::entries).orElse(List.of())) {
+      if (entry.event() instanceof Event.Sent sent) {
+        messages.put(
+            "RPC " + sent.rpc(),
+            "%s of %s to S%d".formatted(sent.method(), sent.from(), sent.to()));
+      }
+    }
     return new NeededChoices(
         why.lines(name -> messages.getOrDefault(name, name)), why.seed(), why.only());
   }
 
-  private TestRerun.Result rerun(
-      String test, long seed, AllowedChoices allowed, ChoiceRecorder recorder, Duration limit) {
+  private FailureMinimizer.Result rerun(
+      long seed, AllowedChoices allowed, ChoiceRecorder recorder, Duration limit) {
     Duration atMost = limit.compareTo(RunSettings.LIMIT) < 0 ? limit : RunSettings.LIMIT;
+    Traces traces = setup.monitors() == Monitors.STRICT ? Traces.WATCHED : Traces.NONE;
     RunSettings settings =
-        new RunSettings(seed, Set.of(), tracesOfFailure, ProcessMode.NONE, atMost)
-            .with(script.apply(test));
+        new RunSettings(seed, Set.of(), traces, ProcessMode.NONE, atMost)
+            .with(setup.script(task.test()));
     long begin = cpuNanos();
-    Simulation.Outcome run = executor.again(test, settings, options.with(allowed, recorder));
+    Simulation.Outcome run =
+        executor.again(task.test(), settings, options().with(allowed, recorder));
     long switches = switchesFor(run.switches(), cpuNanos() - begin);
     // In similar failures the details after a semicolon may differ.
     Optional<String> kind =
         failure
             .apply(run)
             .map(thrown -> StringUtils.substringBefore(FailureText.of(thrown).likeness(), ";"));
-    return new TestRerun.Result(kind, run.virtualTime(), switches, run.choices());
+    return new FailureMinimizer.Result(kind, run.virtualTime(), switches, run.choices());
   }
 
   /** The usual number of switches for this work: some runs do much between two of them. */

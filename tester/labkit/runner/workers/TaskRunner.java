@@ -2,9 +2,9 @@ package labkit.runner.workers;
 
 import java.io.OutputStream;
 import java.io.PrintStream;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -12,56 +12,49 @@ import labkit.cluster.RunSettings;
 import labkit.cluster.RunSettings.Traces;
 import labkit.events.EventLog;
 import labkit.events.RecordedRun;
-import labkit.events.WorkDone;
+import labkit.events.Violation;
 import labkit.report.ScriptText;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.FailureArtifacts.Drawn;
 import labkit.runner.execution.FailureText;
+import labkit.runner.execution.SimulatedTestExecutor;
 import labkit.runner.execution.TestExecutor;
 import labkit.runner.execution.TestOutcome;
-import labkit.runner.workers.RunReport.Reported;
-import labkit.runner.workers.TaskResult.Kind;
-import labkit.timeline.RunSummary.Result;
+import labkit.runner.workers.WorkerSetup.Monitors;
+import labkit.runner.workers.WorkerSetup.Search;
+import labkit.simulator.Simulation;
 import org.jspecify.annotations.Nullable;
 
-/** Runs one task after another in a worker, and passes on what they print. */
+/**
+ * Runs one task after another in a worker, and passes on what they print. It decides whether a task
+ * has failed, and which {@link SimulatedReruns} it needs; a {@link TaskReport} collects the result.
+ */
 final class TaskRunner {
-
-  /** The topic that asks for what each line of a script has done. */
-  private static final String SCRIPT = "script";
 
   private static final int TRIES_OF_SCRIPTS = 4;
 
   /** Far from the seeds that anybody types. */
   private static final long NEXT_SEED = 1_000_000_007;
 
+  /** The topic that asks for what each line of a script has done. */
+  private static final String SCRIPT = "script";
+
   private final WorkerSetup setup;
   private final TestExecutor executor;
   private final Consumer<WorkerMessage> out;
   private final PrintedLines printed = new PrintedLines(this::print);
-  private final RunReport report;
 
   // The first uncaught exception of the running test's threads.
   private final AtomicReference<@Nullable Throwable> uncaught = new AtomicReference<>();
-  private volatile @Nullable Running running;
+  private volatile @Nullable TaskReport running;
 
   /** What is printed then was printed before. */
   private volatile boolean isTriedAgain;
-
-  private record Running(Task task, long startNanos) {
-
-    @Override
-    public String toString() {
-      double seconds = (System.nanoTime() - startNanos) / 1e9;
-      return String.format(Locale.ROOT, "%s (%.2fs)", task.test(), seconds);
-    }
-  }
 
   TaskRunner(WorkerSetup setup, TestExecutor executor, Consumer<WorkerMessage> out) {
     this.setup = setup;
     this.executor = executor;
     this.out = out;
-    report = new RunReport(setup, executor, uncaught, out, this::print);
   }
 
   /** From now on all output and all uncaught exceptions of this process come here. */
@@ -80,7 +73,7 @@ final class TaskRunner {
     if (setup.artifacts().drawn() == Drawn.DATA) {
       printed.takeOver(_ -> {}); // the page shows it in its own way
     } else if (setup.traces() == Traces.KEPT) {
-      printed.takeOver();
+      printed.takeOver(this::print);
     } else {
       System.setOut(new PrintStream(OutputStream.nullOutputStream()));
       System.setErr(System.out);
@@ -98,42 +91,46 @@ final class TaskRunner {
     RecordedRun.forget();
     takeOverOutput(); // again: an earlier test may have replaced the streams
     printed.begin();
-    running = new Running(task, System.nanoTime());
-    BusyProcessors processors = new BusyProcessors();
-    boolean isRepeated = setup.isRepeatedForTraces();
-    RunSettings settings = setup.settings(task, isRepeated ? Traces.SKETCHED : setup.traces());
+    TaskReport report = new TaskReport(setup, task);
+    running = report;
+    TestOutcome outcome = execute(task);
+    Throwable thrown = orUncaught(outcome.failure());
+    Optional<SimulatedReruns> reruns =
+        executor instanceof SimulatedTestExecutor simulated && simulated.canRepeat()
+            ? Optional.of(new SimulatedReruns(simulated, setup, task, this::failureOfRerun))
+            : Optional.empty();
+    if (thrown != null && setup.isRepeatedForTraces() && reruns.isPresent()) {
+      goOn(report, FailureText.of(thrown), "repeating it to record all that happens");
+      thrown = reruns.get().withTraces(outcome, thrown);
+    }
+    if (setup.topics().contains(SCRIPT) && setup.traces() == Traces.KEPT) {
+      RecordedRun.latest().map(ScriptText::of).ifPresent(lines -> lines.forEach(this::print));
+    }
+    report.takeCounts();
+    if (thrown != null) {
+      fail(report, explained(task, outcome, thrown), reruns);
+    } else if (outcome.skipped() == null) {
+      judgeViolations(task, report, reruns);
+    }
+    TaskResult result = report.result(outcome);
+    running = null;
+    return result;
+  }
+
+  private TestOutcome execute(Task task) {
+    RunSettings settings =
+        setup.settings(task, setup.isRepeatedForTraces() ? Traces.SKETCHED : setup.traces());
     TestOutcome outcome = executor.execute(task.test(), settings);
     if (outcome.failure() != null && mayBeUnlucky(task.test())) {
       outcome = withOtherSeeds(task.test(), settings);
     }
-    outcome = outcome.skippedIf(RunReport.latest(EventLog::whyItDoesNotApply).flatMap(why -> why));
+    outcome = outcome.skippedIf(LatestRun.log().flatMap(EventLog::whyItDoesNotApply));
     // Undo what the test may have left: an interrupt is not meant for the next test, and a locale
     // with other digits would change the lines that are still to be written.
     Thread.interrupted();
     Locale.setDefault(Locale.US);
     printed.end();
-    Throwable thrown = report.orUncaught(outcome.failure());
-    if (isRepeated && thrown != null) {
-      thrown = report.withTraces(task, settings, outcome, thrown);
-    }
-    if (setup.topics().contains(SCRIPT) && setup.traces() == Traces.KEPT) {
-      RecordedRun.latest().map(ScriptText::of).ifPresent(lines -> lines.forEach(this::print));
-    }
-    List<String> warnings = new ArrayList<>(RunReport.latest(EventLog::warnings).orElse(List.of()));
-    WorkDone work = RunReport.latest(EventLog::work).orElse(WorkDone.NONE);
-    Reported reported = report.of(task, outcome, thrown, warnings, processors);
-    running = null;
-    String skipped = reported.failure() == null ? outcome.skipped() : null;
-    return new TaskResult(
-        task.number(),
-        reported.failure() != null ? Kind.FAILED : skipped != null ? Kind.SKIPPED : Kind.PASSED,
-        skipped,
-        reported.failure(),
-        outcome.time().toNanos(),
-        outcome.hash() == null ? null : Long.toHexString(outcome.hash()),
-        warnings,
-        work,
-        reported.details());
+    return outcome;
   }
 
   /**
@@ -167,47 +164,89 @@ final class TaskRunner {
     }
   }
 
-  /**
-   * What is printed at once if the running task is stopped: why it has failed, if that is known, or
-   * else what a user needs who has stopped it.
-   */
-  List<String> atOnce(Failure why) {
-    Running stopped = running;
-    if (stopped == null || setup.traces() != Traces.KEPT) {
-      return List.of();
-    }
-    return report
-        .known(stopped.task)
-        .map(KnownFailure::lines)
-        .orElseGet(
-            () -> why.kind() == Failure.Kind.STOPPED ? StandstillReport.lines(why) : List.of());
+  private @Nullable Throwable orUncaught(@Nullable Throwable failure) {
+    Throwable thrown = uncaught.getAndSet(null);
+    return failure == null ? thrown : failure;
   }
 
-  /** The result of the running task, which is cut short. */
-  TaskResult cutShort(Worker.Stop stop) {
-    Running cut = running;
-    Optional<KnownFailure> known = cut == null ? Optional.empty() : report.known(cut.task);
-    List<String> lines = new ArrayList<>(stop.why().lines());
-    if (stop.wantsThreads() && known.isEmpty()) {
-      lines.add("running: " + (cut == null ? "no test" : cut));
-      lines.addAll(StandstillReport.threads());
+  /**
+   * The failure with what was wrong first. If nothing is traced, as in a sweep, the monitors have
+   * not watched: then a simulated run is repeated for them.
+   */
+  private Failure explained(Task task, TestOutcome outcome, Throwable thrown) {
+    if (setup.traces() != Traces.NONE) {
+      return LatestRun.failure(thrown);
     }
-    Failure why = stop.why().with(lines);
-    if (cut == null) {
-      return TaskResult.ended(0, why);
+    if (outcome.hash() == null) {
+      return FailureText.of(thrown);
     }
-    if (known.isPresent()) {
-      return TaskResult.ended(known.get().task().number(), why)
-          .with(report.ofCutShort(known.get()));
+    TestOutcome again = executor.execute(task.test(), setup.settings(task, Traces.WATCHED));
+    Throwable thrownAgain = orUncaught(again.failure());
+    return outcome.hash().equals(again.hash())
+        ? LatestRun.failure(thrownAgain == null ? thrown : thrownAgain)
+        : FailureText.of(thrown);
+  }
+
+  /** A run has passed. If it has broken a rule, strict monitors or an attack may fail it. */
+  private void judgeViolations(Task task, TaskReport report, Optional<SimulatedReruns> reruns) {
+    List<Violation> violations = LatestRun.violations();
+    Throwable strict = strictFailure(violations);
+    if (strict != null) {
+      fail(report, FailureText.of(strict).because(violations), reruns);
+    } else if (setup.monitors() == Monitors.ATTACK && reruns.isPresent()) {
+      boolean isScript = setup.script(task.test()).isPresent();
+      List<Violation> attackable = SimulatedReruns.attackable(task.test(), isScript, violations);
+      if (!attackable.isEmpty()) {
+        print(reruns.get().attack(attackable, report));
+      }
     }
-    Result result = why.kind() == Failure.Kind.STOPPED ? Result.INTERRUPTED : Result.FAILED;
-    return TaskResult.ended(cut.task.number(), why)
-        .with(report.ofCutShort(cut.task, result, why.reason(), lines));
+  }
+
+  /** Why a test fails that has passed, if the monitors are strict and sure of a violation. */
+  private @Nullable Throwable strictFailure(List<Violation> violations) {
+    boolean isSure = !violations.isEmpty() && violations.getFirst().isSure();
+    return setup.monitors() == Monitors.STRICT && isSure
+        ? FailureText.withoutStack(
+            "the test would have passed, but the monitors are strict: "
+                + violations.getFirst().headline(),
+            null)
+        : null;
+  }
+
+  private Optional<Throwable> failureOfRerun(Simulation.Outcome run) {
+    Throwable thrown = orUncaught(run.failure());
+    return Optional.ofNullable(thrown == null ? strictFailure(LatestRun.violations()) : thrown);
+  }
+
+  private void fail(TaskReport report, Failure failure, Optional<SimulatedReruns> reruns) {
+    report.fail(failure);
+    Search search = setup.simulation() == null ? Search.NONE : setup.simulation().search();
+    if (search != Search.NONE) {
+      goOn(report, failure, "searching for the faults and delays that it needs");
+      reruns.ifPresent(all -> all.search(search, report));
+    }
+  }
+
+  /** The task has failed, and its run is going to be repeated. */
+  private void goOn(TaskReport report, Failure failure, String doing) {
+    report.save(failure);
+    out.accept(WorkerMessage.doing(doing));
+  }
+
+  /** Prints at once what a user needs if the running task is stopped, and returns its result. */
+  TaskResult cutShort(Worker.Stop stop, Consumer<String> atOnce) {
+    TaskReport report = running;
+    if (report == null) {
+      return TaskResult.ended(0, stop.whyDuring("no test"));
+    }
+    if (setup.traces() == Traces.KEPT) {
+      report.atOnce(stop.why()).forEach(atOnce);
+    }
+    return report.cutShort(stop);
   }
 
   /** The end of a sentence, such as {@code during TestBasic4A (1.20s)}; empty in a sweep. */
   String during() {
-    Running now = running;
-    return setup.traces() == Traces.KEPT ? " during " + (now == null ? "no test" : now) : "";
+    return setup.traces() == Traces.KEPT ? " during " + Objects.toString(running, "no test") : "";
   }
 }

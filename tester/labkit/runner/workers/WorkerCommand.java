@@ -56,7 +56,7 @@ public final class WorkerCommand {
 
   /** The same with another limit of the heap. */
   public static List<String> ofSweep(Races races, String classPath, int heapMb) {
-    List<String> flags = new ArrayList<>(flagsOf(races));
+    List<String> flags = flagsOf(races);
     // Without this flag the error could hit any thread, such as the simulator's, and each time
     // another.
     flags.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "-Xmx" + heapMb + "m"));
@@ -79,15 +79,14 @@ public final class WorkerCommand {
   }
 
   private static List<String> flagsOf(Races races) {
-    return switch (races) {
-      case IGNORED -> List.of("@build/sim.args");
-      case LOOKED_FOR -> List.of("@build/sim.args", "-D" + Simulation.RACES + "=true");
-      case SHOWN ->
-          List.of(
-              "@build/sim.args",
-              "-D" + Simulation.RACES + "=true",
-              "-D" + Simulation.STALE + "=true");
-    };
+    List<String> flags = new ArrayList<>(List.of("@build/sim.args"));
+    if (races != Races.IGNORED) {
+      flags.add("-D" + Simulation.RACES + "=true");
+    }
+    if (races == Races.SHOWN) {
+      flags.add("-D" + Simulation.STALE + "=true");
+    }
+    return flags;
   }
 
   /** How many workers of a sweep this computer has memory for. */

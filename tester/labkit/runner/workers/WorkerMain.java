@@ -141,7 +141,7 @@ public final class WorkerMain implements ExitWatch.Listener {
 
   private List<TestMethod> tests(Class<?> testClass, TestExecutor executor) {
     return setup.scripts().isEmpty()
-        ? TestOrder.quickFirst(testClass, executor.tests())
+        ? TestClasses.quickFirst(testClass, executor.tests())
         : setup.scripts().stream()
             .map(script -> new TestMethod(testClass.getPackageName(), script.test(), null))
             .toList();
@@ -188,7 +188,7 @@ public final class WorkerMain implements ExitWatch.Listener {
   }
 
   /** Writes the message as a whole, so that it survives a sudden end of the process. */
-  private void send(WorkerMessage message) {
+  private synchronized void send(WorkerMessage message) {
     try {
       out.write((token + message.toJson() + "\n").getBytes(StandardCharsets.UTF_8));
       out.flush();
@@ -224,23 +224,15 @@ public final class WorkerMain implements ExitWatch.Listener {
     synchronized (this) {
       isEnding = true; // the result of a task that ends meanwhile is too late
     }
-    TaskResult result = Simulation.whileHalted(() -> report(stop));
+    TaskRunner taskRunner = runner;
+    TaskResult result =
+        Simulation.whileHalted(() ->
+            taskRunner == null
+                ? TaskResult.ended(0, stop.why())
+                : taskRunner.cutShort(stop, line -> send(WorkerMessage.printed(line))));
     synchronized (this) {
       send(WorkerMessage.result(result));
       Runtime.getRuntime().halt(EXITED);
     }
-  }
-
-  private TaskResult report(Worker.Stop stop) {
-    TaskRunner taskRunner = runner;
-    if (taskRunner == null) {
-      return TaskResult.ended(0, stop.why());
-    }
-    tellAtOnce(taskRunner.atOnce(stop.why()));
-    return taskRunner.cutShort(stop);
-  }
-
-  private synchronized void tellAtOnce(List<String> lines) {
-    lines.forEach(line -> send(WorkerMessage.printed(line)));
   }
 }

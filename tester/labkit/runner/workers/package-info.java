@@ -4,8 +4,8 @@
  *
  * <p>Read first: {@link labkit.runner.workers.Worker} (the starter's side), {@link
  * labkit.runner.workers.WorkerMain} (the process itself), {@link
- * labkit.runner.workers.WorkerSetup}, {@link labkit.runner.workers.TaskRunner} and {@link
- * labkit.runner.workers.TaskResult}. Called by the runner and the grader.
+ * labkit.runner.workers.WorkerSetup}, {@link labkit.runner.workers.TaskRunner} (one run and its
+ * repetitions) and {@link labkit.runner.workers.TaskResult}. Called by the runner and the grader.
  *
  * <p>{@link labkit.runner.workers.FailureMinimizer} finds the few adverse choices that a simulated
  * failure needs, by Zeller's delta debugging, for schedules as in Choi and Zeller (Isolating

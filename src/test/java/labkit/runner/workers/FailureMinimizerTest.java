@@ -8,7 +8,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import labkit.runner.workers.FailureMinimizer.Budget;
+import labkit.runner.workers.FailureMinimizer.Result;
+import labkit.runner.workers.FailureMinimizer.TestRerun;
 import labkit.simulator.AdverseChoice;
+import labkit.simulator.ChoiceRecorder;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -77,11 +80,11 @@ class FailureMinimizerTest {
     InventedTest test = new InventedTest(100, adverse -> adverse.containsAll(needed));
     FailureExplanation why = explain(test);
 
-    TestRerun.Result replayed =
+    Result replayed =
         test.run(
             why.seed(),
             ChoiceList.parse(why.only()),
-            labkit.simulator.ChoiceRecorder.IDENTITIES,
+            ChoiceRecorder.IDENTITIES,
             Duration.ofSeconds(2));
 
     assertThat(replayed.failure()).contains("it failed");
@@ -127,9 +130,9 @@ class FailureMinimizerTest {
     InventedTest inner = new InventedTest(200, adverse -> adverse.contains(66));
     TestRerun test =
         (seed, allowed, notes, limit) -> {
-          TestRerun.Result result = inner.run(seed, allowed, notes, limit);
+          Result result = inner.run(seed, allowed, notes, limit);
           boolean isOther = result.failure().isEmpty();
-          return new TestRerun.Result(
+          return new Result(
               Optional.of(isOther ? "another failure" : "it failed"),
               result.time(),
               result.switches(),

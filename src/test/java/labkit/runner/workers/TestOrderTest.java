@@ -6,6 +6,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import labkit.runner.execution.JUnitTestExecutor;
+import labkit.runner.execution.TestClasses;
 import labkit.runner.execution.TestMethod;
 import org.junit.jupiter.api.Test;
 
@@ -24,7 +25,7 @@ class TestOrderTest {
                 "TestScriptLateVote3C")
             .map(name -> new TestMethod("raft", name, null))
             .toList();
-    assertThat(TestOrder.quickFirst(testClass, inSource))
+    assertThat(TestClasses.quickFirst(testClass, inSource))
         .extracting(TestMethod::name)
         .containsExactly(
             "TestInitialElection3A",
@@ -39,7 +40,7 @@ class TestOrderTest {
   void theTestsOfAClerkAloneComeFirstAndTheOthersInTheirOrder() throws ClassNotFoundException {
     Class<?> testClass = Class.forName("kvraft.KvRaftTest");
     List<TestMethod> inSource = new JUnitTestExecutor(testClass).tests();
-    List<TestMethod> inRun = TestOrder.quickFirst(testClass, inSource);
+    List<TestMethod> inRun = TestClasses.quickFirst(testClass, inSource);
 
     assertThat(inRun)
         .extracting(TestMethod::name)

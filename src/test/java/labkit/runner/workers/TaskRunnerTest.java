@@ -26,7 +26,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
 /** A user who stops the search for an explanation still learns why the test has failed. */
-class KnownFailureTest {
+class TaskRunnerTest {
 
   private static final WorkerSetup SETUP =
       new WorkerSetup(
@@ -69,8 +69,7 @@ class KnownFailureTest {
 
   private void stopSearch(WorkerMessage message) {
     if (message.doing() != null) {
-      printed.addAll(runner.atOnce(INTERRUPT));
-      TaskResult result = runner.cutShort(new Worker.Stop(INTERRUPT, true));
+      TaskResult result = runner.cutShort(new Worker.Stop(INTERRUPT, true), printed::add);
       printed.addAll(result.theFailure().lines());
     }
   }
