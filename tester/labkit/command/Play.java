@@ -24,7 +24,7 @@ final class Play {
 
   private final LabRun run;
   private final WatchedFiles files;
-  private final Stage stage = new Stage();
+  private final CurrentSolution solution = new CurrentSolution();
 
   /**
    * @param run of the lab's class for scripts
@@ -38,7 +38,7 @@ final class Play {
   void run() throws IOException, InterruptedException {
     ScriptFolder scripts =
         new ScriptFolder(run.lab().name(), run.lab().testPackage(), run.program(), typedScript());
-    try (PlayServer server = new PlayServer(stage, scripts)) {
+    try (PlayServer server = new PlayServer(solution, scripts)) {
       System.out.println("Your cluster is at " + server.address() + " until you press Ctrl-C.");
       open(server.address());
       while (true) {
@@ -68,13 +68,13 @@ final class Play {
       String problems = Watch.compile(build);
       if (problems.isEmpty()) {
         player.open();
-        stage.change(player);
+        solution.change(player);
       } else {
         player.close();
-        stage.change(problems.lines().toList());
+        solution.change(problems.lines().toList());
       }
     } catch (SolutionRejectedException | Worker.NotStartedException e) {
-      stage.change(List.of(String.valueOf(e.getMessage())));
+      solution.change(List.of(String.valueOf(e.getMessage())));
     }
   }
 

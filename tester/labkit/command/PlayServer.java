@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Executors;
 import java.util.regex.Pattern;
-import labkit.command.Stage.Shown;
+import labkit.command.CurrentSolution.Shown;
 import labkit.report.RunPage;
 import labkit.script.ScriptException;
 import labkit.script.ScriptFile;
@@ -26,7 +26,7 @@ import org.apache.commons.lang3.RandomStringUtils;
  * Serves the page to the browser of this computer alone. Its address has a secret, and a request
  * must name this server as its host: so neither other pages nor other users reach a solution.
  */
-public final class PlayServer implements AutoCloseable {
+final class PlayServer implements AutoCloseable {
 
   private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
   private static final int SECRET_CHARACTERS = 24;
@@ -42,10 +42,13 @@ public final class PlayServer implements AutoCloseable {
   private static final int FORBIDDEN = 403;
   private static final int NOT_FOUND = 404;
 
-  private final Stage stage;
+  private final CurrentSolution solution;
   private final ScriptFolder scripts;
   private final HttpServer server;
   private final String secret = RandomStringUtils.secure().nextAlphanumeric(SECRET_CHARACTERS);
+
+  /** The data of the run that was shown last, with which its picture opens. */
+  private volatile String latest = "";
 
   /** What the page asks for, by the last part of its address. */
   private final Map<String, Answer> answers =
@@ -54,14 +57,11 @@ public final class PlayServer implements AutoCloseable {
           "play.css", _ -> new Reply(OK, "text/css", resource("play.css")),
           "play.js", _ -> new Reply(OK, "text/javascript", resource("play.js")),
           "edit.js", _ -> new Reply(OK, "text/javascript", resource("edit.js")),
-          "run.html", _ -> new Reply(OK, "text/html", RunPage.html(latestData())),
+          "run.html", _ -> new Reply(OK, "text/html", RunPage.html(latest)),
           "lesson", this::lesson,
           "solution", this::awaitSolution,
           "run", this::run,
           "save", this::save);
-
-  /** The data of the run that was shown last, with which its picture opens. */
-  private volatile String latest = "";
 
   /** A part of the page, or something that it asks for. */
   @FunctionalInterface
@@ -72,8 +72,8 @@ public final class PlayServer implements AutoCloseable {
   private record Reply(int status, String type, String text) {}
 
   /** Starts the server at any free port. */
-  public PlayServer(Stage stage, ScriptFolder scripts) throws IOException {
-    this.stage = stage;
+  PlayServer(CurrentSolution solution, ScriptFolder scripts) throws IOException {
+    this.solution = solution;
     this.scripts = scripts;
     server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
     server.createContext("/", this::handle);
@@ -82,7 +82,7 @@ public final class PlayServer implements AutoCloseable {
   }
 
   /** What is typed into a browser. */
-  public URI address() {
+  URI address() {
     return URI.create("http://%s/%s/".formatted(host(), secret));
   }
 
@@ -163,21 +163,17 @@ public final class PlayServer implements AutoCloseable {
 
   private Reply lesson(HttpExchange request) {
     try {
-      return json(scripts.lesson(stage.forms()));
+      return json(scripts.lesson(solution.forms()));
     } catch (ScriptException e) {
       return refused(BAD_REQUEST, String.valueOf(e.getMessage()));
     }
-  }
-
-  private String latestData() {
-    return latest;
   }
 
   /** Answers as soon as the solution is another than the one that the page knows. */
   private Reply awaitSolution(HttpExchange request) throws InterruptedException {
     String known = query(request);
     return VERSION.matcher(known).matches()
-        ? json(stage.awaitAnother(Integer.parseInt(known), LONGEST_WAIT_MILLIS))
+        ? json(solution.awaitAnother(Integer.parseInt(known), LONGEST_WAIT_MILLIS))
         : refused(BAD_REQUEST, "No version is named.");
   }
 
@@ -189,7 +185,7 @@ public final class PlayServer implements AutoCloseable {
   private record Result(int version, List<String> problem, List<String> printed) {}
 
   private Reply run(HttpExchange request) throws IOException {
-    Shown shown = stage.show(new ScriptFile("script", body(request)));
+    Shown shown = solution.show(new ScriptFile("script", body(request)));
     String data = shown.played().data();
     if (!data.isEmpty()) {
       latest = data;

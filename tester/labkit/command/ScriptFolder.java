@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.regex.Pattern;
@@ -14,7 +16,7 @@ import labkit.script.ScriptFile;
 import labkit.script.Syntax;
 
 /** The scripts of a lab, to which the page can add others. */
-public final class ScriptFolder {
+final class ScriptFolder {
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,60}");
 
@@ -30,7 +32,7 @@ public final class ScriptFolder {
    * @param program what the user types before the lab
    * @param first the script with which the page opens; may be empty
    */
-  public ScriptFolder(String lab, String labPackage, String program, String first) {
+  ScriptFolder(String lab, String labPackage, String program, String first) {
     this.lab = lab;
     this.program = program;
     folder = Path.of("scripts", labPackage);
@@ -38,13 +40,20 @@ public final class ScriptFolder {
   }
 
   /**
-   * What the page offers.
+   * What the page offers of a lab.
    *
-   * @param lines what a line of a script can say
+   * @param lab such as {@code raft1}
+   * @param scripts those that there are, each with the question that it answers in its first line
+   * @param forms what a line can say, with an example of each
+   * @param first the script with which the page opens; empty: the page has one of its own
    */
+  record Lesson(String lab, List<ScriptFile> scripts, Map<String, String> forms, String first) {}
+
   Lesson lesson(List<Syntax> lines) throws ScriptException {
+    Map<String, String> forms = new LinkedHashMap<>();
+    lines.forEach(line -> forms.put(line.form(), line.example()));
     boolean hasScripts = Files.isDirectory(folder);
-    return Lesson.of(lab, hasScripts ? ScriptFile.find(folder, lab) : List.of(), lines, first);
+    return new Lesson(lab, hasScripts ? ScriptFile.find(folder, lab) : List.of(), forms, first);
   }
 
   /** Saves a script. Returns how to run it, or why it was not saved. */

@@ -7,8 +7,8 @@
  *
  * <p>{@link labkit.command.PlayServer} answers the page on which students drive a cluster of their
  * own servers: each click adds a line to a script, and the whole script runs again on what {@link
- * labkit.command.Stage} has compiled last. The page is in page/; the picture of a run is that of
- * {@link labkit.report.RunPage}.
+ * labkit.command.CurrentSolution} has compiled last. The page is in page/; the picture of a run is
+ * that of {@link labkit.report.RunPage}.
  */
 @NullMarked
 package labkit.command;

@@ -18,12 +18,12 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Only the page that the command has opened reaches the solution. */
 class PlayServerTest {
 
-  private final Stage stage = new Stage();
+  private final CurrentSolution solution = new CurrentSolution();
   private PlayServer server;
 
   @BeforeEach
   void start() throws IOException {
-    server = new PlayServer(stage, new ScriptFolder("raft1", "raft", "make", ""));
+    server = new PlayServer(solution, new ScriptFolder("raft1", "raft", "make", ""));
   }
 
   @AfterEach
@@ -94,7 +94,7 @@ class PlayServerTest {
 
   @Test
   void aSolutionThatDoesNotCompileSaysWhy() throws IOException {
-    stage.change(List.of("Raft.java:1: error: <b>"));
+    solution.change(List.of("Raft.java:1: error: <b>"));
     assertThat(post("run", "wait 1"))
         .contains("\"version\":1", "\"problem\":[\"Raft.java:1: error: <b>\"]", "\"data\":null");
     assertThat(ask("solution?0")).endsWith("1");

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Threading: any thread may call the methods; scripts run one after another.
  */
-public final class Stage {
+final class CurrentSolution {
 
   /** Guards {@link #player}: a new solution comes between two scripts. */
   private final Object running = new Object();
@@ -31,10 +31,10 @@ public final class Stage {
    *
    * @param version of the solution: it grows with each change
    */
-  public record Shown(int version, Played played) {}
+  record Shown(int version, Played played) {}
 
   /** The solution has changed and compiles. */
-  public void change(ScriptPlayer next) {
+  void change(ScriptPlayer next) {
     synchronized (running) {
       if (player != null) {
         player.close();
@@ -53,14 +53,14 @@ public final class Stage {
   }
 
   /** The solution has changed and does not compile. */
-  public synchronized void change(List<String> why) {
+  synchronized void change(List<String> why) {
     problem = List.copyOf(why);
     version++;
     notifyAll();
   }
 
   /** Runs a script on the newest solution. */
-  public Shown show(ScriptFile script) throws IOException {
+  Shown show(ScriptFile script) throws IOException {
     synchronized (running) {
       int now = version();
       List<String> why = problem();
