@@ -49,7 +49,11 @@ public final class WatchRound {
   public WatchRound(Flags flags, String seeds, Map<String, Long> failedBefore, WatchScreen screen)
       throws Worker.NotStartedException {
     this.flags = flags;
-    this.seeds = SeedRange.parse(seeds);
+    try {
+      this.seeds = SeedRange.parse(seeds);
+    } catch (IllegalArgumentException e) {
+      throw new UsageException("SEEDS: " + e.getMessage());
+    }
     this.failedBefore = new LinkedHashMap<>(failedBefore);
     this.screen = screen;
     slot = slot(flags.setup());

@@ -1,0 +1,18 @@
+package labkit.runner;
+
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+
+class WatchRoundTest {
+
+  @Test
+  void wrongSeedsAreAMistakeOfTheCommand() {
+    Flags flags = Flags.parse("some.Tests", "-sim");
+
+    assertThatThrownBy(() -> new WatchRound(flags, "few", Map.of(), new WatchScreen("rsm1")))
+        .isInstanceOf(UsageException.class)
+        .hasMessage("SEEDS: 'few' is not a range of seeds such as 1-1000");
+  }
+}
