@@ -20,9 +20,11 @@ import labkit.checker.KvOutput;
 import labkit.checker.KvOutput.Found;
 import labkit.checker.KvOutput.NoKey;
 import labkit.checker.KvOutput.Stored;
+import org.assertj.core.api.AbstractStringAssert;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import released.Release;
@@ -33,36 +35,31 @@ class CheckHistoryCommandTest {
   @TempDir private Path folder;
 
   private final History<KvInput, KvOutput> history = new History<>();
+  private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+  private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
   @Test
   void saysThatAHistoryIsLinearizable() throws IOException {
     history.call(1, new Put("k", "a", 0)).returned(new Stored());
     history.call(2, new Get("k")).returned(new Found("a", 1));
 
-    Child child = check();
-
-    assertThat(child.out()).isEqualTo("history is linearizable (operations: 2, keys: 1)\n");
-    assertThat(child.status()).isZero();
+    assertThat(check(saved())).isZero();
+    assertThat(out).hasToString("history is linearizable (operations: 2, keys: 1)\n");
   }
 
   @Test
-  void explainsWhyAHistoryIsNot() throws IOException {
+  void asAProgramItExplainsWhyAHistoryIsNot() throws IOException {
     history.call(1, new Put("k", "a", 0)).returned(new Stored());
     history.call(2, new Get("k")).returned(new NoKey());
 
-    Child child = check();
-
-    assertThat(child.out())
+    Child.startMain(CheckHistoryCommand.class.getName(), saved().toString())
+        .assertFails()
         .startsWith("history is not linearizable\nkey \"k\": ErrNoKey after creation\n");
-    assertThat(child.status()).isEqualTo(1);
   }
 
   @Test
   void doesNotPassAnEmptyHistory() throws IOException {
-    Child child = check();
-
-    assertThat(child.err()).contains("the history is empty");
-    assertThat(child.status()).isEqualTo(2);
+    assertCannotCheck(saved()).contains("the history is empty");
   }
 
   @Test
@@ -70,12 +67,8 @@ class CheckHistoryCommandTest {
     history.call(1, new Get("k"));
     history.call(2, new Put("k", "x", 0));
 
-    Child child = check();
-
-    assertThat(child.out()).isEmpty();
-    assertThat(child.err())
+    assertCannotCheck(saved())
         .isEqualTo("no operation returned (operations: 2): there is nothing to check\n");
-    assertThat(child.status()).isEqualTo(2);
   }
 
   @Test
@@ -84,11 +77,9 @@ class CheckHistoryCommandTest {
     history.call(1, new Get("k")).returned(new NoKey());
     put.returned(new Stored());
 
-    Child child = check();
-
-    assertThat(child.err()).startsWith("warning: client 1 called operation 1 at ");
-    assertThat(child.out()).startsWith("history is linearizable");
-    assertThat(child.status()).isZero();
+    assertThat(check(saved())).isZero();
+    assertThat(err).asString().startsWith("warning: client 1 called operation 1 at ");
+    assertThat(out).asString().startsWith("history is linearizable");
   }
 
   @ParameterizedTest
@@ -99,33 +90,23 @@ class CheckHistoryCommandTest {
         "{\"seq\":3,\"t\":1,\"ev\":\"call\",\"op\":1,\"client\":1,\"f\":\"put\",\"key\":\"k\",\"val\":\"\",\"version\":7}"
       })
   void endsWithTwoWhereALineIsNoEvent(String line) throws IOException {
-    Path file = Files.write(folder.resolve("history.jsonl"), List.of("", line));
-
-    Child child = Child.startMain(folder, "labkit.runner.CheckHistoryCommand", file.toString());
-
-    assertThat(child.err()).contains("history.jsonl: line 2: ").hasLineCount(1);
-    assertThat(child.out()).isEmpty();
-    assertThat(child.status()).isEqualTo(2);
+    assertCannotCheck(Files.write(folder.resolve("history.jsonl"), List.of("", line)))
+        .contains("history.jsonl: line 2: ");
   }
 
   @Test
   void namesTheLineThatItCannotRead() throws IOException {
-    Path file = Files.write(folder.resolve("history.jsonl"), List.of("", "rubbish"));
-
-    Child child = Child.startMain(folder, "labkit.runner.CheckHistoryCommand", file.toString());
-
-    assertThat(child.err()).endsWith("history.jsonl: line 2: this is no event: rubbish\n");
-    assertThat(child.status()).isEqualTo(2);
+    assertCannotCheck(Files.write(folder.resolve("history.jsonl"), List.of("", "rubbish")))
+        .endsWith("history.jsonl: line 2: this is no event: rubbish\n");
   }
 
-  @Test
-  void asksForAFile() {
-    assertThat(Child.startMain(folder, "labkit.runner.CheckHistoryCommand", "").err())
-        .isEqualTo("which history? make check HISTORY=file.jsonl\n");
-    assertThat(Child.startMain(folder, "labkit.runner.CheckHistoryCommand", "missing").err())
-        .isEqualTo("missing: there is no such file, or it cannot be read\n");
-    assertThat(Child.startMain(folder, "labkit.runner.CheckHistoryCommand", "missing").status())
-        .isEqualTo(2);
+  @ParameterizedTest
+  @CsvSource({
+    "'', which history? make check HISTORY=file.jsonl",
+    "missing, 'missing: there is no such file, or it cannot be read'"
+  })
+  void asksForAFile(String typed, String problem) {
+    assertCannotCheck(Path.of(typed)).isEqualTo(problem + "\n");
   }
 
   /** Sentences that say the same in other words since a release: old ones and new ones. */
@@ -171,13 +152,9 @@ class CheckHistoryCommandTest {
     for (Map.Entry<String, String> sentence : REWORDED.entrySet()) {
       expected = expected.replaceAll(sentence.getKey(), sentence.getValue());
     }
-    ByteArrayOutputStream out = new ByteArrayOutputStream();
-    PrintStream print = new PrintStream(out, true, UTF_8);
 
-    int status = new CheckHistoryCommand(print, System.err).status(file.toString());
-
+    assertThat(check(file)).isEqualTo(expected.startsWith("history is linearizable") ? 0 : 1);
     assertThat(out.toString(UTF_8)).isEqualTo(expected);
-    assertThat(status).isEqualTo(expected.startsWith("history is linearizable") ? 0 : 1);
   }
 
   static Stream<Path> released() {
@@ -186,9 +163,22 @@ class CheckHistoryCommandTest {
         .filter(file -> file.toString().endsWith(".jsonl"));
   }
 
-  private Child check() throws IOException {
+  private Path saved() throws IOException {
     Path file = folder.resolve("history.jsonl");
     HistoryFile.write(file, history.operations());
-    return Child.startMain(folder, "labkit.runner.CheckHistoryCommand", file.toString());
+    return file;
+  }
+
+  private int check(Path file) {
+    return new CheckHistoryCommand(
+            new PrintStream(out, true, UTF_8), new PrintStream(err, true, UTF_8))
+        .status(file.toString());
+  }
+
+  /** Goes on with the line that says why. */
+  private AbstractStringAssert<?> assertCannotCheck(Path file) {
+    assertThat(check(file)).isEqualTo(2);
+    assertThat(out.size()).isZero();
+    return assertThat(err.toString(UTF_8)).hasLineCount(1);
   }
 }

@@ -1,7 +1,10 @@
 package labkit.runner;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParser;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.file.Files;
@@ -10,6 +13,8 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import org.assertj.core.api.AbstractStringAssert;
 
 /** A main class of the runner in a process of its own, with little memory. */
 final class Child {
@@ -27,13 +32,12 @@ final class Child {
   private final Process process;
 
   private Child(
-      Path folder,
-      Map<String, String> environment,
-      List<String> jvmArguments,
-      List<String> arguments) {
+      Map<String, String> environment, List<String> jvmArguments, List<String> arguments) {
     try {
-      out = Files.createTempFile(folder, "out", "");
-      err = Files.createTempFile(folder, "err", "");
+      out = Files.createTempFile("out", "");
+      err = Files.createTempFile("err", "");
+      out.toFile().deleteOnExit();
+      err.toFile().deleteOnExit();
       List<String> command = new ArrayList<>(HEARING_CTRL_C);
       command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
       command.add("@build/jvm.args");
@@ -50,46 +54,40 @@ final class Child {
   }
 
   private static List<String> hearingCtrlC() {
-    List<String> command = List.of("env", "--default-signal=INT");
-    List<String> trial = new ArrayList<>(command);
-    trial.add("true");
     try {
-      Process process =
-          ChildProcess.of(trial).redirectError(ProcessBuilder.Redirect.DISCARD).start();
-      return process.waitFor() == 0 ? command : List.of();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    } catch (InterruptedException e) {
-      throw new IllegalStateException("nobody interrupts this thread", e);
+      return TypedCommand.run("env --default-signal=INT true").status() == 0
+          ? List.of("env", "--default-signal=INT")
+          : List.of();
+    } catch (IOException | InterruptedException e) {
+      throw new IllegalStateException(e);
     }
   }
 
   /** Starts it for the tests of a class. */
-  static Child start(Path folder, Class<?> fixture, String... flags) {
-    return start(folder, Map.of(), fixture, flags);
+  static Child start(Class<?> fixture, String... flags) {
+    return start(Map.of(), fixture, flags);
   }
 
   /** Starts another main class. */
-  static Child startMain(Path folder, String mainClass, String... arguments) {
+  static Child startMain(String mainClass, String... arguments) {
     List<String> all = new ArrayList<>(List.of(mainClass));
     all.addAll(List.of(arguments));
-    return new Child(folder, Map.of(), List.of(), all);
+    return new Child(Map.of(), List.of(), all);
   }
 
   /** Starts it with variables in its environment. */
-  static Child start(
-      Path folder, Map<String, String> environment, Class<?> fixture, String... flags) {
-    return new Child(folder, environment, List.of(), arguments(fixture, flags));
+  static Child start(Map<String, String> environment, Class<?> fixture, String... flags) {
+    return new Child(environment, List.of(), arguments(fixture, flags));
   }
 
   /** Starts it for simulated runs; {@code make kit-tests} has built what these need. */
-  static Child startSimulated(Path folder, Class<?> fixture, String... flags) {
-    return new Child(folder, Map.of(), List.of(), simulated(fixture, flags));
+  static Child startSimulated(Class<?> fixture, String... flags) {
+    return new Child(Map.of(), List.of(), simulated(fixture, flags));
   }
 
   /** The same in a JVM that can simulate itself. */
-  static Child startAbleToSimulate(Path folder, Class<?> fixture, String... flags) {
-    return new Child(folder, Map.of(), List.of("@build/sim.args"), simulated(fixture, flags));
+  static Child startAbleToSimulate(Class<?> fixture, String... flags) {
+    return new Child(Map.of(), List.of("@build/sim.args"), simulated(fixture, flags));
   }
 
   private static List<String> simulated(Class<?> fixture, String... flags) {
@@ -139,8 +137,31 @@ final class Child {
 
   /** Waits for its end and returns its exit status. */
   int status() {
-    await().atMost(PATIENCE).until(() -> !process.isAlive());
-    return process.exitValue();
+    return process.onExit().orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join().exitValue();
+  }
+
+  /** Asserts that it ends with 0, and goes on with {@link #out}. */
+  AbstractStringAssert<?> assertPasses() {
+    return assertEnds(0);
+  }
+
+  AbstractStringAssert<?> assertFails() {
+    return assertEnds(1);
+  }
+
+  AbstractStringAssert<?> assertEnds(int expected) {
+    assertThat(status()).as(() -> "the exit status after\n" + out() + err()).isEqualTo(expected);
+    return assertThat(out());
+  }
+
+  /** The line with which each test has ended. */
+  List<String> verdicts() {
+    return out().lines().filter(line -> line.startsWith("--- ")).toList();
+  }
+
+  /** What it has printed with -json. */
+  List<JsonObject> events() {
+    return verbatim().lines().map(line -> JsonParser.parseString(line).getAsJsonObject()).toList();
   }
 
   /**
@@ -148,11 +169,14 @@ final class Child {
    * what a busy machine adds is left out.
    */
   String out() {
-    return verbatim()
+    return withoutTimes(verbatim())
         .replaceAll("(?m)^note: this machine stalled for .*\\R", "")
-        .replaceAll("\\d+\\.\\d+s", "#s")
         .replaceAll("SEED=\\d+", "SEED=#")
         .replaceAll("-seed \\d+", "-seed #");
+  }
+
+  static String withoutTimes(String text) {
+    return text.replaceAll("\\d+\\.\\d+s", "#s").replaceAll("\\d+\\.\\d s\n", "# s\n");
   }
 
   /** All that it printed, once it has ended. */

@@ -13,7 +13,6 @@ import java.util.Map;
 import labkit.processes.NodeCommand;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** The kit sets final fields also where the JVM forbids it to all that have no permission. */
 class FinalFieldsTest {
@@ -21,8 +20,6 @@ class FinalFieldsTest {
   private static final int FIRST_THAT_CAN_FORBID_IT = 26;
   private static final Map<String, String> FORBIDDEN =
       Map.of("JDK_JAVA_OPTIONS", "--illegal-final-field-mutation=deny");
-
-  @TempDir private Path folder;
 
   @BeforeEach
   void theJvmCanForbidIt() {
@@ -34,14 +31,16 @@ class FinalFieldsTest {
 
   @Test
   void inRealTime() {
-    Child child = Child.start(folder, FORBIDDEN, FinalFields.class);
-    assertThat(child.out()).contains("locked true, term 7\n").contains("--- PASS");
+    assertThat(Child.start(FORBIDDEN, FinalFields.class).out())
+        .contains("locked true, term 7\n")
+        .contains("--- PASS");
   }
 
   @Test
   void inASimulation() {
-    Child child = Child.start(folder, FORBIDDEN, FinalFields.class, "-sim", "-seed", "1");
-    assertThat(child.out()).contains("locked true, term 7\n").contains("--- PASS");
+    assertThat(Child.start(FORBIDDEN, FinalFields.class, "-sim", "-seed", "1").out())
+        .contains("locked true, term 7\n")
+        .contains("--- PASS");
   }
 
   @Test

@@ -3,9 +3,7 @@ package labkit.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.time.Duration;
 import java.util.List;
-import labkit.runner.execution.FailureArtifacts.Drawn;
 import labkit.runner.workers.WorkerCommand;
 import labkit.runner.workers.WorkerSetup.Monitors;
 import labkit.runner.workers.WorkerSetup.Races;
@@ -13,7 +11,6 @@ import labkit.simulator.Fault;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** The flags: which are taken, in which notations, and what is said about those that are not. */
 class FlagsTest {
@@ -34,35 +31,43 @@ class FlagsTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"-run=4A", "--run=4A", "-run 4A", "--run 4A"})
-  void takesOneDashOrTwoAndAValueWithOrWithoutAnEqualsSign(String typed) {
-    assertThat(parse(typed).run).hasToString("4A");
-  }
-
-  @Test
-  void takesTheLastOfTwoValues() {
-    assertThat(parse("-count 2 -count 3").count).isEqualTo(3);
-  }
-
-  @Test
-  void isVerboseUnlessToldOtherwise() {
-    assertThat(parse("").verbose).isTrue();
-    assertThat(parse("-v").verbose).isTrue();
-    assertThat(parse("-v=true").verbose).isTrue();
-    assertThat(parse("-v=false").verbose).isFalse();
-  }
-
-  @ParameterizedTest
-  @CsvSource({
-    "90s, PT1M30S",
-    "10m, PT10M",
-    "1h30m, PT1H30M",
-    "1.5s, PT1.5S",
-    "500ms, PT0.5S",
-    "0, PT0S"
-  })
-  void readsDurationsAsGoWritesThem(String typed, Duration expected) {
-    assertThat(parse("-timeout " + typed).timeout).isEqualTo(expected);
+  @CsvSource(
+      delimiter = '|',
+      textBlock =
+          """
+          # One dash or two, with an equals sign or without; of two values the last counts.
+          -run=4A                      | run     | 4A
+          --run=4A                     | run     | 4A
+          -run 4A                      | run     | 4A
+          --run 4A                     | run     | 4A
+          -count 2 -count 3            | count   | 3
+          ''                           | verbose | true
+          -v                           | verbose | true
+          -v=true                      | verbose | true
+          -v=false                     | verbose | false
+          ''                           | drawn   | FAILED
+          -vis always                  | drawn   | ALL
+          -vis=never                   | drawn   | NONE
+          # Durations as Go writes them.
+          -timeout 90s                 | timeout | PT1M30S
+          -timeout 10m                 | timeout | PT10M
+          -timeout 1h30m               | timeout | PT1H30M
+          -timeout 1.5s                | timeout | PT1.5S
+          -timeout 500ms               | timeout | PT0.5S
+          -timeout 0                   | timeout | PT0S
+          # Real time, unless it is told to simulate or gets seeds.
+          ''                           | sim     | false
+          -sim                         | sim     | true
+          -sim=false                   | sim     | false
+          -seeds=5                     | sim     | true
+          -run TestX/seed=2            | sim     | true
+          -run TestX/seed=2            | seed    | 2
+          -seeds 3-17                  | seeds   | SeedRange[first=3, last=17]
+          -seeds=5                     | seeds   | SeedRange[first=5, last=5]
+          -seeds=1-5 -run TestX/seed=2 | seeds   | SeedRange[first=1, last=5]
+          """)
+  void readsAFlag(String typed, String field, String value) {
+    assertThat(parse(typed)).extracting(field).hasToString(value);
   }
 
   @Test
@@ -79,44 +84,8 @@ class FlagsTest {
   }
 
   @Test
-  void drawsThePictureOfATestThatFailsUnlessToldOtherwise() {
-    assertThat(parse("").drawn).isEqualTo(Drawn.FAILED);
-    assertThat(parse("-vis always").drawn).isEqualTo(Drawn.ALL);
-    assertThat(parse("-vis=never").drawn).isEqualTo(Drawn.NONE);
-    assertThatThrownBy(() -> parse("-vis sometimes"))
-        .isInstanceOf(UsageException.class)
-        .hasMessageContaining("'sometimes' is neither always nor never");
-    assertThatThrownBy(() -> parse("-vis-file src"))
-        .isInstanceOf(UsageException.class)
-        .hasMessageContaining("src is a folder; name a file");
-  }
-
-  @Test
   void drawsASeedIfNoneIsGiven() {
     assertThat(parse("").seed).isBetween(1L, 999_999L);
-  }
-
-  @Test
-  void readsARangeOfSeedsOrOneSeedWhichIsThenSimulated() {
-    assertThat(parse("-seeds 3-17").seeds).isEqualTo(new SeedRange(3, 17));
-    assertThat(parse("-seeds=5").seeds).isEqualTo(new SeedRange(5, 5));
-    assertThat(parse("-seeds=5").sim).isTrue();
-  }
-
-  @Test
-  void isInRealTimeUnlessToldOtherwise() {
-    assertThat(parse("").sim).isFalse();
-    assertThat(parse("-sim").sim).isTrue();
-    assertThat(parse("-sim=false").sim).isFalse();
-  }
-
-  @Test
-  void simulatesTheSeedThatATestIsNamedWith() {
-    Flags flags = parse("-run TestX/seed=2");
-
-    assertThat(flags.sim).isTrue();
-    assertThat(flags.seed).isEqualTo(2);
-    assertThat(parse("-seeds=1-5 -run TestX/seed=2").seeds).isEqualTo(new SeedRange(1, 5));
   }
 
   @Test
@@ -168,6 +137,8 @@ class FlagsTest {
           -seeds=1 -seed=1   | -seed and -seeds exclude each other
           -seeds=1 -count=2  | -count is not for -seeds
           -seeds=1 -xml=x    | -xml is not for -seeds
+          -vis sometimes     | 'sometimes' is neither always nor never
+          -vis-file src      | src is a folder; name a file
           -j=0               | -j must be at least 1, not 0
           -j=many            | option '-j': 'many' is not an int
           -monitors=x        | 'x' is none of attack, strict, explain

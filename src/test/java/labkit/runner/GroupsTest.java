@@ -3,45 +3,41 @@ package labkit.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import fixtures.Groups;
-import java.nio.file.Path;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Tests with several groups of servers, in each way in which tests can run. */
 class GroupsTest {
 
-  @TempDir private Path folder;
-
   @Test
   void groupsComeAndGo() {
-    assertPasses(Child.startSimulated(folder, Groups.class, "-run", "ComeAndGo", "-seed", "1"));
+    assertPasses(Child.startSimulated(Groups.class, "-run", "ComeAndGo", "-seed", "1"));
   }
 
   @Tag("long")
   @Test
   void groupsComeAndGoInRealTime() {
-    assertPasses(Child.start(folder, Groups.class, "-run", "ComeAndGo"));
+    assertPasses(Child.start(Groups.class, "-run", "ComeAndGo"));
   }
 
   @Tag("long")
   @Test
   void groupsOfProcessesComeAndGo() {
-    assertPasses(Child.start(folder, Groups.class, "-run", "ComeAndGo", "-process", "1"));
+    assertPasses(Child.start(Groups.class, "-run", "ComeAndGo", "-process", "1"));
   }
 
   private static void assertPasses(Child child) {
-    assertThat(child.out())
+    child
+        .assertPasses()
         .contains(" #peers 3 ")
         .contains("--- PASS: TestGroupsComeAndGo")
         .doesNotContain("warning:", "note:");
-    assertThat(child.status()).isZero();
   }
 
   @Test
   @Tag("long")
   void theServerThatWasWrongFirstIsNamedWithItsGroup() {
-    Child child = Child.startSimulated(folder, Groups.class, "-run", "Forgets", "-seed", "1");
+    Child child = Child.startSimulated(Groups.class, "-run", "Forgets", "-seed", "1");
 
     assertThat(child.verbatim())
         .contains("Fatal: group 2 has lost a key")

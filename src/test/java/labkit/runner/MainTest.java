@@ -3,32 +3,21 @@ package labkit.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
-import fixtures.Aborts;
-import fixtures.Exits;
 import fixtures.Extremes;
 import fixtures.Threads;
 import fixtures.Verdicts;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** The runner as a program: what goes in on the command line, what comes out, how it ends. */
 class MainTest {
-
-  private static final String ONE_ERROR_AND_THE_REST_NOT_RUN =
-      "tests=\"2\" skipped=\"1\" failures=\"0\" errors=\"1\"";
-
-  @TempDir private static Path shared;
 
   /**
    * One process with all of {@link Verdicts}, for the tests that only read a part of its output.
@@ -39,7 +28,7 @@ class MainTest {
 
   @BeforeAll
   static void runAllVerdicts() {
-    verdicts = Child.start(shared, Verdicts.class, "-target", "kvraft1");
+    verdicts = Child.start(Verdicts.class, "-target", "kvraft1");
   }
 
   // ---- Verdicts
@@ -47,9 +36,10 @@ class MainTest {
   @Tag("long")
   @Test
   void printsWhatATestPrintsInWholeLinesBetweenItsRunAndItsPass() {
-    Child child = run(Verdicts.class, "-run", "^TestPasses$");
+    Child child = Child.start(Verdicts.class, "-run", "^TestPasses$");
 
-    assertThat(child.out())
+    child
+        .assertPasses()
         .isEqualTo(
             """
             === RUN   TestPasses
@@ -60,16 +50,14 @@ class MainTest {
             PASS
             ok  \tfixtures\t#s
             """);
-    assertThat(child.status()).isZero();
     assertThat(child.err()).isEmpty();
   }
 
   @Tag("long")
   @Test
   void printsFileLineAndMessageOfAFailedAssertion() {
-    Child child = run(Verdicts.class, "-run", "^TestFails$");
-
-    assertThat(child.out())
+    Child.start(Verdicts.class, "-run", "^TestFails$")
+        .assertFails()
         .isEqualTo(
             """
             === RUN   TestFails
@@ -81,7 +69,6 @@ class MainTest {
             FAIL
             FAIL\tfixtures\t#s
             """);
-    assertThat(child.status()).isEqualTo(1);
   }
 
   @Test
@@ -112,9 +99,7 @@ class MainTest {
   @Test
   @Tag("long")
   void printsAnyOtherThrowableAsAPanicWithItsCausesAndTheReadersFramesOnly() {
-    Child child = run(Verdicts.class, "-run", "Panics");
-
-    assertThat(child.out())
+    assertThat(Child.start(Verdicts.class, "-run", "Panics").out())
         .contains(
             """
             === RUN   TestPanics
@@ -129,18 +114,16 @@ class MainTest {
   @Tag("long")
   @Test
   void failsATestWhoseThreadThrows() {
-    Child child = run(Threads.class, "-run", "ThrowsInAnotherThread");
-
-    assertThat(child.out())
+    Child.start(Threads.class, "-run", "ThrowsInAnotherThread")
+        .assertFails()
         .contains("panic: java.lang.IllegalStateException: in a thread of its own\n")
         .contains("--- FAIL: TestThrowsInAnotherThread");
-    assertThat(child.status()).isEqualTo(1);
   }
 
   @Tag("long")
   @Test
   void reportsAnEndlessRecursionAndGoesOnAfterAnOutOfMemoryError() {
-    Child child = run(Extremes.class, "-run", "Overflows|Memory|LeavesNothing|Seed");
+    Child child = Child.start(Extremes.class, "-run", "Overflows|Memory|LeavesNothing|Seed");
 
     assertThat(child.out())
         .contains("panic: java.lang.StackOverflowError\n")
@@ -153,7 +136,7 @@ class MainTest {
 
   @Test
   void runsTheTestsInSourceOrderAndFailsIfOneFails() {
-    assertThat(verdicts.out().lines().filter(line -> line.startsWith("--- ")))
+    assertThat(verdicts.verdicts())
         .containsExactly(
             "--- PASS: TestPasses (#s)",
             "--- FAIL: TestFails (#s)",
@@ -168,40 +151,38 @@ class MainTest {
   @Tag("long")
   @Test
   void leavesOutWhatSkipMatches() {
-    Child child = run(Verdicts.class, "-run=Passes", "--skip=^Another");
-
-    assertThat(child.out()).contains("TestPasses").doesNotContain("AnotherPasses");
+    assertThat(Child.start(Verdicts.class, "-run=Passes", "--skip=^Another").out())
+        .contains("TestPasses")
+        .doesNotContain("AnotherPasses");
   }
 
   @Test
   void failsIfThereIsNothingToRun() {
-    Child child = run(Verdicts.class, "-run", "4Z");
-
-    assertThat(child.out())
+    Child.start(Verdicts.class, "-run", "4Z")
+        .assertFails()
         .isEqualTo(
             """
             testing: warning: no tests to run
             FAIL
             FAIL\tfixtures\t#s
             """);
-    assertThat(child.status()).isEqualTo(1);
   }
 
   @Tag("long")
   @Test
   void namesTheTestThatMayHaveBeenMeant() {
-    Child child = run(Verdicts.class, "-run", "^TestPases$");
-
-    assertThat(child.out())
+    assertThat(Child.start(Verdicts.class, "-run", "^TestPases$").out())
         .startsWith("testing: warning: no tests to run; did you mean TestPasses?\nFAIL\n");
   }
 
   @Tag("long")
   @Test
   void givesEachRepetitionTheNextSeed() {
-    Child child = run(Extremes.class, "-run", "Seed", "-count", "3", "-seed", "41");
-
-    assertThat(child.out().lines().filter(line -> line.startsWith("seed ")))
+    assertThat(
+            Child.start(Extremes.class, "-run", "Seed", "-count", "3", "-seed", "41")
+                .out()
+                .lines()
+                .filter(line -> line.startsWith("seed ")))
         .containsExactly("seed 41", "seed 42", "seed 43");
   }
 
@@ -210,8 +191,8 @@ class MainTest {
   void takesTheSeedFromTheEnvironmentUnlessAFlagGivesIt() {
     Map<String, String> environment = Map.of("SEED", "7");
 
-    Child without = start(environment, Extremes.class, "-run", "Seed");
-    Child with = start(environment, Extremes.class, "-run", "Seed", "-seed", "8");
+    Child without = Child.start(environment, Extremes.class, "-run", "Seed");
+    Child with = Child.start(environment, Extremes.class, "-run", "Seed", "-seed", "8");
 
     assertThat(without.out()).contains("seed 7\n");
     assertThat(with.out()).contains("seed 8\n");
@@ -220,23 +201,18 @@ class MainTest {
   @Tag("long")
   @Test
   void takesTheFlagsThatWereTypedForMakeWithTheirQuotes() {
-    Child child =
-        start(Map.of("RUN", "-run '^TestPasses$|^No Such$' -count \"2\""), Verdicts.class);
-
-    assertThat(child.out().lines().filter(line -> line.startsWith("--- ")))
+    assertThat(
+            Child.start(Map.of("RUN", "-run '^TestPasses$|^No Such$' -count \"2\""), Verdicts.class)
+                .verdicts())
         .containsExactly("--- PASS: TestPasses (#s)", "--- PASS: TestPasses (#s)");
   }
 
   @Tag("long")
   @Test
   void stopsAfterTheFirstFailureIfAsked() throws IOException {
-    Path xml = folder.resolve("report.xml");
-    Child child = run(Verdicts.class, "-failfast", "-count", "2", "-xml", xml.toString());
-
-    assertThat(child.out().lines().filter(line -> line.startsWith("--- ")))
+    assertThat(Child.start(Verdicts.class, "-failfast", "-count", "2", "-xml", xml()).verdicts())
         .containsExactly("--- PASS: TestPasses (#s)", "--- FAIL: TestFails (#s)");
-    assertThat(Files.readString(xml))
-        .contains("tests=\"7\" skipped=\"5\" failures=\"1\" errors=\"0\"");
+    assertThat(report()).contains("tests=\"7\" skipped=\"5\" failures=\"1\" errors=\"0\"");
   }
 
   // ---- Other forms of output
@@ -244,9 +220,7 @@ class MainTest {
   @Tag("long")
   @Test
   void printsFailuresOnlyIfNotVerbose() {
-    Child child = run(Verdicts.class, "-v=false", "-skip", "AssertJ|Fatally|Panics");
-
-    assertThat(child.out())
+    assertThat(Child.start(Verdicts.class, "-v=false", "-skip", "AssertJ|Fatally|Panics").out())
         .isEqualTo(
             """
             before the failure
@@ -262,10 +236,8 @@ class MainTest {
   @Tag("long")
   @Test
   void printsTheEventsOfTest2json() {
-    Child child = run(Verdicts.class, "-json", "-run", "^TestFails$|Another");
-
     List<JsonObject> events =
-        child.out().lines().map(line -> JsonParser.parseString(line).getAsJsonObject()).toList();
+        Child.start(Verdicts.class, "-json", "-run", "^TestFails$|Another").events();
     assertThat(events)
         .extracting(event -> event.get("Action").getAsString())
         .containsExactly(
@@ -282,9 +254,7 @@ class MainTest {
   @Tag("long")
   @Test
   void writesAJUnitReportForEachRepetition() throws IOException {
-    Path xml = folder.resolve("report.xml");
-
-    run(Verdicts.class, "-xml", xml.toString(), "-run", "Fails$|Skipped|Another", "-count", "2")
+    Child.start(Verdicts.class, "-xml", xml(), "-run", "Fails$|Skipped|Another", "-count", "2")
         .status();
 
     for (String name : List.of("report.xml", "report-2.xml")) {
@@ -297,21 +267,19 @@ class MainTest {
   @Tag("long")
   @Test
   void cutsAFloodOfLinesAndKeepsTheFailureForTheEnd() {
-    Child child = run(Extremes.class, "-run", "ManyLines");
-
-    assertThat(child.out())
+    Child.start(Extremes.class, "-run", "ManyLines")
+        .assertFails()
         .hasSizeBetween(1 << 20, (1 << 20) + 1000)
         .contains("note: this test has printed more than 1 MB; the rest is not shown\n")
         .contains("\nwarning: what the harness says is not cut\n")
         .contains("Extremes.java:29: after the flood")
         .endsWith("FAIL\tfixtures\t#s\n");
-    assertThat(child.status()).isEqualTo(1);
   }
 
   @Tag("long")
   @Test
   void keepsNoMoreOfAFloodThanTheLastLinesIfNotVerbose() {
-    Child child = run(Extremes.class, "-run", "ManyLines", "-v=false");
+    Child child = Child.start(Extremes.class, "-run", "ManyLines", "-v=false");
 
     assertThat(child.out().lines().count()).isBetween(1000L, 1010L);
     assertThat(child.status()).isEqualTo(1);
@@ -320,210 +288,27 @@ class MainTest {
   @Tag("long")
   @Test
   void cutsALineThatDoesNotEnd() {
-    Child child = run(Extremes.class, "-run", "EndlessLine");
-
-    assertThat(child.out()).hasSizeBetween(1 << 20, (1 << 20) + (1 << 17));
-    assertThat(child.status()).isZero();
-  }
-
-  // ---- Ends that a run should not have
-
-  @ParameterizedTest
-  @CsvSource({
-    "TestExitsByItself, System.exit(0), Exits.java:15",
-    "TestExitsInAnotherThread, System.exit(3), Exits.java:50",
-  })
-  @Tag("long")
-  void failsIfTheCodeUnderTestEndsTheProcess(String test, String call, String place)
-      throws IOException {
-    Path xml = folder.resolve("report.xml");
-    Child child = run(Exits.class, "-run", "^" + test + "$|NeverRuns", "-xml", xml.toString());
-
-    assertThat(child.out())
-        .contains("panic: " + call + " was called by the code under test during " + test)
-        .contains("(" + place + ")\n")
-        .contains("--- FAIL: " + test)
-        .endsWith("FAIL\nFAIL\tfixtures\t#s\n");
-    assertThat(child.status()).isEqualTo(1);
-    assertThat(Files.readString(xml)).contains(ONE_ERROR_AND_THE_REST_NOT_RUN);
-  }
-
-  @Tag("long")
-  @Test
-  void doesNotPassEvenIfTheExitGoesUnnoticed() {
-    Child child = run(Exits.class, "-run", "Loggers");
-
-    assertThat(child.out()).contains("--- FAIL: TestExitsAfterItHasResetTheLoggers");
-    assertThat(child.status()).isNotZero();
-  }
-
-  @Test
-  @Tag("long")
-  void doesNotPassIfTheProcessIsHalted() throws IOException {
-    Path xml = folder.resolve("report.xml");
-    Child child = run(Exits.class, "-run", "Halts|NeverRuns", "-xml", xml.toString());
-
-    assertThat(child.out())
-        .contains("panic: the process ended with exit status 0\n", "--- FAIL: TestHalts")
-        .endsWith("FAIL\nFAIL\tfixtures\t#s\n");
-    assertThat(child.status()).isEqualTo(1);
-    assertThat(Files.readString(xml))
-        .contains(ONE_ERROR_AND_THE_REST_NOT_RUN)
-        .contains("<skipped message=\"not run\">");
-  }
-
-  @Tag("long")
-  @ParameterizedTest
-  @CsvSource({
-    "fixtures.Exits, TestHalts",
-    "fixtures.Exits, TestExitsByItself",
-    "fixtures.Threads, TestHangs",
-  })
-  void theJsonOfARunThatWasCutShortEndsWithAFailure(Class<?> fixture, String test) {
-    assertEndsWithTwoFailures(run(fixture, "-run", test, "-timeout", "5s", "-json").out());
-  }
-
-  @Tag("long")
-  @Test
-  void theJsonOfARunThatASignalEndedEndsWithAFailure() {
-    Child child = Child.start(folder, Threads.class, "-run", "Hangs", "-json");
-    assertEndsWithTwoFailures(child.printed("about to hang").signal().out());
-  }
-
-  /** That of the test, and that of the run. */
-  static void assertEndsWithTwoFailures(String json) {
-    assertThat(json.lines().toList().getLast()).contains("\"Action\":\"fail\"");
-    assertThat(json.lines().filter(line -> line.contains("\"Action\":\"fail\""))).hasSize(2);
-  }
-
-  @Test
-  void takesNoAnswerFromTheCodeUnderTest() {
-    Child child = run(Exits.class, "-run", "Forges");
-
-    assertThat(child.out()).contains("--- FAIL: TestForgesAnAnswer");
-    assertThat(child.status()).isEqualTo(1);
-  }
-
-  @Test
-  @Tag("long")
-  void doesNotTakeAnAbortForASkip() {
-    Child child = run(Aborts.class);
-
-    assertThat(child.out().lines().filter(line -> line.startsWith("--- ")))
-        .hasSize(3)
-        .allMatch(line -> line.startsWith("--- FAIL: "));
-    assertThat(child.out()).contains("nothing to see here");
-  }
-
-  @Test
-  void doesNotPassIfAllIsSkipped() {
-    Child child = run(Verdicts.class, "-run", "TestIsSkipped");
-
-    assertThat(child.out())
-        .contains("no test has passed: all were skipped")
-        .endsWith("FAIL\nFAIL\tfixtures\t#s\n");
-    assertThat(child.status()).isEqualTo(1);
-  }
-
-  @Tag("long")
-  @Test
-  void aReportTellsWhatWasRunningWhenNobodyCouldWriteAnyMore() throws Exception {
-    Path xml = folder.resolve("report.xml");
-    Child child =
-        Child.start(folder, Threads.class, "-run", "Hangs|LeavesAThread", "-xml", xml.toString())
-            .printed("about to hang");
-    child.kill().status();
-
-    assertThat(Files.readString(xml))
-        .contains(
-            "<error message=\"cut short: the run ended before this test did\" type=\"stopped\">")
-        .endsWith("</testsuite>");
-  }
-
-  @Tag("long")
-  @Test
-  void endsOnASignalAndSaysWhatWasRunning() throws IOException {
-    Path xml = folder.resolve("report.xml");
-    Child child =
-        Child.start(folder, Threads.class, "-run", "Hangs|Leaves", "-xml", xml.toString());
-    child.printed("about to hang").signal();
-
-    assertThat(child.status()).isEqualTo(143);
-    assertThat(Files.readString(xml)).contains("skipped=\"3\" failures=\"0\" errors=\"1\"");
-    assertThat(child.out())
-        .contains("signal: terminated\n", "--- FAIL: TestHangs")
-        .endsWith("FAIL\tfixtures\t#s\n");
-  }
-
-  @Test
-  @Tag("long")
-  void tellsWhereTheThreadsAreAfterCtrlC() throws Exception {
-    Child child = Child.start(folder, Threads.class, "-run", "Hangs").printed("about to hang");
-    child.interrupt();
-
-    assertThat(child.status()).isEqualTo(130);
-    assertThat(child.out())
-        .contains("where the threads are now:\n  thread main [WAITING]\n")
-        .contains("fixtures.Threads.waitForEver(Threads.java:")
-        .contains("signal: interrupt\n", "--- FAIL: TestHangs");
-  }
-
-  @Test
-  void theSecondCtrlCDoesNotWaitForTheReport() throws Exception {
-    Child child = Child.startMain(folder, SilentRun.class.getName()).printed("=== RUN");
-    child.interrupt();
-    Thread.sleep(200); // two signals of a kind at the same moment are one for the system
-    long begin = System.nanoTime();
-    child.interrupt();
-
-    assertThat(child.status()).isEqualTo(130);
-    assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofSeconds(3));
-    assertThat(child.out()).contains("signal: interrupt\n").endsWith("FAIL\tfixtures\t#s\n");
-  }
-
-  @Tag("long")
-  @Test
-  void endsWhenItsTimeIsUpAndSaysWhatTheThreadsDo() throws IOException {
-    Path xml = folder.resolve("report.xml");
-    Child child =
-        run(Threads.class, "-run", "Hangs|Leaves", "-timeout", "3s", "-xml", xml.toString());
-
-    assertThat(child.status()).isEqualTo(2);
-    assertThat(Files.readString(xml)).contains("skipped=\"3\" failures=\"0\" errors=\"1\"");
-    assertThat(child.out())
-        .contains("panic: test timed out after 3s\nrunning: TestHangs (#s)\n")
-        .containsPattern("thread raft-\\d+-ticker and 49 alike \\[WAITING]\n")
-        .contains("    fixtures.Threads.waitForEver(Threads.java:")
-        .contains("--- FAIL: TestHangs");
-    assertThat(child.out().lines().count()).isLessThan(50);
-  }
-
-  @Tag("long")
-  @Test
-  void isNotHeldByWhatATestLeavesBehind() {
-    Child child = run(Threads.class, "-run", "Leaves");
-
-    assertThat(child.status()).isZero();
-    assertThat(child.out()).contains("--- PASS: TestLeavesNothingToTheNext");
+    Child.start(Extremes.class, "-run", "EndlessLine")
+        .assertPasses()
+        .hasSizeBetween(1 << 20, (1 << 20) + (1 << 17));
   }
 
   // ---- Mistakes on the command line
 
   @Test
   void saysInOneLineWhatIsWrongAndRunsNothing() {
-    Child child = run(Verdicts.class, "-cover");
+    Child child = Child.start(Verdicts.class, "-cover");
 
     assertThat(child.err()).startsWith("unknown flag -cover; the flags are -run -skip ");
     assertThat(child.err().lines()).hasSize(1);
-    assertThat(child.out()).isEmpty();
-    assertThat(child.status()).isEqualTo(2);
+    child.assertEnds(2).isEmpty();
   }
 
-  private Child run(Class<?> fixture, String... flags) {
-    return start(Map.of(), fixture, flags);
+  private String xml() {
+    return folder.resolve("report.xml").toString();
   }
 
-  private Child start(Map<String, String> environment, Class<?> fixture, String... flags) {
-    return Child.start(folder, environment, fixture, flags);
+  private String report() throws IOException {
+    return Files.readString(Path.of(xml()));
   }
 }

@@ -27,7 +27,7 @@ class PictureTest {
   }
 
   private Child run(Map<String, String> environment, String... flags) {
-    return Child.start(folder, environment, Pictured.class, flags);
+    return Child.start(environment, Pictured.class, flags);
   }
 
   private Child run(String... flags) {
@@ -36,9 +36,11 @@ class PictureTest {
 
   @Test
   void aFailureShowsHowTheServersStoodAndWhatHappenedLast() {
-    Child child = run("-run", "Fails", "-seed", "7");
-
-    assertThat(child.out().replace(folder.toString(), "FOLDER").replaceAll("#s +", "#s "))
+    assertThat(
+            run("-run", "Fails", "-seed", "7")
+                .out()
+                .replace(folder.toString(), "FOLDER")
+                .replaceAll("#s +", "#s "))
         .isEqualTo(
             """
             === RUN   TestFailsWithServers
@@ -108,9 +110,7 @@ class PictureTest {
 
   @Test
   void aSignalLeavesThePictureOfTheTestThatWasRunning() throws IOException {
-    Child child = run("-run", "Hangs").printed("about to hang").signal();
-
-    assertThat(child.out())
+    assertThat(run("-run", "Hangs").printed("about to hang").signal().out())
         .contains("signal: terminated", "info: wrote history visualization to " + page());
     assertThat(Files.readString(log())).contains("interrupted");
   }
@@ -119,17 +119,15 @@ class PictureTest {
   void aPictureThatCannotBeWrittenIsSaidAndChangesNothing() throws IOException {
     Files.createFile(folder.resolve("sub")); // where a folder is needed
 
-    Child child = run("-run", "Fails");
-
-    assertThat(child.out()).contains("info: the history visualization could not be written: ");
-    assertThat(child.status()).isEqualTo(1);
+    run("-run", "Fails")
+        .assertFails()
+        .contains("info: the history visualization could not be written: ");
   }
 
   @Test
   void aTestWithoutServersHasNoPicture() {
-    Child child = Child.start(folder, Verdicts.class, "-run", "^TestFails$", "-vis", "always");
-
-    assertThat(child.out()).doesNotContain("visualization", "server  role");
+    assertThat(Child.start(Verdicts.class, "-run", "^TestFails$", "-vis", "always").out())
+        .doesNotContain("visualization", "server  role");
   }
 
   @Test

@@ -10,7 +10,6 @@ import java.time.Duration;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,13 +20,14 @@ import org.junit.jupiter.params.provider.ValueSource;
 class ProcessesTest {
 
   private static final String FIXTURE = "fixtures.Misbehaving$";
-  private static final String TROUBLE = "fixtures.InTrouble$";
-
-  @TempDir private Path folder;
 
   private Child start(String fixture) {
     return Child.startMain(
-        folder, "labkit.runner.Main", FIXTURE + fixture, "-process", "1", "-target", "raft1");
+        "labkit.runner.Main", FIXTURE + fixture, "-process", "1", "-target", "raft1");
+  }
+
+  private Child inTrouble(String fixture) {
+    return Child.startMain("labkit.runner.Main", "fixtures.InTrouble$" + fixture, "-process", "1");
   }
 
   @ParameterizedTest
@@ -45,13 +45,11 @@ class ProcessesTest {
           CallsWithoutEnd    | Fatal: server-0-1 sent more than 5,000 calls at once
           """)
   void whatAServerDoesToItsProcessIsItsFailure(String fixture, String text) {
-    Child child = start(fixture);
-
-    assertThat(child.out())
+    start(fixture)
+        .assertFails()
         .contains(text)
         .contains("--- FAIL: TestServers")
         .contains("replay: make PROCESS=1 SEED=");
-    assertThat(child.status()).isEqualTo(1);
   }
 
   @ParameterizedTest
@@ -68,18 +66,12 @@ class ProcessesTest {
           FailsInAStaticInitializer | note: thrown while server-0-1 was starting
           """)
   void whatComesOverAServerIsSaidInASentence(String fixture, String text) {
-    Child child = Child.startMain(folder, "labkit.runner.Main", TROUBLE + fixture, "-process", "1");
-
-    assertThat(child.out()).contains(text).contains("--- FAIL: TestServers");
+    assertThat(inTrouble(fixture).out()).contains(text).contains("--- FAIL: TestServers");
   }
 
   @Test
   void aFloodOfWordsIsCutAndHarmsNobody() {
-    Child child =
-        Child.startMain(
-            folder, "labkit.runner.Main", TROUBLE + "PrintsWithoutEnd", "-process", "1");
-
-    assertThat(child.out())
+    assertThat(inTrouble("PrintsWithoutEnd").out())
         .contains("note: server-0-1 has printed more than 500,000 characters")
         .contains("--- PASS: TestServers");
   }
@@ -87,29 +79,22 @@ class ProcessesTest {
   @ParameterizedTest
   @ValueSource(strings = {"Spins", "HasAShutdownHook"})
   void whatAServerKeepsToItselfHarmsNobody(String fixture) {
-    Child child = start(fixture);
-
-    assertThat(child.out())
+    start(fixture)
+        .assertPasses()
         .contains("--- PASS: TestServers")
         .doesNotContain("still here")
         .doesNotContain("warning:");
-    assertThat(child.status()).isZero();
   }
 
   /** It cannot be asked to stop, and goes all the same. */
   @Test
   void aServerThatStandsStillAsAWholeHarmsNobody() {
-    Child child = start("Stops");
-
-    assertThat(child.out()).contains("--- PASS: TestServers");
-    assertThat(child.status()).isZero();
+    start("Stops").assertPasses().contains("--- PASS: TestServers");
   }
 
   @Test
   void aCrashDoesNotAskAndAShutdownDoes() {
-    Child child = start("Stopped");
-
-    assertThat(child.out())
+    assertThat(start("Stopped").out())
         .contains("server-0-1: asked to stop", "server-0-2: asked to stop", "--- PASS")
         .doesNotContain("server-0-0: asked to stop");
   }
@@ -178,8 +163,7 @@ class ProcessesTest {
   @ParameterizedTest
   @ValueSource(booleans = {true, false})
   void whatAServerHasStartedEndsWithIt(boolean isKilled) {
-    Child child =
-        Child.startMain(folder, "labkit.runner.Main", TROUBLE + "LeavesChildren", "-process", "1");
+    Child child = inTrouble("LeavesChildren");
     child.printed("server-0-1: it has a child");
     List<ProcessHandle> all = child.descendants();
     assertThat(all).anyMatch(ProcessesTest::sleeps);
@@ -212,7 +196,7 @@ class ProcessesTest {
   })
   void whatMakesNoSenseIsAnError(String flags, String message) {
     String[] arguments = (FIXTURE + "Exits " + flags).split(" ");
-    Child child = Child.startMain(folder, "labkit.runner.Main", arguments);
+    Child child = Child.startMain("labkit.runner.Main", arguments);
 
     assertThat(child.status()).isEqualTo(2);
     assertThat(child.err()).contains(message);

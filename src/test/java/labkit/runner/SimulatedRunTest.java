@@ -2,7 +2,6 @@ package labkit.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.gson.JsonParser;
 import fixtures.Aborts;
 import fixtures.Hiding;
 import fixtures.NotPlain;
@@ -17,8 +16,6 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** One seed, simulated: the runner as a program. */
 class SimulatedRunTest {
-
-  @TempDir private Path folder;
 
   @Test
   void printsVirtualTimesInTheFormOfTheCourse() {
@@ -96,47 +93,38 @@ class SimulatedRunTest {
 
   @Tag("long")
   @Test
-  void printsTheSameEventsAndTheSameReportAsInRealTime() {
+  void printsTheSameEventsAndTheSameReportAsInRealTime(@TempDir Path folder) {
     Path xml = folder.resolve("report.xml");
     Instant start = Instant.now();
     Child child = run("-run", "Minute", "-json", "-xml", xml.toString());
 
-    assertThat(child.verbatim().lines())
-        .anySatisfy(line -> {
-          var event = JsonParser.parseString(line).getAsJsonObject();
+    assertThat(child.events())
+        .anySatisfy(event -> {
           assertThat(event.get("Action").getAsString()).isEqualTo("pass");
           assertThat(event.get("Elapsed").getAsDouble()).isBetween(60.0, 60.1);
-        });
-    assertThat(child.verbatim().lines())
-        .allSatisfy(line -> {
-          var event = JsonParser.parseString(line).getAsJsonObject();
-          assertThat(Instant.parse(event.get("Time").getAsString()))
-              .isBetween(start, Instant.now()); // the real time, whatever the test's clocks say
-        });
+        })
+        .map(event -> Instant.parse(event.get("Time").getAsString())) // real, not the test's time
+        .allSatisfy(time -> assertThat(time).isBetween(start, Instant.now()));
     assertThat(Files.exists(xml)).isTrue();
   }
 
   @Tag("long")
   @Test
   void failsIfTheCodeUnderTestEndsTheProcess() {
-    Child child = run("-run", "Exits", "-seed", "3");
-
-    assertThat(child.out())
+    run("-run", "Exits", "-seed", "3")
+        .assertFails()
         .contains(
             "seed 3: panic: System.exit(3) was called by the code under test during TestExits")
         .contains("(Seeded.java:37)\n", "replay: make SIM=1 SEED=", "--- FAIL: TestExits");
-    assertThat(child.status()).isEqualTo(1);
   }
 
   @Tag("long")
   @Test
   void failsIfAThreadDoesNotComeBack() {
-    Child child = run("-run", "Hangs", "-seed", "3", "-patience", "2s");
-
-    assertThat(child.out())
+    run("-run", "Hangs", "-seed", "3", "-patience", "2s")
+        .assertFails()
         .contains("seed 3: panic: ", " does not come back: it has run for 2 s in real time")
         .contains("(Seeded.java:51)\n", "--- FAIL: TestHangsInSomeSeeds");
-    assertThat(child.status()).isEqualTo(1);
   }
 
   @Tag("long")
@@ -155,9 +143,7 @@ class SimulatedRunTest {
   @Tag("long")
   @Test
   void comparesWithARunInAnotherProcess() {
-    Child child = Child.startSimulated(folder, Hiding.class, "-run", "DependsOn", "-twice");
-
-    assertThat(child.out())
+    assertThat(Child.startSimulated(Hiding.class, "-run", "DependsOn", "-twice").out())
         .contains(": not deterministic: in another process the same seed gives another run; ")
         .contains("--- FAIL: TestDependsOnItsProcess");
   }
@@ -166,9 +152,7 @@ class SimulatedRunTest {
   @Tag("long")
   @Test
   void aFailureThatDoesNotComeBackIsOne() {
-    Child child = Child.startSimulated(folder, Hiding.class, "-run", "FirstTimeAlone");
-
-    assertThat(child.out())
+    assertThat(Child.startSimulated(Hiding.class, "-run", "FirstTimeAlone").out())
         .contains("note: repeated, the same seed gives another run; ")
         .contains("panic: java.lang.IllegalStateException: the first time")
         .contains("--- FAIL: TestFailsTheFirstTimeAlone");
@@ -179,9 +163,7 @@ class SimulatedRunTest {
   @Tag("long")
   @Test
   void aDefaultHandlerHidesNothing() {
-    Child child = Child.startSimulated(folder, Hiding.class, "-run", "DefaultHandler");
-
-    assertThat(child.out())
+    assertThat(Child.startSimulated(Hiding.class, "-run", "DefaultHandler").out())
         .contains("panic: java.lang.IllegalStateException: oops\n")
         .contains("--- FAIL: TestHasADefaultHandlerOfItsOwn");
   }
@@ -189,9 +171,7 @@ class SimulatedRunTest {
   @Tag("long")
   @Test
   void namesWhatAFutureKeeps() {
-    Child child = Child.startSimulated(folder, Hiding.class, "-run", "NeverAsks");
-
-    assertThat(child.out())
+    assertThat(Child.startSimulated(Hiding.class, "-run", "NeverAsks").out())
         .containsPattern("note: java.lang.IllegalStateException: oops at Hiding.java:\\d+ ")
         .contains("was kept by its future");
   }
@@ -199,9 +179,7 @@ class SimulatedRunTest {
   @Tag("long")
   @Test
   void doesNotTakeAnAbortForASkip() {
-    Child child = Child.startSimulated(folder, Aborts.class);
-
-    assertThat(child.out().lines().filter(line -> line.startsWith("--- ")))
+    assertThat(Child.startSimulated(Aborts.class).verdicts())
         .hasSize(3)
         .allMatch(line -> line.startsWith("--- FAIL: "));
   }
@@ -211,28 +189,25 @@ class SimulatedRunTest {
   @Tag("long")
   @Test
   void refusesAClassThatNeedsJUnit() {
-    Child child = Child.startSimulated(folder, NotPlain.class);
+    Child child = Child.startSimulated(NotPlain.class);
 
     assertThat(child.err())
         .isEqualTo(
             "fixtures.NotPlain.setUp has @BeforeEach: only plain @Test methods can be"
                 + " simulated; run this class in real time\n");
-    assertThat(child.out()).isEmpty();
-    assertThat(child.status()).isEqualTo(2);
+    child.assertEnds(2).isEmpty();
   }
 
   @Tag("long")
   @Test
   void simulatesInTheSameProcessIfAnEditorHasStartedItSo() {
-    Child child =
-        Child.startAbleToSimulate(folder, Seeded.class, "-run", "SleepsForAMinute", "-seed", "4");
+    Child child = Child.startAbleToSimulate(Seeded.class, "-run", "SleepsForAMinute", "-seed", "4");
 
     assertThat(child.printed("PASS").children()).isEmpty();
-    assertThat(child.out()).contains("good night\n", "--- PASS: TestSleepsForAMinute");
-    assertThat(child.status()).isZero();
+    child.assertPasses().contains("good night\n", "--- PASS: TestSleepsForAMinute");
   }
 
   private Child run(String... flags) {
-    return Child.startSimulated(folder, Seeded.class, flags);
+    return Child.startSimulated(Seeded.class, flags);
   }
 }

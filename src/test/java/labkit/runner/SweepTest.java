@@ -4,28 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import fixtures.Hiding;
 import fixtures.NotPlain;
 import fixtures.Seeded;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import org.apache.commons.lang3.ArrayUtils;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.io.TempDir;
 
 /** Many seeds: the runner as a program that starts others. */
 class SweepTest {
-
-  @TempDir private Path folder;
 
   @Test
   void printsALineForEachTestAndItsKindsOfFailures() {
     Child child = sweep("1-12", "-run", "Minute|FailsInSome|Disabled", "-target", "rsm1");
 
-    assertThat(out(child))
+    assertThat(Child.withoutTimes(child.verbatim()))
         .isEqualTo(
             """
             TestSleepsForAMinute  12 seeds  12 passed  # s
@@ -45,24 +41,21 @@ class SweepTest {
   @Tag("long")
   @Test
   void passesIfAllSeedsPass() {
-    Child child = Child.start(folder, Map.of("SEEDS", "3-4", "J", "1"), Seeded.class, "-run=Min");
-
-    assertThat(out(child))
+    Child.start(Map.of("SEEDS", "3-4", "J", "1"), Seeded.class, "-run=Min")
+        .assertPasses()
         .isEqualTo(
             """
             TestSleepsForAMinute  2 seeds  2 passed  # s
             PASS
             ok  \tfixtures\t#s
             """);
-    assertThat(child.status()).isZero();
   }
 
   @Tag("long")
   @Test
   void survivesSeedsThatEndTheProcessOrHang() {
-    Child child = sweep("1-6", "-run", "Exits|Kills|Hangs", "-patience", "3s");
-
-    assertThat(out(child))
+    sweep("1-6", "-run", "Exits|Kills|Hangs", "-patience", "3s")
+        .assertFails()
         .contains(
             """
             TestExitsInSomeSeeds            6 seeds  5 passed  1 FAILED  # s
@@ -76,15 +69,12 @@ class SweepTest {
             """)
         .contains("TestHangsInSomeSeeds            6 seeds  5 passed  1 FAILED  # s\n")
         .contains("    seed 3: panic: TestHangsInSomeSeeds does not come back: it has run for 3 s");
-    assertThat(child.status()).isEqualTo(1);
   }
 
   @Tag("long")
   @Test
   void comparesTwoRunsOfEachSeed() {
-    Child child = sweep("1-2", "-run", "Remembers", "-twice");
-
-    assertThat(out(child))
+    assertThat(sweep("1-2", "-run", "Remembers", "-twice").verbatim())
         .contains("2 seeds  0 passed  2 FAILED", "seed 1", ": not deterministic: ")
         .contains("-sim -seed 1 -twice -run '^TestRemembersWhatItShouldNot$'");
   }
@@ -92,37 +82,30 @@ class SweepTest {
   @Tag("long")
   @Test
   void countsTheWarningsOfItsWorkers() {
-    Child child = Child.start(folder, Hiding.class, "-seeds", "4-6", "-run", "Warns");
-
-    assertThat(child.out()).contains("    warning in 3 seeds (first: 4): seed 4 is strange\n");
-    assertThat(child.status()).isZero();
+    Child.start(Hiding.class, "-seeds", "4-6", "-run", "Warns")
+        .assertPasses()
+        .contains("    warning in 3 seeds (first: 4): seed 4 is strange\n");
   }
 
   @Tag("long")
   @Test
   void stopsAfterTheFirstFailureIfAsked() {
-    Child child = sweep("2-900", "-run", "FailsInSome|Minute", "-skip", "Sleeps", "-failfast");
-
-    assertThat(out(child))
+    sweep("2-900", "-run", "FailsInSome|Minute", "-skip", "Sleeps", "-failfast")
+        .assertFails()
         .containsPattern("TestFailsInSomeSeeds  899 seeds +\\d+ passed  1 FAILED  \\d+ not run");
-    assertThat(child.status()).isEqualTo(1);
   }
 
   @Tag("long")
   @Test
   void printsFailuresOnlyIfNotVerbose() {
-    Child child = sweep("1-2", "-run", "Minute|FailsInSome", "-v=false");
-
-    assertThat(out(child)).startsWith("TestFailsInSomeSeeds  2 seeds  1 passed  1 FAILED");
+    assertThat(sweep("1-2", "-run", "Minute|FailsInSome", "-v=false").out())
+        .startsWith("TestFailsInSomeSeeds  2 seeds  1 passed  1 FAILED");
   }
 
   @Tag("long")
   @Test
   void printsTheEventsOfTest2jsonWithASubtestForEachSeedThatFails() {
-    Child child = sweep("1-2", "-run", "FailsInSome", "-json");
-
-    List<JsonObject> events =
-        child.out().lines().map(line -> JsonParser.parseString(line).getAsJsonObject()).toList();
+    List<JsonObject> events = sweep("1-2", "-run", "FailsInSome", "-json").events();
     assertThat(events)
         .extracting(event -> event.get("Action").getAsString())
         .containsExactly(
@@ -136,22 +119,20 @@ class SweepTest {
 
   @Test
   void failsIfThereIsNothingToRun() {
-    Child child = sweep("1-2", "-run", "4Z");
-
-    assertThat(out(child))
+    sweep("1-2", "-run", "4Z")
+        .assertFails()
         .isEqualTo(
             """
             testing: warning: no tests to run
             FAIL
             FAIL\tfixtures\t#s
             """);
-    assertThat(child.status()).isEqualTo(1);
   }
 
   @Tag("long")
   @Test
   void refusesAClassThatNeedsJUnit() {
-    Child child = Child.start(folder, NotPlain.class, "-seeds", "1-2");
+    Child child = Child.start(NotPlain.class, "-seeds", "1-2");
 
     assertThat(child.err()).contains("setUp has @BeforeEach").hasLineCount(1);
     assertThat(child.status()).isEqualTo(2);
@@ -167,8 +148,8 @@ class SweepTest {
     List<ProcessHandle> workers = child.children();
     child.signal();
 
-    assertThat(child.status()).isEqualTo(143);
-    assertThat(out(child))
+    child
+        .assertEnds(143)
         .contains("TestFailsInAnAssertion        3 seeds  0 passed  3 FAILED")
         // Two if the signal has come before the next test, which will hang, is through with a seed.
         .containsPattern("tests that were not run: [12]\nsignal: terminated\nFAIL\n");
@@ -178,10 +159,8 @@ class SweepTest {
   @Tag("long")
   @Test
   void endsWhenItsTimeIsUp() {
-    Child child = sweep("3", "-run", "Hangs", "-timeout", "5s");
-
-    assertThat(child.status()).isEqualTo(2);
-    assertThat(out(child))
+    sweep("3", "-run", "Hangs", "-timeout", "5s")
+        .assertEnds(2)
         .contains("panic: test timed out after 5s\nrunning: TestHangsInSomeSeeds with seed 3\n")
         .contains("tests that were not run: 1\n");
   }
@@ -204,15 +183,7 @@ class SweepTest {
         .until(() -> workers.stream().noneMatch(ProcessHandle::isAlive));
   }
 
-  private static String out(Child child) {
-    return child
-        .verbatim()
-        .replaceAll("\\d+\\.\\d s\n", "# s\n")
-        .replaceAll("\\d+\\.\\d{3}s\n", "#s\n");
-  }
-
   private Child sweep(String seeds, String... flags) {
-    String[] all = org.apache.commons.lang3.ArrayUtils.addAll(flags, "-seeds", seeds);
-    return Child.start(folder, Seeded.class, all);
+    return Child.start(Seeded.class, ArrayUtils.addAll(flags, "-seeds", seeds));
   }
 }

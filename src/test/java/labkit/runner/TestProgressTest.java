@@ -127,7 +127,7 @@ class TestProgressTest {
     progress.runEnded();
 
     assertThat(printed()).contains("panic: a process for tests could not start: no process");
-    MainTest.assertEndsWithTwoFailures(printed());
+    RunEndTest.assertEndsWithTwoFailures(printed());
     assertThat(progress.failed()).isTrue();
   }
 

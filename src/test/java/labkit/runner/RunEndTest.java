@@ -1,0 +1,196 @@
+package labkit.runner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import fixtures.Aborts;
+import fixtures.Exits;
+import fixtures.Threads;
+import fixtures.Verdicts;
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** The runner as a program, in ends that a run should not have. */
+class RunEndTest {
+
+  private static final String ONE_ERROR_AND_THE_REST_NOT_RUN =
+      "tests=\"2\" skipped=\"1\" failures=\"0\" errors=\"1\"";
+
+  @TempDir private Path folder;
+
+  @ParameterizedTest
+  @CsvSource({
+    "TestExitsByItself, System.exit(0), Exits.java:15",
+    "TestExitsInAnotherThread, System.exit(3), Exits.java:50",
+  })
+  @Tag("long")
+  void failsIfTheCodeUnderTestEndsTheProcess(String test, String call, String place)
+      throws IOException {
+    Child.start(Exits.class, "-run", "^" + test + "$|NeverRuns", "-xml", xml())
+        .assertFails()
+        .contains("panic: " + call + " was called by the code under test during " + test)
+        .contains("(" + place + ")\n")
+        .contains("--- FAIL: " + test)
+        .endsWith("FAIL\nFAIL\tfixtures\t#s\n");
+    assertThat(report()).contains(ONE_ERROR_AND_THE_REST_NOT_RUN);
+  }
+
+  @Tag("long")
+  @Test
+  void doesNotPassEvenIfTheExitGoesUnnoticed() {
+    Child child = Child.start(Exits.class, "-run", "Loggers");
+
+    assertThat(child.out()).contains("--- FAIL: TestExitsAfterItHasResetTheLoggers");
+    assertThat(child.status()).isNotZero();
+  }
+
+  @Test
+  @Tag("long")
+  void doesNotPassIfTheProcessIsHalted() throws IOException {
+    Child.start(Exits.class, "-run", "Halts|NeverRuns", "-xml", xml())
+        .assertFails()
+        .contains("panic: the process ended with exit status 0\n", "--- FAIL: TestHalts")
+        .endsWith("FAIL\nFAIL\tfixtures\t#s\n");
+    assertThat(report())
+        .contains(ONE_ERROR_AND_THE_REST_NOT_RUN)
+        .contains("<skipped message=\"not run\">");
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @CsvSource({
+    "fixtures.Exits, TestHalts",
+    "fixtures.Exits, TestExitsByItself",
+    "fixtures.Threads, TestHangs",
+  })
+  void theJsonOfARunThatWasCutShortEndsWithAFailure(Class<?> fixture, String test) {
+    assertEndsWithTwoFailures(Child.start(fixture, "-run", test, "-timeout", "5s", "-json").out());
+  }
+
+  @Tag("long")
+  @Test
+  void theJsonOfARunThatASignalEndedEndsWithAFailure() {
+    Child child = Child.start(Threads.class, "-run", "Hangs", "-json");
+    assertEndsWithTwoFailures(child.printed("about to hang").signal().out());
+  }
+
+  /** That of the test, and that of the run. */
+  static void assertEndsWithTwoFailures(String json) {
+    assertThat(json.lines().toList().getLast()).contains("\"Action\":\"fail\"");
+    assertThat(json.lines().filter(line -> line.contains("\"Action\":\"fail\""))).hasSize(2);
+  }
+
+  @Test
+  void takesNoAnswerFromTheCodeUnderTest() {
+    Child.start(Exits.class, "-run", "Forges")
+        .assertFails()
+        .contains("--- FAIL: TestForgesAnAnswer");
+  }
+
+  @Test
+  @Tag("long")
+  void doesNotTakeAnAbortForASkip() {
+    Child child = Child.start(Aborts.class);
+
+    assertThat(child.verdicts()).hasSize(3).allMatch(line -> line.startsWith("--- FAIL: "));
+    assertThat(child.out()).contains("nothing to see here");
+  }
+
+  @Test
+  void doesNotPassIfAllIsSkipped() {
+    Child.start(Verdicts.class, "-run", "TestIsSkipped")
+        .assertFails()
+        .contains("no test has passed: all were skipped")
+        .endsWith("FAIL\nFAIL\tfixtures\t#s\n");
+  }
+
+  @Tag("long")
+  @Test
+  void aReportTellsWhatWasRunningWhenNobodyCouldWriteAnyMore() throws Exception {
+    Child.start(Threads.class, "-run", "Hangs|LeavesAThread", "-xml", xml())
+        .printed("about to hang")
+        .kill()
+        .status();
+
+    assertThat(report())
+        .contains(
+            "<error message=\"cut short: the run ended before this test did\" type=\"stopped\">")
+        .endsWith("</testsuite>");
+  }
+
+  @Tag("long")
+  @Test
+  void endsOnASignalAndSaysWhatWasRunning() throws IOException {
+    Child child = Child.start(Threads.class, "-run", "Hangs|Leaves", "-xml", xml());
+    child.printed("about to hang").signal();
+
+    child
+        .assertEnds(143)
+        .contains("signal: terminated\n", "--- FAIL: TestHangs")
+        .endsWith("FAIL\tfixtures\t#s\n");
+    assertThat(report()).contains("skipped=\"3\" failures=\"0\" errors=\"1\"");
+  }
+
+  @Test
+  @Tag("long")
+  void tellsWhereTheThreadsAreAfterCtrlC() throws Exception {
+    Child child = Child.start(Threads.class, "-run", "Hangs").printed("about to hang");
+    child.interrupt();
+
+    child
+        .assertEnds(130)
+        .contains("where the threads are now:\n  thread main [WAITING]\n")
+        .contains("fixtures.Threads.waitForEver(Threads.java:")
+        .contains("signal: interrupt\n", "--- FAIL: TestHangs");
+  }
+
+  @Test
+  void theSecondCtrlCDoesNotWaitForTheReport() throws Exception {
+    Child child = Child.startMain(SilentRun.class.getName()).printed("=== RUN");
+    child.interrupt();
+    Thread.sleep(200); // two signals of a kind at the same moment are one for the system
+    long begin = System.nanoTime();
+    child.interrupt();
+
+    child.assertEnds(130).contains("signal: interrupt\n").endsWith("FAIL\tfixtures\t#s\n");
+    assertThat(Duration.ofNanos(System.nanoTime() - begin)).isLessThan(Duration.ofSeconds(3));
+  }
+
+  @Tag("long")
+  @Test
+  void endsWhenItsTimeIsUpAndSaysWhatTheThreadsDo() throws IOException {
+    Child child =
+        Child.start(Threads.class, "-run", "Hangs|Leaves", "-timeout", "3s", "-xml", xml());
+
+    child
+        .assertEnds(2)
+        .contains("panic: test timed out after 3s\nrunning: TestHangs (#s)\n")
+        .containsPattern("thread raft-\\d+-ticker and 49 alike \\[WAITING]\n")
+        .contains("    fixtures.Threads.waitForEver(Threads.java:")
+        .contains("--- FAIL: TestHangs");
+    assertThat(child.out().lines().count()).isLessThan(50);
+    assertThat(report()).contains("skipped=\"3\" failures=\"0\" errors=\"1\"");
+  }
+
+  @Tag("long")
+  @Test
+  void isNotHeldByWhatATestLeavesBehind() {
+    Child.start(Threads.class, "-run", "Leaves")
+        .assertPasses()
+        .contains("--- PASS: TestLeavesNothingToTheNext");
+  }
+
+  private String xml() {
+    return folder.resolve("report.xml").toString();
+  }
+
+  private String report() throws IOException {
+    return Files.readString(Path.of(xml()));
+  }
+}
