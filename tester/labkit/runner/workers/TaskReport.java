@@ -163,9 +163,19 @@ final class TaskReport {
       known.run.restore();
       return ended(stop.why(), Result.FAILED, known.failure, known.run.explanation());
     }
-    Failure why = stop.whyDuring(toString());
+    Failure why = reason(stop, toString());
     Result result = why.kind() == Failure.Kind.STOPPED ? Result.INTERRUPTED : Result.FAILED;
     return ended(why, result, why, List.of());
+  }
+
+  /** Why the worker stops; if threads are wanted, also what it runs and where they are. */
+  static Failure reason(Worker.Stop stop, String running) {
+    List<String> lines = new ArrayList<>(stop.why().lines());
+    if (stop.wantsThreads()) {
+      lines.add("running: " + running);
+      lines.addAll(ThreadDump.take());
+    }
+    return stop.why().with(lines);
   }
 
   private TaskResult ended(Failure why, Result result, Failure shown, List<String> explanation) {

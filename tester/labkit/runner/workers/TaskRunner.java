@@ -237,7 +237,7 @@ final class TaskRunner {
   TaskResult cutShort(Worker.Stop stop, Consumer<String> atOnce) {
     TaskReport report = running;
     if (report == null) {
-      return TaskResult.ended(0, stop.whyDuring("no test"));
+      return TaskResult.ended(0, TaskReport.reason(stop, "no test"));
     }
     if (setup.traces() == Traces.KEPT) {
       report.atOnce(stop.why()).forEach(atOnce);

@@ -14,7 +14,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.TestMethod;
-import labkit.runner.execution.ThreadDump;
 import org.apache.commons.lang3.RandomStringUtils;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.ThreadUtils;
@@ -70,18 +69,7 @@ public final class Worker implements AutoCloseable {
   /** A line of JSON: asks a worker to run a task, or to stop its test and report the state. */
   record Request(@Nullable Task task, @Nullable Stop stop) {}
 
-  record Stop(Failure why, boolean wantsThreads) {
-
-    /** Why the worker stops; if threads are wanted, also what it runs and where they are. */
-    Failure whyDuring(String test) {
-      List<String> lines = new ArrayList<>(why.lines());
-      if (wantsThreads) {
-        lines.add("running: " + test);
-        lines.addAll(ThreadDump.take());
-      }
-      return why.with(lines);
-    }
-  }
+  record Stop(Failure why, boolean wantsThreads) {}
 
   private static final Gson GSON = new Gson();
   private static final int TOKEN_LENGTH = 24;
