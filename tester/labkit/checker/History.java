@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.LongSupplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Records the calls and returns of clients' operations on an object as they happen.
@@ -22,21 +21,12 @@ public final class History<I, O> {
   private final long startNanos;
 
   // Guarded by this.
-  private final List<Entry<I, O>> entries = new ArrayList<>();
+  private final List<Operation<I, O>> operations = new ArrayList<>();
   private long nextStamp;
 
   /** Creates an empty history whose seconds count from now. */
   public History() {
-    this(System::nanoTime);
-  }
-
-  /**
-   * Creates an empty history whose seconds count from now.
-   *
-   * @param nanoClock the time in nanoseconds, like {@link System#nanoTime}
-   */
-  public History(LongSupplier nanoClock) {
-    this(nanoClock, nanoClock.getAsLong());
+    this(System::nanoTime, System.nanoTime());
   }
 
   /**
@@ -53,20 +43,15 @@ public final class History<I, O> {
   /** Records that a client calls an operation now. The result records its return. */
   public Call call(int client, I input) {
     synchronized (this) {
-      Entry<I, O> entry = new Entry<>(entries.size(), client, input, nextStamp++, seconds());
-      entries.add(entry);
-      return new Call(entry);
+      int id = operations.size();
+      operations.add(new Operation<>(id, client, input, nextStamp++, seconds(), Optional.empty()));
+      return new Call(id);
     }
   }
 
   /** All operations so far, in the order of their calls. Those without a return are pending. */
   public synchronized List<Operation<I, O>> operations() {
-    return entries.stream().map(Entry::operation).toList();
-  }
-
-  /** The number of operations called so far. */
-  public synchronized int size() {
-    return entries.size();
+    return List.copyOf(operations);
   }
 
   private double seconds() {
@@ -76,15 +61,15 @@ public final class History<I, O> {
   /** An operation that was called; it stays pending until {@link #returned} is called. */
   public final class Call {
 
-    private final Entry<I, O> entry;
+    private final int id;
 
-    private Call(Entry<I, O> entry) {
-      this.entry = entry;
+    private Call(int id) {
+      this.id = id;
     }
 
     /** The operation's id, unique in its history. */
     public int id() {
-      return entry.id;
+      return id;
     }
 
     /**
@@ -94,35 +79,15 @@ public final class History<I, O> {
      */
     public void returned(O output) {
       synchronized (History.this) {
-        if (entry.returned != null) {
+        Operation<I, O> called = operations.get(id);
+        if (!called.isPending()) {
           throw new IllegalStateException(
               "operation %d of client %d has returned already, with %s"
-                  .formatted(entry.id, entry.client, entry.returned.output()));
+                  .formatted(id, called.client(), called.output().orElseThrow()));
         }
-        entry.returned = new Operation.Return<>(output, nextStamp++, seconds());
+        operations.set(
+            id, called.with(Optional.of(new Operation.Return<>(output, nextStamp++, seconds()))));
       }
-    }
-  }
-
-  private static final class Entry<I, O> {
-
-    private final int id;
-    private final int client;
-    private final I input;
-    private final long call;
-    private final double callSeconds;
-    private Operation.@Nullable Return<O> returned;
-
-    private Entry(int id, int client, I input, long call, double callSeconds) {
-      this.id = id;
-      this.client = client;
-      this.input = input;
-      this.call = call;
-      this.callSeconds = callSeconds;
-    }
-
-    private Operation<I, O> operation() {
-      return new Operation<>(id, client, input, call, callSeconds, Optional.ofNullable(returned));
     }
   }
 }

@@ -53,7 +53,7 @@ final class KeyExplainer {
     int high = ends.length - 1;
     while (low < high) {
       int middle = (low + high) >>> 1;
-      if (KeyResult.of(historyUpTo(ends[middle])).isLegal()) {
+      if (factsUpTo(ends[middle]).isLinearizable()) {
         low = middle + 1;
       } else {
         high = middle;
@@ -62,11 +62,9 @@ final class KeyExplainer {
     return ends[low];
   }
 
-  private List<KeyOperation> historyUpTo(long stamp) {
-    return whole.stream()
-        .filter(operation -> operation.call() <= stamp)
-        .map(operation -> operation.asOf(stamp))
-        .toList();
+  private VersionFacts factsUpTo(long stamp) {
+    return new VersionFacts(
+        whole.stream().filter(it -> it.call() <= stamp).map(it -> it.asOf(stamp)).toList());
   }
 
   /**
@@ -76,17 +74,19 @@ final class KeyExplainer {
    * @param circumstances the conditions of the run; empty if unknown
    */
   CheckResult.Illegal explain(List<String> otherKeys, Optional<Set<RunCondition>> circumstances) {
-    KeyViolation finding = finding();
+    KeyOperation culprit =
+        whole.stream().filter(it -> it.end() == moment).findFirst().orElseThrow();
+    Proof proof = proof(culprit);
     List<String> lines = new ArrayList<>();
-    lines.add(HistoryFormatter.cut(key) + ": " + finding.form().label());
-    lines.addAll(finding.lines());
+    lines.add(HistoryFormatter.cut(key) + ": " + proof.kind.label());
+    lines.addAll(proof.lines);
     long before = whole.stream().filter(operation -> operation.end() < moment).count();
     if (before > 0) {
       lines.add(
           "the history before %s is linearizable (answers: %d)"
-              .formatted(finding.wording().end(culprit().operation()), before));
+              .formatted(proof.end(culprit), before));
     }
-    String often = circumstances.map(finding.form()::often).orElseGet(finding.form()::often);
+    String often = circumstances.map(proof.kind::often).orElseGet(proof.kind::often);
     if (!often.isEmpty()) {
       lines.add(CheckResult.OFTEN + often);
     }
@@ -94,24 +94,19 @@ final class KeyExplainer {
       lines.add("also not linearizable: " + HistoryFormatter.list(otherKeys, MAX_OTHER_KEYS));
     }
     return new CheckResult.Illegal(
-        finding.form().label(),
+        proof.kind.label(),
         lines,
-        finding.operations().stream().map(KeyOperation::id).distinct().toList());
+        proof.operations.stream().map(KeyOperation::id).distinct().toList());
   }
 
-  private KeyViolation finding() {
-    KeyResult result = KeyResult.of(historyUpTo(moment));
-    if (result.facts().conflict().isPresent()) {
-      return ConflictProof.of(result.facts().conflict().get());
-    }
-    RelatedOperations hints = new RelatedOperations(whole);
-    return new PairProof(result, hints)
-        .finding()
-        .orElseGet(() -> new ChainProof(result.times().orElseThrow(), culprit(), hints).finding());
-  }
-
-  /** The operation that returned at the first illegal moment. */
-  private KeyOperation culprit() {
-    return whole.stream().filter(operation -> operation.end() == moment).findFirst().orElseThrow();
+  private Proof proof(KeyOperation culprit) {
+    VersionFacts facts = factsUpTo(moment);
+    return facts
+        .conflict()
+        .or(() -> PairProof.of(facts, whole))
+        .or(() ->
+            CreationTimes.contradiction(facts.versions())
+                .map(chain -> ChainProof.of(chain, culprit, whole)))
+        .orElseThrow();
   }
 }

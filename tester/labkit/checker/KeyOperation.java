@@ -1,5 +1,6 @@
 package labkit.checker;
 
+import java.util.List;
 import java.util.Optional;
 import labkit.checker.KvInput.Get;
 import labkit.checker.KvInput.Put;
@@ -8,6 +9,7 @@ import labkit.checker.KvOutput.Maybe;
 import labkit.checker.KvOutput.NoKey;
 import labkit.checker.KvOutput.Stored;
 import labkit.checker.KvOutput.WrongVersion;
+import org.jspecify.annotations.Nullable;
 
 /**
  * An operation on one key in the form that the exact checker uses, as known at some moment.
@@ -42,29 +44,30 @@ record KeyOperation(
   }
 
   static KeyOperation of(Operation<KvInput, KvOutput> operation) {
-    return asOf(Operation.NEVER, operation);
+    return of(operation, operation.output());
+  }
+
+  private static KeyOperation of(Operation<KvInput, KvOutput> whole, Optional<KvOutput> output) {
+    long end = output.isPresent() ? whole.end() : Operation.NEVER;
+    if (whole.input() instanceof Put put) {
+      Kind kind = output.map(answer -> putKind(put, answer)).orElse(Kind.PUT_PENDING);
+      return new KeyOperation(whole, kind, put.version(), put.value(), whole.call(), end);
+    }
+    Kind kind = output.map(KeyOperation::getKind).orElse(Kind.GET_PENDING);
+    return output.orElse(null) instanceof Found(String value, long version)
+        ? new KeyOperation(whole, kind, version, value, whole.call(), end)
+        : new KeyOperation(whole, kind, 0, "", whole.call(), end);
   }
 
   /** The operation as known at a moment of the history: pending if it returned later. */
   KeyOperation asOf(long stamp) {
-    return end <= stamp ? this : asOf(stamp, operation);
+    return end <= stamp ? this : of(operation, Optional.empty());
   }
 
-  private static KeyOperation asOf(long stamp, Operation<KvInput, KvOutput> operation) {
-    Optional<KvOutput> output = operation.end() <= stamp ? operation.output() : Optional.empty();
-    Kind kind =
-        switch (operation.input()) {
-          case Get _ -> output.map(KeyOperation::getKind).orElse(Kind.GET_PENDING);
-          case Put put -> output.map(answer -> putKind(put, answer)).orElse(Kind.PUT_PENDING);
-        };
-    long end = output.isPresent() ? operation.end() : Operation.NEVER;
-    return switch (operation.input()) {
-      case Put(_, String value, long version) ->
-          new KeyOperation(operation, kind, version, value, operation.call(), end);
-      case Get _ when output.orElse(null) instanceof Found(String value, long version) ->
-          new KeyOperation(operation, kind, version, value, operation.call(), end);
-      case Get _ -> new KeyOperation(operation, kind, 0, "", operation.call(), end);
-    };
+  /** The one that was called later; the first if both were called at once. */
+  static @Nullable KeyOperation calledLater(
+      @Nullable KeyOperation first, @Nullable KeyOperation second) {
+    return first == null || (second != null && second.call > first.call) ? second : first;
   }
 
   private static Kind getKind(KvOutput output) {
@@ -117,10 +120,39 @@ record KeyOperation(
     return switch (kind) {
       case GET_FOUND -> "a Get had returned version " + proven;
       case PUT_STORED -> "a Put had been acknowledged as creating version " + proven;
-      case PUT_REFUSED -> "a Put had been answered ErrVersion, so version " + proven + " existed";
-      case PUT_MAYBE -> "a Put had been answered ErrMaybe, so version " + proven + " existed";
+      case PUT_REFUSED, PUT_MAYBE ->
+          "a Put had been answered " + answer() + ", so version " + proven + " existed";
       case GET_NO_KEY, PUT_NO_KEY, PUT_PENDING, GET_PENDING, IMPOSSIBLE ->
           "version " + proven + " existed";
     };
+  }
+
+  /** The answer in words. */
+  String answer() {
+    return operation.output().orElseThrow().describe();
+  }
+
+  /** Why the answer is wrong in every state. */
+  String whyImpossible() {
+    KvOutput output = operation.output().orElseThrow();
+    if (operation.input() instanceof Get) {
+      return output instanceof Found
+          ? "a key that exists has a version of 1 or more"
+          : "no Get may be answered like this";
+    }
+    return switch (output) {
+      case NoKey _ ->
+          "a Put with version 0 creates a missing key and is otherwise answered ErrVersion";
+      case Stored _ -> "no key ever has a version below 0";
+      case Found _, WrongVersion _, Maybe _ -> "no Put may be answered like this";
+    };
+  }
+
+  /** A Get that found what this Put would have created. */
+  Optional<KeyOperation> effectIn(List<KeyOperation> history) {
+    return history.stream()
+        .filter(get -> get.kind == Kind.GET_FOUND && get.version == version + 1)
+        .filter(get -> get.value.equals(value))
+        .findFirst();
   }
 }

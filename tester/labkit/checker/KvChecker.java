@@ -56,7 +56,7 @@ public final class KvChecker {
                 .add(KeyOperation.of(operation)));
     List<KeyExplainer> illegal = new ArrayList<>();
     keys.forEach((key, operations) -> {
-      if (!KeyResult.of(operations).isLegal()) {
+      if (!new VersionFacts(operations).isLinearizable()) {
         illegal.add(new KeyExplainer("key \"" + key + '"', operations));
       }
     });

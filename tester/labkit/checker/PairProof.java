@@ -1,14 +1,9 @@
 package labkit.checker;
 
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import labkit.checker.KeyOperation.Kind;
-import labkit.checker.TimeConstraint.CreatedBy;
-import labkit.checker.TimeConstraint.NeverCreated;
-import labkit.checker.TimeConstraint.NotAfter;
-import labkit.checker.TimeConstraint.NotBefore;
-import labkit.checker.TimeConstraint.OtherVersionDuring;
+import labkit.checker.VersionFacts.Version;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -17,98 +12,87 @@ import org.jspecify.annotations.Nullable;
  */
 final class PairProof {
 
-  private final KeyResult result;
-  private final RelatedOperations hints;
+  private PairProof() {}
 
   /**
-   * Creates the proof for a history that is not linearizable.
+   * The proof; empty if two facts do not suffice.
    *
-   * @param result for the history up to its first illegal moment; without conflicting facts
-   * @param hints what the whole history suggests
+   * @param facts of the history up to its first illegal moment; without a conflict
+   * @param whole the whole history in the order of the calls, for hints
    */
-  PairProof(KeyResult result, RelatedOperations hints) {
-    this.result = result;
-    this.hints = hints;
-  }
-
-  /** The finding; empty if two facts do not suffice. */
-  Optional<KeyViolation> finding() {
+  static Optional<Proof> of(VersionFacts facts, List<KeyOperation> whole) {
     KeyOperation reader = null;
-    CreatedBy creator = null;
-    boolean neverCreated = false;
-    // The constraints are sorted by version, and a lower bound for one version also holds for all
-    // later versions.
-    for (TimeConstraint constraint : result.constraints()) {
-      switch (constraint) {
-        case NotBefore(_, KeyOperation other) -> reader = laterCalled(reader, other);
-        case CreatedBy other ->
-            creator =
-                creator == null || other.firstPut().call() > creator.firstPut().call()
-                    ? other
-                    : creator;
-        case NeverCreated _ -> neverCreated = true;
-        case NotAfter(int version, KeyOperation evidence) -> {
-          if (reader != null && reader.call() > evidence.end()) {
-            return Optional.of(goneAgain(evidence, reader));
-          }
-          MissingCreator missing = new MissingCreator(result.facts(), hints);
-          if (creator != null && creator.firstPut().call() > evidence.end()) {
-            return Optional.of(missing.calledTooLate(evidence, creator));
-          }
-          if (neverCreated) {
-            return Optional.of(missing.notCalled(evidence, version));
-          }
-        }
-        case OtherVersionDuring _ -> {}
+    KeyOperation creator = null;
+    // A lower bound for one version also holds for all later versions.
+    for (Version version : facts.versions()) {
+      reader = KeyOperation.calledLater(reader, version.reader);
+      creator = KeyOperation.calledLater(creator, version.firstPut);
+      KeyOperation evidence = version.evidence;
+      if (evidence == null) {
+        continue;
+      }
+      if (reader != null && reader.call() > evidence.end()) {
+        return Optional.of(goneAgain(evidence, reader, whole));
+      }
+      if (creator != null && creator.call() > evidence.end()) {
+        Version created = facts.versions().get((int) creator.version());
+        return Optional.of(new MissingCreator(created, facts).calledTooLate(evidence, creator));
+      }
+      if (version.firstPut == null) {
+        return Optional.of(new MissingCreator(version, facts).notCalled(evidence, whole));
       }
     }
     return Optional.empty();
   }
 
-  private static KeyOperation laterCalled(@Nullable KeyOperation some, KeyOperation other) {
-    return some == null || other.call() > some.call() ? other : some;
-  }
-
   /** A version existed, and then was not found. */
-  private KeyViolation goneAgain(KeyOperation evidence, KeyOperation reader) {
-    Optional<KeyOperation> instead =
-        evidence.kind() == Kind.PUT_STORED ? hints.storedInstead(evidence) : Optional.empty();
-    Optional<KeyOperation> again = hints.foundAfter(reader.end(), evidence.provenVersion());
-    List<KeyOperation> operations = new ArrayList<>(List.of(evidence, reader));
-    instead.or(() -> again).ifPresent(operations::add);
-    HistoryFormatter wording = KeyViolation.wordingAbout(operations);
-    List<String> why = new ArrayList<>();
-    why.add(
-        "%s, but at %s %s"
-            .formatted(
-                found(wording, reader), wording.end(evidence.operation()), evidence.proof()));
-    if (instead.isPresent()) {
-      why.add("another Put with version %d was acknowledged too".formatted(evidence.version()));
-    } else if (again.isPresent()) {
-      why.add(
-          "version %d was not lost: a later Get shows that".formatted(evidence.provenVersion()));
-    } else if (hints.anyGetAfter(reader.end())) {
-      why.add(
-          "no later Get found version %d: perhaps it was lost".formatted(evidence.provenVersion()));
+  private static Proof goneAgain(
+      KeyOperation evidence, KeyOperation reader, List<KeyOperation> whole) {
+    long version = evidence.provenVersion();
+    KeyOperation instead =
+        whole.stream()
+            .filter(put -> evidence.kind() == Kind.PUT_STORED && put.kind() == Kind.PUT_STORED)
+            .filter(put -> put.version() == evidence.version() && put.id() != evidence.id())
+            .findFirst()
+            .orElse(null);
+    List<KeyOperation> laterGets =
+        whole.stream()
+            .filter(get -> get.kind() == Kind.GET_FOUND || get.kind() == Kind.GET_NO_KEY)
+            .filter(get -> get.call() > reader.end())
+            .toList();
+    KeyOperation again =
+        laterGets.stream().filter(get -> get.version() >= version).findFirst().orElse(null);
+    Proof proof =
+        new Proof(
+            kind(evidence, reader, instead), evidence, reader, instead != null ? instead : again);
+    proof.lines.add(
+        "%s, but at %s %s".formatted(found(proof, reader), proof.end(evidence), evidence.proof()));
+    if (instead != null) {
+      proof.lines.add(
+          "another Put with version %d was acknowledged too".formatted(evidence.version()));
+    } else if (again != null) {
+      proof.lines.add("version %d was not lost: a later Get shows that".formatted(version));
+    } else if (!laterGets.isEmpty()) {
+      proof.lines.add("no later Get found version %d: perhaps it was lost".formatted(version));
     }
-    return KeyViolation.of(formOfGoneAgain(evidence, reader, instead), why, operations, wording);
+    return proof.withOperations();
   }
 
-  private static KeyViolationKind formOfGoneAgain(
-      KeyOperation evidence, KeyOperation reader, Optional<KeyOperation> instead) {
+  private static KeyViolationKind kind(
+      KeyOperation evidence, KeyOperation reader, @Nullable KeyOperation instead) {
     if (reader.kind() != Kind.GET_FOUND) {
       return KeyViolationKind.NO_KEY_AFTER_CREATION;
     }
     return switch (evidence.kind()) {
       case GET_FOUND -> KeyViolationKind.VERSION_WENT_BACKWARDS;
       case PUT_STORED ->
-          instead.isPresent() ? KeyViolationKind.LOST_UPDATE : KeyViolationKind.STALE_READ;
+          instead != null ? KeyViolationKind.LOST_UPDATE : KeyViolationKind.STALE_READ;
       default -> KeyViolationKind.STALE_READ_OR_SPURIOUS_ERR_VERSION;
     };
   }
 
-  private static String found(HistoryFormatter wording, KeyOperation reader) {
-    String call = wording.call(reader.operation());
+  private static String found(Proof proof, KeyOperation reader) {
+    String call = proof.call(reader);
     return switch (reader.kind()) {
       case GET_FOUND -> "a Get called at %s returned version %d".formatted(call, reader.version());
       case GET_NO_KEY -> "a Get called at %s returned ErrNoKey".formatted(call);

@@ -4,8 +4,9 @@
  *
  * <p>Read first: {@link labkit.checker.History} (what was observed), {@link
  * labkit.checker.KvChecker} with its {@link labkit.checker.CheckResult}, {@link
- * labkit.checker.CreationTimes} (decides), {@link labkit.checker.KeyExplainer} (explains), {@link
- * labkit.checker.HistoryFile}. Called when a key/value test ends, and by {@code make check}.
+ * labkit.checker.VersionFacts} and {@link labkit.checker.CreationTimes} (decide), {@link
+ * labkit.checker.KeyExplainer} (explains), {@link labkit.checker.HistoryFile}. Called when a
+ * key/value test ends, and by {@code make check}.
  */
 @NullMarked
 package labkit.checker;

@@ -6,11 +6,7 @@ import java.util.SplittableRandom;
 import java.util.TreeSet;
 import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
-import labkit.checker.TimeConstraint.CreatedBy;
-import labkit.checker.TimeConstraint.NeverCreated;
-import labkit.checker.TimeConstraint.NotAfter;
-import labkit.checker.TimeConstraint.NotBefore;
-import labkit.checker.TimeConstraint.OtherVersionDuring;
+import labkit.checker.CreationTimes.Contradiction;
 
 /** Compares the checker with {@link BruteForce} on random histories, correct and wrong ones. */
 final class CheckerSoak {
@@ -88,9 +84,10 @@ final class CheckerSoak {
       throw wrong("the checker explains badly: " + fault, history);
     }
     List<KeyOperation> operations = history.stream().map(KeyOperation::of).toList();
-    KeyResult result = KeyResult.of(operations);
-    if (result.times().isPresent() && !isProof(result.times().get().contradiction())) {
-      throw wrong("no proof: " + result.times().get().contradiction(), history);
+    VersionFacts facts = new VersionFacts(operations);
+    Optional<Contradiction> chain = CreationTimes.contradiction(facts.versions());
+    if (facts.conflict().isEmpty() && !isProof(chain.orElseThrow())) {
+      throw wrong("no proof: " + chain, history);
     }
     long moment = new KeyExplainer("k", operations).firstIllegalMoment();
     if (BruteForce.isLinearizable(upTo(moment, history))
@@ -100,34 +97,17 @@ final class CheckerSoak {
   }
 
   /** Whether each step follows from the one before it, and the last one contradicts that. */
-  private static boolean isProof(List<TimeConstraint> steps) {
-    int version = steps.getFirst().version();
-    long existsBy = Operation.NEVER;
-    for (TimeConstraint step : steps) {
-      if (step.version() > version) {
+  private static boolean isProof(Contradiction chain) {
+    int version = chain.proven().number;
+    long existsBy = chain.proven().latest();
+    for (KeyOperation put : chain.refused()) {
+      if (put.call() <= existsBy || put.version() != version) {
         return false;
       }
-      switch (step) {
-        case NotAfter(_, KeyOperation evidence) -> existsBy = evidence.end();
-        case OtherVersionDuring(_, KeyOperation put) -> {
-          if (put.call() <= existsBy || step.version() != version) {
-            return false;
-          }
-          version++;
-          existsBy = put.end();
-        }
-        case NotBefore(_, KeyOperation reader) -> {
-          return reader.call() > existsBy;
-        }
-        case CreatedBy(_, KeyOperation firstPut) -> {
-          return firstPut.call() > existsBy;
-        }
-        case NeverCreated _ -> {
-          return existsBy < Operation.NEVER;
-        }
-      }
+      version++;
+      existsBy = put.end();
     }
-    return false;
+    return chain.denied().number <= version && chain.denied().earliest() > existsBy;
   }
 
   /** The history as it was known at a moment. */

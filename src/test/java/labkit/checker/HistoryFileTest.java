@@ -8,6 +8,7 @@ import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Optional;
 import labkit.checker.KvInput.Get;
 import labkit.checker.KvInput.Put;
 import labkit.checker.KvOutput.Found;
@@ -29,7 +30,7 @@ class HistoryFileTest {
   @TempDir private Path folder;
 
   @Test
-  void writesWhatItReads() throws IOException {
+  void readsWhatItWritesEvenOddTextsAndVersions() throws IOException {
     History<KvInput, KvOutput> history = new History<>();
     history.call(1, new Get("k")).returned(new NoKey());
     var slow = history.call(2, new Put("k", "a \"quoted\"\nline, \u00fc", 0));
@@ -38,6 +39,8 @@ class HistoryFileTest {
     history.call(1, new Put("k", "c", 1)).returned(new Maybe());
     history.call(1, new Get("k")).returned(new Found("c", 2));
     history.call(4, new Get("never answered"));
+    history.call(-1, new Put("\ud83d\ude00", "\u2028", Long.MAX_VALUE));
+    history.call(2, new Get("")).returned(new Found("\u0000", -3));
 
     Path file = folder.resolve("a folder/history.jsonl");
     HistoryFile.write(file, history.operations());
@@ -50,15 +53,9 @@ class HistoryFileTest {
     Path file =
         file("", "{\"seq\":2,\"t\":0.6,\"ev\":\"return\",\"op\":7,\"err\":\"ErrNoKey\"}", CALL);
 
+    var answer = new Operation.Return<KvOutput>(new NoKey(), 2, 0.6);
     assertThat(HistoryFile.read(file))
-        .singleElement()
-        .satisfies(operation -> {
-          assertThat(operation.id()).isEqualTo(7);
-          assertThat(operation.client()).isEqualTo(3);
-          assertThat(operation.input()).isEqualTo(new Get("k"));
-          assertThat(operation.output()).contains(new NoKey());
-          assertThat(operation.callSeconds()).isEqualTo(0.5);
-        });
+        .containsExactly(new Operation<>(7, 3, new Get("k"), 1, 0.5, Optional.of(answer)));
   }
 
   @ParameterizedTest
@@ -102,18 +99,6 @@ class HistoryFileTest {
     Path file = file(CALL, secondLine);
 
     assertThatThrownBy(() -> HistoryFile.read(file)).hasMessage("line 2: " + problem);
-  }
-
-  @Test
-  void oddTextsAndVersionsSurvive() throws IOException {
-    History<KvInput, KvOutput> history = new History<>();
-    history.call(-1, new Put("\ud83d\ude00", "\u2028", Long.MAX_VALUE));
-    history.call(2, new Get("")).returned(new Found("\u0000", -3));
-
-    Path file = folder.resolve("odd.jsonl");
-    HistoryFile.write(file, history.operations());
-
-    assertThat(HistoryFile.read(file)).isEqualTo(history.operations());
   }
 
   @Test

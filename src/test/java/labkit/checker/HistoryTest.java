@@ -3,21 +3,21 @@ package labkit.checker;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
-import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
-import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 class HistoryTest {
 
+  private final AtomicLong nanos = new AtomicLong(5_000_000_000L);
+  private final History<String, String> history = new History<>(nanos::get, nanos.get());
+
   @Test
   void stampsCallsAndReturnsInTheOrderInWhichTheyHappen() {
-    History<String, String> history = new History<>();
     var first = history.call(1, "a");
     var second = history.call(2, "b");
     second.returned("B");
@@ -34,7 +34,6 @@ class HistoryTest {
 
   @Test
   void keepsACallWithoutReturnAsPending() {
-    History<String, String> history = new History<>();
     history.call(1, "a");
 
     Operation<String, String> operation = history.operations().getFirst();
@@ -46,8 +45,6 @@ class HistoryTest {
 
   @Test
   void countsSecondsFromItsBeginning() {
-    AtomicLong nanos = new AtomicLong(5_000_000_000L);
-    History<String, String> history = new History<>(nanos::get);
     nanos.addAndGet(1_250_000_000L);
     var call = history.call(1, "a");
     nanos.addAndGet(500_000_000L);
@@ -61,7 +58,6 @@ class HistoryTest {
 
   @Test
   void aSnapshotDoesNotChange() {
-    History<String, String> history = new History<>();
     var call = history.call(1, "a");
     List<Operation<String, String>> before = history.operations();
     call.returned("A");
@@ -69,12 +65,11 @@ class HistoryTest {
 
     assertThat(before).hasSize(1);
     assertThat(before.getFirst().isPending()).isTrue();
-    assertThat(history.size()).isEqualTo(2);
+    assertThat(history.operations()).hasSize(2);
   }
 
   @Test
   void refusesASecondReturn() {
-    History<String, String> history = new History<>();
     var call = history.call(7, "a");
     call.returned("A");
 
@@ -84,30 +79,23 @@ class HistoryTest {
   }
 
   @Test
-  void givesEveryEventOfManyThreadsAStampOfItsOwn() throws InterruptedException {
-    History<Integer, Integer> history = new History<>();
+  void givesEveryEventOfManyThreadsAStampOfItsOwn() {
     int clients = 8;
     int calls = 500;
-    CountDownLatch done = new CountDownLatch(clients);
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int client = 0; client < clients; client++) {
         int me = client;
         threads.execute(() -> {
           for (int i = 0; i < calls; i++) {
-            history.call(me, i).returned(i);
+            history.call(me, "a").returned("A");
           }
-          done.countDown();
         });
       }
-      done.await();
     }
 
-    Set<Long> stamps = new HashSet<>();
-    for (Operation<Integer, Integer> operation : history.operations()) {
-      stamps.add(operation.call());
-      stamps.add(operation.end());
-      assertThat(operation.end()).isGreaterThan(operation.call());
-    }
+    assertThat(history.operations()).allMatch(it -> it.end() > it.call());
+    var stamps =
+        history.operations().stream().flatMap(it -> Stream.of(it.call(), it.end())).distinct();
     assertThat(stamps).hasSize(2 * clients * calls);
   }
 
@@ -121,7 +109,6 @@ class HistoryTest {
 
   @Test
   void refusesAnAnswerThatIsNothing() {
-    History<String, String> history = new History<>();
     var call = history.call(1, "a");
 
     assertThatThrownBy(() -> call.returned(nothing()))

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.SplittableRandom;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import labkit.checker.KvInput.Get;
@@ -133,21 +134,13 @@ class KvCheckerTest {
 
   @Test
   void timesThatWouldLookTheSameGetMoreDecimals() {
-    List<Operation<KvInput, KvOutput>> fast =
-        KvHistory.of("1 0-1 put a 0 OK; 1 2-3 put b 1 OK; 2 4-5 get a 1").stream()
-            .map(it ->
-                new Operation<>(
-                    it.id(),
-                    it.client(),
-                    it.input(),
-                    it.call(),
-                    it.call() / 1e6,
-                    it.returned()
-                        .map(end ->
-                            new Operation.Return<>(end.output(), end.stamp(), end.stamp() / 1e6))))
-            .toList();
+    AtomicLong nanos = new AtomicLong();
+    History<KvInput, KvOutput> fast = new History<>(() -> nanos.getAndAdd(1000), 0);
+    fast.call(1, new Put("k", "a", 0)).returned(new Stored());
+    fast.call(1, new Put("k", "b", 1)).returned(new Stored());
+    fast.call(2, new Get("k")).returned(new KvOutput.Found("a", 1));
 
-    assertThat(((CheckResult.Illegal) checker.check(fast)).explanation())
+    assertThat(((CheckResult.Illegal) checker.check(fast.operations())).explanation())
         .contains("  client 1  0.000002 .. 0.000003 s  Put(\"b\", version 1) -> OK");
   }
 
