@@ -11,11 +11,8 @@ function drawBars(messages) {
   if (messages.length === 0) return;
   const { from, to, sentMicros, lane } = data.messages;
   const size = Math.ceil((view.width - GUTTER) / BAR) + 1;
-  const counts = new Map(
-    lanes
-      .filter((each) => each.kind === 'server' && each.height > 0)
-      .map((each) => [each, { all: new Uint32Array(size), lost: new Uint32Array(size) }]),
-  );
+  const empty = () => ({ all: new Uint32Array(size), lost: new Uint32Array(size) });
+  const counts = new Map(visibleLanes('server').map((each) => [each, empty()]));
   for (const i of messages) {
     if (sentMicros[i] < view.fromMicros) continue;
     const place = Math.floor((xOf(sentMicros[i]) - GUTTER) / BAR);

@@ -14,7 +14,7 @@ function seek() {
   const text = element('find').value;
   if (text === sought) return;
   sought = text;
-  enter(0);
+  enter(panes[0]);
   hits = search(text);
   hit = -1;
   picture = undefined;
@@ -22,9 +22,13 @@ function seek() {
   redraw();
 }
 
+/** The next or previous place in a ring; from -1, the first or the last one. */
+const following = (place, by, { length }) =>
+  place < 0 && by < 0 ? length - 1 : (place + by + length) % length;
+
 function goToHit(by) {
   if (hits.length === 0) return;
-  hit = hit < 0 ? (by > 0 ? 0 : hits.length - 1) : (hit + by + hits.length) % hits.length;
+  hit = following(hit, by, hits);
   sayHits();
   goTo(hits[hit]);
 }
@@ -36,11 +40,9 @@ function sayHits() {
 }
 
 function goToError(by) {
-  if (errors.length === 0) return;
+  const { errors } = pane;
   const now = errors.findIndex((error) => isSame(error, selected));
-  const next =
-    now < 0 ? (by > 0 ? 0 : errors.length - 1) : (now + by + errors.length) % errors.length;
-  goTo(errors[next]);
+  if (errors.length > 0) goTo(errors[following(now, by, errors)]);
 }
 
 function goToNeighbour(by) {
@@ -53,22 +55,15 @@ function goToNeighbour(by) {
 /** Goes to the next lane, at the time of the selected item. */
 function goToLane(by) {
   const all = lanes.filter((lane) => lane.height > 0 && mainItems(lane).length > 0);
-  const now = selected
-    ? all.indexOf(TYPES[selected.type].lane(selected))
-    : by > 0
-      ? -1
-      : all.length;
-  const lane = all[now + by];
+  const outside = by > 0 ? -1 : all.length;
+  const lane = all[(selected ? all.indexOf(TYPES[selected.type].lane(selected)) : outside) + by];
   if (!lane) return;
   const items = mainItems(lane);
   const micros = selected
     ? Math.max(spanOf(selected).fromMicros, view.fromMicros)
     : (view.fromMicros + view.toMicros) / 2;
-  goTo(
-    items[
-      Math.max(0, firstAtLeast(items.length, (i) => spanOf(items[i]).fromMicros, micros + 1) - 1)
-    ],
-  );
+  const later = firstAtLeast(items.length, (i) => spanOf(items[i]).fromMicros, micros + 1);
+  goTo(items[Math.max(0, later - 1)]);
 }
 
 function goToMessage() {
@@ -111,20 +106,12 @@ function fillDetails(one) {
   const type = TYPES[one.type];
   element('title').textContent = type.title(one);
   element('said').textContent = type.title(one);
-  element('facts').replaceChildren(
-    ...type
-      .facts(one)
-      .flatMap(([name, value]) =>
-        value === '' ? [] : [withText('dt', name), withText('dd', value)],
-      ),
-  );
-  element('texts').replaceChildren(
-    ...type
-      .texts(one)
-      .flatMap(([name, value]) =>
-        value === '' ? [] : [withText('h3', name), withText('pre', value)],
-      ),
-  );
+  const tagged = (pairs, nameTag, valueTag) =>
+    pairs
+      .filter(([, value]) => value !== '')
+      .flatMap(([name, value]) => [withText(nameTag, name), withText(valueTag, value)]);
+  element('facts').replaceChildren(...tagged(type.facts(one), 'dt', 'dd'));
+  element('texts').replaceChildren(...tagged(type.texts(one), 'h3', 'pre'));
 }
 
 function withText(tag, text) {
@@ -165,15 +152,9 @@ const KEYS = {
 
 function onKey(event) {
   const isText = event.target.matches('input:not([type="checkbox"]), select, textarea, pre');
-  if (
-    isText ||
-    event.ctrlKey ||
-    event.metaKey ||
-    event.altKey ||
-    document.querySelector('dialog[open]')
-  )
+  const isShortcut = event.ctrlKey || event.metaKey || event.altKey;
+  if (isText || isShortcut || document.querySelector('dialog[open]') || !(event.key in KEYS))
     return;
-  if (!(event.key in KEYS)) return;
   event.preventDefault();
   KEYS[event.key]();
 }
@@ -278,8 +259,8 @@ function showTip() {
   element('lanes').style.cursor = one ? 'pointer' : pointer.y < AXIS ? 'col-resize' : 'grab';
   if (!one) return;
   box.textContent = tip(one);
-  const top = pointer.y + panes[current].top + element('lanes').offsetTop;
-  const isLow = pointer.y + panes[current].top > view.whole / 2;
+  const top = pointer.y + pane.top + element('lanes').offsetTop;
+  const isLow = pointer.y + pane.top > view.whole / 2;
   box.style.left = Math.max(0, Math.min(pointer.x + 12, view.width - box.offsetWidth - 4)) + 'px';
   box.style.top = (isLow ? top - box.offsetHeight - 10 : top + 16) + 'px';
 }

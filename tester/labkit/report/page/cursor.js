@@ -4,16 +4,8 @@ const SIDE = 236; // pixels
 const NARROW = 900; // a window of this width has no room for the panel
 
 let cursorMicros = 0;
-/** The sorted times of all events, by server; -1 stands for all servers. */
-let eventMicros = new Map();
 
 const sideWidth = (width) => (width > NARROW && data.servers.length > 0 ? SIDE : 0);
-
-function startCursor() {
-  const { wrongMicros, toMicros } = data.focus;
-  cursorMicros = wrongMicros >= 0 ? wrongMicros : Math.min(toMicros, data.endMicros);
-  eventMicros = new Map();
-}
 
 function setCursor(micros) {
   cursorMicros = Math.max(0, Math.min(data.endMicros, micros));
@@ -26,8 +18,8 @@ function setCursor(micros) {
 function stepCursor(by, ofOne) {
   const lane = ofOne && selected ? TYPES[selected.type].lane(selected) : null;
   const number = lane?.kind === 'server' ? lane.number : -1;
-  if (!eventMicros.has(number)) eventMicros.set(number, eventMicrosOf(number));
-  const micros = eventMicros.get(number);
+  if (!pane.eventMicros.has(number)) pane.eventMicros.set(number, eventMicrosOf(number));
+  const micros = pane.eventMicros.get(number);
   const place =
     by > 0
       ? firstAtLeast(micros.length, (i) => micros[i], cursorMicros + 1)
@@ -45,7 +37,7 @@ function eventMicrosOf(number) {
   const micros = [];
   for (const { number: server, roles, commit, applied, known } of data.servers) {
     if (!isIt(server)) continue;
-    for (const list of [roles, commit, applied, known ?? []])
+    for (const list of [roles, commit, applied, known])
       for (const { atMicros } of list) micros.push(atMicros);
   }
   for (const { atMicros, server } of data.marks) if (isIt(server)) micros.push(atMicros);
@@ -57,63 +49,44 @@ function eventMicrosOf(number) {
   return [...new Set(micros)].sort((a, b) => a - b);
 }
 
-/** The state of a server at a time. Unknown values are empty. */
-function stateAt(lane, micros) {
-  const then = (list) => {
-    const one = list[lastBegun(list, micros)];
-    return one && one.atMicros <= micros ? one : null;
-  };
-  const role = then(lane.roles);
+/** The state of a server at the cursor, mostly in words. Unknown values are empty. */
+function stateOf(lane) {
+  const role = begunAt(lane.phases, cursorMicros);
+  const { commit = '', applied = '' } = begunAt(lane.progress, cursorMicros) ?? {};
+  const { vote = '', log = '', match = '', snapshot } = begunAt(lane.known, cursorMicros) ?? {};
+  const covered = snapshot ? 'snapshot to ' + snapshot : '';
   return {
-    role,
-    ...(then(lane.progress) ?? { commit: '', applied: '' }),
-    ...(then(lane.known) ?? { vote: '', log: '', match: '' }),
+    commit,
+    applied,
+    log,
+    match,
+    covered,
+    role: role ? roleText(role) + (vote === '' ? '' : ', voted ' + vote) : '',
+    logText: withoutEmpty([covered, log === '' ? '' : 'log ' + log]).join(', '),
+    matchText: match === '' ? '' : 'match ' + match,
   };
 }
-
-/** What the server has saved as a snapshot, and the entries of its log: empty if unknown. */
-function logText({ snapshot, log }) {
-  const parts = [snapshot ? 'snapshot to ' + snapshot : '', log === '' ? '' : 'log ' + log];
-  return parts.filter((part) => part !== '').join(', ');
-}
-
-const serverLanes = () => lanes.filter((lane) => lane.kind === 'server');
 
 function statesInWords() {
-  return [
-    'At ' + at(cursorMicros, 1),
-    ...serverLanes().map((lane) => `${lane.name}: ${stateLines(lane).join(', ')}`),
-  ].join('\n');
-}
-
-function stateLines(lane) {
-  const state = stateAt(lane, cursorMicros);
-  const { role, commit, applied, vote, match } = state;
-  if (role === null) return [];
-  return [
-    roleText(role, Infinity) + (vote === '' ? '' : ', voted ' + vote),
-    logText(state),
-    commit === '' ? '' : `committed ${commit}, applied ${applied}`,
-    match === '' ? '' : 'match ' + match,
-  ].filter((line) => line !== '');
+  const lines = lanesOf('server').map((lane) => {
+    const { role, commit, applied, logText, matchText } = stateOf(lane);
+    const indices = commit === '' ? '' : `committed ${commit}, applied ${applied}`;
+    const parts = role === '' ? [] : [role, logText, indices, matchText];
+    return `${lane.name}: ${withoutEmpty(parts).join(', ')}`;
+  });
+  return ['At ' + at(cursorMicros, 1), ...lines].join('\n');
 }
 
 // ---- Drawing
 
 function drawCursor() {
   const x = xOf(cursorMicros);
-  if (x >= GUTTER && x <= view.width) {
+  if (isInPlot(x)) {
     pen.setLineDash([6, 2]);
     line(colours.hit, x, AXIS, x, view.bottom);
     pen.setLineDash([]);
-    writeLabel(
-      at(cursorMicros, 1),
-      Math.min(x, view.width - 78),
-      AXIS / 2,
-      90,
-      colours.paper,
-      colours.hit,
-    );
+    const left = Math.min(x, view.width - 78);
+    writeLabel(at(cursorMicros, 1), left, AXIS / 2, 90, colours.paper, colours.hit);
   }
   if (sideWidth(view.full) > 0) drawSide();
 }
@@ -123,22 +96,20 @@ function drawSide() {
   fillBox(colours.paper, view.width, 0, view.full, view.height);
   line(colours.edge, view.width + 0.5, 0, view.width + 0.5, view.bottom);
   write('At ' + at(cursorMicros, 1), left, AXIS / 2, SIDE - 12, colours.hit, BOLD);
-  const all = serverLanes().filter((lane) => lane.height > 0);
+  const all = visibleLanes('server');
   const range = indexRange(all);
   for (const lane of all) drawState(lane, left, range);
-  const texts = { shard: phaseText, group: groupText };
-  for (const lane of lanes.filter(({ kind, height }) => kind in texts && height > 0)) {
-    const phase = lane.phases[lastBegun(lane.phases, cursorMicros)];
-    const isThere = lane.kind !== 'group' || existsAt(lane, cursorMicros);
-    const isKnown = isThere && phase !== undefined && phase.atMicros <= cursorMicros;
-    const text = isKnown ? `${lane.name}: ${texts[lane.kind](phase)}` : '';
-    write(text, left, lane.y + 8, SIDE - 12, colours.ink);
+  for (const lane of [...visibleLanes('shard'), ...visibleLanes('group')]) {
+    const phase = begunAt(lane.phases, cursorMicros);
+    if (phase && (lane.kind === 'shard' || existsIn(lane, cursorMicros, cursorMicros))) {
+      write(phaseTitle(lane, phase), left, lane.y + 8, SIDE - 12, colours.ink);
+    }
   }
 }
 
 /** The range of indices in all logs at the cursor, limited to what can be seen. */
 function indexRange(all) {
-  const runs = all.flatMap((lane) => logRuns(stateAt(lane, cursorMicros).log));
+  const runs = all.flatMap((lane) => logRuns(stateOf(lane).log));
   const last = Math.max(1, ...runs.map((run) => run.to));
   return { first: Math.max(Math.min(last, ...runs.map((run) => run.from)), last - 150), last };
 }
@@ -153,39 +124,35 @@ function logRuns(log) {
 }
 
 /** The indices in as many words as fit. */
-function indicesText({ commit, applied, snapshot }, room) {
-  const covered = snapshot ? 'snapshot to ' + snapshot : '';
+function indicesText({ commit, applied }, covered, room) {
   if (commit === '') return covered;
   const end = covered === '' ? '' : ', ' + covered;
   const texts = [
     `committed ${commit}, applied ${applied}${end}`,
     `c ${commit}, a ${applied}${end}`,
   ];
-  pen.font = FONT;
-  return texts.find((text) => pen.measureText(text).width <= room) ?? texts[1];
+  return firstFitting(texts, room) ?? texts[1];
 }
 
 function drawState(lane, left, range) {
-  const state = stateAt(lane, cursorMicros);
-  const { role, vote, log, match } = state;
-  if (role === null) return;
+  const state = stateOf(lane);
+  const { role, log, match, covered, logText, matchText } = state;
+  if (role === '') return;
   const room = SIDE - 16;
   const rows = Math.max(1, Math.floor(lane.height / 14));
-  const first = roleText(role, Infinity) + (vote === '' ? '' : ', voted ' + vote);
-  const last = [match === '' ? '' : 'match ' + match, logText(state)].filter((text) => text !== '');
+  const last = withoutEmpty([matchText, logText]);
   // If there is no room for the text of the log, the snapshot is shown with the other indices.
-  const isLogWritten = rows >= 3 + last.length;
-  const indices = indicesText(isLogWritten ? { ...state, snapshot: null } : state, room);
+  const indices = indicesText(state, rows >= 3 + last.length ? '' : covered, room);
   const parts = [
-    (y) => write(first, left, y, room, colours.ink, BOLD),
+    (y) => write(role, left, y, room, colours.ink, BOLD),
     (y) => write(indices, left, y, room, colours.ink),
     (y) => drawLog(log, left, y, room, range),
     ...last.map((text) => (y) => write(text, left, y, room, colours.faint)),
   ];
-  const inOneLine = [first, indices].filter((text) => text !== '').join(', ');
+  const inOneLine = withoutEmpty([role, indices]).join(', ');
   if (rows === 1) parts[0] = (y) => write(inOneLine, left, y, room, colours.ink);
   parts.slice(0, rows).forEach((part, row) => part(lane.y + 8 + row * 13));
-  drawn.states.push([first, indices, log, match].filter((text) => text !== '').join('; '));
+  drawn.states.push(withoutEmpty([role, indices, log, match]).join('; '));
 }
 
 /** Draws a log in the colours of its terms. An index has the same x position for all servers. */
@@ -197,9 +164,7 @@ function drawLog(log, left, y, room, { first, last }) {
     const x2 = left + (to - first + 1) * width;
     fillBox(term === '?' ? colours.edge : colours['term-' + (term % 5)], x1, y - 5, x2 - 1, y + 6);
     const indices = from === to ? to : `${from}-${to}`;
-    const texts = [`${indices} t${term}`, `t${term}`];
-    pen.font = FONT;
-    const text = texts.find((each) => pen.measureText(each).width <= x2 - x1 - 3);
+    const text = firstFitting([`${indices} t${term}`, `t${term}`], x2 - x1 - 3);
     if (text !== undefined) write(text, x1 + 2, y + 1, x2 - x1, colours['on-result']);
   }
 }

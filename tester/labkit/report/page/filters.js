@@ -36,7 +36,7 @@ function startFilters() {
 
 /** Whether what was wrong is about a server of this group, and not about its shards. */
 const isServerNamed = (group) =>
-  errorMarks.some((i) => {
+  pane.errorMarks.some((i) => {
     const { server, text } = data.marks[i];
     return groupOf(server) === group && /\bS\d+\b/.test(text) && !/\bshard \d/.test(text);
   });
@@ -55,7 +55,7 @@ const isOperationShown = (operation) => shown.key === '' || operation.key === sh
 
 function isMessageShown(i) {
   const { messages } = data;
-  if (focusedMessages.has(i)) return isOfShownOperation(i) && hasLanes(i);
+  if (pane.focusedMessages.has(i)) return isOfShownOperation(i) && hasLanes(i);
   return (
     shown.kinds[messages.kind[i]] &&
     (shown.heartbeats || messages.empty[i] === 0) &&

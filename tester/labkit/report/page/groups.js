@@ -11,16 +11,16 @@ function laneOfServer(number) {
   return own && !isServerShown(number) ? (laneOf('group', groupOf(number)) ?? own) : own;
 }
 
-/** Whether a group exists at some time in view. The first one always does. */
-const isGroupInView = ({ lives }) =>
-  lives.length === 0 || lives.some((life) => isInView(life.fromMicros, life.toMicros));
+/** When a group exists. The first one always does. */
+function livesOf(group) {
+  const lives = data.groups.filter(({ number }) => number === group);
+  return lives.length > 0 ? lives : [{ fromMicros: -Infinity }];
+}
 
-const existsAt = ({ lives }, micros) =>
-  lives.length === 0 ||
-  lives.some((life) => life.fromMicros <= micros && micros <= (life.toMicros ?? Infinity));
+const existsIn = ({ lives }, fromMicros, toMicros) =>
+  lives.some((life) => life.fromMicros <= toMicros && (life.toMicros ?? Infinity) >= fromMicros);
 
-const isInView = (fromMicros, toMicros) =>
-  fromMicros <= view.toMicros && (toMicros ?? Infinity) >= view.fromMicros;
+const isGroupInView = (lane) => existsIn(lane, view.fromMicros, view.toMicros);
 
 /** What a group was from some time on: its leader and that one's term, and how many servers ran. */
 function groupPhases(servers) {
@@ -42,13 +42,9 @@ function groupPhases(servers) {
       running: running.length,
       size: servers.length,
     };
-    const last = phases.at(-1);
-    if (last?.atMicros === phase.atMicros) phases.pop();
-    const before = phases.at(-1);
-    const isNews =
-      !before ||
-      ['leader', 'term', 'running'].some((property) => before[property] !== phase[property]);
-    if (isNews) phases.push(phase);
+    if (phases.at(-1)?.atMicros === phase.atMicros) phases.pop();
+    const isNews = (property) => phases.at(-1)?.[property] !== phase[property];
+    if (['leader', 'term', 'running'].some(isNews)) phases.push(phase);
   }
   return phases;
 }
@@ -62,14 +58,11 @@ function groupText({ leader, term, running, size }) {
 function drawGroup(lane) {
   const { phases, lives } = lane;
   const [y1, y2] = [lane.y + 2, lane.y + lane.height - 2];
-  const spans = lives.length > 0 ? lives : [{ fromMicros: 0, toMicros: null }];
-  for (const life of spans) {
-    const endMicros = Math.min(life.toMicros ?? data.endMicros, data.endMicros);
+  for (const life of lives) {
     let lastX = GUTTER;
-    for (let i = lastBegun(phases, view.fromMicros); i < phases.length; i++) {
+    for (const i of lastingInView(phases)) {
       const fromMicros = Math.max(phases[i].atMicros, life.fromMicros);
-      const toMicros = Math.min(phases[i + 1]?.atMicros ?? endMicros, endMicros);
-      if (fromMicros > view.toMicros) break;
+      const toMicros = Math.min(phases[i].toMicros, life.toMicros ?? Infinity);
       const [x1, x2] = [Math.max(lastX, inPlot(xOf(fromMicros))), inPlot(xOf(toMicros))];
       if (x2 - x1 < 1) continue;
       drawGroupPhase(lane, i, { x1, y1, x2, y2 });
@@ -85,29 +78,25 @@ function drawGroupPhase(lane, i, { x1, y1, x2, y2 }) {
   if (name === 'down') fillBox(hatching('edge'), x1, y1, x2, y2);
   line(colours.paper, x1 + 0.5, y1, x1 + 0.5, y2);
   const text = groupText(phase);
-  pen.font = FONT;
-  if (y2 - y1 >= 9 && pen.measureText(text).width <= x2 - x1 - 8) {
+  if (y2 - y1 >= 9 && widthOf(text) <= x2 - x1 - 8) {
     if (name === 'down') fillBox(colours.down, x1 + 3, y1, x1 + 29, y2);
     write(text, x1 + 5, (y1 + y2) / 2, x2 - x1, colours['on-' + name]);
   }
-  boxes.push({ ...item('group', i, lane.number), x1, y1, x2, y2 });
+  drawn.boxes.push({ ...item('group', i, lane.number), x1, y1, x2, y2 });
 }
 
 /** Shows or hides the servers of a group. */
 function showGroup(group, isOn) {
-  for (const { number } of data.servers) if (groupOf(number) === group) showServer(number, isOn);
+  for (const { number } of serversOf(group)) showServer(number, isOn);
   const box = document.querySelector(`#servers input[data-group="${group}"]`);
   if (box) box.checked = isOn;
 }
 
-const isGroupOpen = (group) =>
-  data.servers.some(({ number }) => groupOf(number) === group && isServerShown(number));
+const isGroupOpen = (group) => serversOf(group).some(({ number }) => isServerShown(number));
 
 /** Shows or hides the servers of the group whose name is at this place. Returns whether it is one. */
 function clickName({ x, y }) {
-  const lane = lanes.find(
-    (each) => each.kind === 'group' && y >= each.y && y < each.y + each.height,
-  );
+  const lane = lanesOf('group').find((each) => y >= each.y && y < each.y + each.height);
   if (x >= GUTTER || !lane) return false;
   showGroup(lane.number, !isGroupOpen(lane.number));
   return true;

@@ -10,7 +10,31 @@ const isSame = (a, b) =>
 const partyName = ({ kind, number }) =>
   number === TESTER ? 'the test' : (kind === 'SERVER' ? 'S' : 'C') + number;
 
-const rolesOf = (server) => laneOf('server', server).roles;
+/** The items of a type for all elements of a list. */
+const itemsOf = (type, list, server) => list.map((_, i) => item(type, i, server));
+
+const inOrder = (items) => items.sort((a, b) => spanOf(a).fromMicros - spanOf(b).fromMicros);
+
+/** For each kind of lane that has phases: the type of their items, and how one is put into words. */
+const PHASES = {
+  server: { type: 'role', text: roleText },
+  shard: { type: 'shard', text: phaseText },
+  group: { type: 'group', text: groupText },
+};
+
+const phaseTitle = (lane, phase) => `${lane.name}: ${PHASES[lane.kind].text(phase)}`;
+
+const phaseOf = (one) => TYPES[one.type].lane(one).phases[one.index];
+
+/** The type of the phases in a kind of lane. */
+const phaseType = (kind) => ({
+  lane: ({ server }) => laneOf(kind, server),
+  span: (one) => ({ fromMicros: phaseOf(one).atMicros, toMicros: phaseOf(one).toMicros }),
+  title: (one) => phaseTitle(laneOf(kind, one.server), phaseOf(one)),
+  facts: (one) => timeFacts(spanOf(one)),
+  texts: () => [],
+  neighbours: ({ server }) => mainItems(laneOf(kind, server)),
+});
 
 // For each type of item: its time span, its lane, a title, facts as pairs of name and value, full
 // texts, and the items of the same type in its lane.
@@ -26,17 +50,11 @@ const TYPES = {
       return `${operation.lane.name}: ${operationLine(operation)}`;
     },
     facts: ({ index }) => operationFacts(data.operations[index]),
-    texts: ({ index }) => {
-      const { what, answer } = data.operations[index];
-      return [
-        ['Question', what],
-        ['Answer', answer],
-      ];
-    },
-    neighbours: ({ index }) =>
-      data.operations[index].lane.operations
-        .filter((i) => isOperationShown(data.operations[i]))
-        .map((i) => item('operation', i)),
+    texts: ({ index }) => [
+      ['Question', data.operations[index].what],
+      ['Answer', data.operations[index].answer],
+    ],
+    neighbours: ({ index }) => mainItems(data.operations[index].lane),
   },
   message: {
     lane: ({ index }) => data.messages.lane[data.messages.from[index]],
@@ -49,13 +67,10 @@ const TYPES = {
       return `${partyName(parties[from[index]])} to ${partyName(parties[to[index]])}: ${beginning(what[index], 300)}`;
     },
     facts: ({ index }) => messageFacts(index),
-    texts: ({ index }) => {
-      const { request, reply } = data.messages;
-      return [
-        ['Request', pretty(request[index])],
-        ['Reply', pretty(reply[index])],
-      ];
-    },
+    texts: ({ index }) => [
+      ['Request', pretty(data.messages.request[index])],
+      ['Reply', pretty(data.messages.reply[index])],
+    ],
     neighbours: (one) => messagesFrom(TYPES.message.lane(one)).map((i) => item('message', i)),
   },
   mark: {
@@ -91,7 +106,7 @@ const TYPES = {
       ];
     },
     texts: ({ index }) => inFull(data.checks[index]),
-    neighbours: () => data.checks.map((_, i) => item('check', i)),
+    neighbours: () => mainItems(lanes[0]),
   },
   band: {
     lane: () => lanes[0],
@@ -100,74 +115,30 @@ const TYPES = {
       toMicros: data.bands[index].toMicros ?? data.endMicros,
     }),
     title: ({ index }) => beginning(data.bands[index].text, 300),
-    facts: (one) => timeFacts(TYPES.band.span(one)),
+    facts: (one) => timeFacts(spanOf(one)),
     texts: () => [],
     neighbours: ({ index }) =>
-      data.bands.flatMap((band, i) =>
-        band.kind === data.bands[index].kind ? [item('band', i)] : [],
-      ),
+      itemsOf('band', data.bands).filter((_, i) => data.bands[i].kind === data.bands[index].kind),
   },
   role: {
-    lane: ({ server }) => laneOf('server', server),
-    span: ({ index, server }) => {
-      const roles = rolesOf(server);
-      return {
-        fromMicros: roles[index].atMicros,
-        toMicros: roles[index + 1]?.atMicros ?? data.endMicros,
-      };
-    },
-    title: ({ index, server }) => `S${server}: ${roleText(rolesOf(server)[index], Infinity)}`,
-    facts: (one) => {
-      const { term } = rolesOf(one.server)[one.index];
-      const span = TYPES.role.span(one);
-      return [
-        ['Term', term > 0 ? String(term) : 'not known'],
-        ...timeFacts(span),
-        ['After', heardBefore(one.server, span.fromMicros)],
-      ];
-    },
-    texts: () => [],
-    neighbours: ({ server }) => rolesOf(server).map((_, i) => item('role', i, server)),
+    ...phaseType('server'),
+    facts: (one) => [
+      ['Term', phaseOf(one).term > 0 ? String(phaseOf(one).term) : 'not known'],
+      ...timeFacts(spanOf(one)),
+      ['After', heardBefore(one.server, phaseOf(one).atMicros)],
+    ],
   },
-};
-
-TYPES.shard = {
-  lane: ({ server }) => laneOf('shard', server),
-  span: (one) => {
-    const { phases } = TYPES.shard.lane(one);
-    return {
-      fromMicros: phases[one.index].atMicros,
-      toMicros: phases[one.index + 1]?.atMicros ?? data.endMicros,
-    };
+  shard: {
+    ...phaseType('shard'),
+    texts: ({ index, server }) => [['Steps of moves', stepsIn(laneOf('shard', server), index)]],
   },
-  title: (one) => {
-    const lane = TYPES.shard.lane(one);
-    return `${lane.name}: ${phaseText(lane.phases[one.index])}`;
+  group: {
+    ...phaseType('group'),
+    facts: (one) => [
+      ...timeFacts(spanOf(one)),
+      ['Servers', 'click the name of the group at the left to see them'],
+    ],
   },
-  facts: (one) => timeFacts(TYPES.shard.span(one)),
-  texts: (one) => [['Steps of moves', stepsIn(TYPES.shard.lane(one), one.index)]],
-  neighbours: ({ server }) =>
-    laneOf('shard', server).phases.map((_, i) => item('shard', i, server)),
-};
-
-TYPES.group = {
-  lane: ({ server }) => laneOf('group', server),
-  span: ({ index, server }) => {
-    const { phases } = laneOf('group', server);
-    return {
-      fromMicros: phases[index].atMicros,
-      toMicros: phases[index + 1]?.atMicros ?? data.endMicros,
-    };
-  },
-  title: ({ index, server }) =>
-    `group ${server}: ${groupText(laneOf('group', server).phases[index])}`,
-  facts: (one) => [
-    ...timeFacts(TYPES.group.span(one)),
-    ['Servers', 'click the name of the group at the left to see them'],
-  ],
-  texts: () => [],
-  neighbours: ({ server }) =>
-    laneOf('group', server).phases.map((_, i) => item('group', i, server)),
 };
 
 /** What the title does not say: the end of a long text, and what else is known. */
@@ -200,19 +171,13 @@ function heardBefore(server, micros) {
 /** The shown messages that were sent from a lane. */
 function messagesFrom(lane) {
   const { from, lane: laneOfParty } = data.messages;
-  const found = [];
-  for (let i = 0; i < from.length; i++) {
-    if (laneOfParty[from[i]] === lane && isMessageShown(i)) found.push(i);
-  }
-  return found;
+  return placesOf(from, (party, i) => laneOfParty[party] === lane && isMessageShown(i));
 }
 
 /** The main items of a lane: steps, operations or roles. */
 function mainItems(lane) {
-  if (lane.kind === 'test') return data.checks.map((_, i) => item('check', i));
-  if (lane.kind === 'server') return lane.roles.map((_, i) => item('role', i, lane.number));
-  if (lane.kind === 'group') return lane.phases.map((_, i) => item('group', i, lane.number));
-  if (lane.kind === 'shard') return lane.phases.map((_, i) => item('shard', i, lane.number));
+  if (lane.kind === 'test') return itemsOf('check', data.checks);
+  if (lane.phases) return itemsOf(PHASES[lane.kind].type, lane.phases, lane.number);
   return lane.operations
     .filter((i) => isOperationShown(data.operations[i]))
     .map((i) => item('operation', i));
@@ -234,7 +199,7 @@ const timeFacts = ({ fromMicros, toMicros }) => [
 ];
 
 function operationFacts({ fromMicros, toMicros, key, result, client }) {
-  const hasReturned = toMicros !== undefined && toMicros !== null;
+  const hasReturned = toMicros !== undefined;
   return [
     ['Client', client === TESTER ? 'the test itself' : 'C' + client],
     ['Key', key],
@@ -275,20 +240,18 @@ function tip(one) {
     at(fromMicros, 10) +
       (toMicros > fromMicros ? ` to ${at(toMicros, 10)}, ${long(toMicros - fromMicros)}` : ''),
   );
-  return lines.filter((line) => line !== '').join('\n');
+  return withoutEmpty(lines).join('\n');
 }
 
 function indicesAt({ progress }, micros) {
-  const step = progress[lastBegun(progress, micros)];
-  return step && step.atMicros <= micros
-    ? `committed ${step.commit}, applied ${step.applied} then`
-    : '';
+  const step = begunAt(progress, micros);
+  return step ? `committed ${step.commit}, applied ${step.applied} then` : '';
 }
 
 // ---- What is under the pointer
 
 function itemAt(x, y) {
-  const box = boxes.findLast(
+  const box = drawn.boxes.findLast(
     (each) => x >= each.x1 - 1 && x <= each.x2 + 1 && y >= each.y1 && y <= each.y2,
   );
   // Arrows are thin and cross the bars of servers, so an arrow near the pointer comes first.
@@ -300,7 +263,7 @@ function itemAt(x, y) {
 
 function nearest(x, y, reach) {
   let best = null;
-  for (const segment of segments) {
+  for (const segment of drawn.segments) {
     const distance = distanceTo(segment, x, y);
     if (distance <= reach) {
       best = segment;
@@ -323,28 +286,15 @@ function distanceTo({ x1, y1, x2, y2 }, x, y) {
 function search(text) {
   if (text === '') return [];
   const wanted = new RegExp(text.replace(/[.*+?^${}()|[\]\\]/g, '\\$&'), 'i');
-  const found = [];
-  const seek = (type, count, ...texts) => {
-    for (let i = 0; i < count; i++) {
-      if (texts.some((textOf) => wanted.test(textOf(i)))) found.push(item(type, i));
-    }
-  };
-  const { operations, messages, marks, checks } = data;
-  seek(
-    'operation',
-    operations.length,
-    (i) => operations[i].what,
-    (i) => operations[i].answer,
-  );
-  seek(
-    'message',
-    messages.from.length,
-    (i) => messages.what[i],
-    (i) => messages.outcome[i],
-    (i) => messages.request[i],
-    (i) => messages.reply[i],
-  );
-  seek('mark', marks.length, (i) => marks[i].text);
-  seek('check', checks.length, (i) => checks[i].text);
-  return found.sort((a, b) => spanOf(a).fromMicros - spanOf(b).fromMicros);
+  const seek = (type, list, textsOf) =>
+    placesOf(list, (one, i) => textsOf(one, i).some((each) => wanted.test(each))).map((i) =>
+      item(type, i),
+    );
+  const { what, outcome, request, reply } = data.messages;
+  return inOrder([
+    ...seek('operation', data.operations, (operation) => [operation.what, operation.answer]),
+    ...seek('message', what, (_, i) => [what[i], outcome[i], request[i], reply[i]]),
+    ...seek('mark', data.marks, (mark) => [mark.text]),
+    ...seek('check', data.checks, (check) => [check.text]),
+  ]);
 }

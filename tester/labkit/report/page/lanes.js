@@ -14,14 +14,14 @@ const ROLES = {
 
 function drawOperations(lane) {
   const lastX = new Float64Array(lane.rows).fill(-10);
-  pen.globalAlpha = focused.size > 0 ? 0.6 : 1;
+  pen.globalAlpha = pane.focused.size > 0 ? 0.6 : 1;
   const [first, end] = operationsInView(lane);
   for (let place = first; place < end; place++) {
     const i = lane.operations[place];
     const operation = data.operations[i];
     // Skips an operation that ends in the same pixel as the one before it.
     if (
-      !focused.has(i) &&
+      !pane.focused.has(i) &&
       isOperationShown(operation) &&
       xOf(operationEndMicros(operation)) - lastX[operation.row] >= 1
     ) {
@@ -38,15 +38,10 @@ function drawOperation(i, operation) {
   fillBox(colours[RESULTS[operation.result]], left, y1, right, y2);
   if (right - left > 4) drawEnds(operation, left, right, y1, y2);
   if (y2 - y1 >= 11 && right - left > 34) {
-    write(
-      operationLine(operation),
-      left + 4,
-      (y1 + y2) / 2,
-      right - left - 6,
-      colours['on-result'],
-    );
+    const text = operationLine(operation);
+    write(text, left + 4, (y1 + y2) / 2, right - left - 6, colours['on-result']);
   }
-  boxes.push({ ...item('operation', i), x1: left, y1, x2: right, y2 });
+  drawn.boxes.push({ ...item('operation', i), x1: left, y1, x2: right, y2 });
   drawn.operations++;
   return right;
 }
@@ -77,16 +72,19 @@ function operationLine({ what, answer, result }) {
 
 // ---- The operations that the verdict mentions: framed, with a full label
 
-function drawFocused(taken) {
-  const inView = data.focus.operations.filter((i) => {
+const thoseInView = (operations) =>
+  operations.filter((i) => {
     const { x1, x2 } = operationBox(i);
     return x2 >= GUTTER && x1 <= view.width && isOperationShown(data.operations[i]);
   });
-  const frames = inView.map((i) => drawFrame(i));
-  for (const frame of frames) taken.push({ ...frame, x2: frame.x2 + 1 });
+
+function drawFocused() {
+  const inView = thoseInView(data.focus.operations);
+  const frames = inView.map(drawFrame);
+  for (const frame of frames) drawn.taken.push({ ...frame, x2: frame.x2 + 1 });
   // Too many labels would hide each other.
   if (inView.length <= MOST_LABELS) {
-    inView.forEach((i, place) => drawFocusedLabel(i, frames[place], taken));
+    inView.forEach((i, place) => drawFocusedLabel(i, frames[place]));
   }
 }
 
@@ -96,17 +94,17 @@ const MOST_LABELS = 40;
 function drawGuides() {
   for (const { atMicros, result } of data.checks) {
     const x = xOf(atMicros);
-    if (result === 'FAILED' && x >= GUTTER && x <= view.width) {
+    if (result === 'FAILED' && isInPlot(x)) {
       line(colours.error, x, lanes[0].y + lanes[0].height, x, view.bottom);
     }
   }
   pen.setLineDash([2, 3]);
   pen.globalAlpha = 0.75;
-  for (const i of focused) {
+  for (const i of pane.focused) {
     if (!isOperationShown(data.operations[i])) continue;
     const { x1, x2, y2 } = operationBox(i);
     for (const x of data.operations[i].toMicros ? [x1, x2] : [x1]) {
-      if (x >= GUTTER && x <= view.width) line(colours.error, x, y2, x, view.bottom);
+      if (isInPlot(x)) line(colours.error, x, y2, x, view.bottom);
     }
   }
   pen.globalAlpha = 1;
@@ -114,11 +112,8 @@ function drawGuides() {
 }
 
 /** Draws one label for all operations that only wait, not in the colour of errors. */
-function drawWaiting(taken) {
-  const inView = data.focus.waiting.filter((i) => {
-    const { x1, x2 } = operationBox(i);
-    return x2 >= GUTTER && x1 <= view.width && isOperationShown(data.operations[i]);
-  });
+function drawWaiting() {
+  const inView = thoseInView(data.focus.waiting);
   if (inView.length === 0) return;
   const first = inView.reduce((a, b) =>
     data.operations[b].fromMicros < data.operations[a].fromMicros ? b : a,
@@ -132,7 +127,7 @@ function drawWaiting(taken) {
   const box = operationBox(shownFirst);
   const frame = { ...box, x1: inPlot(box.x1), x2: inPlot(box.x1) + 1 };
   const one = item('operation', first);
-  drawLabel(planLabel(one, text, frame, taken, ['edge', 'ink'], clientsArea()));
+  drawLabel(planLabel(one, text, frame, ['edge', 'ink'], clientsArea()));
 }
 
 /** The area of the clients' lanes. Their labels must not cover the servers. */
@@ -142,48 +137,39 @@ function drawFrame(i) {
   drawOperation(i, { ...data.operations[i], what: '', answer: '' });
   const { x1, x2, y1, y2 } = operationBox(i);
   const frame = { x1: inPlot(x1), y1, x2: Math.max(inPlot(x1) + 3, inPlot(x2)), y2 };
-  pen.lineWidth = 3;
-  pen.strokeStyle = colours.error;
-  pen.strokeRect(frame.x1, y1, frame.x2 - frame.x1, y2 - y1);
-  pen.lineWidth = 1;
+  strokeBox(colours.error, frame.x1, y1, frame.x2 - frame.x1, y2 - y1, 3);
   return frame;
 }
 
 /** Draws the label within the frame if there is room, else beside, above or below it. */
-function drawFocusedLabel(i, frame, taken) {
+function drawFocusedLabel(i, frame) {
   const text = operationLine(data.operations[i]);
   const middle = (frame.y1 + frame.y2) / 2;
-  pen.font = BOLD;
-  const width = Math.min(pen.measureText(text).width + 7, WIDEST_LABEL, view.width - GUTTER - 4);
+  const width = labelWidth(text);
   if (frame.x2 - frame.x1 >= width + 4 && frame.y2 - frame.y1 >= 12) {
     write(text, frame.x1 + 5, middle, width, colours['on-result'], BOLD);
     drawn.labels.push(text);
   } else {
-    drawLabel(planLabel(item('operation', i), text, frame, taken, undefined, clientsArea()));
+    drawLabel(planLabel(item('operation', i), text, frame, undefined, clientsArea()));
   }
 }
 
 // ---- Servers
 
 function drawRoles(lane) {
-  const { roles } = lane;
   const bar = roleBar(lane);
   let lastX = GUTTER;
-  for (
-    let i = lastBegun(roles, view.fromMicros);
-    i < roles.length && roles[i].atMicros <= view.toMicros;
-    i++
-  ) {
-    const x2 = inPlot(xOf(roles[i + 1]?.atMicros ?? data.endMicros));
+  for (const i of lastingInView(lane.phases)) {
+    const x2 = inPlot(xOf(lane.phases[i].toMicros));
     if (x2 - lastX < 1) continue;
-    const x1 = Math.max(lastX, inPlot(xOf(roles[i].atMicros)));
+    const x1 = Math.max(lastX, inPlot(xOf(lane.phases[i].atMicros)));
     drawRole(lane, i, { ...bar, x1: x1 - lastX < 2 ? lastX : x1, x2 });
     lastX = x2;
   }
 }
 
 function drawRole(lane, i, { x1, y1, x2, y2 }) {
-  const phase = lane.roles[i];
+  const phase = lane.phases[i];
   const { name } = ROLES[phase.role];
   fillBox(colours[name], x1, y1, x2, y2);
   if (phase.role === 'DOWN') fillBox(hatching('edge'), x1, y1, x2, y2);
@@ -192,68 +178,48 @@ function drawRole(lane, i, { x1, y1, x2, y2 }) {
   line(colours.paper, x1 + 0.5, y1, x1 + 0.5, y2);
   line(colours.faint, x1, y1 + 0.5, x2, y1 + 0.5);
   line(colours.faint, x1, y2 - 0.5, x2, y2 - 0.5);
-  // The text leaves out "cut off", since the stripes and the network's line show it.
-  const text = roleText({ ...phase, isCutOff: false }, x2 - x1 - 8);
-  if (text !== '' && y2 - y1 >= 11) drawRoleText(text, phase, x1 + 5, (y1 + y2) / 2);
-  boxes.push({ ...item('role', i, lane.number), x1, y1, x2, y2 });
+  if (y2 - y1 >= 11) writeRole(phase, x1 + 5, (y1 + y2) / 2, x2 - x1 - 8);
+  drawn.boxes.push({ ...item('role', i, lane.number), x1, y1, x2, y2 });
 }
 
 function drawCutOff(colour, x1, y1, x2, y2) {
   fillBox(hatching(colour, 7), x1, y1, x2, y2);
-  pen.strokeStyle = colours[colour];
-  pen.lineWidth = 2;
   pen.setLineDash([5, 3]);
-  pen.strokeRect(x1 + 1, y1 + 1, Math.max(0, x2 - x1 - 2), y2 - y1 - 2);
+  strokeBox(colours[colour], x1 + 1, y1 + 1, Math.max(0, x2 - x1 - 2), y2 - y1 - 2, 2);
   pen.setLineDash([]);
-  pen.lineWidth = 1;
 }
 
-// Draws a background behind texts on stripes.
-function drawRoleText(text, phase, x, y) {
-  const { name } = ROLES[phase.role];
+// The text leaves out "cut off", since the stripes and the network's line show it. On stripes it has
+// a background.
+function writeRole(phase, x, y, room) {
+  const { name, letter } = ROLES[phase.role];
+  const font = phase.role === 'LEADER' ? BOLD : FONT;
+  const text = firstFitting([name + inTerm(phase), letter + inTerm(phase), letter], room, font);
+  if (!text) return;
   if (phase.isCutOff || phase.role === 'DOWN') {
-    fillBox(colours[name], x - 2, y - 6, x + pen.measureText(text).width + 2, y + 6);
+    fillBox(colours[name], x - 2, y - 6, x + widthOf(text, font) + 2, y + 6);
   }
-  pen.fillStyle = colours['on-' + name];
-  pen.fillText(text, x, y);
+  writeWhole(text, x, y, colours['on-' + name], font);
 }
 
-/** The longest text for a role that fits. */
-function roleText({ role, term, isCutOff }, room) {
-  const { name, letter } = ROLES[role];
-  const inTerm = term > 0 ? ' t' + term : '';
-  const cut = isCutOff && role !== 'DOWN';
-  const texts = [
-    name + inTerm + (cut ? ', cut off' : ''),
-    letter + inTerm + (cut ? ' cut' : ''),
-    letter,
-  ];
-  pen.font = role === 'LEADER' ? BOLD : FONT;
-  return texts.find((text) => pen.measureText(text).width <= room) ?? '';
-}
+const inTerm = ({ term }) => (term > 0 ? ' t' + term : '');
+
+const roleText = (phase) =>
+  ROLES[phase.role].name + inTerm(phase) + (phase.isCutOff ? ', cut off' : '');
 
 /** Writes the indices wherever there is room before they change again. */
 function drawProgress(lane) {
   if (lane.height < PROGRESS_NEEDS - 14) return;
   const y = progressY(lane);
-  const { progress } = lane;
-  for (
-    let i = lastBegun(progress, view.fromMicros);
-    i < progress.length && progress[i].atMicros <= view.toMicros;
-    i++
-  ) {
-    const x1 = inPlot(xOf(progress[i].atMicros));
-    const room = inPlot(xOf(progress[i + 1]?.atMicros ?? data.endMicros)) - x1 - 6;
+  for (const i of lastingInView(lane.progress)) {
+    const { atMicros, toMicros, commit, applied } = lane.progress[i];
+    const x1 = inPlot(xOf(atMicros));
+    const room = inPlot(xOf(toMicros)) - x1 - 6;
     if (room < 30) continue;
-    const { commit, applied } = progress[i];
     const texts = [`committed ${commit}, applied ${applied}`, `c ${commit} a ${applied}`];
-    pen.font = FONT;
-    const text = texts.find((each) => pen.measureText(each).width <= room);
-    const box = { x1, y1: y - 5, x2: x1 + 4 + room, y2: y + 5 };
-    if (text === undefined || isTaken({ ...box, x2: x1 + 4 + pen.measureText(text).width }))
-      continue;
-    if (progress[i].atMicros >= view.fromMicros)
-      line(colours.faint, x1 + 0.5, y - 6, x1 + 0.5, y + 6);
+    const text = firstFitting(texts, room);
+    if (!text || isTaken({ x1, y1: y - 5, x2: x1 + 4 + widthOf(text), y2: y + 5 })) continue;
+    if (atMicros >= view.fromMicros) line(colours.faint, x1 + 0.5, y - 6, x1 + 0.5, y + 6);
     const width = writeOver(text, x1 + 4, y, room, colours.faint);
     drawn.texts.push({ text, x1, y1: y - 6, x2: x1 + 4 + width, y2: y + 6 });
   }

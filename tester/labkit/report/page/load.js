@@ -1,26 +1,28 @@
 // A page that stays open can show one run after another.
 
+/** Fills the page with a run. These filters are set otherwise than the run suggests. */
+function takeRun(run, filters = {}) {
+  startPanes(run);
+  startFilters();
+  Object.assign(shown, filters);
+  fillHead();
+  fillTools();
+  const { wrongMicros, toMicros } = data.focus;
+  cursorMicros = wrongMicros >= 0 ? wrongMicros : Math.min(toMicros, data.endMicros);
+  picture = undefined;
+}
+
 /**
  * Shows another run in place of this one, from this time to its end. What is shown of messages stays
  * as it was chosen.
  */
 function load(next, fromMicros) {
   const { heartbeats, replies, lost } = shown;
-  enter(0);
+  enter(panes[0]);
   choose(null);
-  isBeside = false;
-  data = next;
-  index();
-  picture = undefined;
   for (const old of document.querySelectorAll('#tools .chip, #keys option')) old.remove();
   shown.hiddenServers.clear();
-  startFilters();
-  Object.assign(shown, { heartbeats, replies, lost });
-  fillHead();
-  fillTools();
-  startTools();
-  startCursor();
-  startBeside();
+  takeRun(next, { heartbeats, replies, lost });
   fitCanvas();
   showPart(fromMicros, data.endMicros);
   setCursor(data.endMicros);

@@ -21,23 +21,11 @@ function drawMarks(lane) {
   places.forEach(({ i, x }, place) => {
     const mark = data.marks[i];
     const { sign, colour } = MARKS[mark.kind];
-    const width = write(
-      sign,
-      x - 4,
-      y,
-      20,
-      colours[isCrowded && !isRare(i) ? 'edge' : colour],
-      BOLD,
-    );
+    const ink = colours[isCrowded && !isRare(i) ? 'edge' : colour];
+    const width = write(sign, x - 4, y, 20, ink, BOLD);
     const room = (places[place + 1]?.x ?? view.width) - x - 14;
-    const text = writeMark(mark, x + 7, y, room);
-    boxes.push({
-      ...item('mark', i),
-      x1: x - 5,
-      y1: y - 7,
-      x2: x + Math.max(width, 7 + text),
-      y2: y + 7,
-    });
+    const x2 = x + Math.max(width, 7 + writeMark(mark, x + 7, y, room));
+    drawn.boxes.push({ ...item('mark', i), x1: x - 5, y1: y - 7, x2, y2: y + 7 });
     drawn.marks++;
   });
 }
@@ -50,8 +38,7 @@ function writeMark({ kind, text }, x, y, room) {
   if (kind === 'ERROR') return 0;
   const said = beginning(firstLine(text), 300);
   const isOwn = OWN_MARKS.includes(kind) && room >= LEAST_OWN;
-  pen.font = FONT;
-  const length = pen.measureText(said).width;
+  const length = widthOf(said);
   if (!isOwn && (room < 24 || length > room)) return 0;
   if (isTaken({ x1: x, y1: y - 6, x2: x + Math.min(room, length), y2: y + 6 })) return 0;
   const width = writeOver(said, x, y, room, colours.faint);
@@ -66,27 +53,19 @@ const MOST_COLOURED = 30; // if there are more marks, only the rare ones have co
 
 function marksInView(lane) {
   const { marks } = lane;
-  const microsOf = (place) => data.marks[marks[place]].atMicros;
-  const first = firstAtLeast(marks.length, microsOf, view.fromMicros);
-  const end = firstAtLeast(marks.length, microsOf, view.toMicros);
-  const inView = [];
-  for (let place = first; place < end; place++) {
-    if (isMarkShown(data.marks[marks[place]])) inView.push(marks[place]);
-  }
+  const [first, end] = placesInView(marks.length, (place) => data.marks[marks[place]].atMicros);
+  const inView = marks.slice(first, end).filter((i) => isMarkShown(data.marks[i]));
   const rare = rareMarks(inView);
   const places = [];
   let next = 0; // the next rare mark
   let lastX = -MARK_WIDTH;
   for (const i of inView) {
     const x = xOf(data.marks[i].atMicros);
+    const hasRoom = x - lastX >= MARK_WIDTH && (rare[next]?.x ?? Infinity) - x >= MARK_WIDTH;
     if (rare[next]?.i === i) {
       places.push(rare[next++]);
       lastX = x;
-    } else if (
-      !isRare(i) &&
-      x - lastX >= MARK_WIDTH &&
-      (rare[next]?.x ?? Infinity) - x >= MARK_WIDTH
-    ) {
+    } else if (!isRare(i) && hasRoom) {
       places.push({ i, x });
       lastX = x;
     } else {

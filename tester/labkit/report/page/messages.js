@@ -11,14 +11,14 @@ const RARE_KINDS = ['REQUEST_VOTE', 'INSTALL_SNAPSHOT'];
 
 /** Draws as many messages as arrows as stay readable, and bars for the others. */
 function drawMessages(messages) {
-  const { arrows, rest } = chosen(messages.filter((i) => !focusedMessages.has(i)));
+  const { arrows, rest } = chosen(messages.filter((i) => !pane.focusedMessages.has(i)));
   // Selects by the message's number and a power of two, so that the same arrows stay while moving.
   let every = 1;
   while (arrows.length / every > MOST_ARROWS) every *= 2;
   Object.assign(drawn, { messages: messages.length, every, bars: rest.length });
   for (const i of messages) if (isLost(i)) drawn.lost++;
   drawBars(rest);
-  const paths = { groups: {}, crosses: newPath() };
+  const paths = { groups: {}, crosses: pen.newPath() };
   const fans = arrows.length <= MOST_CLEAR ? new Map() : null;
   const crossed = new Set();
   for (const i of arrows) {
@@ -31,16 +31,11 @@ function drawMessages(messages) {
 }
 
 function messagesInView() {
-  const { messages } = data;
-  const [first, end] = reachingInto(
-    messages.latestMicros,
-    (i) => messages.sentMicros[i],
-    view.fromMicros,
-    view.toMicros,
-  );
+  const { sentMicros, endsMicros, latestMicros } = data.messages;
+  const [first, end] = reachingIntoView(latestMicros, (i) => sentMicros[i]);
   const inView = [];
   for (let i = first; i < end; i++) {
-    if (messages.endsMicros[i] >= view.fromMicros && isMessageShown(i)) inView.push(i);
+    if (endsMicros[i] >= view.fromMicros && isMessageShown(i)) inView.push(i);
   }
   return inView;
 }
@@ -51,7 +46,7 @@ function messagesInView() {
  * messages of clients, these follow, with fewer arrows in all; else elections and snapshots do.
  */
 function chosen(inView) {
-  const areBeside = data.focus.operations.length > 0 && focusedMessages.size > 0;
+  const areBeside = data.focus.operations.length > 0 && pane.focusedMessages.size > 0;
   const most = areBeside || data.shards.length > 0 ? MOST_BESIDE : MOST_CLEAR;
   if (shown.allArrows || inView.length <= (data.shards.length > 0 ? most : MOST_CLEAR)) {
     return { arrows: inView, rest: [] };
@@ -61,19 +56,12 @@ function chosen(inView) {
   const groups = [[], [], [], [], []];
   const [clients, elections] = areBeside ? [2, 3] : [3, 2];
   const concerned = concernedShards();
-  for (const i of inView) {
-    const isClients = lane[from[i]].kind === 'client';
-    const group = isStepOfShown(i)
-      ? concerned.has(shardsOfSteps.get(i)) || shown.key !== ''
-        ? 0
-        : 1
-      : isClients
-        ? clients
-        : isRare[kind[i]]
-          ? elections
-          : 4;
-    groups[group].push(i);
-  }
+  const rank = (i) => {
+    if (isStepOfShown(i)) return concerned.has(shardsOfSteps.get(i)) || shown.key !== '' ? 0 : 1;
+    if (lane[from[i]].kind === 'client') return clients;
+    return isRare[kind[i]] ? elections : 4;
+  };
+  for (const i of inView) groups[rank(i)].push(i);
   const arrows = [];
   const rest = [];
   for (const group of groups) {
@@ -101,8 +89,8 @@ function isNewCross(i, crossed) {
  * unknown.
  */
 function legs(i) {
-  const { from, to, lane } = data.messages;
-  const { sentMicros, deliveredMicros, answeredMicros, arrivedMicros } = data.messages;
+  const { from, to, lane, sentMicros, deliveredMicros, answeredMicros, arrivedMicros } =
+    data.messages;
   const [sender, receiver] = [lane[from[i]], lane[to[i]]];
   const there = leg(sender, receiver, sentMicros[i], deliveredMicros[i], i);
   if (deliveredMicros[i] < 0 || !shown.replies) return [there];
@@ -157,13 +145,13 @@ function addMessage(i, { groups, crosses }, fans) {
     if (fans) spread(way, fans);
     const colour = wayColour(i, way);
     const isDashed = way.isReply && way.end !== 'cross';
-    groups[colour + isDashed] ??= { colour, isDashed, lines: newPath(), arrows: newPath() };
+    groups[colour + isDashed] ??= { colour, isDashed, lines: pen.newPath(), arrows: pen.newPath() };
     const group = groups[colour + isDashed];
     group.lines.moveTo(way.x1, way.y1);
     group.lines.lineTo(way.x2, way.y2);
     if (way.end === 'arrow') addArrow(group.arrows, way);
     if (way.end === 'cross') addCross(crosses, way.x2, way.y2);
-    segments.push({ index: i, ...way });
+    drawn.segments.push({ index: i, ...way });
   }
 }
 
@@ -222,9 +210,9 @@ function drawCrosses(crosses) {
 
 /** Writes the text of each message beside the beginning of its arrow if there is room. */
 function writeMessages(inView) {
-  const taken = [...drawn.texts, ...boxes.filter(({ type }) => type !== 'band')];
+  const taken = [...drawn.texts, ...drawn.boxes.filter(({ type }) => type !== 'band')];
   const beside = new Set(inView);
-  for (const way of segments) {
+  for (const way of drawn.segments) {
     const i = way.index;
     if (!beside.has(i)) continue;
     const text = way.isReply ? data.messages.outcome[i] : data.messages.what[i];
@@ -240,8 +228,7 @@ function textBox(text, { x1, y1, x2, y2 }) {
   const share = Math.min(0.5, 12 / Math.max(1, Math.abs(y2 - y1)));
   const x = x1 + (x2 - x1) * share + 6;
   const y = y1 + (y2 - y1) * share;
-  pen.font = FONT;
-  const width = pen.measureText(fit(pen, text, 170)).width;
+  const width = widthOf(fit(text, 170, FONT));
   return { x1: x, y1: y - 6, x2: x + width, y2: y + 6 };
 }
 
@@ -251,7 +238,7 @@ function textBox(text, { x1, y1, x2, y2 }) {
 function drawFocusedMessages(messages) {
   for (const i of messages) {
     drawBold(i, 'error', 2.5);
-    for (const way of legs(i)) segments.push({ index: i, ...way });
+    for (const way of legs(i)) drawn.segments.push({ index: i, ...way });
   }
   drawn.focusedMessages = messages.length;
 }
@@ -268,7 +255,7 @@ function drawBold(i, colour, width) {
     pen.setLineDash(way.isReply ? [6, 4] : []);
     line(colours[colour], way.x1, way.y1, way.x2, way.y2);
     pen.setLineDash([]);
-    const tip = newPath();
+    const tip = pen.newPath();
     if (way.end === 'arrow') addArrow(tip, way, 9);
     if (way.end === 'cross') addCross(tip, way.x2, way.y2);
     pen.fill(tip);

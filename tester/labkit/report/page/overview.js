@@ -7,16 +7,14 @@ const stripX = (micros) =>
   GUTTER + (micros / Math.max(1, data.endMicros)) * (view.width - GUTTER - 4);
 const stripMicros = (x) => ((x - GUTTER) / (view.width - GUTTER - 4)) * data.endMicros;
 
-function drawOverview(hits) {
-  if (!picture) picture = drawPicture(hits);
+function drawOverview() {
+  if (!picture) picture = drawPicture();
   const ink = strip.getContext('2d');
   ink.setTransform(1, 0, 0, 1, 0, 0);
   ink.drawImage(picture, 0, 0);
   ink.scale(devicePixelRatio, devicePixelRatio);
-  const [x1, x2] = [
-    Math.max(GUTTER, stripX(view.fromMicros)),
-    Math.min(view.width, stripX(view.toMicros)),
-  ];
+  const x1 = Math.max(GUTTER, stripX(view.fromMicros));
+  const x2 = Math.min(view.width, stripX(view.toMicros));
   ink.globalAlpha = 0.65;
   ink.fillStyle = colours.paper;
   ink.fillRect(GUTTER, 0, x1 - GUTTER, 34);
@@ -27,7 +25,7 @@ function drawOverview(hits) {
   ink.strokeRect(x1 - 1, 1, Math.max(3, x2 - x1 + 2), 31);
 }
 
-function drawPicture(hits) {
+function drawPicture() {
   const canvas = document.createElement('canvas');
   canvas.width = strip.width = view.full * devicePixelRatio;
   canvas.height = strip.height = 34 * devicePixelRatio;
@@ -36,14 +34,14 @@ function drawPicture(hits) {
   ink.fillStyle = colours.paper;
   ink.fillRect(0, 0, view.full, 34);
   drawDensity(ink);
-  if (data.shards.length > 0) drawOwners(ink);
-  else drawLeaders(ink);
+  if (data.shards.length > 0) drawRows(ink, lanesOf('shard'), 22, 11, ownerColour);
+  else drawRows(ink, lanesOf('server'), 23, 10, leaderColour);
   const ticks = (list, colour, y1, y2) => {
     ink.fillStyle = colour;
     for (const one of list) ink.fillRect(stripX(spanOf(one).fromMicros) - 1, y1, 2, y2 - y1);
   };
   ticks(hits, colours.hit, 0, 8);
-  ticks(errors, colours.error, 0, 33);
+  ticks(pane.errors, colours.error, 0, 33);
   ink.font = FONT;
   ink.textBaseline = 'middle';
   ink.fillStyle = colours.faint;
@@ -62,35 +60,22 @@ function drawDensity(ink) {
   counts.forEach((count, x) => ink.fillRect(x, 21 - (20 * count) / most, 1, (20 * count) / most));
 }
 
-/** Draws which groups have served the shards, each in a row of its own, and in red if none has. */
-function drawOwners(ink) {
-  const height = 11 / data.shards.length;
-  data.shards.forEach(({ phases }, place) => {
-    phases.forEach(({ atMicros, serving, missing }, i) => {
-      const x = stripX(atMicros);
-      const width = stripX(phases[i + 1]?.atMicros ?? data.endMicros) - x;
-      if (serving.length === 0 && !missing) return;
-      ink.fillStyle = colours[serving.length === 1 ? 'term-' + (serving[0] % 5) : 'error'];
-      ink.fillRect(x, 22 + place * height, Math.max(1, width), height);
-    });
-  });
+/** Shows which group has served a shard, and in red if none has, or several. */
+function ownerColour({ serving, missing }) {
+  if (serving.length === 1) return colours['term-' + (serving[0] % 5)];
+  return serving.length > 0 || missing ? colours.error : null;
 }
 
-/** Draws the leaders. Each server has a row of its own, so that two leaders at once are visible. */
-function drawLeaders(ink) {
-  const servers = lanes.filter((lane) => lane.kind === 'server');
-  const height = 10 / Math.max(1, servers.length);
-  servers.forEach(({ roles }, place) => {
-    ink.fillStyle = colours.leader;
-    roles.forEach((phase, i) => {
-      if (phase.role !== 'LEADER') return;
+const leaderColour = ({ role }) => (role === 'LEADER' ? colours.leader : null);
+
+/** Each lane has a row of its own, so that two leaders at once are visible. */
+function drawRows(ink, rows, top, whole, colourOf) {
+  const height = whole / rows.length;
+  rows.forEach(({ phases }, row) => {
+    for (const phase of phases.filter(colourOf)) {
       const x = stripX(phase.atMicros);
-      ink.fillRect(
-        x,
-        23 + place * height,
-        Math.max(1, stripX(roles[i + 1]?.atMicros ?? data.endMicros) - x),
-        height,
-      );
-    });
+      ink.fillStyle = colourOf(phase);
+      ink.fillRect(x, top + row * height, Math.max(1, stripX(phase.toMicros) - x), height);
+    }
   });
 }

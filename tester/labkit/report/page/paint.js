@@ -4,12 +4,8 @@
 const FONT = '11px system-ui, -apple-system, "Segoe UI", Roboto, "Liberation Sans", sans-serif';
 const BOLD = 'bold ' + FONT;
 
-/** The drawing context of the lanes' canvas, or one that writes SVG. */
+/** The drawing context of the lanes' canvas, see canvasPen; or one that writes SVG. */
 let pen;
-/** The places of items that were drawn, as boxes and segments, the topmost last. */
-let boxes = [];
-let segments = [];
-let drawn = {};
 
 let colours = {};
 let hatchings = {};
@@ -25,12 +21,26 @@ function readColours() {
   hatchings = {};
 }
 
-/** A pattern of slanted lines. */
-function hatching(name, gap = 6) {
-  if (pen.isSvg) return pen.hatching(name, gap);
-  hatchings[name + gap] ??= makeHatching(colours[name], gap);
-  return hatchings[name + gap];
+/** The drawing context of a canvas, with the four functions that SvgPen has besides its own. */
+function canvasPen(canvas) {
+  return Object.assign(canvas.getContext('2d'), {
+    newPath: () => new Path2D(),
+    hatching: (name, gap) => (hatchings[name + gap] ??= makeHatching(colours[name], gap)),
+    openPane(top, width, height) {
+      this.save();
+      this.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, top * devicePixelRatio);
+      this.beginPath();
+      this.rect(0, 0, width, height);
+      this.clip();
+    },
+    closePane() {
+      this.restore();
+    },
+  });
 }
+
+/** A pattern of slanted lines. */
+const hatching = (name, gap = 6) => pen.hatching(name, gap);
 
 function makeHatching(colour, gap) {
   const tile = document.createElement('canvas');
@@ -51,6 +61,13 @@ function fillBox(style, x1, y1, x2, y2) {
   pen.fillRect(x1, y1, x2 - x1, y2 - y1);
 }
 
+function strokeBox(colour, x, y, width, height, lineWidth = 1) {
+  pen.strokeStyle = colour;
+  pen.lineWidth = lineWidth;
+  pen.strokeRect(x, y, width, height);
+  pen.lineWidth = 1;
+}
+
 function line(colour, x1, y1, x2, y2) {
   pen.strokeStyle = colour;
   pen.beginPath();
@@ -62,39 +79,44 @@ function line(colour, x1, y1, x2, y2) {
 // Limits labels with huge values, which the panel shows in full.
 const WIDEST_LABEL = 560;
 
+/** Sets the font of the pen, and measures a text in it. */
+function widthOf(text, font = FONT) {
+  pen.font = font;
+  return pen.measureText(text).width;
+}
+
+/** The first of these texts for which there is room; undefined if there is none. */
+const firstFitting = (texts, room, font) => texts.find((text) => widthOf(text, font) <= room);
+
 /** Writes as much of a text as there is room for, and returns its width. */
 function write(text, x, y, room, colour, font = FONT) {
-  pen.font = font;
-  const fitting = fit(pen, text, room);
-  if (fitting === '') return 0;
+  const fitting = fit(text, room, font);
+  return fitting === '' ? 0 : writeWhole(fitting, x, y, colour, font);
+}
+
+function writeWhole(text, x, y, colour, font) {
+  const width = widthOf(text, font);
   pen.fillStyle = colour;
-  pen.fillText(fitting, x, y);
-  return pen.measureText(fitting).width;
+  pen.fillText(text, x, y);
+  return width;
 }
 
 /** Like write, but readable over arrows. */
 function writeOver(text, x, y, room, colour) {
-  pen.font = FONT;
-  const fitting = fit(pen, text, room);
+  const fitting = fit(text, room, FONT);
   if (fitting === '') return 0;
-  pen.strokeStyle = colours.paper;
-  pen.lineWidth = 3;
-  pen.lineJoin = 'round';
+  Object.assign(pen, { strokeStyle: colours.paper, lineWidth: 3, lineJoin: 'round' });
   pen.strokeText(fitting, x, y);
   pen.lineWidth = 1;
-  pen.fillStyle = colour;
-  pen.fillText(fitting, x, y);
-  return pen.measureText(fitting).width;
+  return writeWhole(fitting, x, y, colour, FONT);
 }
 
 /** Writes a text with a background, readable over anything. */
 function writeLabel(text, x, y, room, colour, ground, font = FONT) {
-  pen.font = font;
-  const fitting = fit(pen, text, room - 6);
+  const fitting = fit(text, room - 6, font);
   if (fitting === '') return;
-  fillBox(ground, x, y - 7, x + pen.measureText(fitting).width + 6, y + 7);
-  pen.fillStyle = colour;
-  pen.fillText(fitting, x + 3, y);
+  fillBox(ground, x, y - 7, x + widthOf(fitting, font) + 6, y + 7);
+  writeWhole(fitting, x + 3, y, colour, font);
 }
 
 const inPlot = (x) => Math.max(GUTTER, Math.min(view.width, x));
@@ -137,8 +159,7 @@ function drawLimits() {
 function drawChecks() {
   const y = lanes[0].y + lanes[0].height / 2;
   const { checks } = data;
-  const first = firstAtLeast(checks.length, (i) => checks[i].atMicros, view.fromMicros);
-  const end = firstAtLeast(checks.length, (i) => checks[i].atMicros, view.toMicros);
+  const [first, end] = placesInView(checks.length, (i) => checks[i].atMicros);
   const failures = [];
   let lastX = -10;
   // Includes the last step before the left edge, which tells where the test is.
@@ -167,11 +188,13 @@ function pointToFailure(y) {
   const text = isLater
     ? `✗ failed at ${at(atMicros, 1000)} ▸`
     : `◂ ✗ failed at ${at(atMicros, 1000)}`;
-  pen.font = BOLD;
-  const width = pen.measureText(text).width + 6;
-  const x = isLater ? view.width - width - 2 : GUTTER + 2;
+  const width = widthOf(text, BOLD) + 6;
+  writeFailure(i, text, isLater ? view.width - width - 2 : GUTTER + 2, y, width);
+}
+
+function writeFailure(i, text, x, y, width) {
   writeLabel(text, x, y, width + 1, colours['on-error'], colours.error, BOLD);
-  boxes.push({ ...item('check', i), x1: x, y1: y - 8, x2: x + width, y2: y + 8 });
+  drawn.boxes.push({ ...item('check', i), x1: x, y1: y - 8, x2: x + width, y2: y + 8 });
   drawn.labels.push(text);
 }
 
@@ -180,27 +203,19 @@ function drawCheck(i, x, y, room) {
   const isEarlier = atMicros < view.fromMicros;
   if (!isEarlier) line(colours.faint, x, y - 7, x, y + 7);
   const sign = (isEarlier ? '◂ ' : '') + (result === 'OK' ? '✓ ' : '');
-  const width = write(
-    sign + firstLine(text),
-    x + 4,
-    y,
-    room - 8,
-    isEarlier ? colours.faint : colours.ink,
-  );
-  boxes.push({ ...item('check', i), x1: x - 2, y1: y - 8, x2: x + 6 + width, y2: y + 8 });
+  const colour = isEarlier ? colours.faint : colours.ink;
+  const width = write(sign + firstLine(text), x + 4, y, room - 8, colour);
+  drawn.boxes.push({ ...item('check', i), x1: x - 2, y1: y - 8, x2: x + 6 + width, y2: y + 8 });
 }
 
 // Draws a failure unless another label is in its place. Returns the right end of the last label.
 function drawFailedCheck(i, x, y, free) {
-  if (x < GUTTER || x > view.width) return free;
+  if (!isInPlot(x)) return free;
   const text = '✗ ' + beginning(firstLine(data.checks[i].text), 200);
-  pen.font = BOLD;
-  const width = Math.min(pen.measureText(text).width + 6, WIDEST_LABEL, view.width - GUTTER);
+  const width = Math.min(widthOf(text, BOLD) + 6, WIDEST_LABEL, view.width - GUTTER);
   const left = Math.max(GUTTER, Math.min(x, view.width - width));
   if (left < free) return free;
-  writeLabel(text, left, y, width + 1, colours['on-error'], colours.error, BOLD);
-  boxes.push({ ...item('check', i), x1: left, y1: y - 8, x2: left + width, y2: y + 8 });
-  drawn.labels.push(text);
+  writeFailure(i, text, left, y, width);
   return left + width;
 }
 
@@ -212,16 +227,12 @@ function drawBands() {
     const x1 = inPlot(xOf(band.fromMicros));
     const x2 = inPlot(xOf(band.toMicros ?? data.endMicros));
     if (x2 <= x1) return;
-    drawStrip(band, i, x1, x2, view.stripsY + kinds.indexOf(band.kind) * STRIP);
+    const y = view.stripsY + kinds.indexOf(band.kind) * STRIP;
+    fillBox(colours.stripe, x1, y + 1, x2, y + STRIP - 1);
+    strokeBox(colours.network, x1 + 0.5, y + 1.5, Math.max(1, x2 - x1 - 1), STRIP - 3);
+    write(band.text, x1 + 5, y + STRIP / 2, x2 - x1 - 8, colours.network);
+    drawn.boxes.push({ ...item('band', i), x1, y1: y, x2, y2: y + STRIP });
   });
-}
-
-function drawStrip(band, i, x1, x2, y) {
-  fillBox(colours.stripe, x1, y + 1, x2, y + STRIP - 1);
-  pen.strokeStyle = colours.network;
-  pen.strokeRect(x1 + 0.5, y + 1.5, Math.max(1, x2 - x1 - 1), STRIP - 3);
-  write(band.text, x1 + 5, y + STRIP / 2, x2 - x1 - 8, colours.network);
-  boxes.push({ ...item('band', i), x1, y1: y, x2, y2: y + STRIP });
 }
 
 // ---- The names of the lanes

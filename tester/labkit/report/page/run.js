@@ -1,19 +1,19 @@
 // The run: the data from PageData.java, with indices for quick access.
 
+/** The run that is being drawn or queried, with its part of the canvas: see newPane. */
+let pane;
+// Three parts of the pane have names of their own.
 /** See PageData.java for its fields. */
 let data;
 /** Lanes in the order of the page: the test's, the clients', the shards', the groups' and servers'. */
-let lanes = [];
-/** The errors in order of time, for the keys n and p. */
-let errors = [];
-/** The operations that the verdict mentions. */
-let focused = new Set();
-/** Operations that only wait because of a problem elsewhere. */
-let waiting = new Set();
-/** The marks of errors. */
-let errorMarks = [];
-/** The highlighted messages. */
-let focusedMessages = new Set();
+let lanes;
+/** What the last frame has of the run: see drawRun. */
+let drawn;
+
+function enter(next) {
+  pane = next;
+  ({ data, lanes, drawn } = pane);
+}
 
 const TESTER = -1;
 
@@ -25,60 +25,82 @@ async function readData() {
   const bytes = new Uint8Array(packed.length);
   for (let i = 0; i < packed.length; i++) bytes[i] = packed.charCodeAt(i);
   const stream = new Blob([bytes]).stream().pipeThrough(new DecompressionStream('gzip'));
-  data = await new Response(stream).json();
-  index();
+  return new Response(stream).json();
 }
 
-function index() {
-  GUTTER = areSeveralGroups() ? 62 : 46;
-  lanes = [newLane('test', TESTER, 'test')];
-  for (const number of clientNumbers()) {
-    lanes.push(newLane('client', number, number === TESTER ? 'test' : 'C' + number));
-  }
-  for (const shard of data.shards) {
-    const lane = newLane('shard', shard.number, 'shard ' + shard.number);
-    lanes.push(Object.assign(lane, { phases: shard.phases, steps: shard.steps }));
-  }
-  const groups = new Set();
-  for (const server of data.servers) {
-    const group = groupOf(server.number);
-    if (areSeveralGroups() && !groups.has(group)) addGroupLane(group);
-    groups.add(group);
-    const lane = newLane('server', server.number, 'S' + server.number);
-    lane.roles = server.roles;
-    lane.known = server.known ?? [];
-    lane.progress = joined(server.commit, server.applied);
-    lanes.push(lane);
-  }
-  indexOperations();
-  data.marks.forEach((mark, i) => {
-    (laneOf('server', mark.server) ?? lanes[0]).marks.push(i);
+/** Makes the pane of a run, and enters it. */
+function newPane(run) {
+  enter({
+    data: run,
+    lanes: [],
+    drawn: { boxes: [], segments: [] },
+    top: 0,
+    height: 0,
+    focused: new Set(run.focus.operations), // the operations that the verdict mentions
+    waiting: new Set(run.focus.waiting), // those that only wait because of a problem elsewhere
+    focusedMessages: new Set(run.focus.messages),
+    errorMarks: placesOf(run.marks, ({ kind }) => kind === 'ERROR'),
+    eventMicros: new Map(), // the sorted times of all events, by server; -1 stands for all servers
   });
+  GUTTER = areSeveralGroups() ? 62 : 46;
+  addLanes();
+  indexOperations();
+  data.marks.forEach((mark, i) => (laneOf('server', mark.server) ?? lanes[0]).marks.push(i));
   indexMessages();
   indexSteps();
-  focused = new Set(data.focus.operations);
-  waiting = new Set(data.focus.waiting);
-  focusedMessages = new Set(data.focus.messages);
-  errorMarks = data.marks.flatMap((mark, i) => (mark.kind === 'ERROR' ? [i] : []));
-  errors = [
+  // In order of time, for the keys n and p.
+  pane.errors = inOrder([
     ...data.focus.operations.map((i) => item('operation', i)),
-    ...errorMarks.map((i) => item('mark', i)),
-    ...data.checks.flatMap((check, i) => (check.result === 'FAILED' ? [item('check', i)] : [])),
-  ].sort((a, b) => spanOf(a).fromMicros - spanOf(b).fromMicros);
+    ...pane.errorMarks.map((i) => item('mark', i)),
+    ...placesOf(data.checks, ({ result }) => result === 'FAILED').map((i) => item('check', i)),
+  ]);
+  return pane;
 }
 
-/** A group of one server needs no lane besides that of the server. */
-function addGroupLane(group) {
-  const servers = data.servers.filter(({ number }) => groupOf(number) === group);
-  if (servers.length < 2) return;
-  const lives = data.groups.filter(({ number }) => number === group);
-  const lane = newLane('group', group, 'group ' + group);
-  lanes.push(Object.assign(lane, { lives, phases: groupPhases(servers) }));
+/** The places of such elements in a list. */
+const placesOf = (list, isSuch) => [...list.keys()].filter((i) => isSuch(list[i], i));
+
+function addLanes() {
+  addLane('test', TESTER, 'test');
+  for (const number of clientNumbers()) {
+    addLane('client', number, number === TESTER ? 'test' : 'C' + number);
+  }
+  for (const { number, phases, steps } of data.shards) {
+    addLane('shard', number, 'shard ' + number, {
+      phases: withEnds(phases),
+      steps: withEnds(steps),
+    });
+  }
+  for (const group of new Set(data.servers.map(({ number }) => groupOf(number)))) {
+    const servers = serversOf(group);
+    // A group of one server needs no lane besides that of the server.
+    if (areSeveralGroups() && servers.length > 1) {
+      const phases = withEnds(groupPhases(servers));
+      addLane('group', group, 'group ' + group, { lives: livesOf(group), phases });
+    }
+    for (const { number, roles, known, commit, applied } of servers) {
+      const progress = withEnds(joined(commit, applied));
+      addLane('server', number, 'S' + number, { phases: withEnds(roles), known, progress });
+    }
+  }
 }
 
-function newLane(kind, number, name) {
-  return { kind, number, name, operations: [], rows: 1, marks: [], y: 0, height: 0 };
+function addLane(kind, number, name, more = {}) {
+  lanes.push({ kind, number, name, operations: [], rows: 1, marks: [], y: 0, height: 0, ...more });
 }
+
+/** Gives each element the time at which the next one begins, or the run ends. */
+function withEnds(list) {
+  list.forEach((one, i) => (one.toMicros = list[i + 1]?.atMicros ?? data.endMicros));
+  return list;
+}
+
+const serversOf = (group) => data.servers.filter(({ number }) => groupOf(number) === group);
+
+const lanesOf = (kind) => lanes.filter((lane) => lane.kind === kind);
+
+/** Those that have room in the picture. */
+const visibleLanes = (kind) => lanesOf(kind).filter((lane) => lane.height > 0);
 
 function laneOf(kind, number) {
   return lanes.find((lane) => lane.kind === kind && lane.number === number);
@@ -87,7 +109,6 @@ function laneOf(kind, number) {
 // Includes clients that sent messages but called no operation.
 function clientNumbers() {
   const numbers = new Set(data.clients);
-  for (const operation of data.operations) numbers.add(operation.client);
   for (const { kind, number } of data.messages.parties) if (kind === 'CLIENT') numbers.add(number);
   return [...numbers].sort((a, b) => a - b);
 }
@@ -149,7 +170,10 @@ function latestEndsMicros(endsMicros) {
 function indexMessages() {
   const { messages } = data;
   joinLanes();
-  messages.endsMicros = messages.sentMicros.map((_, i) => messageEndMicros(i));
+  const { sentMicros, deliveredMicros, answeredMicros, arrivedMicros, lostMicros } = messages;
+  messages.endsMicros = sentMicros.map((sent, i) =>
+    Math.max(sent, deliveredMicros[i], answeredMicros[i], arrivedMicros[i], lostMicros[i]),
+  );
   messages.latestMicros = latestEndsMicros(messages.endsMicros);
 }
 
@@ -157,17 +181,6 @@ function indexMessages() {
 function joinLanes() {
   data.messages.lane = data.messages.parties.map(({ kind, number }) =>
     kind === 'SERVER' ? laneOfServer(number) : laneOf('client', number),
-  );
-}
-
-function messageEndMicros(i) {
-  const { sentMicros, deliveredMicros, answeredMicros, arrivedMicros, lostMicros } = data.messages;
-  return Math.max(
-    sentMicros[i],
-    deliveredMicros[i],
-    answeredMicros[i],
-    arrivedMicros[i],
-    lostMicros[i],
   );
 }
 
@@ -183,17 +196,13 @@ function firstAtLeast(length, valueAt, value) {
   return low;
 }
 
-/**
- * The range [first, end) of places that has all items overlapping a time span. It may also have
- * others.
- */
-function reachingInto(latestMicros, startMicrosAt, fromMicros, toMicros) {
-  const first = firstAtLeast(latestMicros.length, (i) => latestMicros[i], fromMicros);
-  const end = firstAtLeast(latestMicros.length, startMicrosAt, toMicros);
-  return [first, Math.max(first, end)];
-}
-
 /** The place of the last item that has begun by then; 0 if none has. */
 function lastBegun(list, micros) {
   return Math.max(0, firstAtLeast(list.length, (i) => list[i].atMicros, micros + 1e-9) - 1);
+}
+
+/** The last item that has begun by then; undefined if none has. */
+function begunAt(list, micros) {
+  const one = list[lastBegun(list, micros)];
+  return one?.atMicros <= micros ? one : undefined;
 }

@@ -3,19 +3,17 @@
 const SHARD_LANE = 14;
 const SHARD_LANE_WITH_STEPS = 32;
 
-/** The shards whose lanes are shown: if a key is selected, only that of the key. */
-function shownShards() {
+/** If a key is selected, only the lane of its shard is shown. */
+function isShardShown(number) {
   const ofKey = data.shardsOfKeys[shown.key];
-  return shown.allShards || ofKey === undefined
-    ? data.shards
-    : data.shards.filter(({ number }) => number === ofKey);
+  return shown.allShards || ofKey === undefined || number === ofKey;
 }
 
 /** Whether what was wrong is about a shard, or it is the only one that is shown. */
 const isConcerned = (number, count) => count === 1 || concernedShards().has(number);
 
 function concernedShards() {
-  const texts = [data.verdict.sentence, ...errorMarks.map((i) => data.marks[i].text)];
+  const texts = [data.verdict.sentence, ...pane.errorMarks.map((i) => data.marks[i].text)];
   return new Set(
     texts.flatMap((text) => [...text.matchAll(/\bshard (\d+)/g)].map((found) => Number(found[1]))),
   );
@@ -37,12 +35,11 @@ function indexSteps() {
   const isStep = kinds.map(({ name }) => name.endsWith('Shard'));
   request.forEach((text, i) => {
     const shard = isStep[kind[i]] ? /"shard":(\d+)/.exec(text) : null;
-    if (shard) shardsOfSteps.set(i, Number(shard[1]));
+    if (shard && laneOf('shard', Number(shard[1]))) shardsOfSteps.set(i, Number(shard[1]));
   });
 }
 
-const isStepOfShown = (i) =>
-  shardsOfSteps.has(i) && shownShards().some(({ number }) => number === shardsOfSteps.get(i));
+const isStepOfShown = (i) => shardsOfSteps.has(i) && isShardShown(shardsOfSteps.get(i));
 
 /** Whether a client moves a shown shard in the time in view. */
 function movesNow(lane) {
@@ -61,25 +58,14 @@ function phaseText({ serving, frozen }) {
   return frozen.length > 0 ? `frozen at ${several(frozen)}` : 'nobody';
 }
 
-/** The longest text about a phase that fits. */
-function fittingText(phase, room) {
-  const who = phaseText(phase);
-  const texts = phase.missing ? [`${who}: ${phase.missing}`, phase.missing, who] : [who];
-  return texts.find((text) => pen.measureText(text).width <= room) ?? '';
-}
-
 function drawShard(lane) {
   const { phases } = lane;
   const hasSteps = lane.height >= SHARD_LANE_WITH_STEPS;
   const [y1, y2] = [lane.y + 1, lane.y + (hasSteps ? 17 : lane.height - 1)];
   let lastX = GUTTER;
-  for (
-    let i = lastBegun(phases, view.fromMicros);
-    i < phases.length && phases[i].atMicros <= view.toMicros;
-    i++
-  ) {
+  for (const i of lastingInView(phases)) {
     const x1 = Math.max(lastX, inPlot(xOf(phases[i].atMicros)));
-    const x2 = inPlot(xOf(phases[i + 1]?.atMicros ?? data.endMicros));
+    const x2 = inPlot(xOf(phases[i].toMicros));
     if (x2 - lastX < 1) continue;
     drawPhase(lane, i, { x1, y1, x2, y2 });
     lastX = x2;
@@ -87,40 +73,38 @@ function drawShard(lane) {
   if (hasSteps) drawSteps(lane, y2 + 7);
 }
 
+/** The colours of the ground and the text. It is an error if several groups serve a shard. */
+function shardColours({ serving, missing }) {
+  if (serving.length === 0) return ['paper', missing ? 'error' : 'ink'];
+  return serving.length > 1 ? ['error', 'on-error'] : ['term-' + (serving[0] % 5), 'on-result'];
+}
+
 function drawPhase(lane, i, { x1, y1, x2, y2 }) {
   const phase = lane.phases[i];
-  const { serving } = phase;
-  const isWrong = serving.length > 1;
-  const colour = isWrong ? 'error' : serving.length > 0 ? 'term-' + (serving[0] % 5) : 'paper';
+  const { serving, missing } = phase;
+  const [colour, ink] = shardColours(phase);
   fillBox(colours[colour], x1, y1, x2, y2);
   if (serving.length === 0) fillBox(hatching('edge'), x1, y1, x2, y2);
   line(colours.ink, x1 + 0.5, y1, x1 + 0.5, y2);
-  pen.font = BOLD;
-  const text = fittingText(phase, x2 - x1 - 8);
-  const width = pen.measureText(text).width;
-  if (y2 - y1 >= 11 && text !== '') {
-    if (serving.length === 0) fillBox(colours.paper, x1 + 3, y1 + 1, x1 + 7 + width, y2 - 1);
-    const ink = isWrong
-      ? 'on-error'
-      : serving.length > 0
-        ? 'on-result'
-        : phase.missing
-          ? 'error'
-          : 'ink';
+  const who = phaseText(phase);
+  const texts = missing ? [`${who}: ${missing}`, missing, who] : [who];
+  const text = firstFitting(texts, x2 - x1 - 8, BOLD);
+  if (y2 - y1 >= 11 && text) {
+    const right = x1 + 7 + widthOf(text, BOLD);
+    if (serving.length === 0) fillBox(colours.paper, x1 + 3, y1 + 1, right, y2 - 1);
     write(text, x1 + 5, (y1 + y2) / 2, x2 - x1, colours[ink], BOLD);
     drawn.phases.push(text);
   }
-  boxes.push({ ...item('shard', i, lane.number), x1, y1, x2, y2 });
+  drawn.boxes.push({ ...item('shard', i, lane.number), x1, y1, x2, y2 });
 }
 
 /** Writes the steps where there is room; each has a tick. */
 function drawSteps(lane, y) {
   const { steps } = lane;
-  const first = firstAtLeast(steps.length, (i) => steps[i].atMicros, view.fromMicros);
-  const end = firstAtLeast(steps.length, (i) => steps[i].atMicros, view.toMicros);
+  const [first, end] = placesInView(steps.length, (i) => steps[i].atMicros);
   for (let i = first; i < end; i++) {
     const x = inPlot(xOf(steps[i].atMicros));
-    const room = inPlot(xOf(steps[i + 1]?.atMicros ?? data.endMicros)) - x - 6;
+    const room = inPlot(xOf(steps[i].toMicros)) - x - 6;
     line(colours.ink, x + 0.5, y - 7, x + 0.5, y + 5);
     if (room >= 40) writeOver(steps[i].what, x + 4, y, room, colours.faint);
   }

@@ -1,17 +1,15 @@
 // Exports the current view as SVG: the same drawing code with a context that writes SVG.
 
 class SvgPath {
-  constructor() {
-    this.text = '';
-  }
+  d = '';
   moveTo(x, y) {
-    this.text += `M${short(x)} ${short(y)}`;
+    this.d += `M${short(x)} ${short(y)}`;
   }
   lineTo(x, y) {
-    this.text += `L${short(x)} ${short(y)}`;
+    this.d += `L${short(x)} ${short(y)}`;
   }
   closePath() {
-    this.text += 'Z';
+    this.d += 'Z';
   }
 }
 
@@ -20,17 +18,24 @@ const short = (number) => Math.round(number * 100) / 100;
 /** Escapes texts of a run, which may contain anything. */
 const escaped = (text) => oneLine(text).replace(/[&<>"']/g, (odd) => `&#${odd.charCodeAt(0)};`);
 
-/** Implements the part of a canvas's context that the page uses. */
-class SvgPen {
+/** Implements the part of a canvas's context that the page uses. It is its own current path. */
+class SvgPen extends SvgPath {
+  fillStyle = '#000';
+  strokeStyle = '#000';
+  lineWidth = 1;
+  globalAlpha = 1;
+  font = FONT;
+  dash = [];
+  parts = [];
+  patterns = new Map();
+
   constructor(ruler) {
-    this.isSvg = true;
+    super();
     this.ruler = ruler; // a canvas's context that measures texts
-    this.parts = [];
-    this.patterns = new Map();
-    Object.assign(this, { fillStyle: '#000', strokeStyle: '#000', lineWidth: 1, globalAlpha: 1 });
-    this.font = FONT;
-    this.dash = [];
-    this.path = new SvgPath();
+  }
+
+  newPath() {
+    return new SvgPath();
   }
 
   hatching(name, gap) {
@@ -57,19 +62,7 @@ class SvgPen {
   }
 
   beginPath() {
-    this.path = new SvgPath();
-  }
-
-  moveTo(x, y) {
-    this.path.moveTo(x, y);
-  }
-
-  lineTo(x, y) {
-    this.path.lineTo(x, y);
-  }
-
-  closePath() {
-    this.path.closePath();
+    this.d = '';
   }
 
   get alpha() {
@@ -81,13 +74,13 @@ class SvgPen {
     return `stroke="${this.strokeStyle}" stroke-width="${this.lineWidth}"${dash}${this.alpha}`;
   }
 
-  stroke(path = this.path) {
-    if (path.text !== '') this.parts.push(`<path d="${path.text}" fill="none" ${this.strokes}/>`);
+  stroke(path = this) {
+    if (path.d !== '') this.parts.push(`<path d="${path.d}" fill="none" ${this.strokes}/>`);
   }
 
-  fill(path = this.path) {
-    if (path.text === '') return;
-    this.parts.push(`<path d="${path.text}" fill="${this.fillStyle}"${this.alpha}/>`);
+  fill(path) {
+    if (path.d === '') return;
+    this.parts.push(`<path d="${path.d}" fill="${this.fillStyle}"${this.alpha}/>`);
   }
 
   fillRect(x, y, width, height) {
@@ -137,15 +130,13 @@ class SvgPen {
   }
 }
 
-const newPath = () => (pen.isSvg ? new SvgPath() : new Path2D());
-
 /** The current view as SVG. */
 function svg() {
   const canvas = pen;
   pen = new SvgPen(canvas);
   try {
     draw();
-    enter(0);
+    enter(panes[0]);
     return pen.document(view.full, view.whole);
   } finally {
     pen = canvas;

@@ -17,6 +17,8 @@ function oneLine(text) {
   });
 }
 
+const withoutEmpty = (texts) => texts.filter((text) => text !== '');
+
 /** The first line of a text. */
 const firstLine = (text) => text.split(/\n|\\n/, 1)[0];
 
@@ -26,17 +28,17 @@ function beginning(text, most) {
 }
 
 /** As much of a text as fits into a width in pixels; empty if not even a letter fits. */
-function fit(pen, text, width) {
+function fit(text, width, font) {
   if (width < 8) return '';
   // Letters are at least 3 pixels wide, so longer texts need not be measured.
   const most = Math.ceil(width / 3);
   const line = oneLine(text.slice(0, most));
-  if (text.length <= most && pen.measureText(line).width <= width) return line;
+  if (text.length <= most && widthOf(line, font) <= width) return line;
   let low = 0;
   let high = line.length;
   while (low < high) {
     const middle = (low + high + 1) >> 1;
-    if (pen.measureText(line.slice(0, middle) + '…').width <= width) low = middle;
+    if (widthOf(line.slice(0, middle) + '…', font) <= width) low = middle;
     else high = middle - 1;
   }
   return low === 0 ? '' : withoutHalf(line.slice(0, low)) + '…';

@@ -61,73 +61,63 @@ async function copy() {
 // ---- The tools
 
 function fillTools() {
+  fillKinds();
+  fillMarks();
+  fillServers();
+  fillResults();
+  fillKeys();
+  element('errors').hidden = pane.errors.length === 0;
+}
+
+function fillKinds() {
   const { kinds, empty, from } = data.messages;
-  const messages = element('kinds');
+  const add = (...what) => chip('kinds', ...what);
   kinds.forEach((kind, i) =>
-    chip(
-      messages,
-      kind.name,
-      true,
-      (on) => (shown.kinds[i] = on),
-      mark('line', '--' + kindColour(kind)),
-    ),
+    add(kind.name, true, (on) => (shown.kinds[i] = on), symbol('line', kindColour(kind))),
   );
   if (empty.includes(1)) {
-    chip(
-      messages,
-      'heartbeats',
-      shown.heartbeats,
-      (on) => (shown.heartbeats = on),
-      mark('line', '--faint'),
-    );
+    add('heartbeats', shown.heartbeats, (on) => (shown.heartbeats = on), symbol('line', 'faint'));
   }
-  chip(messages, 'replies', true, (on) => (shown.replies = on), mark('line dashed', '--faint'));
-  const cross = mark('', '--cut');
-  cross.textContent = '✕';
-  chip(messages, 'lost', true, (on) => (shown.lost = on), cross);
-  const all = chip(messages, 'all arrows', false, (on) => (shown.allArrows = on));
-  all.title =
+  add('replies', true, (on) => (shown.replies = on), symbol('line dashed', 'faint'));
+  add('lost', true, (on) => (shown.lost = on), symbol('', 'cut', '✕'));
+  add('all arrows', false, (on) => (shown.allArrows = on)).title =
     'However many there are: otherwise, of very many messages only those that matter most are arrows';
-  messages.hidden = from.length === 0;
+  element('kinds').hidden = from.length === 0;
+}
 
-  const counts = Object.entries(markCounts());
-  for (const [kind, count] of counts.filter(([each]) => each !== 'ERROR')) {
+function fillMarks() {
+  const counts = Object.entries(markCounts()).filter(([kind]) => kind !== 'ERROR');
+  for (const [kind, count] of counts) {
     const { sign, name, colour } = MARKS[kind];
-    const picture = mark('', '--' + colour);
-    picture.textContent = sign;
-    chip(
-      element('marks'),
-      name,
-      shown.marks[kind],
-      (on) => (shown.marks[kind] = on),
-      picture,
-    ).title = `${count} in the run`;
+    const change = (on) => (shown.marks[kind] = on);
+    const label = chip('marks', name, shown.marks[kind], change, symbol('', colour, sign));
+    label.title = `${count} in the run`;
   }
-  element('marks').hidden = element('marks').querySelector('input') === null;
+  element('marks').hidden = counts.length === 0;
+}
 
+function fillServers() {
   const groups = new Set(data.servers.map(({ number }) => groupOf(number)));
   if (groups.size > 1) {
-    for (const { number: group } of lanes.filter(({ kind }) => kind === 'group')) {
-      const label = chip(element('servers'), `group ${group}`, isGroupOpen(group), (on) =>
+    for (const { number: group } of lanesOf('group')) {
+      const label = chip('servers', `group ${group}`, isGroupOpen(group), (on) =>
         showGroup(group, on),
       );
       label.querySelector('input').dataset.group = group;
     }
     if (data.shards.length > 0 && shown.key !== '') {
-      chip(element('servers'), 'all shards', false, (on) => (shown.allShards = on));
+      chip('servers', 'all shards', false, (on) => (shown.allShards = on));
     }
   } else {
     for (const { number } of data.servers) {
-      chip(element('servers'), 'S' + number, true, (on) => showServer(number, on));
+      chip('servers', 'S' + number, true, (on) => showServer(number, on));
     }
   }
   element('servers').hidden = data.servers.length < 2;
-  fillResults();
-  fillKeys();
 }
 
-/** Adds a check box with a name and an optional symbol. */
-function chip(parent, name, isOn, change, picture) {
+/** Adds a check box with a name and an optional symbol to the element with this id. */
+function chip(id, name, isOn, change, picture) {
   const label = document.createElement('label');
   label.className = 'chip';
   const box = document.createElement('input');
@@ -138,15 +128,15 @@ function chip(parent, name, isOn, change, picture) {
     redraw();
   };
   label.append(box, ...(picture ? [picture] : []), beginning(name, 40));
-  parent.append(label);
+  element(id).append(label);
   return label;
 }
 
-function mark(classes, colour) {
-  const picture = document.createElement('i');
-  picture.className = classes;
-  picture.style.color = `var(${colour})`;
-  return picture;
+function symbol(classes, colour, sign = '') {
+  const made = withText('i', sign);
+  made.className = classes;
+  made.style.color = `var(--${colour})`;
+  return made;
 }
 
 function showServer(number, isOn) {
@@ -159,7 +149,7 @@ function fillResults() {
   for (const name of Object.values(RESULTS)) {
     const label = document.createElement('span');
     label.className = 'chip';
-    const picture = mark('box ' + name, '--ink');
+    const picture = symbol('box ' + name, 'ink');
     picture.style.backgroundColor = `var(--${name})`;
     label.append(picture, name);
     element('results').append(label);
@@ -168,15 +158,9 @@ function fillResults() {
 }
 
 function fillKeys() {
-  const keys = [...new Set(data.operations.map((operation) => operation.key))].filter(
-    (key) => key !== '',
-  );
+  const keys = withoutEmpty([...new Set(data.operations.map(({ key }) => key))]);
   element('keyed').hidden = keys.length < 2;
-  for (const key of keys.sort().slice(0, 500)) {
-    const option = document.createElement('option');
-    option.value = key;
-    element('keys').append(option);
-  }
+  for (const key of keys.sort().slice(0, 500)) element('keys').append(new Option('', key));
   element('key').value = shown.key;
   element('key').oninput = showKey;
   element('all-keys').onclick = () => {
@@ -210,7 +194,6 @@ function startTools() {
     scheme: () => setScheme(document.documentElement.dataset.scheme === 'dark' ? 'light' : 'dark'),
   };
   for (const [id, action] of Object.entries(buttons)) element(id).onclick = action;
-  element('errors').hidden = errors.length === 0;
   const find = element('find');
   let waiting;
   find.oninput = () => {

@@ -14,6 +14,25 @@ const view = { fromMicros: 0, toMicros: 1, width: 1, full: 1, whole: 1, height: 
 const xOf = (micros) => GUTTER + (micros - view.fromMicros) * view.scale;
 const microsAt = (x) => view.fromMicros + (x - GUTTER) / view.scale;
 
+const isInPlot = (x) => x >= GUTTER && x <= view.width;
+
+/** The range [first, end) of places whose times are in view. */
+const placesInView = (length, microsOf) => [
+  firstAtLeast(length, microsOf, view.fromMicros),
+  firstAtLeast(length, microsOf, view.toMicros),
+];
+
+/** The range [first, end) of places that has all items that overlap the view, and perhaps others. */
+function reachingIntoView(latestMicros, startMicrosOf) {
+  const first = firstAtLeast(latestMicros.length, (i) => latestMicros[i], view.fromMicros);
+  return [first, Math.max(first, firstAtLeast(latestMicros.length, startMicrosOf, view.toMicros))];
+}
+
+/** The places of the items that last into the view, in a list in which each ends the one before. */
+function* lastingInView(list) {
+  for (let i = lastBegun(list, view.fromMicros); list[i]?.atMicros <= view.toMicros; i++) yield i;
+}
+
 function show(fromMicros, toMicros) {
   const marginMicros = Math.max(500, data.endMicros * 0.02);
   const mostMicros = data.endMicros + 2 * marginMicros;
@@ -70,12 +89,11 @@ function resize(full, whole) {
 // ---- Layout: the lanes share the height. Lanes of servers shrink last, so that all stay visible.
 
 function layOut() {
-  const clients = lanes.filter((lane) => lane.kind === 'client');
-  const servers = lanes.filter((lane) => lane.kind === 'server' && isServerShown(lane.number));
+  const clients = lanesOf('client');
+  const servers = lanesOf('server').filter(isLaneShown);
   const strips = stripKinds().length;
-  const numbers = shownShards().map(({ number }) => number);
-  const shards = lanes.filter((lane) => lane.kind === 'shard' && numbers.includes(lane.number));
-  const groups = lanes.filter((lane) => lane.kind === 'group' && isGroupInView(lane));
+  const shards = lanesOf('shard').filter(({ number }) => isShardShown(number));
+  const groups = lanesOf('group').filter(isGroupInView);
   const shardHeights = shards.map(({ number }) =>
     isConcerned(number, shards.length) ? SHARD_LANE_WITH_STEPS : SHARD_LANE,
   );
@@ -87,7 +105,7 @@ function layOut() {
     clients,
     Math.min(room * 0.5, Math.max(room * 0.25, room - servers.length * 50)),
   );
-  const left = room - heights.reduce((sum, height) => sum + height, 0);
+  const left = room - sum(heights);
   const serverHeight = Math.min(160, left / Math.max(1, servers.length - small.length));
 
   // If no lane needs the rest of the height, all small ones get some of it.
@@ -105,8 +123,7 @@ function layOut() {
   y += 4;
   view.stripsY = y;
   y += strips * STRIP;
-  for (const lane of lanes)
-    if (['shard', 'group', 'server'].includes(lane.kind)) Object.assign(lane, { y, height: 0 });
+  for (const lane of lanes) if (lane.phases) Object.assign(lane, { y, height: 0 });
   shards.forEach((lane, i) => place(lane, shardHeights[i] + more));
   for (const lane of lanes) {
     if (groups.includes(lane)) place(lane, GROUP_LANE + more);
@@ -117,8 +134,8 @@ function layOut() {
 }
 
 /** Whether it is the store beside groups of replicas: there is little to tell of it. */
-const isWithoutLog = ({ roles }) =>
-  areSeveralGroups() && roles.every(({ role }) => role === 'RUNNING' || role === 'DOWN');
+const isWithoutLog = ({ phases }) =>
+  areSeveralGroups() && phases.every(({ role }) => role === 'RUNNING' || role === 'DOWN');
 
 // Makes lanes as high as possible. If there is too little room, clients without operations in view
 // become thin lines, or disappear if a key is selected. Clients that the verdict mentions get their
@@ -139,9 +156,9 @@ const MANY_WAIT = 5;
  * number.
  */
 const waitsOnly = (lane) =>
-  waiting.size > MANY_WAIT &&
-  callsNow(lane, (_, i) => waiting.has(i)) &&
-  !callsNow(lane, (_, i) => !waiting.has(i));
+  pane.waiting.size > MANY_WAIT &&
+  callsNow(lane, (_, i) => pane.waiting.has(i)) &&
+  !callsNow(lane, (_, i) => !pane.waiting.has(i));
 
 function heightsOf(clients, room) {
   const rest = shown.key === '' ? 4 : 0;
@@ -150,7 +167,7 @@ function heightsOf(clients, room) {
     const heights = clients.map((lane, i) => (rest > 0 || busy[i] ? height * lane.rows : 0));
     if (sum(heights) <= room) return heights;
   }
-  const first = clients.map((lane) => callsNow(lane, (_, i) => focused.has(i)));
+  const first = clients.map((lane) => callsNow(lane, (_, i) => pane.focused.has(i)));
   const heights = clients.map((lane, i) => (first[i] ? 18 : busy[i] ? 15 : rest) * lane.rows);
   const firstHeight = sum(heights.filter((_, i) => first[i]));
   const others = sum(heights) - firstHeight;
@@ -172,10 +189,8 @@ function callsNow(lane, isSuch) {
   return false;
 }
 
-function operationsInView(lane) {
-  const startMicrosAt = (i) => data.operations[lane.operations[i]].fromMicros;
-  return reachingInto(lane.latestMicros, startMicrosAt, view.fromMicros, view.toMicros);
-}
+const operationsInView = (lane) =>
+  reachingIntoView(lane.latestMicros, (i) => data.operations[lane.operations[i]].fromMicros);
 
 /** The kinds of bands in this run. Each has a row above the servers. */
 function stripKinds() {
