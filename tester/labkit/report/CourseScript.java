@@ -11,7 +11,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import labkit.events.Caller;
 import labkit.events.Event;
-import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
 import labkit.events.ServerId;
 import labkit.timeline.RunSummary;
@@ -73,7 +72,7 @@ final class CourseScript {
             .formatted(
                 timeline.recording().test(),
                 timeline.recording().seed(),
-                OneLine.of(ResultText.sentence(timeline, summary))));
+                ResultText.sentence(timeline, summary)));
     lines.add("# Messages take other times here, so your code may pass.");
     lines.addAll(new CourseScript(timeline).lines());
     return Optional.of(
@@ -150,25 +149,27 @@ final class CourseScript {
       case Event.Returned(int operation, Event.Answer _, String _) ->
           Optional.ofNullable(timeline.operations().get(operation))
               .ifPresent(call -> returnedNanos.put(call.called().client(), entry.nanos()));
-      default -> clients.lines(entry).forEach(line -> lines.add(entry.nanos(), line));
+      case Event.Reaches reaches ->
+          names
+              .client(reaches.client(), entry.nanos())
+              .flatMap(client -> clients.connection(client, reaches))
+              .ifPresent(line -> lines.add(entry.nanos(), line));
+      default -> {}
     }
   }
 
   private void call(RecordedEvent entry, Event.Called called) {
-    List<String> all = new ArrayList<>();
-    names
-        .client(called.client(), entry.nanos())
-        .ifPresent(client -> all.addAll(lost.before(called, client)));
-    all.addAll(clients.lines(entry));
+    Optional<String> client = names.client(called.client(), entry.nanos());
+    if (client.isEmpty()) {
+      return;
+    }
+    List<String> all = new ArrayList<>(lost.before(called, client.get()));
+    all.addAll(clients.call(client.get(), called));
+    // A client that has just done something goes on: no time need pass before it is asked.
     boolean isNext =
         entry.nanos() - returnedNanos.getOrDefault(called.client(), 0L) < AT_ONCE_NANOS;
-    for (String line : all) {
-      if (isNext) {
-        lines.addNextOfClient(entry.nanos(), line);
-      } else {
-        lines.add(entry.nanos(), line);
-      }
-    }
+    long nanos = isNext ? lines.lastNanos(entry.nanos()) : entry.nanos();
+    all.forEach(line -> lines.add(nanos, line));
   }
 
   private void add(RecordedEvent entry, int server, String action) {
@@ -198,12 +199,7 @@ final class CourseScript {
     String now =
         all.size() < 2 || names.server(first.getFirst()).isEmpty()
             ? ""
-            : all.stream()
-                .map(side ->
-                    side.stream()
-                        .flatMap(server -> names.server(server).stream())
-                        .collect(Collectors.joining(" ")))
-                .collect(Collectors.joining(" | ", "partition ", ""));
+            : all.stream().map(names::servers).collect(Collectors.joining(" | ", "partition ", ""));
     if (!now.equals(partitions.getOrDefault(parted.group(), ""))) {
       lines.addPartition(entry.nanos(), now.isEmpty() ? "heal" : now);
     }

@@ -16,9 +16,9 @@ import labkit.events.RecordedEvent;
 import labkit.timeline.CommandConflict;
 import labkit.timeline.EventFormatter;
 import labkit.timeline.MessageFields;
+import labkit.timeline.RecordedRpc;
 import labkit.timeline.RepeatedRejections;
 import labkit.timeline.ServerState;
-import labkit.timeline.ServerStates;
 import labkit.timeline.ShardStep;
 import labkit.timeline.Timeline;
 import shardkv.ShardConfig;
@@ -58,7 +58,6 @@ final class LastEvents {
   private record Line(Kind kind, String label, String text) {}
 
   private final Timeline timeline;
-  private final ServerStates servers;
   private final TextLog log;
 
   /** The operations that the checker's explanation mentions, or else those without an answer. */
@@ -76,15 +75,14 @@ final class LastEvents {
     this.timeline = timeline;
     conflict = CommandConflict.of(timeline);
     refusals = RepeatedRejections.of(timeline).longest();
-    servers = new ServerStates(timeline);
-    log = new TextLog(new EventFormatter(timeline), servers);
+    log = new TextLog(timeline, new EventFormatter(timeline));
+    chooseOperations(timeline.untilFailure());
+    chooseShards();
   }
 
   /** At most this many lines, with the failure last; empty if nothing has happened. */
   static List<String> of(Timeline timeline, int most) {
     LastEvents events = new LastEvents(timeline);
-    events.chooseOperations(timeline.untilFailure());
-    events.chooseShards();
     List<Line> lines =
         timeline.untilFailure().stream().flatMap(entry -> events.relevant(entry).stream()).toList();
     return newest(folded(lines), most);
@@ -100,11 +98,12 @@ final class LastEvents {
     }
     if (operations.isEmpty()) {
       // No operation is pending, so the failed check was probably about the last one that returned.
-      entries.stream()
-          .filter(entry -> entry.event() instanceof Event.Returned)
-          .reduce((_, later) -> later)
-          .map(entry -> (Event.Returned) entry.event())
-          .ifPresent(returned -> operations.add(returned.operation()));
+      for (RecordedEvent entry : entries.reversed()) {
+        if (entry.event() instanceof Event.Returned returned) {
+          operations.add(returned.operation());
+          return;
+        }
+      }
     }
   }
 
@@ -129,50 +128,35 @@ final class LastEvents {
   }
 
   private Optional<Line> relevant(RecordedEvent entry) {
-    Optional<ServerState> before = entry.event().lane().map(servers::of);
-    servers.take(entry);
-    Optional<ServerState> after = entry.event().lane().map(servers::of);
-    return refusedAgain(entry)
-        .or(() -> ofMove(entry))
-        .or(() -> ofKind(entry))
-        .or(() ->
-            before
-                .flatMap(was -> after.flatMap(is -> is.electionSince(was)))
-                .map(change -> line(Kind.ELECTION, "elections", entry, change)));
+    Optional<String> election = log.take(entry, ServerState::electionSince);
+    Optional<Line> line =
+        entry.event() instanceof Event.Answered answered
+            ? refusedAgain(entry, answered).or(() -> ofMove(entry, answered))
+            : ofKind(entry);
+    return line.or(() -> election.map(change -> line(Kind.ELECTION, "elections", entry, change)));
   }
 
   /** One line for a whole series of equal refusals, at its last one. */
-  private Optional<Line> refusedAgain(RecordedEvent entry) {
+  private Optional<Line> refusedAgain(RecordedEvent entry, Event.Answered answered) {
     return refusals
-        .filter(row ->
-            entry.event() instanceof Event.Answered answered
-                && answered.rpc() == row.rpcs().getLast().number())
+        .filter(row -> answered.rpc() == row.rpcs().getLast().number())
         .map(row -> line(Kind.FAILURE, "failures", entry, row.words()));
   }
 
   /** The line of a step of a move that a group has confirmed. */
-  private Optional<Line> ofMove(RecordedEvent entry) {
-    if (!(entry.event() instanceof Event.Answered answered) || shards.isEmpty()) {
+  private Optional<Line> ofMove(RecordedEvent entry, Event.Answered answered) {
+    Optional<Event.Sent> sent = timeline.rpcs().get(answered.rpc()).map(RecordedRpc::sent);
+    if (shards.isEmpty()
+        || sent.isEmpty()
+        || !ShardStep.isDone(MessageFields.of(answered.reply()))) {
       return Optional.empty();
     }
-    return timeline
-        .rpcs()
-        .get(answered.rpc())
-        .filter(_ -> ShardStep.isDone(MessageFields.of(answered.reply())))
-        .flatMap(rpc ->
-            ShardStep.of(rpc.sent())
-                .filter(step -> shards.contains(step.shard()))
-                .map(step ->
-                    line(
-                        Kind.MOVE,
-                        "steps of moves",
-                        entry,
-                        "%ss shard %d for configuration %d, as %s asks"
-                            .formatted(
-                                step.kind().label(),
-                                step.shard(),
-                                step.num(),
-                                rpc.sent().from()))));
+    return ShardStep.of(sent.get())
+        .filter(step -> shards.contains(step.shard()))
+        .map(step ->
+            "%ss shard %d for configuration %d, as %s asks"
+                .formatted(step.kind().label(), step.shard(), step.num(), sent.get().from()))
+        .map(what -> line(Kind.MOVE, "steps of moves", entry, what));
   }
 
   /** The line of an event that is always relevant. Warnings are not: they are printed already. */
@@ -250,7 +234,7 @@ final class LastEvents {
   // Reserves up to half of the lines for operations, since the failure is about them even if they
   // are old.
   private static List<String> newest(List<Line> lines, int most) {
-    long operations = lines.stream().filter(line -> isAlwaysShown(line)).count();
+    long operations = lines.stream().filter(LastEvents::isAlwaysShown).count();
     long reserved = Math.min(operations, most / 2);
     long free = most - reserved;
     Deque<String> newest = new ArrayDeque<>();

@@ -1,6 +1,5 @@
 package labkit.report;
 
-import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -9,7 +8,6 @@ import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.timeline.RecordedRpc;
 import labkit.timeline.Timeline;
-import labkit.timeline.Timeline.ClientCall;
 
 /**
  * The messages that the network has lost, as lines of a script. If there are many, no single one
@@ -22,8 +20,8 @@ final class LostMessages {
   private final ScriptNames names;
   private final List<RecordedRpc> lost;
 
-  /** By the number of the operation whose request or reply was lost. */
-  private final Map<Integer, List<RecordedRpc>> byOperation = new HashMap<>();
+  /** By a lost request or reply of a client: the call of its operation. */
+  private final Map<RecordedRpc, Event.Called> calls = new HashMap<>();
 
   LostMessages(Timeline timeline, ScriptNames names) {
     this.names = names;
@@ -32,12 +30,10 @@ final class LostMessages {
     lost = all.size() > MOST_LOSSES ? List.of() : all;
     for (RecordedRpc rpc : lost) {
       timeline.operations().values().stream()
-          .filter(call -> isOf(rpc, call))
+          .filter(call -> rpc.sent().from().equals(Caller.client(call.called().client())))
+          .filter(call -> call.isPendingAt(rpc.sentNanos()))
           .findFirst()
-          .ifPresent(call ->
-              byOperation
-                  .computeIfAbsent(call.called().operation(), _ -> new ArrayList<>())
-                  .add(rpc));
+          .ifPresent(call -> calls.put(rpc, call.called()));
     }
   }
 
@@ -47,14 +43,10 @@ final class LostMessages {
         .filter(why -> why == Event.Loss.REQUEST_LOST || why == Event.Loss.REPLY_LOST);
   }
 
-  private static boolean isOf(RecordedRpc rpc, ClientCall call) {
-    return rpc.sent().from().equals(Caller.client(call.called().client()))
-        && call.isPendingAt(rpc.sentNanos());
-  }
-
   /** The lines before the call of an operation. */
   List<String> before(Event.Called called, String client) {
-    return byOperation.getOrDefault(called.operation(), List.of()).stream()
+    return lost.stream()
+        .filter(rpc -> called.equals(calls.get(rpc)))
         .flatMap(rpc -> line(rpc, client).stream())
         .toList();
   }

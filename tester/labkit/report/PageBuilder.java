@@ -4,9 +4,8 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.ToLongFunction;
-import labkit.events.DroppedEvents;
 import labkit.events.Event;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
@@ -15,7 +14,6 @@ import labkit.report.PageData.Check;
 import labkit.report.PageData.Mark;
 import labkit.report.PageData.Operation;
 import labkit.report.PageData.Outcome;
-import labkit.report.PageData.Progress;
 import labkit.timeline.ClientRequests;
 import labkit.timeline.EventFormatter;
 import labkit.timeline.FirstDifference;
@@ -23,18 +21,12 @@ import labkit.timeline.RecordedRpc;
 import labkit.timeline.RpcCounts;
 import labkit.timeline.RunSummary;
 import labkit.timeline.ShardOwners;
+import labkit.timeline.SimilarRun;
 import labkit.timeline.Timeline;
-import org.jspecify.annotations.Nullable;
 import shardkv.ShardConfig;
 
 /** Builds the page's data from a run. */
 final class PageBuilder {
-
-  /** A larger page is slow to open. */
-  private static final int MOST_EVENTS = 100_000;
-
-  /** The most steps in a server's line of progress, besides those where the page opens. */
-  private static final int MOST_STEPS = 4000;
 
   private static final int KEY_CHARACTERS = 40;
 
@@ -47,41 +39,32 @@ final class PageBuilder {
     this.timeline = timeline;
     this.servers = new PageServers(timeline);
     this.requests = new ClientRequests(timeline);
-    this.focus = PageFocus.of(timeline, servers, requests);
+    this.focus = new PageFocus(timeline, servers, requests);
   }
 
   static PageData build(Timeline timeline, RunSummary summary) {
-    return new PageBuilder(timeline).build(summary, null);
+    return build(timeline, summary, Optional.empty(), Optional.empty());
   }
 
-  /** Builds the data with a passing run, described by the label, beside the failed one. */
-  static PageData build(Timeline timeline, RunSummary summary, Timeline other, String label) {
-    RunSummary passed =
-        new RunSummary(RunSummary.Result.PASSED, "", List.of(), "", summary.isSimulated());
-    PageData.Beside beside =
-        FirstDifference.of(timeline, other)
-            .map(first ->
-                new PageData.Beside(
-                    label, first.atMicros(), first.here(), first.there(), build(other, passed)))
-            .orElse(null);
-    return new PageBuilder(timeline).build(summary, beside);
+  /** Builds the data with a passing run beside the failed one, and with its script. */
+  static PageData build(
+      Timeline timeline,
+      RunSummary summary,
+      Optional<SimilarRun> similar,
+      Optional<PageData.AsScript> asScript) {
+    return new PageBuilder(timeline).data(summary, similar, asScript);
   }
 
-  private PageData build(RunSummary summary, PageData.@Nullable Beside beside) {
+  private PageData data(
+      RunSummary summary, Optional<SimilarRun> similar, Optional<PageData.AsScript> asScript) {
     RecordedRun recording = timeline.recording();
-    List<Operation> operations = operations();
+    List<Operation> operations =
+        timeline.operations().values().stream().map(PageBuilder::operation).toList();
     List<Check> checks = checks();
-    List<Mark> marks = marks();
-    int others = operations.size() + checks.size();
+    List<Mark> marks = ProblemMarks.withThoseOf(servers, timeline);
     PageThinning thinning =
-        new PageThinning(timeline, focus, marks, Math.max(0, MOST_EVENTS - others));
-    List<String> notes = new ArrayList<>(DroppedEvents.notes(recording.log()));
-    notes.addAll(thinning.notes());
-    List<PageData.Server> lanes = servers.lanes().stream().map(this::thinned).toList();
-    long missingSteps = steps(servers.lanes()) - steps(lanes);
-    if (missingSteps > 0) {
-      notes.add(thinning.note(missingSteps, "of the steps of commit and applied", 0));
-    }
+        new PageThinning(timeline, focus, marks, operations.size() + checks.size());
+    List<PageData.Server> lanes = thinning.lanes(servers.lanes());
     List<PageData.Shard> shards = shards();
     List<RecordedRpc> rpcs = thinning.kept(timeline.rpcs().all());
     return new PageData(
@@ -90,7 +73,7 @@ final class PageBuilder {
             Long.toString(recording.seed()),
             summary.isSimulated(),
             summary.replay(),
-            null),
+            asScript.orElse(null)),
         ResultText.of(timeline, summary),
         focus.toData(rpcs),
         timeline.endMicros(),
@@ -105,23 +88,22 @@ final class PageBuilder {
         PageBands.of(timeline),
         checks,
         script(),
-        notes,
-        beside);
+        thinning.notes(),
+        similar.flatMap(other -> beside(other, summary)).orElse(null));
   }
 
-  // Shows warnings, which are found at the end, at the time when the run got stuck.
-  private List<Mark> marks() {
-    List<Mark> marks = new ArrayList<>(servers.marks());
-    long stoppedMicros =
-        FirstViolation.deadlock(timeline)
-                .map(FirstViolation::nanos)
-                .orElse(servers.lastProgressNanos())
-            / 1000;
-    marks.addAll(ProblemMarks.ofWarnings(timeline, stoppedMicros));
-    FirstViolation.found(timeline)
-        .ifPresent(wrong -> marks.addAll(ProblemMarks.of(wrong, timeline.servers())));
-    marks.sort(Comparator.comparingLong(Mark::atMicros));
-    return marks;
+  private Optional<PageData.Beside> beside(SimilarRun similar, RunSummary summary) {
+    Timeline other = Timeline.of(similar.recording());
+    RunSummary passed =
+        new RunSummary(RunSummary.Result.PASSED, "", List.of(), "", summary.isSimulated());
+    return FirstDifference.of(timeline, other)
+        .map(first ->
+            new PageData.Beside(
+                similar.label(),
+                first.atMicros(),
+                first.here(),
+                first.there(),
+                build(other, passed)));
   }
 
   private List<PageData.Group> groups() {
@@ -162,10 +144,6 @@ final class PageBuilder {
     return OneLine.of(key, KEY_CHARACTERS);
   }
 
-  private List<Operation> operations() {
-    return timeline.operations().values().stream().map(PageBuilder::operation).toList();
-  }
-
   private static Operation operation(Timeline.ClientCall call) {
     Event.Called called = call.called();
     return new Operation(
@@ -198,10 +176,7 @@ final class PageBuilder {
         case Event.Failed(String why) -> checks.add(failed(atMicros, failed(why), why));
         case Event.Judged judged ->
             checks.add(
-                failed(
-                    atMicros,
-                    "history is not linearizable: " + judged.form(),
-                    String.join("\n", judged.explanation())));
+                failed(atMicros, ResultText.of(judged), String.join("\n", judged.explanation())));
         default -> {}
       }
     }
@@ -229,36 +204,5 @@ final class PageBuilder {
   private String failed(String why) {
     String first = ResultText.firstLine(why).orElse("failed");
     return RpcCounts.of(timeline).map(counts -> first + ": " + counts.line()).orElse(first);
-  }
-
-  private static long steps(List<PageData.Server> lanes) {
-    return lanes.stream().mapToLong(lane -> lane.commit().size() + lane.applied().size()).sum();
-  }
-
-  private PageData.Server thinned(PageData.Server lane) {
-    return new PageData.Server(
-        lane.number(),
-        lane.roles(),
-        thinned(lane.commit(), Progress::atMicros),
-        thinned(lane.applied(), Progress::atMicros),
-        thinned(lane.known(), PageData.Known::atMicros));
-  }
-
-  // Keeps every n-th step and the last one, which is enough to draw a long line.
-  private <T> List<T> thinned(List<T> steps, ToLongFunction<T> microsOf) {
-    if (steps.size() <= MOST_STEPS) {
-      return steps;
-    }
-    int stride = (steps.size() + MOST_STEPS - 1) / MOST_STEPS;
-    List<T> kept = new ArrayList<>();
-    for (int i = 0; i < steps.size(); i++) {
-      long atMicros = microsOf.applyAsLong(steps.get(i));
-      if (i % stride == 0
-          || i == steps.size() - 1
-          || (atMicros >= focus.fromMicros() && atMicros <= focus.toMicros())) {
-        kept.add(steps.get(i));
-      }
-    }
-    return kept;
   }
 }

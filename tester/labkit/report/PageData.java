@@ -69,28 +69,6 @@ public record PageData(
    */
   public record AsScript(String text, String run, String play) {}
 
-  /** The same with a script. */
-  PageData with(AsScript script) {
-    return new PageData(
-        new Run(run.test, run.seed, run.isSimulated, run.replay, script),
-        verdict,
-        focus,
-        endMicros,
-        servers,
-        groups,
-        shards,
-        shardsOfKeys,
-        clients,
-        operations,
-        marks,
-        messages,
-        bands,
-        checks,
-        this.script,
-        notes,
-        beside);
-  }
-
   /**
    * How the run ended.
    *

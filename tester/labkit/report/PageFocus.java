@@ -1,18 +1,20 @@
 package labkit.report;
 
 import java.util.ArrayList;
-import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
-import java.util.Set;
+import java.util.TreeMap;
 import labkit.events.Event;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
+import labkit.report.PageData.Phase;
 import labkit.timeline.ClientRequests;
 import labkit.timeline.CommandConflict;
 import labkit.timeline.RecordedRpc;
 import labkit.timeline.RpcCounts;
+import labkit.timeline.ServerRole;
 import labkit.timeline.Timeline;
 import labkit.timeline.Timeline.ClientCall;
 
@@ -45,6 +47,7 @@ final class PageFocus {
   private static final int MOST_PENDING = 2;
 
   private static final int LABEL_CHARACTERS = 80;
+  private static final int LAST_ELECTIONS = 3;
   private static final long NOT_KNOWN = -1;
 
   private static final long NEAR_CAUSE_MICROS = 20_000;
@@ -53,51 +56,52 @@ final class PageFocus {
   private static final long LONGEST_MARGIN_NANOS = 600 * NANOS_PER_MILLISECOND;
 
   private final Timeline timeline;
-  private final PageServers servers;
+  private final ClientRequests requests;
   private final List<ClientCall> calls;
+
+  /** The places of the operations that the checker's explanation mentions. */
+  private final List<Integer> operations;
 
   private long fromMicros;
   private long toMicros;
-  private List<Integer> operations = List.of();
   private List<Integer> waiting = List.of();
-  private Optional<Long> wrongMicros = Optional.empty();
+  private long wrongMicros = NOT_KNOWN;
   private String key = "";
 
   /** The highlighted messages with their labels. */
-  private final LinkedHashMap<RecordedRpc, String> rpcs = new LinkedHashMap<>();
-
-  private PageFocus(Timeline timeline, PageServers servers) {
-    this.timeline = timeline;
-    this.servers = servers;
-    this.calls = List.copyOf(timeline.operations().values());
-  }
+  private final Map<RecordedRpc, String> rpcs = new LinkedHashMap<>();
 
   /**
    * @param requests finds the RPCs of an operation
    */
-  static PageFocus of(Timeline timeline, PageServers servers, ClientRequests requests) {
-    PageFocus focus = new PageFocus(timeline, servers);
-    List<Integer> judged = focus.judged();
+  PageFocus(Timeline timeline, PageServers servers, ClientRequests requests) {
+    this.timeline = timeline;
+    this.requests = requests;
+    calls = List.copyOf(timeline.operations().values());
+    operations = judged();
+    if (!operations.isEmpty()) {
+      aroundOperations();
+    }
     Optional<CommandConflict> conflict = CommandConflict.of(timeline);
-    Optional<RecordedEvent> failure = timeline.failure();
-    Optional<FirstViolation> wrong = focus.firstWrong(judged.isEmpty() && conflict.isEmpty());
-    if (!judged.isEmpty()) {
-      focus.around(judged, requests);
-    }
+    Optional<FirstViolation> wrong = firstWrong(operations.isEmpty() && conflict.isEmpty());
     if (wrong.isPresent()) {
-      focus.around(wrong.get(), conflict);
-    } else if (!judged.isEmpty()) {
-      focus.wrongMicros = Optional.of(focus.lastMicros(judged));
-    } else if (conflict.isPresent()) {
-      focus.around(conflict.get());
-    } else if (failure.isPresent() && RpcCounts.of(timeline).isPresent()) {
-      focus.range(0, failure.get().nanos());
-    } else if (failure.isPresent()) {
-      focus.before(failure.get().nanos(), requests);
-    } else {
-      focus.range(timeline.endNanos() - WITHOUT_FAILURE_NANOS, timeline.endNanos());
+      around(wrong.get(), conflict);
+    } else if (operations.isEmpty()) {
+      withoutKnownCause(conflict, servers);
     }
-    return focus;
+  }
+
+  private void withoutKnownCause(Optional<CommandConflict> conflict, PageServers servers) {
+    Optional<RecordedEvent> failure = timeline.failure();
+    if (conflict.isPresent()) {
+      around(conflict.get());
+    } else if (failure.isEmpty()) {
+      range(timeline.endNanos() - WITHOUT_FAILURE_NANOS, timeline.endNanos());
+    } else if (RpcCounts.of(timeline).isPresent()) {
+      range(0, failure.get().nanos());
+    } else {
+      before(failure.get().nanos(), servers);
+    }
   }
 
   long fromMicros() {
@@ -108,14 +112,18 @@ final class PageFocus {
     return toMicros;
   }
 
-  /** Whether this is so near to what was wrong first that nothing may be left out. */
-  boolean isAtCause(long micros) {
-    return wrongMicros.filter(wrong -> Math.abs(micros - wrong) <= NEAR_CAUSE_MICROS).isPresent();
+  /** How far a time is outside the range. */
+  long distanceMicros(long micros) {
+    return Math.max(0, Math.max(fromMicros - micros, micros - toMicros));
   }
 
-  /** The highlighted messages, which are never left out of the page. */
-  Set<RecordedRpc> rpcs() {
-    return Collections.unmodifiableSet(rpcs.keySet());
+  /** Whether this is so near to what was wrong first that nothing may be left out. */
+  boolean isAtCause(long micros) {
+    return wrongMicros != NOT_KNOWN && Math.abs(micros - wrongMicros) <= NEAR_CAUSE_MICROS;
+  }
+
+  boolean isHighlighted(RecordedRpc rpc) {
+    return rpcs.containsKey(rpc);
   }
 
   /** The focus as data of the page, which shows these messages. */
@@ -132,7 +140,7 @@ final class PageFocus {
     return new PageData.Focus(
         fromMicros,
         toMicros,
-        wrongMicros.orElse(NOT_KNOWN),
+        wrongMicros,
         operations,
         waiting,
         key,
@@ -177,15 +185,14 @@ final class PageFocus {
         Math.clamp(
             wrong.foundNanos() - nanos, AFTER_FIRST_WRONG_NANOS, LONGEST_AFTER_SUSPICION_NANOS);
     long endNanos = Math.max(nanos, Math.min(nanos + afterNanos, timeline.endNanos()));
-    long judgedNanos = toMicros * NANOS_PER_MICRO;
-    boolean areTogether =
-        !operations.isEmpty()
-            && Math.max(judgedNanos, endNanos) - Math.min(fromMicros * NANOS_PER_MICRO, beginNanos)
-                <= LONGEST_LEAD_UP_NANOS;
-    range(
-        areTogether ? Math.min(fromMicros * NANOS_PER_MICRO, beginNanos) : beginNanos,
-        areTogether ? Math.max(judgedNanos, endNanos) : endNanos);
-    wrongMicros = Optional.of(nanos / NANOS_PER_MICRO);
+    long bothFromNanos = Math.min(fromMicros * NANOS_PER_MICRO, beginNanos);
+    long bothToNanos = Math.max(toMicros * NANOS_PER_MICRO, endNanos);
+    if (!operations.isEmpty() && bothToNanos - bothFromNanos <= LONGEST_LEAD_UP_NANOS) {
+      range(bothFromNanos, bothToNanos);
+    } else {
+      range(beginNanos, endNanos);
+    }
+    wrongMicros = nanos / NANOS_PER_MICRO;
     if (operations.isEmpty()) {
       timeline
           .failure()
@@ -204,10 +211,10 @@ final class PageFocus {
         .toList();
   }
 
-  private void around(List<Integer> judged, ClientRequests requests) {
+  private void aroundOperations() {
     long firstNanos = Long.MAX_VALUE;
     long lastNanos = 0;
-    for (int index : judged) {
+    for (int index : operations) {
       ClientCall call = calls.get(index);
       RecordedEvent end = call.returned().map(Timeline.Return::entry).orElse(call.entry());
       firstNanos = Math.min(firstNanos, call.entry().nanos());
@@ -216,18 +223,10 @@ final class PageFocus {
     }
     long marginNanos = marginNanos(lastNanos - firstNanos);
     range(firstNanos - marginNanos, lastNanos + marginNanos);
-    operations = judged;
-    List<String> keys = judged.stream().map(i -> calls.get(i).called().key()).distinct().toList();
+    wrongMicros = lastNanos / NANOS_PER_MICRO;
+    List<String> keys =
+        operations.stream().map(i -> calls.get(i).called().key()).distinct().toList();
     key = keys.size() == 1 ? PageBuilder.key(keys.getFirst()) : "";
-  }
-
-  private long lastMicros(List<Integer> judged) {
-    return judged.stream()
-        .map(calls::get)
-        .mapToLong(
-            call -> call.returned().map(Timeline.Return::entry).orElse(call.entry()).micros())
-        .max()
-        .orElse(toMicros);
   }
 
   private static long marginNanos(long lengthNanos) {
@@ -247,36 +246,55 @@ final class PageFocus {
     long marginNanos = marginNanos(endNanos - beginNanos);
     range(beginNanos - Math.max(marginNanos, BEFORE_CONFLICT_NANOS), endNanos + marginNanos / 3);
     conflict.replication().forEach(rpc -> rpcs.put(rpc, conflict.words(rpc)));
-    wrongMicros = Optional.of(secondNanos / NANOS_PER_MICRO);
+    wrongMicros = secondNanos / NANOS_PER_MICRO;
   }
 
   // ---- Other failures
 
-  private void before(long failureNanos, ClientRequests requests) {
+  private void before(long failureNanos, PageServers servers) {
     long progressNanos = servers.lastProgressNanos();
-    if (failureNanos - progressNanos > BEFORE_FAILURE_NANOS) {
-      withPending(
-          progressNanos - BEFORE_STANDSTILL_NANOS,
-          progressNanos + AFTER_STANDSTILL_NANOS,
-          failureNanos);
-    } else {
-      long beginNanos =
-          LastElections.beginNanos(servers.lanes(), failureNanos)
-              .orElse(failureNanos - BEFORE_FAILURE_NANOS);
-      withPending(beginNanos, failureNanos, failureNanos);
-    }
-    if (waiting.size() <= MOST_PENDING) {
-      waiting.forEach(i -> requests.thatCount(i).forEach(rpc -> rpcs.put(rpc, "")));
-    }
-  }
-
-  private void withPending(long beginNanos, long endNanos, long failureNanos) {
-    long firstNanos = beginNanos;
+    boolean isStuck = failureNanos - progressNanos > BEFORE_FAILURE_NANOS;
+    long beginNanos =
+        isStuck
+            ? progressNanos - BEFORE_STANDSTILL_NANOS
+            : beginNanos(servers.lanes(), failureNanos);
+    long endNanos = isStuck ? progressNanos + AFTER_STANDSTILL_NANOS : failureNanos;
     waiting = timeline.pendingCalls(endNanos, failureNanos);
     for (int i : waiting) {
-      firstNanos = Math.min(firstNanos, calls.get(i).entry().nanos() - BEFORE_PENDING_CALL_NANOS);
+      beginNanos = Math.min(beginNanos, calls.get(i).entry().nanos() - BEFORE_PENDING_CALL_NANOS);
+      if (waiting.size() <= MOST_PENDING) {
+        requests.thatCount(i).forEach(rpc -> rpcs.put(rpc, ""));
+      }
     }
-    range(firstNanos, endNanos);
+    range(beginNanos, endNanos);
+  }
+
+  /** Shortly before the failure, or before the last elections if none of them had a winner. */
+  private static long beginNanos(List<PageData.Server> lanes, long failureNanos) {
+    Map<Integer, Long> beginNanosOfTerm = new TreeMap<>();
+    long lastLeaderNanos = -1;
+    for (PageData.Server lane : lanes) {
+      long untilNanos = failureNanos;
+      for (Phase phase : lane.roles().reversed()) {
+        long nanos = phase.atMicros() * NANOS_PER_MICRO;
+        if (phase.role() == ServerRole.CANDIDATE) {
+          beginNanosOfTerm.merge(phase.term(), nanos, Math::min);
+        } else if (phase.role() == ServerRole.LEADER) {
+          lastLeaderNanos = Math.max(lastLeaderNanos, untilNanos);
+        }
+        untilNanos = nanos;
+      }
+    }
+    long sinceNanos = lastLeaderNanos;
+    List<Long> beginsNanos =
+        beginNanosOfTerm.values().stream()
+            .filter(nanos -> nanos > sinceNanos && nanos <= failureNanos)
+            .toList();
+    if (beginsNanos.size() < LAST_ELECTIONS) {
+      return failureNanos - BEFORE_FAILURE_NANOS;
+    }
+    long firstNanos = beginsNanos.get(beginsNanos.size() - LAST_ELECTIONS);
+    return firstNanos - (failureNanos - firstNanos) / 20;
   }
 
   private void range(long beginNanos, long endNanos) {

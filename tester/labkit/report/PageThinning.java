@@ -10,7 +10,10 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.ToLongFunction;
+import labkit.events.DroppedEvents;
 import labkit.report.PageData.Mark;
+import labkit.report.PageData.Progress;
 import labkit.timeline.RecordedRpc;
 import labkit.timeline.Timeline;
 
@@ -22,7 +25,11 @@ import labkit.timeline.Timeline;
  */
 final class PageThinning {
 
-  private static final double MICROS_PER_SECOND = 1e6;
+  /** A larger page is slow to open. */
+  private static final int MOST_EVENTS = 100_000;
+
+  /** The most steps in a server's line of progress, besides those where the page opens. */
+  private static final int MOST_STEPS = 4000;
 
   /** The kinds of items, by rank; the lowest rank is left out first. */
   private enum Kind {
@@ -57,36 +64,64 @@ final class PageThinning {
   private final List<String> notes = new ArrayList<>();
 
   /**
-   * @param most the limit for the events of messages and marks
+   * @param others how many operations and steps the page has, which are never left out
    */
-  PageThinning(Timeline timeline, PageFocus focus, List<Mark> marks, int most) {
+  PageThinning(Timeline timeline, PageFocus focus, List<Mark> marks, int others) {
     this.focus = focus;
     this.endMicros = timeline.endMicros();
+    notes.addAll(DroppedEvents.notes(timeline.recording().log()));
     List<Item> items = new ArrayList<>();
-    int size = 0;
+    int size = marks.size();
     for (RecordedRpc rpc : timeline.rpcs().all()) {
       size += rpc.size();
-      if (focus.rpcs().contains(rpc) || focus.isAtCause(rpc.sentMicros())) {
-        continue;
+      if (!focus.isHighlighted(rpc) && !focus.isAtCause(rpc.sentMicros())) {
+        Kind kind = rpc.request().isHeartbeat() ? Kind.HEARTBEAT : Kind.MESSAGE;
+        items.add(new Item(kind, focus.distanceMicros(rpc.sentMicros()), rpc.size(), rpc));
       }
-      Kind kind = rpc.request().isHeartbeat() ? Kind.HEARTBEAT : Kind.MESSAGE;
-      items.add(new Item(kind, distanceMicros(rpc.sentMicros()), rpc.size(), rpc));
     }
     for (Mark mark : marks) {
-      size++;
-      if (mark.kind() == PageData.MarkKind.ERROR || focus.isAtCause(mark.atMicros())) {
-        continue;
+      if (mark.kind() != PageData.MarkKind.ERROR && !focus.isAtCause(mark.atMicros())) {
+        items.add(new Item(kind(mark), focus.distanceMicros(mark.atMicros()), 1, mark));
       }
-      items.add(new Item(kind(mark), distanceMicros(mark.atMicros()), 1, mark));
     }
-    leaveOut(items, size - most);
+    leaveOut(items, size - Math.max(0, MOST_EVENTS - others));
   }
 
   <T> List<T> kept(Collection<T> all) {
     return all.stream().filter(one -> !leftOut.contains(one)).toList();
   }
 
-  /** Sentences about what was left out. */
+  /** The lanes with fewer steps in their long lines of progress. */
+  List<PageData.Server> lanes(List<PageData.Server> all) {
+    List<PageData.Server> lanes = new ArrayList<>();
+    int missing = 0;
+    for (PageData.Server lane : all) {
+      List<Progress> commit = thinned(lane.commit(), Progress::atMicros);
+      List<Progress> applied = thinned(lane.applied(), Progress::atMicros);
+      List<PageData.Known> known = thinned(lane.known(), PageData.Known::atMicros);
+      lanes.add(new PageData.Server(lane.number(), lane.roles(), commit, applied, known));
+      missing += lane.commit().size() - commit.size() + lane.applied().size() - applied.size();
+    }
+    if (missing > 0) {
+      note(missing, "of the steps of commit and applied", 0);
+    }
+    return lanes;
+  }
+
+  // Keeps every n-th step and the last one, which is enough to draw a long line.
+  private <T> List<T> thinned(List<T> steps, ToLongFunction<T> microsOf) {
+    int stride = Math.ceilDiv(steps.size(), MOST_STEPS);
+    List<T> kept = new ArrayList<>();
+    for (int i = 0; i < steps.size(); i++) {
+      boolean isNear = focus.distanceMicros(microsOf.applyAsLong(steps.get(i))) == 0;
+      if (i % stride == 0 || i == steps.size() - 1 || isNear) {
+        kept.add(steps.get(i));
+      }
+    }
+    return kept;
+  }
+
+  /** Sentences about what the log has dropped, and what was left out so far. */
   List<String> notes() {
     return notes;
   }
@@ -112,43 +147,29 @@ final class PageThinning {
       (item.isNear() ? near : far).merge(item.kind(), 1, Integer::sum);
       nearestMicros.put(item.kind(), item.distanceMicros());
     }
-    far.forEach(
-        (kind, count) -> notes.add(note(count, kind.label, nearestMicros.getOrDefault(kind, 0L))));
-    near.forEach((kind, count) -> notes.add(noteOfNear(count, kind.label)));
+    far.forEach((kind, count) -> note(count, kind.label, nearestMicros.getOrDefault(kind, 0L)));
+    String between = seconds(" between", focus.fromMicros()) + seconds(" and", focus.toMicros());
+    near.forEach((kind, count) ->
+        notes.add(counted(count, kind.label) + between + " are left out, too: there are too many"));
   }
 
-  /** A sentence about items that were left out, the nearest one at this distance from the focus. */
-  String note(long count, String label, long nearestMicros) {
+  /** Notes that items were left out, the nearest one at this distance from the focus. */
+  private void note(int count, String label, long nearestMicros) {
     long fromMicros = focus.fromMicros() - nearestMicros;
     long toMicros = focus.toMicros() + nearestMicros;
     String before = fromMicros > 0 ? seconds(" before", fromMicros) : "";
-    String after = toMicros < endMicros ? seconds(" after", toMicros) : "";
-    return String.format(
-        Locale.ROOT,
-        "%,d %s%s%s%s are left out to keep the page small; the text log has them",
-        count,
-        label,
-        before,
-        before.isEmpty() || after.isEmpty() ? "" : " and",
-        after);
+    String after =
+        toMicros < endMicros ? seconds(before.isEmpty() ? " after" : " and after", toMicros) : "";
+    String why = " are left out to keep the page small; the text log has them";
+    notes.add(counted(count, label) + before + after + why);
+  }
+
+  private static String counted(int count, String label) {
+    return String.format(Locale.ROOT, "%,d %s", count, label);
   }
 
   private static String seconds(String before, long micros) {
-    return String.format(Locale.ROOT, "%s %.3f s", before, micros / MICROS_PER_SECOND);
-  }
-
-  private String noteOfNear(long count, String label) {
-    return String.format(
-        Locale.ROOT,
-        "%,d %s between %.3f s and %.3f s are left out, too: there are too many",
-        count,
-        label,
-        focus.fromMicros() / MICROS_PER_SECOND,
-        focus.toMicros() / MICROS_PER_SECOND);
-  }
-
-  private long distanceMicros(long atMicros) {
-    return Math.max(0, Math.max(focus.fromMicros() - atMicros, atMicros - focus.toMicros()));
+    return String.format(Locale.ROOT, "%s %.3f s", before, micros / 1e6);
   }
 
   private static Kind kind(Mark mark) {

@@ -1,6 +1,7 @@
 package labkit.report;
 
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
@@ -37,15 +38,27 @@ final class ProblemMarks {
     return more.isEmpty() || more.equals(shown.strip()) ? null : more;
   }
 
-  static List<Mark> of(FirstViolation wrong, List<Integer> servers) {
-    return wrong.servers().stream()
-        .filter(server -> server < 0 || servers.contains(server))
-        .map(server -> mark(wrong.nanos() / 1000, server, wrong.what(), wrong.evidence()))
-        .toList();
+  /** The marks of the servers' events and of what is wrong, in order of time. */
+  static List<Mark> withThoseOf(PageServers servers, Timeline timeline) {
+    List<Mark> marks = new ArrayList<>(servers.marks());
+    // Shows warnings, which are found at the end, at the time when the run got stuck.
+    long stoppedNanos =
+        FirstViolation.deadlock(timeline)
+            .map(FirstViolation::nanos)
+            .orElse(servers.lastProgressNanos());
+    marks.addAll(ofWarnings(timeline, stoppedNanos / 1000));
+    FirstViolation.found(timeline)
+        .ifPresent(wrong ->
+            wrong.servers().stream()
+                .filter(server -> server < 0 || timeline.servers().contains(server))
+                .map(server -> mark(wrong.nanos() / 1000, server, wrong.what(), wrong.evidence()))
+                .forEach(marks::add));
+    marks.sort(Comparator.comparingLong(Mark::atMicros));
+    return marks;
   }
 
   /** A mark in the lane of each server that a warning names, with what its thread does. */
-  static List<Mark> ofWarnings(Timeline timeline, long atMicros) {
+  private static List<Mark> ofWarnings(Timeline timeline, long atMicros) {
     List<Mark> marks = new ArrayList<>();
     for (Event.Warned warned : timeline.warnings()) {
       // The sentence only sums up the details, if there are any.

@@ -28,7 +28,7 @@ final class ResultText {
             .toList();
     return new PageData.Verdict(
         summary.result(),
-        OneLine.of(sentence(timeline, summary)),
+        sentence(timeline, summary),
         lines,
         Stream.concat(counts(timeline), timeline.warnings().stream().map(ResultText::found))
             .toList());
@@ -51,24 +51,32 @@ final class ResultText {
 
   /** What was wrong, in one line. */
   static String sentence(Timeline timeline, RunSummary summary) {
-    return switch (summary.result()) {
-      case PASSED ->
-          firstWrong(timeline).map(wrong -> "passed, but " + wrong.headline()).orElse("passed");
-      case INTERRUPTED -> "interrupted" + firstLine(summary.reason()).map(": "::concat).orElse("");
-      case FAILED ->
-          firstWrong(timeline)
-              .map(Violation::line)
-              .or(() ->
-                  timeline
-                      .judgement()
-                      .map(judged -> "history is not linearizable: " + judged.form()))
-              .or(() -> FirstViolation.thrown(timeline).map(FirstViolation::what))
-              .or(() ->
-                  firstLine(summary.reason())
-                      .or(() -> failedWith(timeline))
-                      .map(reason -> withSuspicion(timeline, reason)))
-              .orElse("failed");
-    };
+    return OneLine.of(
+        switch (summary.result()) {
+          case PASSED ->
+              firstWrong(timeline).map(wrong -> "passed, but " + wrong.headline()).orElse("passed");
+          case INTERRUPTED ->
+              "interrupted" + firstLine(summary.reason()).map(": "::concat).orElse("");
+          case FAILED -> cause(timeline).or(() -> reason(timeline, summary)).orElse("failed");
+        });
+  }
+
+  /** What the monitors, the checker or an exception have shown. */
+  private static Optional<String> cause(Timeline timeline) {
+    return firstWrong(timeline)
+        .map(Violation::line)
+        .or(() -> timeline.judgement().map(ResultText::of))
+        .or(() -> FirstViolation.thrown(timeline).map(FirstViolation::what));
+  }
+
+  static String of(Event.Judged judged) {
+    return "history is not linearizable: " + judged.form();
+  }
+
+  private static Optional<String> reason(Timeline timeline, RunSummary summary) {
+    return firstLine(summary.reason())
+        .or(() -> failedWith(timeline))
+        .map(reason -> withSuspicion(timeline, reason));
   }
 
   // Drops the part about threads, which is printed below.

@@ -8,6 +8,7 @@ import labkit.timeline.EventFormatter;
 import labkit.timeline.RunSummary;
 import labkit.timeline.SimilarRun;
 import labkit.timeline.Timeline;
+import org.apache.commons.lang3.StringUtils;
 
 /** Writes all files about a run: the page, the text log, and the trace for Perfetto. */
 public final class RunFiles {
@@ -29,12 +30,7 @@ public final class RunFiles {
    * The folder for the files, created if missing. They go beside the page if that has a path of its
    * own.
    */
-  public record Place(Path folder, Optional<Path> pageFile) {
-
-    private Path page(String name) {
-      return pageFile.orElse(folder.resolve(name + ".html"));
-    }
-  }
+  public record Place(Path folder, Optional<Path> pageFile) {}
 
   /** Writes all files, named by test and seed. The page shows the similar run beside this one. */
   public static Files write(
@@ -44,9 +40,13 @@ public final class RunFiles {
       EventFormatter.Messages messages,
       Optional<SimilarRun> similarRun)
       throws IOException {
-    Path page = place.page(fileName(recording.test()) + "-" + recording.seed());
+    // A test's name should be a Java name, but this does not rely on it.
+    String test =
+        StringUtils.left(recording.test().replaceAll("[^A-Za-z0-9_-]", "_"), NAME_CHARACTERS);
+    Path page =
+        place.pageFile.orElse(place.folder.resolve(test + "-" + recording.seed() + ".html"));
     String besides = page.getFileName().toString().replaceFirst("\\.html?$", "");
-    makeParent(page);
+    java.nio.file.Files.createDirectories(page.toAbsolutePath().getParent());
     Timeline timeline = Timeline.of(recording);
     Path script = page.resolveSibling(besides + ".play");
     Optional<PageData.AsScript> asScript = CourseScript.of(timeline, summary, script);
@@ -57,29 +57,11 @@ public final class RunFiles {
             page.resolveSibling(besides + ".trace.json.gz"),
             asScript.map(_ -> script));
     TextLog.write(files.log(), timeline, summary, messages);
-    PageData data =
-        similarRun
-            .map(other ->
-                PageBuilder.build(timeline, summary, Timeline.of(other.recording()), other.label()))
-            .orElseGet(() -> PageBuilder.build(timeline, summary));
-    PageWriter.write(files.page(), asScript.map(data::with).orElse(data));
+    PageWriter.write(page, PageBuilder.build(timeline, summary, similarRun, asScript));
     if (asScript.isPresent()) {
       java.nio.file.Files.writeString(script, asScript.get().text());
     }
     TraceEvents.write(files.trace(), timeline, summary);
     return files;
-  }
-
-  private static void makeParent(Path file) throws IOException {
-    Path parent = file.toAbsolutePath().getParent();
-    if (parent != null) {
-      java.nio.file.Files.createDirectories(parent);
-    }
-  }
-
-  // A test's name should be a Java name, but this does not rely on it.
-  private static String fileName(String test) {
-    String name = test.replaceAll("[^A-Za-z0-9_-]", "_");
-    return name.substring(0, Math.min(name.length(), NAME_CHARACTERS));
   }
 }

@@ -3,17 +3,16 @@ package labkit.report;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Function;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import labkit.events.Event;
-import labkit.events.RecordedEvent;
 import labkit.timeline.ShardStep;
 import labkit.timeline.Timeline;
 import labkit.timeline.Timeline.ClientCall;
@@ -53,61 +52,40 @@ final class ScriptClients {
 
   /** The keys that the checker speaks of, and others as long as there are not too many calls. */
   private static Set<String> shownKeys(Timeline timeline) {
-    Map<String, Long> calls =
-        timeline.operations().values().stream()
-            .map(call -> call.called().key())
-            .collect(Collectors.groupingBy(Function.identity(), Collectors.counting()));
-    List<String> keys = new ArrayList<>();
+    Map<String, Integer> calls = new LinkedHashMap<>();
+    timeline.judgement().map(Event.Judged::operations).orElse(List.of()).stream()
+        .map(timeline.operations()::get)
+        .filter(call -> call != null)
+        .forEach(call -> calls.put(call.called().key(), 0));
     timeline
-        .judgement()
-        .ifPresent(judged ->
-            judged.operations().stream()
-                .map(timeline.operations()::get)
-                .filter(call -> call != null)
-                .forEach(call -> keys.add(call.called().key())));
-    timeline.operations().values().stream()
-        .map(ClientCall::called)
-        .map(Event.Called::key)
-        .forEach(keys::add);
+        .operations()
+        .values()
+        .forEach(call -> calls.merge(call.called().key(), 1, Integer::sum));
     Set<String> shown = new HashSet<>();
-    long sum = 0;
-    for (String key : keys.stream().distinct().toList()) {
-      sum += calls.getOrDefault(key, 0L);
+    int sum = 0;
+    for (Map.Entry<String, Integer> ofKey : calls.entrySet()) {
+      sum += ofKey.getValue();
       if (shown.isEmpty() || sum <= MOST_OPERATIONS) {
-        shown.add(key);
+        shown.add(ofKey.getKey());
       }
     }
     return shown;
   }
 
-  /** The lines of what a client does; none if no script can say it. */
-  List<String> lines(RecordedEvent entry) {
-    return switch (entry.event()) {
-      case Event.Reaches reaches ->
-          names.client(reaches.client(), entry.nanos()).stream()
-              .flatMap(client -> connection(client, reaches).stream())
-              .toList();
-      case Event.Called called ->
-          names
-              .client(called.client(), entry.nanos())
-              .map(client -> call(client, called))
-              .orElse(List.of());
-      default -> List.of();
-    };
-  }
-
-  private Optional<String> connection(String client, Event.Reaches reaches) {
+  /** The line by which a client reaches other servers; empty if no script can say it. */
+  Optional<String> connection(String client, Event.Reaches reaches) {
     if (names.groups() > 0) { // a script cannot connect such a client again
       names.keep(reaches.client());
       return reaches.areAll() ? Optional.empty() : Optional.of("disconnect " + client);
     }
-    List<String> servers = names.servers(reaches);
+    String servers = names.servers(reaches.servers());
     return servers.isEmpty()
         ? Optional.empty()
-        : Optional.of("connect %s to %s".formatted(client, String.join(" ", servers)));
+        : Optional.of("connect " + client + " to " + servers);
   }
 
-  private List<String> call(String client, Event.Called called) {
+  /** The lines of a call; none if no script can say it. */
+  List<String> call(String client, Event.Called called) {
     Matcher put = PUT.matcher(called.what());
     Matcher lock = LOCK.matcher(called.what());
     Matcher configuration = CONFIGURATION.matcher(called.what());

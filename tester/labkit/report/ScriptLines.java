@@ -28,9 +28,9 @@ final class ScriptLines {
     actions.add(new Action(nanos, line));
   }
 
-  /** The client has just done something, and goes on: no time need pass before it is asked. */
-  void addNextOfClient(long nanos, String line) {
-    add(actions.isEmpty() ? nanos : actions.getLast().nanos, line);
+  /** The time of the last action; this one if there is none yet. */
+  long lastNanos(long otherwise) {
+    return actions.isEmpty() ? otherwise : actions.getLast().nanos;
   }
 
   /** A test cuts and heals one server after another: only the last line of a moment counts. */
@@ -45,8 +45,7 @@ final class ScriptLines {
 
   /** Timeouts differ, so a server is elected as soon as it could be: no other one comes before. */
   void addElection(long nanos, String line) {
-    long lastNanos = actions.isEmpty() ? 0 : actions.getLast().nanos;
-    add(Math.min(nanos, lastNanos + BEFORE_ELECTION_NANOS), line);
+    add(Math.min(nanos, lastNanos(0) + BEFORE_ELECTION_NANOS), line);
   }
 
   /** All lines. If the run was longer than a script may be, only the longest waits are shorter. */

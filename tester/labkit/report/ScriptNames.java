@@ -1,6 +1,5 @@
 package labkit.report;
 
-import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -9,8 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
-import labkit.events.Event;
+import java.util.stream.Collectors;
 import labkit.events.ServerId;
 import labkit.timeline.Timeline;
 
@@ -92,9 +90,7 @@ final class ScriptNames {
 
   private Optional<Integer> freeName(long nanos) {
     if (clients.size() < MOST_CLIENTS) {
-      return Stream.iterate(0, name -> name + 1)
-          .filter(name -> !clients.containsValue(name))
-          .findFirst();
+      return Optional.of(clients.size());
     }
     return clients.entrySet().stream()
         .filter(entry -> lastNanos.getOrDefault(entry.getKey(), Long.MAX_VALUE) < nanos)
@@ -115,10 +111,8 @@ final class ScriptNames {
         : keys.computeIfAbsent(key, _ -> "key" + (keys.size() + 1));
   }
 
-  /** The servers that a client reaches. */
-  List<String> servers(Event.Reaches reaches) {
-    List<String> names = new ArrayList<>();
-    reaches.servers().forEach(server -> server(server).ifPresent(names::add));
-    return names;
+  /** Such as {@code S0 S2}, without those that have no name. */
+  String servers(List<Integer> ids) {
+    return ids.stream().flatMap(id -> server(id).stream()).collect(Collectors.joining(" "));
   }
 }

@@ -8,7 +8,6 @@ import labkit.events.RecordedEvent;
 import labkit.events.RecordedRun;
 import labkit.timeline.EventFormatter;
 import labkit.timeline.ServerState;
-import labkit.timeline.ServerStates;
 import labkit.timeline.ServerTable;
 import labkit.timeline.Timeline;
 
@@ -26,24 +25,20 @@ public final class ScriptText {
   public static List<String> of(RecordedRun run) {
     Timeline timeline = Timeline.of(run);
     EventFormatter words = new EventFormatter(timeline);
-    ServerStates servers = new ServerStates(timeline);
+    TextLog log = new TextLog(timeline, words);
     List<String> lines = new ArrayList<>();
     boolean hasBegun = false;
     for (RecordedEvent entry : timeline.entries()) {
       Event event = entry.event();
-      Optional<Integer> lane = event.lane();
-      Optional<ServerState> before = lane.map(servers::of);
-      servers.take(entry);
+      Optional<String> change = log.take(entry, ServerState::changeSince);
       if (event instanceof Event.ScriptLine(int _, String text)) {
         lines.add(text);
         hasBegun = true;
       } else if (hasBegun && isTold(event)) {
-        lines.add(INDENT + words.lane(event) + " " + words.of(event, lane.map(servers::of)));
+        lines.add(INDENT + words.lane(event) + " " + log.what(entry));
       }
-      if (hasBegun && lane.isPresent()) {
-        before
-            .flatMap(was -> servers.of(lane.get()).changeSince(was))
-            .ifPresent(change -> lines.add(INDENT + "S" + lane.get() + " " + change));
+      if (hasBegun && change.isPresent()) {
+        lines.add(INDENT + words.lane(event) + " " + change.get());
       }
     }
     if (hasBegun) {

@@ -4,14 +4,15 @@ import java.io.IOException;
 import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.List;
 import java.util.Optional;
+import java.util.function.BiFunction;
 import labkit.events.DroppedEvents;
 import labkit.events.Event;
 import labkit.events.LogLine;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
 import labkit.events.RecordedRun;
+import labkit.events.ThreadSentence;
 import labkit.timeline.EventFormatter;
 import labkit.timeline.RunSummary;
 import labkit.timeline.ServerState;
@@ -43,52 +44,55 @@ final class TextLog {
   private final EventFormatter words;
   private final ServerStates servers;
 
-  /**
-   * @param servers the states of the servers; must have taken an event before its line is asked for
-   */
-  TextLog(EventFormatter words, ServerStates servers) {
+  TextLog(Timeline timeline, EventFormatter words) {
     this.words = words;
-    this.servers = servers;
+    servers = new ServerStates(timeline);
   }
 
   static void write(
       Path file, Timeline timeline, RunSummary summary, EventFormatter.Messages messages)
       throws IOException {
-    ServerStates servers = new ServerStates(timeline);
-    TextLog log = new TextLog(EventFormatter.inFull(timeline, messages), servers);
+    TextLog log = new TextLog(timeline, EventFormatter.inFull(timeline, messages));
     try (Writer out = Files.newBufferedWriter(file)) {
       header(out, timeline, summary);
       for (RecordedEvent entry : timeline.entries()) {
-        Optional<ServerState> before = entry.event().lane().map(servers::of);
-        servers.take(entry);
-        if (before.isEmpty() || !isKnown(entry.event(), before.get())) {
-          out.write(log.line(entry) + code(entry) + "\n");
+        boolean isKnown = log.isKnown(entry.event());
+        Optional<String> change = log.take(entry, ServerState::changeSince);
+        if (!isKnown) {
+          String code = entry.code().isEmpty() ? "" : "  [" + entry.code() + "]";
+          out.write(log.line(entry, log.what(entry)) + code + "\n");
         }
-        Optional<String> change =
-            before.flatMap(was -> servers.of(entry.event().lane().get()).changeSince(was));
         if (change.isPresent()) {
           out.write(log.line(entry, change.get()) + "\n");
         }
-        for (String more : details(entry)) {
-          out.write(more + "\n");
+        if (entry.event() instanceof Event.Warned warned) {
+          for (ThreadSentence detail : warned.details()) {
+            out.write(remark("  " + OneLine.of(detail.text())) + "\n");
+          }
         }
       }
     }
   }
 
-  private static String code(RecordedEvent entry) {
-    return entry.code().isEmpty() ? "" : "  [" + entry.code() + "]";
-  }
-
   /** Whether getState() returned what is already known, which happens thousands of times. */
-  private static boolean isKnown(Event event, ServerState state) {
-    return event instanceof Event.Observed(int _, int term, boolean isLeader)
-        && state.term() == term
-        && state.isLeader() == isLeader;
+  private boolean isKnown(Event event) {
+    return event instanceof Event.Observed(int server, int term, boolean isLeader)
+        && servers.of(server).term() == term
+        && servers.of(server).isLeader() == isLeader;
   }
 
-  String line(RecordedEvent entry) {
-    return line(entry, what(entry));
+  /**
+   * Takes the next event, which must happen before its line is asked for.
+   *
+   * @param change says in words what is new in the state of a server, compared with that before
+   * @return what the event has changed at its server
+   */
+  Optional<String> take(
+      RecordedEvent entry, BiFunction<ServerState, ServerState, Optional<String>> change) {
+    Optional<Integer> server = entry.event().lane();
+    Optional<ServerState> before = server.map(servers::of);
+    servers.take(entry);
+    return before.flatMap(was -> change.apply(servers.of(server.orElseThrow()), was));
   }
 
   /** What happened, with what the state of the server tells of it. */
@@ -96,36 +100,22 @@ final class TextLog {
     return words.of(entry.event(), entry.event().lane().map(servers::of));
   }
 
-  /** The line of an event with another description. */
+  /** The line of an event with this description. */
   String line(RecordedEvent entry, String what) {
-    StringBuilder line = new StringBuilder(120);
-    line.append(LogLine.time(entry.nanos())).append(' ');
-    line.append(StringUtils.rightPad(words.lane(entry.event()), LANE)).append(' ');
-    line.append(state(entry));
-    return line.append(what).toString();
-  }
-
-  /** The details of a warning, a line each. */
-  private static List<String> details(RecordedEvent entry) {
-    return entry.event() instanceof Event.Warned warned
-        ? warned.details().stream().map(detail -> remark("  " + OneLine.of(detail.text()))).toList()
-        : List.of();
+    Optional<ServerState> state = entry.event().lane().map(servers::of);
+    return String.join(
+        " ",
+        LogLine.time(entry.nanos()),
+        StringUtils.rightPad(words.lane(entry.event()), LANE),
+        StringUtils.rightPad(
+            state.map(it -> it.term() < 0 ? "-" : "t" + it.term()).orElse(""), TERM),
+        StringUtils.rightPad(state.map(it -> it.role().label()).orElse(""), ROLE),
+        what);
   }
 
   /** Indents a text to the last column, for lines that are not events. */
   static String remark(String text) {
     return " ".repeat(LogLine.TIME + 1 + LANE + 1 + TERM + 1 + ROLE + 1) + text;
-  }
-
-  private String state(RecordedEvent entry) {
-    String term = "";
-    String role = "";
-    if (entry.event().lane().isPresent()) {
-      ServerState state = servers.of(entry.event().lane().get());
-      term = state.term() < 0 ? "-" : "t" + state.term();
-      role = state.role().label();
-    }
-    return StringUtils.rightPad(term, TERM) + " " + StringUtils.rightPad(role, ROLE) + " ";
   }
 
   private static void header(Writer out, Timeline timeline, RunSummary summary) throws IOException {
@@ -134,7 +124,7 @@ final class TextLog {
     if (!summary.replay().isEmpty()) {
       comment(out, "replay: " + summary.replay());
     }
-    comment(out, ResultText.of(timeline, summary).sentence());
+    comment(out, ResultText.sentence(timeline, summary));
     for (String line : summary.lines()) {
       comment(out, "  " + line.stripTrailing());
     }

@@ -5,7 +5,9 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.List;
 import java.util.Optional;
+import labkit.timeline.Script;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -55,20 +57,81 @@ abstract class BrowserTest {
     open(data, WIDTH, HEIGHT);
   }
 
+  void open(Script failed) throws IOException {
+    open(PageBuilder.build(failed.timeline(), Script.failed("wrong")));
+  }
+
+  /** The value of an expression in the page. */
+  static double number(String expression) {
+    return browser().number(expression);
+  }
+
+  /** The same as text; the elements of a list are separated by commas. */
+  static String text(String expression) {
+    return browser().text("String(" + expression + ")");
+  }
+
+  static String element(String id) {
+    return "document.getElementById('" + id + "')";
+  }
+
   static String textOf(String id) {
-    return browser().text("document.getElementById('" + id + "').textContent");
+    return text(element(id) + ".textContent");
   }
 
   static boolean isHidden(String id) {
-    return browser().evaluate("document.getElementById('" + id + "').hidden").getAsBoolean();
+    return browser().evaluate(element(id) + ".hidden").getAsBoolean();
   }
 
-  static void click(String id) {
-    browser().evaluate("document.getElementById('" + id + "').click()");
+  static double height(String lane) {
+    return number("page.lane('" + lane + "').height");
   }
 
   /** The texts that are drawn beside what stands out. */
   static String labels() {
-    return browser().text("page.drawn.labels.join('\\n')");
+    return text("page.drawn.labels.join('\\n')");
+  }
+
+  /** Where an item is in the window. */
+  record Place(double x, double y) {}
+
+  static Place placeOf(String type, int index) {
+    String place = "page.placeOf('" + type + "', " + index + ")";
+    return new Place(number(place + ".x"), number(place + ".y") + canvasTop());
+  }
+
+  static double canvasTop() {
+    return number(element("lanes") + ".getBoundingClientRect().top");
+  }
+
+  static void press(String... keys) {
+    List.of(keys).forEach(browser()::press);
+  }
+
+  /** Searches for a text, and goes to the first hit. */
+  static void find(String text) {
+    press("/");
+    browser().type(text);
+    press("Enter");
+  }
+
+  static void click(String id) {
+    browser().evaluate(element(id) + ".click()");
+    browser().frame();
+  }
+
+  static void click(Place place) {
+    browser().click(place.x, place.y);
+  }
+
+  /** The filter whose name ends like this. */
+  static String chip(String name) {
+    return "[...document.querySelectorAll('.chip')].find(it => it.textContent.endsWith('%s'))"
+        .formatted(name);
+  }
+
+  static void toggle(String name) {
+    browser().evaluate(chip(name) + ".querySelector('input').click()");
+    browser().frame();
   }
 }

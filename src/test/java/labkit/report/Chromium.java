@@ -9,6 +9,7 @@ import java.io.BufferedReader;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.net.URI;
 import java.net.http.HttpClient;
 import java.net.http.WebSocket;
@@ -20,14 +21,11 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.BlockingQueue;
 import java.util.concurrent.CompletionStage;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.CopyOnWriteArrayList;
-import java.util.concurrent.ExecutionException;
+import java.util.concurrent.FutureTask;
+import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 import labkit.runner.ChildProcess;
 import org.jspecify.annotations.Nullable;
@@ -66,26 +64,29 @@ final class Chromium implements AutoCloseable {
 
   private final Process process;
   private final Path folder;
-  private final HttpClient http;
+  private final HttpClient http = HttpClient.newHttpClient();
   private final WebSocket socket;
-  private final Replies replies = new Replies();
+  private final Inbox inbox = new Inbox();
+  private int commands;
+
+  // About the current page.
+  private final List<String> problems = new ArrayList<>();
   private @Nullable String session;
+  private boolean isBlank = true;
+  private boolean hasLoaded;
 
   private Chromium(Path program) throws IOException {
-    Path target = Path.of("target").toAbsolutePath();
-    Files.createDirectories(target);
+    Path target = Files.createDirectories(Path.of("target").toAbsolutePath());
     folder = Files.createTempDirectory(target, "chromium");
     List<String> command = new ArrayList<>(List.of(program.toString()));
     command.addAll(FLAGS);
-    command.add("--user-data-dir=" + folder);
-    command.add("about:blank");
+    command.addAll(List.of("--user-data-dir=" + folder, "about:blank"));
     ProcessBuilder builder = ChildProcess.of(command).redirectErrorStream(true);
     // Whatever it keeps goes where its other files go.
     builder.environment().put("HOME", folder.toString());
     process = builder.start();
-    http = HttpClient.newHttpClient();
     try {
-      socket = http.newWebSocketBuilder().buildAsync(address(), replies).join();
+      socket = http.newWebSocketBuilder().buildAsync(address(), inbox).join();
     } catch (RuntimeException | IOException e) {
       stop();
       throw e;
@@ -117,21 +118,11 @@ final class Chromium implements AutoCloseable {
     for (String line = output.readLine(); line != null; line = output.readLine()) {
       said.add(line);
       if (line.startsWith(LISTENING)) {
-        Thread.ofVirtual().name("chromium-output").start(() -> drain(output));
+        Thread.startVirtualThread(new FutureTask<>(() -> output.transferTo(Writer.nullWriter())));
         return URI.create(line.substring(LISTENING.length()));
       }
     }
     throw new IOException("Chromium has ended: " + said);
-  }
-
-  private static void drain(BufferedReader output) {
-    try {
-      while (output.readLine() != null) {
-        // Nobody wants to know.
-      }
-    } catch (IOException e) {
-      // It has ended.
-    }
   }
 
   // ---- The page
@@ -143,16 +134,15 @@ final class Chromium implements AutoCloseable {
 
   /** The same for a page that a server of this computer has. */
   void open(URI address, int width, int height) {
-    closePage();
-    replies.problems.clear();
+    if (session != null) {
+      send("Page.close", Map.of());
+      session = null;
+    }
     String target = string(send("Target.createTarget", Map.of("url", "about:blank")), "targetId");
-    session =
-        string(
-            send("Target.attachToTarget", Map.of("targetId", target, "flatten", true)),
-            "sessionId");
-    send("Runtime.enable", Map.of());
-    send("Log.enable", Map.of());
-    send("Page.enable", Map.of());
+    Map<String, ?> attach = Map.of("targetId", target, "flatten", true);
+    session = string(send("Target.attachToTarget", attach), "sessionId");
+    problems.clear();
+    List.of("Runtime", "Log", "Page").forEach(events -> send(events + ".enable", Map.of()));
     resize(width, height);
     arrive(() -> send("Page.navigate", Map.of("url", address.toString())));
   }
@@ -166,15 +156,10 @@ final class Chromium implements AutoCloseable {
   // An expression that is evaluated while one page takes the other's place fails: so the browser
   // says when the new one is there, and the page is not asked.
   private void arrive(Runnable departure) {
-    CompletableFuture<?> loaded = replies.nextPage();
+    hasLoaded = false;
     departure.run();
-    try {
-      loaded.get(PATIENCE_S, TimeUnit.SECONDS);
-    } catch (ExecutionException | TimeoutException e) {
-      throw new IllegalStateException("no page came", e);
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-      throw new IllegalStateException(e);
+    while (!hasLoaded) {
+      receive("the next page");
     }
     evaluate("typeof page === 'undefined' || page.ready.catch(() => null)");
   }
@@ -186,13 +171,6 @@ final class Chromium implements AutoCloseable {
         Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
   }
 
-  private void closePage() {
-    if (session != null) {
-      send("Page.close", Map.of());
-      session = null;
-    }
-  }
-
   /** Whether people are said to like this page dark or light, which is what they begin with. */
   void prefer(String scheme) {
     Map<String, String> feature = Map.of("name", "prefers-color-scheme", "value", scheme);
@@ -202,7 +180,8 @@ final class Chromium implements AutoCloseable {
 
   /** What the console said of errors, and what was thrown, since the page was opened. */
   List<String> problems() {
-    return List.copyOf(replies.problems);
+    evaluate("0"); // receives the events up to now
+    return List.copyOf(problems);
   }
 
   /** The value of an expression, or of its promise, as JSON. */
@@ -243,13 +222,12 @@ final class Chromium implements AutoCloseable {
         "new Promise(done => requestAnimationFrame(() => requestAnimationFrame(() => done())))");
   }
 
-  // ---- Hands
+  // ---- Keys and the pointer
 
   /** Presses a key: a character, or a name such as ArrowLeft. */
   void press(String key) {
     String text = key.length() == 1 ? key : key.equals("Enter") ? "\r" : "";
-    Map<String, ?> down = Map.of("type", "keyDown", "key", key, "text", text);
-    send("Input.dispatchKeyEvent", down);
+    send("Input.dispatchKeyEvent", Map.of("type", "keyDown", "key", key, "text", text));
     send("Input.dispatchKeyEvent", Map.of("type", "keyUp", "key", key));
     frame();
   }
@@ -294,8 +272,6 @@ final class Chromium implements AutoCloseable {
             "type", type, "x", x, "y", y, "button", button, "buttons", buttons, "clickCount", 1));
   }
 
-  // ---- Eyes
-
   /** The page as a picture. */
   byte[] png() {
     JsonObject answer = send("Page.captureScreenshot", Map.of("format", "png"));
@@ -304,8 +280,59 @@ final class Chromium implements AutoCloseable {
 
   // ---- The protocol
 
+  /** Sends a command and waits for its result. */
   private JsonObject send(String method, Map<String, ?> parameters) {
-    return replies.ask(socket, session, method, parameters);
+    Command command = new Command(++commands, method, session, parameters);
+    socket.sendText(new Gson().toJson(command), true).join();
+    JsonObject reply;
+    do {
+      reply = receive(command);
+    } while (!reply.has("id") || reply.get("id").getAsInt() != command.id);
+    if (reply.has("error")) {
+      throw new IllegalStateException(command + ": " + reply.get("error"));
+    }
+    return reply.getAsJsonObject("result");
+  }
+
+  private record Command(
+      int id, String method, @Nullable String sessionId, Map<String, ?> params) {}
+
+  /** The next message of the browser: a reply, or an event, which is noted. */
+  private JsonObject receive(Object awaited) {
+    String text;
+    try {
+      text = inbox.messages.poll(PATIENCE_S, TimeUnit.SECONDS);
+    } catch (InterruptedException e) {
+      Thread.currentThread().interrupt();
+      throw new IllegalStateException(e);
+    }
+    if (text == null) {
+      throw new IllegalStateException("waited in vain for " + awaited);
+    }
+    JsonObject message = JsonParser.parseString(text).getAsJsonObject();
+    if (message.has("method")) {
+      note(string(message, "method"), message.getAsJsonObject("params"));
+    }
+    return message;
+  }
+
+  private void note(String event, JsonObject parameters) {
+    if (event.equals("Page.frameNavigated")) {
+      JsonObject frame = parameters.getAsJsonObject("frame");
+      isBlank = frame.has("parentId") ? isBlank : string(frame, "url").startsWith("about:");
+    }
+    hasLoaded |= event.equals("Page.loadEventFired") && !isBlank;
+    boolean isProblem =
+        switch (event) {
+          case "Runtime.exceptionThrown" -> true;
+          case "Runtime.consoleAPICalled" -> string(parameters, "type").equals("error");
+          case "Log.entryAdded" ->
+              string(parameters.getAsJsonObject("entry"), "level").equals("error");
+          default -> false;
+        };
+    if (isProblem) {
+      problems.add(event + " " + parameters);
+    }
   }
 
   private static String string(JsonObject from, String name) {
@@ -315,15 +342,12 @@ final class Chromium implements AutoCloseable {
   /** Ends the browser. It leaves nothing. */
   @Override
   public void close() {
-    try {
-      socket.abort();
-      http.shutdownNow();
-    } finally {
-      stop();
-    }
+    socket.abort();
+    stop();
   }
 
   private void stop() {
+    http.shutdownNow();
     List<ProcessHandle> all = new ArrayList<>(process.descendants().toList());
     all.add(process.toHandle());
     all.forEach(ProcessHandle::destroyForcibly);
@@ -335,97 +359,21 @@ final class Chromium implements AutoCloseable {
     }
   }
 
-  /** What the browser says: replies to what it was told, and events. */
-  private static final class Replies implements WebSocket.Listener {
+  /** Joins the pieces of each message, on the thread of the socket. */
+  private static final class Inbox implements WebSocket.Listener {
 
-    private final AtomicInteger next = new AtomicInteger();
-    private final Map<Integer, CompletableFuture<JsonObject>> waiting = new ConcurrentHashMap<>();
-    private final List<String> problems = new CopyOnWriteArrayList<>();
-    // Only the socket's thread uses it.
-    private final StringBuilder received = new StringBuilder();
-    private boolean isPage;
-    private volatile CompletableFuture<Void> loaded = new CompletableFuture<>();
-
-    /** Ends when the next page has loaded that is not empty. */
-    CompletableFuture<?> nextPage() {
-      loaded = new CompletableFuture<>();
-      return loaded;
-    }
-
-    JsonObject ask(
-        WebSocket socket, @Nullable String session, String method, Map<String, ?> parameters) {
-      int id = next.incrementAndGet();
-      JsonObject message = new JsonObject();
-      message.addProperty("id", id);
-      message.addProperty("method", method);
-      if (session != null) {
-        message.addProperty("sessionId", session);
-      }
-      message.add("params", new Gson().toJsonTree(parameters));
-      CompletableFuture<JsonObject> reply = new CompletableFuture<>();
-      waiting.put(id, reply);
-      try {
-        socket.sendText(message.toString(), true).join();
-        return reply.get(PATIENCE_S, TimeUnit.SECONDS);
-      } catch (ExecutionException | TimeoutException e) {
-        throw new IllegalStateException(method + " " + parameters, e);
-      } catch (InterruptedException e) {
-        Thread.currentThread().interrupt();
-        throw new IllegalStateException(e);
-      }
-    }
+    private final BlockingQueue<String> messages = new LinkedBlockingQueue<>();
+    private final StringBuilder pieces = new StringBuilder();
 
     @Override
     public @Nullable CompletionStage<?> onText(WebSocket socket, CharSequence data, boolean last) {
-      received.append(data);
+      pieces.append(data);
       if (last) {
-        JsonObject message = JsonParser.parseString(received.toString()).getAsJsonObject();
-        received.setLength(0);
-        take(message);
+        messages.add(pieces.toString());
+        pieces.setLength(0);
       }
       socket.request(1);
       return null;
-    }
-
-    @Override
-    public void onError(WebSocket socket, Throwable error) {
-      waiting.values().forEach(reply -> reply.completeExceptionally(error));
-    }
-
-    private void take(JsonObject message) {
-      if (!message.has("id")) {
-        takeEvent(message.get("method").getAsString(), message.getAsJsonObject("params"));
-        return;
-      }
-      CompletableFuture<JsonObject> reply = waiting.remove(message.get("id").getAsInt());
-      if (reply == null) {
-        return;
-      }
-      if (message.has("error")) {
-        reply.completeExceptionally(new IOException(message.get("error").toString()));
-      } else {
-        reply.complete(message.getAsJsonObject("result"));
-      }
-    }
-
-    private void takeEvent(String event, JsonObject parameters) {
-      if (event.equals("Page.frameNavigated")) {
-        JsonObject frame = parameters.getAsJsonObject("frame");
-        isPage = frame.has("parentId") ? isPage : !string(frame, "url").startsWith("about:");
-      } else if (event.equals("Page.loadEventFired") && isPage) {
-        loaded.complete(null);
-      }
-      boolean isProblem =
-          switch (event) {
-            case "Runtime.exceptionThrown" -> true;
-            case "Runtime.consoleAPICalled" -> string(parameters, "type").equals("error");
-            case "Log.entryAdded" ->
-                string(parameters.getAsJsonObject("entry"), "level").equals("error");
-            default -> false;
-          };
-      if (isProblem) {
-        problems.add(event + " " + parameters);
-      }
     }
   }
 }

@@ -29,18 +29,13 @@ class GraderPagesTest extends BrowserTest {
     browser().open(out.resolve("report.html"), width, height);
     browser().prefer(scheme);
     for (int i = 1; i <= 3; i++) {
-      double bottom =
-          browser()
-              .number(
-                  "document.querySelector('.mistakes > li:nth-child(%d)').getBoundingClientRect().bottom"
-                      .formatted(i));
-      assertThat(bottom).isBetween(1.0, (double) height);
+      assertThat(number(box(".mistakes > li:nth-child(" + i + ")") + ".bottom"))
+          .isBetween(1.0, (double) height);
     }
-    assertThat(browser().text("document.querySelector('.mistakes .what bdi').textContent"))
+    assertThat(text("document.querySelector('.mistakes .what bdi').textContent"))
         .isEqualTo("S3 votes for S4, whose log is behind its own");
-    assertThat(browser().number("document.documentElement.scrollWidth"))
-        .isLessThanOrEqualTo((double) width);
-    assertThat(browser().number(CONTRAST)).isGreaterThan(4.5);
+    assertThat(number("document.documentElement.scrollWidth")).isLessThanOrEqualTo((double) width);
+    assertThat(number(CONTRAST)).isGreaterThan(4.5);
     assertThat(browser().problems()).isEmpty();
   }
 
@@ -48,14 +43,13 @@ class GraderPagesTest extends BrowserTest {
   @Test
   void aSmallScreenShowsEverythingInOneColumn() {
     browser().open(out.resolve("report.html"), 390, 800);
-    assertThat(browser().number("document.documentElement.scrollWidth")).isLessThanOrEqualTo(390.0);
-    assertThat(
-            browser()
-                .number(
-                    "document.querySelector('#mistakes').getBoundingClientRect().top"
-                        + " - document.querySelector('ul.help').getBoundingClientRect().bottom"))
-        .isPositive();
+    assertThat(number("document.documentElement.scrollWidth")).isLessThanOrEqualTo(390.0);
+    assertThat(number(box("#mistakes") + ".top - " + box("ul.help") + ".bottom")).isPositive();
     assertThat(browser().problems()).isEmpty();
+  }
+
+  private static String box(String selector) {
+    return "document.querySelector('" + selector + "').getBoundingClientRect()";
   }
 
   /** Of the text on its paper, as WCAG has it, the least of all that there is. */
@@ -83,33 +77,25 @@ class GraderPagesTest extends BrowserTest {
   @Test
   void eachLinkLeadsToTheFeedbackOfThatStudent() {
     browser().open(out.resolve("report.html"), 1280, 720);
-    int links =
-        (int) browser().number("document.querySelectorAll('#submissions + .wide a').length");
+    int links = (int) number("document.querySelectorAll('#submissions + .wide a').length");
     assertThat(links).isEqualTo(17);
     for (int i = 0; i < links; i++) {
       browser().open(out.resolve("report.html"), 1280, 720);
       String link = "document.querySelectorAll('#submissions + .wide a')[" + i + "]";
-      String id = browser().text(link + ".textContent");
+      String id = text(link + ".textContent");
       browser().follow(link);
-      assertThat(browser().text("document.title")).isEqualTo("Feedback");
-      assertThat(browser().text("document.querySelector('h1').textContent"))
-          .isEqualTo("Feedback for " + id);
+      assertThat(text("document.title")).isEqualTo("Feedback");
+      assertThat(text("document.querySelector('h1').textContent")).isEqualTo("Feedback for " + id);
       assertThat(browser().problems()).isEmpty();
     }
   }
 
   @Test
   void nothingOfASubmissionBecameAnElement() {
-    browser()
-        .open(
-            out.resolve(SampleClass.SCRIPT_ID).resolve("feedback").resolve("index.html"),
-            1280,
-            720);
-    assertThat(
-            browser()
-                .number("document.querySelectorAll('script, img, [onload], [onerror]').length"))
+    browser().open(out.resolve(SampleClass.SCRIPT_ID, "feedback", "index.html"), 1280, 720);
+    assertThat(number("document.querySelectorAll('script, img, [onload], [onerror]').length"))
         .isZero();
-    assertThat(browser().text("document.querySelectorAll('pre')[1].textContent"))
+    assertThat(text("document.querySelectorAll('pre')[1].textContent"))
         .contains("</pre></script><img src=x onerror=alert(1)>");
   }
 }

@@ -1,15 +1,20 @@
 package labkit.report;
 
+import static labkit.report.SampleRuns.PASSED;
+import static labkit.report.SampleRuns.thread;
+import static labkit.report.SampleRuns.warning;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.groups.Tuple.tuple;
 
+import com.google.gson.Gson;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.Arrays;
 import java.util.List;
-import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import labkit.events.Caller;
 import labkit.events.Event;
+import labkit.events.Event.Warning;
 import labkit.events.ThreadSentence;
 import labkit.report.PageData.Band;
 import labkit.report.PageData.BandKind;
@@ -24,20 +29,22 @@ import labkit.timeline.Script;
 import labkit.timeline.ServerRole;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the page gets of a run. */
 class PageBuilderTest {
 
-  private static final RunSummary PASSED =
-      new RunSummary(RunSummary.Result.PASSED, "", List.of(), "", false);
-
   private static final ThreadMXBean PROCESSOR = ManagementFactory.getThreadMXBean();
+
+  private static final String LEFT_OUT =
+      " are left out to keep the page small; the text log has them";
 
   private final Script script = new Script();
 
   @Test
   void nothingIsAPage() {
-    PageData page = build(PASSED);
+    PageData page = passed();
     assertThat(page.endMicros()).isZero();
     assertThat(page.servers()).isEmpty();
     assertThat(page.focus().toMicros() - page.focus().fromMicros()).isEqualTo(20_000);
@@ -51,7 +58,7 @@ class PageBuilderTest {
     script.appendEntries(0, 1, 3, 0, 1, 0);
     script.parted(List.of(List.of(0), List.of(1)));
     script.add(new Event.Crashed(0));
-    assertThat(build(PASSED).servers().getFirst().roles())
+    assertThat(passed().servers().getFirst().roles())
         .containsExactly(
             new Phase(0, ServerRole.DOWN, 0, false),
             new Phase(1000, ServerRole.FOLLOWER, 0, false),
@@ -59,7 +66,7 @@ class PageBuilderTest {
             new Phase(6000, ServerRole.LEADER, 3, false),
             new Phase(7000, ServerRole.LEADER, 3, true),
             new Phase(8000, ServerRole.DOWN, 3, false));
-    assertThat(build(PASSED).servers().get(1).roles())
+    assertThat(passed().servers().get(1).roles())
         .containsExactly(
             new Phase(0, ServerRole.DOWN, 0, false),
             new Phase(2000, ServerRole.FOLLOWER, 0, false),
@@ -74,7 +81,7 @@ class PageBuilderTest {
     script.add(new Event.Applied(0, 1, "x=1")).add(new Event.SnapshotApplied(0, 9));
     script.add(new Event.Annotated(0, "look\nhere")).add(new Event.Logged(0, "vote", "got 2"));
     script.add(new Event.Annotated(Caller.TESTER, "now")).add(new Event.Crashed(0));
-    assertThat(build(PASSED).marks())
+    assertThat(passed().marks())
         .extracting(PageData.Mark::kind, PageData.Mark::text)
         .containsExactly(
             tuple(MarkKind.START, "started"),
@@ -94,7 +101,7 @@ class PageBuilderTest {
   void aStartTellsWhatIsOnTheDisk() {
     script.add(new Event.Started(0)).add(new Event.Started(1)).add(new Event.Crashed(1));
     script.add(new Event.Started(1)).add(new Event.Found(1, 30, 4046));
-    assertThat(build(PASSED).marks().stream().map(PageData.Mark::text))
+    assertThat(passed().marks().stream().map(PageData.Mark::text))
         .containsExactly("started", "started", "crashed", "starts with a snapshot");
   }
 
@@ -102,7 +109,7 @@ class PageBuilderTest {
   void progressIsWhatWasCommittedAndApplied() {
     script.start(2).appendEntries(0, 1, 3, 0, 4, 3).accept(1, 3);
     script.add(new Event.Applied(1, 1, "")).add(new Event.Applied(1, 2, ""));
-    PageData.Server follower = build(PASSED).servers().get(1);
+    PageData.Server follower = passed().servers().get(1);
     assertThat(follower.commit())
         .containsExactly(new Progress(1000, 0), new Progress(5000, 1), new Progress(6000, 2));
     assertThat(follower.applied())
@@ -113,7 +120,7 @@ class PageBuilderTest {
   void messagesAreColumns() {
     script.start(2).appendEntries(0, 1, 3, 0, 0, 3).accept(1, 3).arrive(0);
     script.requestVote(1, 0, 4, 0).lose(1, Event.Loss.REQUEST_LOST);
-    PageData.Messages messages = build(PASSED).messages();
+    PageData.Messages messages = passed().messages();
     assertThat(messages.kinds())
         .containsExactly(
             new PageData.MessageKind("appendEntries", RaftMessage.Kind.APPEND_ENTRIES),
@@ -139,7 +146,7 @@ class PageBuilderTest {
   @Test
   void longJsonIsCutAndSaysHowLongItIs() {
     script.start(2).send(0, 1, "Raft.appendEntries", "{'data':'" + "x".repeat(5000) + "'}");
-    String[] requests = build(PASSED).messages().request();
+    String[] requests = passed().messages().request();
     assertThat(requests[0]).hasSize(600 + 15).endsWith("xx… (5,011 bytes)");
   }
 
@@ -147,7 +154,7 @@ class PageBuilderTest {
   void operationsAreWhatClientsCalled() {
     script.call(3, "Put(\"x\")").add(new Event.Returned(1, Event.Answer.MAYBE, "ErrMaybe"));
     script.call(-1, "Get(\"x\")");
-    PageData page = build(PASSED);
+    PageData page = passed();
     assertThat(page.clients()).containsExactly(-1, 3);
     assertThat(page.operations())
         .containsExactly(
@@ -161,24 +168,20 @@ class PageBuilderTest {
     script.add(new Event.NetworkSet(Event.Treatment.UNRELIABLE, true));
     script.parted(sides).parted(sides).parted(List.of(List.of(0, 1, 2)));
     script.add(new Event.NetworkSet(Event.Treatment.UNRELIABLE, false));
-    script.parted(List.of(List.of(0), List.of(1), List.of(2)));
-    assertThat(build(PASSED).bands())
+    List<List<Integer>> alone = List.of(List.of(0), List.of(1), List.of(2));
+    script.parted(alone);
+    assertThat(passed().bands())
         .containsExactly(
             new Band(0, 4000L, BandKind.UNRELIABLE, "unreliable", List.of()),
             new Band(1000, 3000L, BandKind.PARTITION, "partition S0 S1 | S2", sides),
-            new Band(
-                5000,
-                null,
-                BandKind.PARTITION,
-                "partition S0 | S1 | S2",
-                List.of(List.of(0), List.of(1), List.of(2))));
+            new Band(5000, null, BandKind.PARTITION, "partition S0 | S1 | S2", alone));
   }
 
   @Test
   void stepsAndFailuresAreChecks() {
     script.add(new Event.Step("checking for a leader", Event.StepResult.OK));
     script.fail("no leader\nat all");
-    assertThat(build(Script.failed("no leader")).checks())
+    assertThat(failed("no leader").checks())
         .containsExactly(
             new Check(0, "checking for a leader", Event.StepResult.OK, null),
             new Check(1000, "no leader", Event.StepResult.FAILED, "no leader\nat all"));
@@ -190,19 +193,13 @@ class PageBuilderTest {
   void thePageOpensAtTheOperationsOfTheExplanation() {
     script.at(1).call(0, "Put").at(2).call(1, "Get").at(3).done("OK").at(50);
     script.add(new Event.Judged("stale read", List.of("because"), List.of(2, 99)));
-    PageData page = build(Script.failed("history is wrong"));
-    assertThat(page.focus())
+    PageData page = failed("history is wrong");
+    assertThat(new Gson().toJson(page.focus()))
         .isEqualTo(
-            new PageData.Focus(
-                1_700_000,
-                3_300_000,
-                3_000_000,
-                List.of(1),
-                List.of(),
-                "x",
-                List.of(),
-                List.of(),
-                false));
+            """
+            {"fromMicros":1700000,"toMicros":3300000,"wrongMicros":3000000,"operations":[1],\
+            "waiting":[],"key":"x","messages":[],"labels":[],"isAboutRpcs":false}\
+            """);
     assertThat(page.verdict().sentence()).isEqualTo("history is not linearizable: stale read");
   }
 
@@ -210,7 +207,7 @@ class PageBuilderTest {
   void aTinyRangeIsMadeWider() {
     script.at(1).call(0, "Put").done("OK").at(5);
     script.add(new Event.Judged("lost write", List.of(), List.of(1)));
-    PageData.Focus focus = build(Script.failed("wrong")).focus();
+    PageData.Focus focus = failed("wrong").focus();
     assertThat(focus.toMicros() - focus.fromMicros()).isEqualTo(20_000);
     assertThat(focus.fromMicros()).isLessThan(1_000_000);
   }
@@ -218,45 +215,38 @@ class PageBuilderTest {
   @Test
   void thePageOpensBeforeTheFailure() {
     script.at(9).start(1).at(10).fail("no leader\nfor 5 s").at(12).start(1);
-    PageData page = build(Script.failed("\n  no leader\nfor 5 s"));
+    PageData page = failed("\n  no leader\nfor 5 s");
     assertThat(page.focus()).isEqualTo(focusOf(8_500_000, 10_000_000));
     assertThat(page.verdict().sentence()).isEqualTo("no leader");
-    assertThat(build(Script.failed()).verdict().sentence()).isEqualTo("no leader");
+    assertThat(failed().verdict().sentence()).isEqualTo("no leader");
   }
 
   @Test
   void thePageOpensAtAPendingCallThatIsNotLongAgo() {
     script.at(1).call(0, "long ago").at(6).call(1, "pending").at(9).start(1).at(10).fail("stuck");
-    assertThat(build(Script.failed()).focus()).isEqualTo(focusOf(5_900_000, 10_000_000, 1));
+    assertThat(failed().focus()).isEqualTo(focusOf(5_900_000, 10_000_000, 1));
   }
 
   @Test
   void thePageOfAPassedRunOpensAtItsEnd() {
     script.at(20).start(1);
-    assertThat(build(PASSED).focus()).isEqualTo(focusOf(15_000_000, 20_000_000));
-    assertThat(build(PASSED).verdict().sentence()).isEqualTo("passed");
+    assertThat(passed().focus()).isEqualTo(focusOf(15_000_000, 20_000_000));
+    assertThat(passed().verdict().sentence()).isEqualTo("passed");
   }
 
-  @Test
-  void thePageOpensWithTheKeyThatAllOperationsAreAbout() {
-    script.add(new Event.Called(0, 1, "a", "Get")).add(new Event.Called(1, 2, "a", "Get"));
-    script.add(new Event.Called(2, 3, "b", "Get"));
+  @ParameterizedTest
+  @CsvSource({"a, a", "b, ''"})
+  void thePageOpensWithAKeyOnlyIfAllItsOperationsAreAboutIt(String secondKey, String shown) {
+    script.call(0, "a", "Get").call(1, secondKey, "Get").call(2, "b", "Get");
     script.add(new Event.Judged("stale read", List.of(), List.of(1, 2)));
-    assertThat(build(Script.failed()).focus().key()).isEqualTo("a");
-  }
-
-  @Test
-  void operationsAboutSeveralKeysAreNoReasonToHideOthers() {
-    script.add(new Event.Called(0, 1, "a", "Get")).add(new Event.Called(1, 2, "b", "Get"));
-    script.add(new Event.Judged("stale read", List.of(), List.of(1, 2)));
-    assertThat(build(Script.failed()).focus().key()).isEmpty();
+    assertThat(failed().focus().key()).isEqualTo(shown);
   }
 
   @Test
   void aClientsMessageBelongsToItsOperationWithThatKey() {
     script.start(1).request(0, "x").call(1, "Get").call(0, "Get").request(0, "y").request(0, "x");
     script.request(1, "x").done("1").request(0, "x").appendEntries(0, 0, 1, 0, 0, 0);
-    assertThat(build(PASSED).messages().operation()).containsExactly(-1, -1, 1, 0, -1, -1);
+    assertThat(passed().messages().operation()).containsExactly(-1, -1, 1, 0, -1, -1);
   }
 
   @Test
@@ -269,7 +259,7 @@ class PageBuilderTest {
     script.request(0, "x").answer(0, "{'err':'ErrNoKey'}").arrived().done("no key");
     script.request(0, "x").answer(0, "{'err':'OK'}").arrived();
     script.add(new Event.Judged("stale read", List.of(), List.of(1)));
-    assertThat(build(Script.failed()).focus().messages()).containsExactly(2, 3, 4);
+    assertThat(failed().focus().messages()).containsExactly(2, 3, 4);
   }
 
   // ---- Servers that have applied different commands
@@ -281,7 +271,7 @@ class PageBuilderTest {
     script.at(4).appendEntries(2, 1, 4, 5, 1, 0).accept(1, 4).appendEntries(2, 1, 4, 4, 0, 0);
     script.appendEntries(2, 1, 4, 4, 1, 0).refuse(1, 4);
     script.at(5).add(new Event.Applied(2, 5, "b")).add(new Event.Conflict(5, 0, 2)).fail("wrong");
-    PageData page = build(Script.failed());
+    PageData page = failed();
     assertThat(page.focus().fromMicros()).isBetween(2_000_000L, 2_800_000L);
     assertThat(page.focus().toMicros()).isBetween(5_001_000L, 6_000_000L);
     assertThat(errors(page))
@@ -296,7 +286,7 @@ class PageBuilderTest {
   void ofTwoCommandsThatWereAppliedLongAfterEachOtherTheSecondIsShown() {
     script.start(2).at(1).add(new Event.Applied(0, 5, "a"));
     script.at(50).add(new Event.Applied(1, 5, "b")).add(new Event.Conflict(5, 0, 1)).fail("wrong");
-    PageData page = build(Script.failed());
+    PageData page = failed();
     assertThat(page.focus().fromMicros()).isGreaterThan(47_000_000);
     assertThat(errors(page)).hasSize(2);
   }
@@ -305,7 +295,7 @@ class PageBuilderTest {
   void whatASnapshotBroughtIsAnErrorToo() {
     script.start(2).at(1).add(new Event.Applied(0, 5, "a"));
     script.at(2).add(new Event.Conflict(5, 0, 1)).fail("wrong");
-    assertThat(errors(build(Script.failed())))
+    assertThat(errors(failed()))
         .extracting(PageData.Mark::server, PageData.Mark::text)
         .containsExactly(
             tuple(0, "applied 5: a (as follower)"),
@@ -323,14 +313,14 @@ class PageBuilderTest {
     script.at(110).appendEntries(0, 1, 3, 0, 0, 0).accept(1, 3).arrive(0);
     script.requestVote(1, 0, 3, 0).add(new Event.Delivered(4, 0));
     script.at(120).fail("test took longer than 120 seconds");
-    assertThat(build(Script.failed()).focus()).isEqualTo(focusOf(89_000_000, 90_500_000));
+    assertThat(failed().focus()).isEqualTo(focusOf(89_000_000, 90_500_000));
   }
 
   @Test
   void operationsThatWaitSinceTheLastProgressStandOut() {
     script.at(1).call(0, "done").done("OK").at(4).call(1, "stuck").at(5).start(1);
     script.at(60).call(2, "later").at(120).fail("test took longer than 120 seconds");
-    assertThat(build(Script.failed()).focus()).isEqualTo(focusOf(3_900_000, 5_500_000, 1));
+    assertThat(failed().focus()).isEqualTo(focusOf(3_900_000, 5_500_000, 1));
   }
 
   @Test
@@ -340,7 +330,7 @@ class PageBuilderTest {
       script.at(term).requestVote(0, 1, term, 0).requestVote(1, 0, term, 0);
     }
     script.at(10).fail("expected one leader, got none");
-    assertThat(build(Script.failed()).focus().fromMicros()).isBetween(6_500_000L, 7_000_000L);
+    assertThat(failed().focus().fromMicros()).isBetween(6_500_000L, 7_000_000L);
   }
 
   // ---- What is wrong in any case
@@ -348,52 +338,35 @@ class PageBuilderTest {
   @Test
   void whatWasFoundIsToldAndMarkedInTheLanesOfItsServers() {
     script.at(3).start(3).at(120);
-    script.add(
-        new Event.Warned(
-            Event.Warning.DEADLOCK,
-            sentence("deadlock: ", raft(1), " waits for itself, in the end"),
-            List.of(
-                sentence(raft(1), " at Raft.java:43 waits for the reply of ", handler(2)),
-                sentence(handler(2), " at Raft.java:76 waits for a lock"))));
-    script.add(
-        new Event.Warned(
-            Event.Warning.BUSY_LOOP,
-            sentence("busy loop in ", raft(0), " and ", raft(77)),
-            List.of()));
-    script.add(
-        new Event.Warned(
-            Event.Warning.LOCK_ACROSS_RPC,
-            sentence("a lock is held across an RPC, not by server-0-1"),
-            List.of()));
+    script.add(SampleRuns.deadlock());
+    script.add(warning(Warning.BUSY_LOOP, "busy loop in ", raft(2), " and ", raft(77)));
+    script.add(warning(Warning.LOCK_ACROSS_RPC, "a lock is held across an RPC, not by server-0-1"));
     script.fail("test took longer than 120 seconds");
-    PageData page = build(Script.failed("Fatal: test took longer than 120 seconds"));
+    PageData page = failed("Fatal: test took longer than 120 seconds");
     assertThat(page.verdict().found())
         .extracting(PageData.Found::sentence)
         .containsExactly(
-            "deadlock: raft of server-0-1 waits for itself, in the end",
-            "busy loop in raft of server-0-0 and raft of server-0-77",
+            "deadlock: raft of server-0-0 waits for itself, in the end",
+            "busy loop in raft of server-0-2 and raft of server-0-77",
             "a lock is held across an RPC, not by server-0-1");
     assertThat(page.verdict().found().getFirst().details())
         .containsExactly(
-            "raft of server-0-1 at Raft.java:43 waits for the reply of handler of server-0-2",
-            "handler of server-0-2 at Raft.java:76 waits for a lock");
+            "raft of server-0-0 waits for the reply of handler of server-0-1",
+            "handler of server-0-1 waits for a lock");
     assertThat(errors(page))
         .containsExactly(
-            error(1, "raft at Raft.java:43 waits for the reply of handler of S2"),
-            error(2, "handler at Raft.java:76 waits for a lock"),
-            error(0, "busy loop in raft and raft of S77"));
+            error(0, "raft waits for the reply of handler of S1"),
+            error(1, "handler waits for a lock"),
+            error(2, "busy loop in raft and raft of S77"));
   }
 
   // A server's number is not looked for in texts, which may hold anything.
   @Test
   void whatLooksLikeAServerInATextIsNone() {
     script.at(3).start(2);
-    ThreadSentence.ServerThread odd =
-        new ThreadSentence.ServerThread(1, "server-0-0", "server-0-0 of Ann");
-    script.add(
-        new Event.Warned(
-            Event.Warning.BUSY_LOOP, sentence("    busy loop: ", odd, " (server-9-0)"), List.of()));
-    PageData page = build(PASSED);
+    var odd = new ThreadSentence.ServerThread(1, "server-0-0", "server-0-0 of Ann");
+    script.add(warning(Warning.BUSY_LOOP, "    busy loop: ", odd, " (server-9-0)"));
+    PageData page = passed();
     assertThat(page.verdict().found())
         .containsExactly(
             new PageData.Found("    busy loop: server-0-0 of Ann (server-9-0)", List.of()));
@@ -404,37 +377,24 @@ class PageBuilderTest {
   void aServerThatIsOnlyNamedIsMarkedOnce() {
     script.at(3).start(2);
     List<ThreadSentence> details =
-        List.of(sentence(raft(0), " waits for ", raft(1)), sentence(raft(0), " waits, too"));
-    script.add(new Event.Warned(Event.Warning.DEADLOCK, sentence("all wait"), details));
-    assertThat(errors(build(PASSED)))
+        List.of(
+            ThreadSentence.of(raft(0), " waits for ", raft(1)),
+            ThreadSentence.of(raft(0), " waits, too"));
+    script.add(new Event.Warned(Event.Warning.DEADLOCK, ThreadSentence.of("all wait"), details));
+    assertThat(errors(passed()))
         .containsExactly(
             error(0, "raft waits for raft of S1"),
             error(0, "raft waits, too"),
             error(1, "raft of S0 waits for raft"));
   }
 
-  /** Where the last server has started: since then nothing went on. */
-  private PageData.Mark error(int server, String text) {
-    long lastStartMicros = 3_000_000 + 1000L * (script.timeline().servers().size() - 1);
-    return new PageData.Mark(lastStartMicros, server, MarkKind.ERROR, text);
+  /** At the start of S1: since then nothing went on at S0 and S1. */
+  private static PageData.Mark error(int server, String text) {
+    return new PageData.Mark(3_001_000, server, MarkKind.ERROR, text);
   }
 
   private static ThreadSentence.ServerThread raft(int server) {
-    return new ThreadSentence.ServerThread(server, "raft", "raft of server-0-" + server);
-  }
-
-  private static ThreadSentence.ServerThread handler(int server) {
-    return new ThreadSentence.ServerThread(server, "handler", "handler of server-0-" + server);
-  }
-
-  private static ThreadSentence sentence(Object... parts) {
-    return new ThreadSentence(
-        Arrays.stream(parts)
-            .map(part ->
-                part instanceof ThreadSentence.Part known
-                    ? known
-                    : new ThreadSentence.Words(String.valueOf(part)))
-            .toList());
+    return thread("raft", server);
   }
 
   @Test
@@ -445,8 +405,8 @@ class PageBuilderTest {
         new RunSummary(RunSummary.Result.FAILED, "panic: is what it says", printed, "", true);
     assertThat(build(summary).verdict().sentence()).isEqualTo("panic: is what it says");
     assertThat(build(summary).verdict().lines()).isEqualTo(printed);
-    assertThat(build(Script.failed()).verdict().sentence()).isEqualTo("no leader");
-    assertThat(build(Script.failed()).checks().getFirst().text()).isEqualTo("no leader");
+    assertThat(failed().verdict().sentence()).isEqualTo("no leader");
+    assertThat(failed().checks().getFirst().text()).isEqualTo("no leader");
     RunSummary stopped =
         new RunSummary(RunSummary.Result.INTERRUPTED, "signal: INT", List.of("by you"), "", true);
     assertThat(build(stopped).verdict().sentence()).isEqualTo("interrupted: signal: INT");
@@ -457,7 +417,7 @@ class PageBuilderTest {
     String text = "a\u0007\n\u202e</script>".repeat(100_000);
     script.start(1).add(new Event.Logged(0, text, text)).add(new Event.Annotated(0, text));
     script.add(new Event.Applied(0, 1, text)).call(0, text).done(text).fail(text);
-    PageData page = build(Script.failed(text));
+    PageData page = failed(text);
     assertThat(page.toJson()).hasSizeLessThan(10_000);
     assertThat(page.marks())
         .allSatisfy(mark ->
@@ -479,25 +439,18 @@ class PageBuilderTest {
     script.fail("at last").at(400);
     // Of the processor: how long it takes on a busy machine says nothing.
     long beforeNanos = PROCESSOR.getCurrentThreadCpuTime();
-    PageData page = build(Script.failed("at last"));
+    PageData page = failed("at last");
     assertThat(PROCESSOR.getCurrentThreadCpuTime() - beforeNanos).isLessThan(10_000_000_000L);
 
     assertThat(page.notes())
-        .anySatisfy(note ->
-            assertThat(note)
-                .matches(
-                    "[0-9,]+ heartbeats before [0-9.]+ s are left out to"
-                        + " keep the page small; the text log has them"))
-        .anySatisfy(note ->
-            assertThat(note).matches("[0-9,]+ of the steps of commit and applied before .*"));
+        .anyMatch(note -> note.matches("[0-9,]+ heartbeats before [0-9.]+ s" + LEFT_OUT))
+        .anyMatch(note -> note.matches("[0-9,]+ of the steps of commit and applied before .*"));
     assertThat(points(page)).isBetween(99_000L, 100_000L);
     assertThat(page.servers().getFirst().applied()).hasSizeLessThan(4600);
     // Near the failure nothing is missing.
-    assertThat(
-            IntStream.range(0, page.messages().sentMicros().length)
-                .filter(i -> page.messages().sentMicros()[i] >= page.focus().fromMicros())
-                .count())
-        .isEqualTo(250);
+    long fromMicros = page.focus().fromMicros();
+    assertThat(Arrays.stream(page.messages().sentMicros()).filter(at -> at >= fromMicros))
+        .hasSize(250);
   }
 
   @Tag("long")
@@ -508,7 +461,7 @@ class PageBuilderTest {
       script.appendEntries(0, 1, 3, i, 1, i).accept(1, 3).arrive(0);
     }
     script.fail("at last");
-    PageData page = build(Script.failed("at last"));
+    PageData page = failed("at last");
     assertThat(page.notes()).anySatisfy(note -> assertThat(note).contains(" messages before "));
     assertThat(points(page)).isBetween(99_000L, 100_000L);
   }
@@ -523,7 +476,7 @@ class PageBuilderTest {
       script.add(new Event.Saved(1, i, 0, false)).add(new Event.Saved(1, i, 0, false));
     }
     script.done("OK").add(new Event.Judged("stale read", List.of(), List.of(1)));
-    PageData page = build(Script.failed("wrong"));
+    PageData page = failed("wrong");
     assertThat(page.notes())
         .anySatisfy(note -> assertThat(note).matches("[0-9,]+ heartbeats between .*"))
         .noneSatisfy(note -> assertThat(note).matches("[0-9,]+ messages .*"));
@@ -538,7 +491,7 @@ class PageBuilderTest {
     for (int i = 0; i < 30_000; i++) {
       script.appendEntries(0, 1, 3, i, 1, i).accept(1, 3).arrive(0);
     }
-    PageData page = build(Script.failed("wrong"));
+    PageData page = failed("wrong");
     assertThat(points(page)).isBetween(99_000L, 100_000L);
     assertThat(page.focus().messages()).containsExactly(0);
     assertThat(page.messages().what()[0]).startsWith("get");
@@ -553,24 +506,31 @@ class PageBuilderTest {
     return page.marks().stream().filter(mark -> mark.kind() == MarkKind.ERROR).toList();
   }
 
+  private PageData passed() {
+    return build(PASSED);
+  }
+
+  private PageData failed(String... lines) {
+    return build(Script.failed(lines));
+  }
+
   private PageData build(RunSummary summary) {
     return PageBuilder.build(script.timeline(), summary);
   }
 
   // What is drawn: each time of a message, each mark, operation and step.
   private static long points(PageData page) {
-    PageData.Messages messages = page.messages();
-    return known(messages.sentMicros())
-        + known(messages.deliveredMicros())
-        + known(messages.answeredMicros())
-        + known(messages.arrivedMicros())
-        + known(messages.lostMicros())
-        + page.marks().size()
-        + page.operations().size()
-        + page.checks().size();
-  }
-
-  private static long known(long[] micros) {
-    return Arrays.stream(micros).filter(each -> each >= 0).count();
+    PageData.Messages all = page.messages();
+    long times =
+        Stream.of(
+                all.sentMicros(),
+                all.deliveredMicros(),
+                all.answeredMicros(),
+                all.arrivedMicros(),
+                all.lostMicros())
+            .flatMapToLong(Arrays::stream)
+            .filter(micros -> micros >= 0)
+            .count();
+    return times + page.marks().size() + page.operations().size() + page.checks().size();
   }
 }

@@ -20,25 +20,19 @@ class PageCursorTest extends BrowserTest {
     run.at(0.3).requestVote(0, 1, 2, 5).vote(1, 2).arrive(0);
     run.at(0.35).appendEntries(0, 1, 2, 5, 1, 0).at(0.399).accept(1, 2).at(0.42).arrive(0);
     String heartbeat = "{'term':2,'prevLogIndex':6,'prevLogTerm':2,'entries':[],'leaderCommit':6}";
-    run.at(0.43)
-        .send(0, 1, "Raft.appendEntries", heartbeat)
-        .at(0.44)
-        .add(new Event.Threw(1, "no leader"));
+    run.at(0.43).send(0, 1, "Raft.appendEntries", heartbeat);
+    run.at(0.44).add(new Event.Threw(1, "no leader"));
     return run.at(0.45).add(new Event.Applied(1, 6, "x"));
-  }
-
-  private static PageData page(Script run) {
-    return PageBuilder.build(run.fail("wrong").timeline(), Script.failed("wrong"));
   }
 
   @Test
   void theCursorStandsWhereSomethingWasWrongAndTellsTheStateOfAllServers() throws IOException {
-    open(page(run()));
-    assertThat(browser().number("page.cursorMicros")).isEqualTo(440_000);
+    open(run().fail("wrong"));
+    assertThat(number("page.cursorMicros")).isEqualTo(440_000);
     assertThat(states())
         .contains("S0: leader t2, voted S0, log 1-5 t1, 6 t2, committed 6, applied 0, match S1 6")
         .contains("S1: follower t2, voted S0, log 1-5 t1, 6 t2, committed 0, applied 0");
-    assertThat(browser().number("page.drawn.states.length")).isEqualTo(3);
+    assertThat(number("page.drawn.states.length")).isEqualTo(3);
   }
 
   @Test
@@ -46,47 +40,41 @@ class PageCursorTest extends BrowserTest {
     String snapshot = "{'term':2,'lastIncludedIndex':120,'lastIncludedTerm':1}";
     Script run = run().at(0.2).send(0, 2, "Raft.installSnapshot", snapshot);
     run.answer(2, "{'term':2}").add(new Event.SnapshotApplied(2, 120));
-    open(page(run));
+    open(run.fail("wrong"));
     assertThat(states()).contains("S2: follower t2, snapshot to 120, committed 120");
   }
 
   @Test
   void keysStepFromEventToEvent() throws IOException {
-    open(page(run()));
-    browser().press("]");
-    assertThat(browser().number("page.cursorMicros")).isEqualTo(450_000);
+    open(run().fail("wrong"));
+    press("]");
+    assertThat(number("page.cursorMicros")).isEqualTo(450_000);
     assertThat(states()).contains("log 1-5 t1, 6 t2, committed 6, applied 6");
-    browser().press("[");
-    browser().press("[");
-    assertThat(browser().number("page.cursorMicros")).isLessThan(440_000);
+    press("[", "[");
+    assertThat(number("page.cursorMicros")).isLessThan(440_000);
     assertThat(states()).contains("S0: leader t2").contains("S1: follower t2, voted S0");
   }
 
   @Test
   void aClickSetsTheCursorAndTheAddressTellsIt() throws IOException {
-    open(page(run()));
+    open(run().fail("wrong"));
     browser().click(300, 700);
-    double shown = WIDTH - 46 - browser().number("page.side()");
+    double shown = WIDTH - 46 - number("page.side()");
     double expected =
-        browser().number("page.view.fromMicros")
-            + (300 - 46) * browser().number("page.view.toMicros - page.view.fromMicros") / shown;
-    assertThat(browser().number("page.cursorMicros")).isCloseTo(expected, within(2000.0));
-    assertThat(browser().text("location.hash")).startsWith("#t=0.2");
+        number("page.view.fromMicros")
+            + (300 - 46) * number("page.view.toMicros - page.view.fromMicros") / shown;
+    assertThat(number("page.cursorMicros")).isCloseTo(expected, within(2000.0));
+    assertThat(text("location.hash")).startsWith("#t=0.2");
   }
 
   @Test
   void aClickOnTheFlagOfAnErrorPutsTheCursorAtTheEvent() throws IOException {
-    open(page(run()));
-    browser().press("[");
+    open(run().fail("wrong"));
+    press("[");
     String label = "page.drawn.taken[0]";
-    browser()
-        .click(
-            browser().number("(%1$s.x1 + %1$s.x2) / 2".formatted(label)),
-            browser()
-                .number(
-                    "(%1$s.y1 + %1$s.y2) / 2".formatted(label)
-                        + " + document.getElementById('lanes').getBoundingClientRect().top"));
-    assertThat(browser().number("page.cursorMicros")).isEqualTo(440_000);
+    double x = number("(%1$s.x1 + %1$s.x2) / 2".formatted(label));
+    browser().click(x, number("(%1$s.y1 + %1$s.y2) / 2".formatted(label)) + canvasTop());
+    assertThat(number("page.cursorMicros")).isEqualTo(440_000);
     assertThat(textOf("title")).isEqualTo("threw no leader");
     assertThat(textOf("texts")).isEmpty();
   }
@@ -97,29 +85,19 @@ class PageCursorTest extends BrowserTest {
     for (int i = 0; i < 37; i++) {
       run.at(0.25 + 0.001 * i).call(i % 2, "Put(\"k\")");
     }
-    open(page(run.at(2)));
+    open(run.at(2).fail("wrong"));
     assertThat(labels()).contains("37 operations wait, since 0.250 s").doesNotContain("no answer");
     String top = "page.lane('S0').bottom - page.lane('S0').height";
-    assertThat(browser().number("page.drawn.taken.filter(({ y2 }) => y2 > " + top + ").length"))
+    assertThat(number("page.drawn.taken.filter(({ y2 }) => y2 > " + top + ").length"))
         .as("what S1 threw")
         .isEqualTo(1);
   }
 
   @Test
-  void detailsTellWhatWasHeardBefore() throws IOException {
-    PageData data = SampleRuns.staleRead(3);
-    open(data);
-    browser().press("/");
-    browser().type("leader of t8");
-    browser().press("Enter");
-    assertThat(textOf("facts")).contains("Afterthe reply vote granted t8 of S");
-  }
-
-  @Test
   void theIndicesStayWhereLanesAreLow() throws IOException {
     open(SampleRuns.staleRead(15), WIDTH, 500);
-    assertThat(browser().number("page.lane('S0').height")).isLessThan(40);
-    assertThat(browser().text("page.drawn.texts.map(({ text }) => text).join()"))
+    assertThat(height("S0")).isLessThan(40);
+    assertThat(text("page.drawn.texts.map(({ text }) => text).join()"))
         .containsPattern("committed \\d+, applied|c \\d+ a \\d+");
   }
 
@@ -132,30 +110,22 @@ class PageCursorTest extends BrowserTest {
     assertThat(first).isEqualTo("var(--message-0)");
   }
 
-  private String colourOf(String kind) {
-    return browser()
-        .text(
-            "[...document.querySelectorAll('#kinds label')].find((label) =>"
-                + " label.textContent === '"
-                + kind
-                + "').querySelector('i').style.color");
+  private static String colourOf(String kind) {
+    return text(chip(kind) + ".querySelector('i').style.color");
   }
 
   @Test
   void theRunThatPassesStandsBelowWithTheFirstDifferenceMarked() throws IOException {
     Script passing = run().at(0.25).call(0, "Put(\"k\")").at(0.295).done("OK");
     Script failing = run().at(0.25).call(0, "Put(\"k\")").at(2).fail("wrong");
-    open(
-        PageBuilder.build(
-            failing.timeline(), Script.failed("wrong"), passing.timeline(), "passes"));
+    open(SampleRuns.beside(failing, passing));
     assertThat(textOf("difference")).contains("First difference: here ", "C0 return op1 OK");
-    browser().press("b");
-    assertThat(browser().number("page.panes.length")).isEqualTo(2);
-    assertThat(browser().evaluate("page.panes[0].labels").toString()).contains("≠ ");
-    assertThat(browser().evaluate("page.panes[1].labels").toString())
-        .contains("≠ ", "C0 return op1 OK");
-    assertThat(browser().number("page.cursorMicros")).isEqualTo(295_000);
-    browser().press("b");
+    press("b");
+    assertThat(number("page.panes.length")).isEqualTo(2);
+    assertThat(text("page.panes[0].labels")).contains("≠ ");
+    assertThat(text("page.panes[1].labels")).contains("≠ ", "C0 return op1 OK");
+    assertThat(number("page.cursorMicros")).isEqualTo(295_000);
+    press("b");
     assertThat(labels()).doesNotContain("≠");
     assertThat(browser().problems()).isEmpty();
   }
@@ -164,18 +134,16 @@ class PageCursorTest extends BrowserTest {
   void whatIsShownIsASvgThatHoldsWhatTheCanvasHolds() throws IOException {
     open(SampleRuns.staleRead(15));
     String parsed = "new DOMParser().parseFromString(page.svg(), 'image/svg+xml')";
-    assertThat(browser().number(parsed + ".querySelectorAll('parsererror').length")).isZero();
-    assertThat(browser().text(parsed + ".documentElement.textContent"))
+    assertThat(number(parsed + ".querySelectorAll('parsererror').length")).isZero();
+    assertThat(text(parsed + ".documentElement.textContent"))
         .contains("S0", "S4", "leader t8", "Put(\"x\", \"2\", version 1) → OK");
-    assertThat(browser().number(parsed + ".querySelectorAll('path, rect').length"))
-        .isGreaterThan(100);
+    assertThat(number(parsed + ".querySelectorAll('path, rect').length")).isGreaterThan(100);
     open(SampleRuns.hostile());
-    assertThat(browser().number(parsed + ".querySelectorAll('parsererror, script, img').length"))
-        .isZero();
+    assertThat(number(parsed + ".querySelectorAll('parsererror, script, img').length")).isZero();
     assertThat(browser().problems()).isEmpty();
   }
 
   private String states() {
-    return browser().text("page.states()");
+    return text("page.states()");
   }
 }

@@ -47,7 +47,7 @@ class PlayPageTest extends BrowserTest {
   }
 
   private static String script() {
-    return browser().text("element('script').value");
+    return text("element('script').value");
   }
 
   @Test
@@ -87,14 +87,10 @@ class PlayPageTest extends BrowserTest {
             """
                 .formatted(sent));
     browser().await("shown.data.script.length === 4");
-    assertThat(browser().number("shown.data.messages.lostMicros[place]")).isPositive();
-    assertThat(
-            browser()
-                .evaluate(
-                    "JSON.stringify(shown.data.messages.sentMicros.slice(0, place + 1)) === before")
-                .getAsBoolean())
+    assertThat(number("shown.data.messages.lostMicros[place]")).isPositive();
+    assertThat(text("JSON.stringify(shown.data.messages.sentMicros.slice(0, place + 1))"))
         .as("all before it is as it was")
-        .isTrue();
+        .isEqualTo(text("before"));
   }
 
   @Test

@@ -2,12 +2,10 @@ package labkit.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import com.google.gson.JsonElement;
+import com.google.gson.Gson;
 import com.google.gson.JsonObject;
-import com.google.gson.JsonParser;
 import java.io.IOException;
-import java.io.InputStreamReader;
-import java.io.Reader;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -18,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Function;
 import java.util.zip.GZIPInputStream;
 import labkit.events.Caller;
 import labkit.events.Event;
@@ -34,7 +33,21 @@ class RunFilesTest {
 
   private static final Set<String> PHASES = Set.of("M", "X", "i", "C", "s", "f", "b", "e");
 
-  private static final long CLIENTS = 2;
+  private static final int CLIENTS = 2;
+
+  private record Trace(List<TraceEvent> traceEvents, Map<String, String> otherData) {}
+
+  /** What all events have is boxed, so that it is null if it is missing. */
+  private record TraceEvent(
+      String ph,
+      String name,
+      Integer pid,
+      Integer tid,
+      Long ts,
+      Long dur,
+      Long id,
+      String s,
+      JsonObject args) {}
 
   @TempDir Path folder;
 
@@ -63,15 +76,9 @@ class RunFilesTest {
     script.start(3).at(0.41).add(new Event.Observed(1, 1, true));
     script.at(0.5).add(new Event.Accepted(1, 1, 1));
     script.at(0.7).parted(List.of(List.of(0, 2), List.of(1))).at(0.701).fail("no");
-    RunSummary failed = Script.failed("no");
+    ScriptCommand scripts = new ScriptCommand("make", "RACE=1 ", "raft1");
     RunSummary summary =
-        new RunSummary(
-            failed.result(),
-            failed.reason(),
-            failed.lines(),
-            failed.replay(),
-            true,
-            new ScriptCommand("make", "RACE=1 ", "raft1"));
+        new RunSummary(RunSummary.Result.FAILED, "no", List.of(), "", true, scripts);
     RunFiles.Files files = write(script.recording(), summary, folder, Optional.empty());
     assertThat(files.script().orElseThrow())
         .isEqualTo(folder.resolve("TestSomething-17.play"))
@@ -102,48 +109,38 @@ class RunFilesTest {
   @Test
   void theTraceIsValid() throws IOException {
     aRun();
-    List<JsonObject> events = trace();
-    assertThat(events)
-        .allSatisfy(event -> {
-          assertThat(event.keySet()).contains("ph", "ts", "pid", "tid", "name");
-          assertThat(PHASES).contains(event.get("ph").getAsString());
-          assertThat(event.get("ts").getAsLong()).isNotNegative();
-          assertThat(event.get("tid").getAsInt()).isNotNegative();
-        });
-    assertThat(of(events, "X"))
-        .allSatisfy(event -> assertThat(event.get("dur").getAsLong()).isNotNegative());
-    assertThat(ids(events, "s")).containsExactlyElementsOf(ids(events, "f")).isNotEmpty();
-    assertThat(ids(events, "s")).doesNotHaveDuplicates();
-    assertThat(ids(events, "b")).containsExactlyElementsOf(ids(events, "e")).isNotEmpty();
+    Trace trace = trace();
+    assertThat(trace.traceEvents)
+        .allMatch(it -> PHASES.contains(it.ph) && it.ts >= 0 && it.tid >= 0)
+        .allMatch(it -> it.pid != null && it.name != null);
+    assertThat(of(trace, "X", TraceEvent::dur)).allMatch(micros -> micros >= 0);
+    assertThat(of(trace, "s", TraceEvent::id))
+        .containsExactlyInAnyOrderElementsOf(of(trace, "f", TraceEvent::id))
+        .doesNotHaveDuplicates()
+        .isNotEmpty();
+    assertThat(of(trace, "b", TraceEvent::id))
+        .containsExactlyInAnyOrderElementsOf(of(trace, "e", TraceEvent::id))
+        .isNotEmpty();
   }
 
   @Test
-  void theTraceHasWhatHappened() throws IOException {
+  void theTraceTellsWhichRunItIsAndWhatHappened() throws IOException {
     aRun();
-    List<JsonObject> events = trace();
-    assertThat(names(of(events, "X")))
+    Trace trace = trace();
+    assertThat(trace.otherData)
+        .containsEntry("test", "TestSomething")
+        .containsEntry("seed", "17")
+        .containsEntry("verdict", "no")
+        .containsEntry("replay", "make SEED=17 kvraft1");
+    assertThat(of(trace, "X", TraceEvent::name))
         .contains("leader t7", "op1 Put(\"x\"): OK", "op2 Get(\"x\"): no answer");
-    assertThat(names(of(events, "i")))
-        .contains(
-            "applied 1: x",
-            "partition: S0 | S1",
-            "FAILED: no",
-            "requestVote t8 last 14 (t1) -> S0 lost: the request");
-    assertThat(names(of(events, "C"))).contains("S0 commit", "S0 applied", "S1 commit");
-    assertThat(of(events, "M"))
-        .extracting(event -> event.getAsJsonObject("args").toString())
+    assertThat(of(trace, "i", TraceEvent::name))
+        .contains("applied 1: x", "partition: S0 | S1", "FAILED: no")
+        .contains("requestVote t8 last 14 (t1) -> S0 lost: the request");
+    assertThat(of(trace, "C", TraceEvent::name))
+        .contains("S0 commit", "S0 applied", "S1 commit", "S0 term", "S1 term");
+    assertThat(of(trace, "M", event -> event.args.toString()))
         .contains("{\"name\":\"servers\"}", "{\"name\":\"S1\"}", "{\"name\":\"C0\"}");
-  }
-
-  @Test
-  void theTraceTellsWhichRunItIsAndHowItEnded() throws IOException {
-    aRun();
-    JsonObject about = whole().getAsJsonObject("otherData");
-    assertThat(about.get("test").getAsString()).isEqualTo("TestSomething");
-    assertThat(about.get("seed").getAsString()).isEqualTo("17");
-    assertThat(about.get("verdict").getAsString()).isEqualTo("no");
-    assertThat(about.get("replay").getAsString()).isEqualTo("make SEED=17 kvraft1");
-    assertThat(names(of(trace(), "C"))).contains("S0 term", "S1 term");
   }
 
   @Test
@@ -151,11 +148,10 @@ class RunFilesTest {
     script.call(-1, "Start(1)").call(-1, "Start(2)").call(-1, "Start(3)");
     script.add(new Event.Returned(2, Event.Answer.DONE, "")).call(-1, "Start(4)").at(1);
     script.add(new Event.Step("end", Event.StepResult.OK));
-    List<JsonObject> slices = of(trace(), "X");
-    assertThat(slices).hasSize(4);
-    assertThat(slices).extracting(event -> event.get("tid").getAsInt()).contains(20_000);
-    assertThat(slices.get(3).get("tid")).isEqualTo(slices.get(1).get("tid"));
-    assertThat(slices.stream().map(event -> event.get("tid").getAsInt()).distinct()).hasSize(3);
+    List<Integer> threads = of(trace(), "X", TraceEvent::tid);
+    assertThat(threads).hasSize(4).contains(20_000);
+    assertThat(threads.get(3)).isEqualTo(threads.get(1));
+    assertThat(Set.copyOf(threads)).hasSize(3);
   }
 
   /** Perfetto reads the events by time, and ties an arrow to the last slice of its thread. */
@@ -168,14 +164,13 @@ class RunFilesTest {
     script.at(3).arrived().at(3).done("2").at(3).call(0, "Get(\"c\")");
     Map<Integer, String> last = new HashMap<>();
     List<String> ends = new ArrayList<>();
-    for (JsonObject event :
-        trace().stream().sorted(Comparator.comparingLong(each -> number(each, "ts"))).toList()) {
-      int thread = (int) number(event, "tid");
-      String phase = event.get("ph").getAsString();
-      if (phase.equals("X") || (phase.equals("i") && event.get("s").getAsString().equals("t"))) {
-        last.put(thread, event.get("name").getAsString());
-      } else if (Set.of("s", "f").contains(phase) && number(event, "pid") == CLIENTS) {
-        ends.add(phase + " " + last.get(thread));
+    List<TraceEvent> events = trace().traceEvents;
+    events.sort(Comparator.comparing(TraceEvent::ts));
+    for (TraceEvent event : events) {
+      if (event.ph.equals("X") || (event.ph.equals("i") && event.s.equals("t"))) {
+        last.put(event.tid, event.name);
+      } else if (Set.of("s", "f").contains(event.ph) && event.pid == CLIENTS) {
+        ends.add(event.ph + " " + last.get(event.tid));
       }
     }
     assertThat(ends)
@@ -184,10 +179,6 @@ class RunFilesTest {
             "f op1 Get(\"a\"): 1",
             "s op2 Get(\"b\"): 2",
             "f op2 Get(\"b\"): 2");
-  }
-
-  private static long number(JsonObject event, String name) {
-    return event.get(name).getAsLong();
   }
 
   private void aRun() {
@@ -199,33 +190,17 @@ class RunFilesTest {
     script.parted(List.of(List.of(0), List.of(1))).fail("no");
   }
 
-  private List<JsonObject> trace() throws IOException {
-    List<JsonObject> all = new ArrayList<>();
-    for (JsonElement event : whole().getAsJsonArray("traceEvents")) {
-      all.add(event.getAsJsonObject());
-    }
-    return all;
-  }
-
-  private JsonObject whole() throws IOException {
+  private Trace trace() throws IOException {
     Path file = write(script.recording(), folder, Optional.empty()).trace();
-    try (Reader in =
-        new InputStreamReader(
-            new GZIPInputStream(Files.newInputStream(file)), StandardCharsets.UTF_8)) {
-      return JsonParser.parseReader(in).getAsJsonObject();
+    try (InputStream in = new GZIPInputStream(Files.newInputStream(file))) {
+      return new Gson()
+          .fromJson(new String(in.readAllBytes(), StandardCharsets.UTF_8), Trace.class);
     }
   }
 
-  private static List<JsonObject> of(List<JsonObject> events, String phase) {
-    return events.stream().filter(event -> event.get("ph").getAsString().equals(phase)).toList();
-  }
-
-  private static List<Long> ids(List<JsonObject> events, String phase) {
-    return of(events, phase).stream().map(event -> event.get("id").getAsLong()).sorted().toList();
-  }
-
-  private static List<String> names(List<JsonObject> events) {
-    return events.stream().map(event -> event.get("name").getAsString()).toList();
+  /** A part of all events of one kind. */
+  private static <T> List<T> of(Trace trace, String phase, Function<TraceEvent, T> part) {
+    return trace.traceEvents.stream().filter(event -> event.ph.equals(phase)).map(part).toList();
   }
 
   private static RunFiles.Files write(RecordedRun recording, Path folder, Optional<Path> page)
@@ -236,11 +211,8 @@ class RunFilesTest {
   private static RunFiles.Files write(
       RecordedRun recording, RunSummary summary, Path folder, Optional<Path> page)
       throws IOException {
+    RunFiles.Place place = new RunFiles.Place(folder, page);
     return RunFiles.write(
-        recording,
-        summary,
-        new RunFiles.Place(folder, page),
-        EventFormatter.Messages.SHORT,
-        Optional.empty());
+        recording, summary, place, EventFormatter.Messages.SHORT, Optional.empty());
   }
 }

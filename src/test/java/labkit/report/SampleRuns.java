@@ -2,6 +2,7 @@ package labkit.report;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Random;
 import java.util.stream.IntStream;
 import labkit.events.Caller;
@@ -9,8 +10,9 @@ import labkit.events.Event;
 import labkit.events.RecordedRun;
 import labkit.events.ThreadSentence;
 import labkit.events.ThreadSentence.ServerThread;
-import labkit.events.ThreadSentence.Words;
+import labkit.timeline.RunSummary;
 import labkit.timeline.Script;
+import labkit.timeline.SimilarRun;
 import labkit.timeline.Timeline;
 
 /** Runs that were made up, to be shown on a page. */
@@ -18,6 +20,9 @@ final class SampleRuns {
 
   /** JavaScript cannot hold it in a number. */
   static final long SEED = 7_234_567_890_123_456_789L;
+
+  static final RunSummary PASSED =
+      new RunSummary(RunSummary.Result.PASSED, "", List.of(), "", true);
 
   private SampleRuns() {}
 
@@ -28,6 +33,12 @@ final class SampleRuns {
   private static PageData page(String test, Script run, String... lines) {
     RecordedRun recording = new RecordedRun(test, SEED, run.recording().log());
     return PageBuilder.build(Timeline.of(recording), Script.failed(lines));
+  }
+
+  /** A run that has failed, with one that passes beside it. */
+  static PageData beside(Script failing, Script passing) {
+    Optional<SimilarRun> similar = Optional.of(new SimilarRun(passing.recording(), "passes"));
+    return PageBuilder.build(failing.timeline(), Script.failed("wrong"), similar, Optional.empty());
   }
 
   /**
@@ -149,20 +160,28 @@ final class SampleRuns {
   /** Two servers wait for each other; long after that the test ends. */
   static PageData standstill() {
     Script run = new Script().start(2).at(0.9).requestVote(0, 1, 1, 0).at(1).deliver(1).at(119.999);
-    ServerThread first = new ServerThread(0, "raft-0-to-1", "raft-0-to-1 of server-0-0");
-    ServerThread second = new ServerThread(1, "handler", "handler of server-0-1");
-    run.add(
-        new Event.Warned(
-            Event.Warning.DEADLOCK,
-            sentence(new Words("deadlock: "), first, new Words(" waits for itself, in the end")),
-            List.of(
-                sentence(first, new Words(" waits for the reply of "), second),
-                sentence(second, new Words(" waits for a lock")))));
-    return page(run.fail("test took longer than 120 seconds"));
+    return page(run.add(deadlock()).fail("test took longer than 120 seconds"));
   }
 
-  private static ThreadSentence sentence(ThreadSentence.Part... parts) {
-    return new ThreadSentence(List.of(parts));
+  /** A thread of S0 waits for a handler of S1, which waits for a lock. */
+  static Event deadlock() {
+    ServerThread raft = thread("raft", 0);
+    ServerThread handler = thread("handler", 1);
+    return new Event.Warned(
+        Event.Warning.DEADLOCK,
+        ThreadSentence.of("deadlock: ", raft, " waits for itself, in the end"),
+        List.of(
+            ThreadSentence.of(raft, " waits for the reply of ", handler),
+            ThreadSentence.of(handler, " waits for a lock")));
+  }
+
+  static ServerThread thread(String name, int server) {
+    return new ServerThread(server, name, name + " of server-0-" + server);
+  }
+
+  /** A warning without details, of texts and threads. */
+  static Event warning(Event.Warning kind, Object... parts) {
+    return new Event.Warned(kind, ThreadSentence.of(parts), List.of());
   }
 
   /** Two candidates ask each other for votes at the same time. */
@@ -187,13 +206,8 @@ final class SampleRuns {
       int term = 1 + i / 2_000;
       int leader = term * 3 % 5;
       if (i % 2_000 == 0) {
-        int candidate = leader;
-        elect(
-            run,
-            at,
-            candidate,
-            term,
-            IntStream.range(0, 5).filter(it -> it != candidate).boxed().toList());
+        List<Integer> voters = IntStream.range(0, 5).filter(it -> it != leader).boxed().toList();
+        elect(run, at, leader, term, voters);
       }
       for (int message = 0; message < 3; message++) {
         int to = (leader + 1 + random.nextInt(4)) % 5;

@@ -1,5 +1,6 @@
 package labkit.report;
 
+import static labkit.report.SampleRuns.PASSED;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -9,7 +10,6 @@ import java.util.List;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.OneLine;
-import labkit.events.ThreadSentence;
 import labkit.timeline.EventFormatter;
 import labkit.timeline.RunSummary;
 import labkit.timeline.Script;
@@ -72,7 +72,7 @@ class TextLogTest {
     script.add(new Event.Answered(9, 0, Script.json("{'term':3}")));
     script.add(new Event.Arrived(9, Caller.server(0))).add(new Event.Delivered(8, 0));
     script.add(new Event.Returned(9, Event.Answer.REFUSED, "ErrVersion"));
-    assertThat(written(new RunSummary(RunSummary.Result.PASSED, "", List.of(), "", true)))
+    assertThat(written(PASSED))
         .containsExactly(
             "# test TestSomething, seed 17",
             "# passed",
@@ -86,14 +86,9 @@ class TextLogTest {
   @Test
   void aCopyOfARequestSaysWhoseItWas() throws IOException {
     script.start(2);
+    var request = Script.json("{'term':3,'lastLogIndex':4,'lastLogTerm':2}");
     script.add(
-        new Event.CameAgain(
-            new Event.Sent(
-                9,
-                Caller.server(0),
-                1,
-                "Raft.requestVote",
-                Script.json("{'term':3,'lastLogIndex':4,'lastLogTerm':2}"))));
+        new Event.CameAgain(new Event.Sent(9, Caller.server(0), 1, "Raft.requestVote", request)));
     script.add(new Event.Answered(9, 1, Script.json("{'term':3,'voteGranted':true}")));
     assertThat(written(Script.failed("no leader")))
         .anyMatch(line -> line.matches(".* S1 .* requestVote t3 last 4 \\(t2\\) again <- S0 #9"))
@@ -157,17 +152,12 @@ class TextLogTest {
 
   @Test
   void theDetailsOfAWarningStandBelowIt() throws IOException {
-    ThreadSentence.ServerThread thread =
-        new ThreadSentence.ServerThread(1, "ticker", "ticker of server-0-1");
-    ThreadSentence detail = new ThreadSentence(List.of(thread, new ThreadSentence.Words(" waits")));
-    ThreadSentence all =
-        new ThreadSentence(List.of(new ThreadSentence.Words("deadlock: "), thread));
-    script.start(1).add(new Event.Warned(Event.Warning.DEADLOCK, all, List.of(detail)));
-    List<String> lines = written(new RunSummary(RunSummary.Result.PASSED, "", List.of(), "", true));
-    assertThat(lines.subList(lines.size() - 2, lines.size()))
-        .containsExactly(
-            "  0.001000s test                warning: deadlock: ticker of server-0-1",
-            "                                  ticker of server-0-1 waits");
+    script.start(1).add(SampleRuns.deadlock());
+    assertThat(written(PASSED))
+        .endsWith(
+            "  0.001000s test                warning: deadlock: raft of server-0-0 waits for itself, in the end",
+            "                                  raft of server-0-0 waits for the reply of handler of server-0-1",
+            "                                  handler of server-0-1 waits for a lock");
   }
 
   @Test

@@ -1,5 +1,7 @@
 package labkit.report;
 
+import static labkit.report.SampleRuns.thread;
+import static labkit.report.SampleRuns.warning;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
@@ -11,7 +13,6 @@ import labkit.events.EventListener;
 import labkit.events.EventLog;
 import labkit.events.MessageJson;
 import labkit.events.RecordedEvent;
-import labkit.events.ThreadSentence;
 import labkit.events.Violation;
 import labkit.monitors.MonitorRunner;
 import labkit.report.PageData.MarkKind;
@@ -62,12 +63,7 @@ class WhatWasWrongTest {
     assertThat(page.marks().stream().filter(mark -> mark.kind() == MarkKind.ERROR))
         .extracting(PageData.Mark::server, PageData.Mark::text)
         .containsExactly(tuple(1, "S1 votes twice in term 3"));
-  }
-
-  @Test
-  void bothVotesStandOut() {
-    twoVotes().at(28.9).fail("there is more than one leader");
-    assertThat(build().focus().messages()).containsExactly(0, 1);
+    assertThat(page.focus().messages()).as("both votes").containsExactly(0, 1);
   }
 
   private Script twoVotes() {
@@ -88,11 +84,7 @@ class WhatWasWrongTest {
     script.at(4).requestVote(1, 0, 3, 0).deliver(0).requestVote(1, 0, 3, 0).at(9).deliver(0);
     script.at(30).requestVote(0, 0, 3, 0).vote(0, 3).at(120);
     script.add(
-        new Event.Warned(
-            Event.Warning.DEADLOCK,
-            new ThreadSentence(
-                List.of(thread(0), new ThreadSentence.Words(" waits for "), thread(1))),
-            List.of()));
+        warning(Event.Warning.DEADLOCK, thread("raft", 0), " waits for ", thread("raft", 1)));
     script.fail("test took longer than 120 seconds");
     PageData page = build();
     assertThat(page.focus().wrongMicros()).isEqualTo(4_001_000);
@@ -128,10 +120,6 @@ class WhatWasWrongTest {
         .containsExactly(
             "started: has 5 entries, had 2",
             "went down with: term 3, entries up to 2, applied 0\ncame back with: term 4, entries up to 5");
-  }
-
-  private static ThreadSentence.ServerThread thread(int server) {
-    return new ThreadSentence.ServerThread(server, "raft", "raft of server-0-" + server);
   }
 
   @Test
@@ -192,8 +180,7 @@ class WhatWasWrongTest {
     assertThat(difference.atMicros()).isEqualTo(3000);
     assertThat(difference.here()).contains("#1 lost: the reply");
     assertThat(difference.there()).isEqualTo("0.005000s #1 is answered: OK");
-    PageData page =
-        PageBuilder.build(script.timeline(), Script.failed(), passing.timeline(), "passes");
+    PageData page = SampleRuns.beside(script, passing);
     PageData.Beside beside = Optional.ofNullable(page.beside()).orElseThrow();
     assertThat(beside.run().operations().getFirst().answer()).isEqualTo("OK");
     assertThat(FirstDifference.of(script.timeline(), script.timeline())).isEmpty();
