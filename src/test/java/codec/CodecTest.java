@@ -293,16 +293,16 @@ class CodecTest {
         .hasMessageEndingWith("; in " + json);
   }
 
-  private static <T> T decode(String json, Class<T> type) {
+  static <T> T decode(String json, Class<T> type) {
     return Codec.decode(json.getBytes(UTF_8), type);
   }
 
-  private static String json(Object value) {
+  static String json(Object value) {
     return new String(Codec.encode(value), UTF_8);
   }
 
   @SuppressWarnings("unchecked")
-  private static <T> T copy(T value) {
+  static <T> T copy(T value) {
     Class<?> type = value instanceof Enum<?> e ? e.getDeclaringClass() : value.getClass();
     return (T) Codec.decode(Codec.encode(value), type);
   }

@@ -1,12 +1,14 @@
 package labrpc;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
+import static labrpc.ScriptedRandom.givingUpAfter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
 import labrpc.OneServer.Ping;
 import labrpc.OneServer.Pong;
@@ -27,15 +29,17 @@ class CallTest {
     }
   }
 
+  private final OneServer net = new OneServer(new Echo());
+
   @Test
   void bringsTheReplyBack() {
-    assertThat(new OneServer(new Echo()).ping(7)).contains(new Pong(7));
+    assertThat(net.ping(7)).contains(new Pong(7));
   }
 
   @Test
   void sharesNoObjectBetweenTheTwoSides() {
     Keeper keeper = new Keeper();
-    OneServer net = new OneServer(keeper);
+    net.network.addServer("s", net.server(keeper));
     List<String> mine = new ArrayList<>(List.of("a"));
     Names reply = net.end.call("Echo.keep", new Names(mine), Names.class).orElseThrow();
     mine.add("only mine");
@@ -45,7 +49,6 @@ class CallTest {
 
   @Test
   void runsEachHandlerOnAThreadOfTheServersFactory() {
-    OneServer net = new OneServer(new Echo());
     net.ping(1);
     net.ping(2);
     assertThat(net.handlerThreads).hasSize(2).doesNotHaveDuplicates();
@@ -53,38 +56,29 @@ class CallTest {
 
   @Test
   void servesSeveralServicesUnderOneName() {
-    Network network = new Network(new ScriptedRandom());
     Server server = new Server();
     assertThat(server.addService(Service.of(new Echo()))).isSameAs(server);
     server.addService(Service.of("Other", new Echo()));
-    network.addServer("s", server);
-    ClientEnd end = network.makeEnd("e");
-    network.connect("e", "s");
-    network.enable("e", true);
-    assertThat(end.call("Echo.ping", new Ping(1), Pong.class)).contains(new Pong(1));
-    assertThat(end.call("Other.ping", new Ping(2), Pong.class)).contains(new Pong(2));
+    net.network.addServer("s", server);
+    assertThat(net.ping(1)).contains(new Pong(1));
+    assertThat(net.end.call("Other.ping", new Ping(2), Pong.class)).contains(new Pong(2));
   }
 
   @Test
-  void servesManyCallersAtOnce() throws InterruptedException {
-    OneServer net = new OneServer(new Echo());
+  void servesManyCallersAtOnce() {
     AtomicInteger right = new AtomicInteger();
-    List<Thread> callers = new ArrayList<>();
-    for (int caller = 0; caller < 16; caller++) {
-      ClientEnd end = net.connectedEnd("e" + caller);
-      int first = 1000 * caller;
-      callers.add(
-          Thread.startVirtualThread(() -> {
-            for (int n = first; n < first + 500; n++) {
-              Optional<Pong> reply = end.call("Echo.ping", new Ping(n), Pong.class);
-              if (reply.equals(Optional.of(new Pong(n)))) {
-                right.incrementAndGet();
-              }
+    try (ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
+      for (int caller = 0; caller < 16; caller++) {
+        ClientEnd end = net.connectedEnd("e" + caller);
+        int first = 1000 * caller;
+        callers.execute(() -> {
+          for (int n = first; n < first + 500; n++) {
+            if (end.call("Echo.ping", new Ping(n), Pong.class).equals(Optional.of(new Pong(n)))) {
+              right.incrementAndGet();
             }
-          }));
-    }
-    for (Thread caller : callers) {
-      caller.join();
+          }
+        });
+      }
     }
     assertThat(right).hasValue(16 * 500);
     assertThat(net.network.totalRpcs()).isEqualTo(16 * 500);
@@ -93,29 +87,25 @@ class CallTest {
 
   @Test
   void countsRpcsAndBytes() {
-    OneServer net = new OneServer(new Echo());
     net.ping(1);
     net.ping(2);
     assertThat(net.network.totalRpcs()).isEqualTo(2);
     assertThat(net.network.rpcCount("s")).isEqualTo(2);
-    assertThat(net.network.totalBytes()).isEqualTo(4L * bytes("{\"n\":1}"));
+    assertThat(net.network.totalBytes()).isEqualTo(4L * "{\"n\":1}".length());
   }
 
   @Test
   void countsARequestThatReachesNobody() {
-    OneServer net =
-        new OneServer(
-            new ScriptedRandom().on(ScriptedRandom.LOSS_OR_UNREACHABLE_DELAY, 0), new Echo());
+    OneServer net = new OneServer(givingUpAfter(0), new Echo());
     net.network.enable("e", false);
     assertThat(net.ping(1)).isEmpty();
     assertThat(net.network.totalRpcs()).isEqualTo(1);
     assertThat(net.network.rpcCount("s")).isZero();
-    assertThat(net.network.totalBytes()).isEqualTo(bytes("{\"n\":1}"));
+    assertThat(net.network.totalBytes()).isEqualTo("{\"n\":1}".length());
   }
 
   @Test
   void countsAServersRpcsFromItsStart() {
-    OneServer net = new OneServer(new Echo());
     net.ping(1);
     net.network.deleteServer("s");
     assertThat(net.network.rpcCount("s")).isZero();
@@ -128,9 +118,7 @@ class CallTest {
 
   @Test
   void startsReliableWithEndsDisabled() {
-    OneServer net =
-        new OneServer(
-            new ScriptedRandom().on(ScriptedRandom.LOSS_OR_UNREACHABLE_DELAY, 0), new Echo());
+    OneServer net = new OneServer(givingUpAfter(0), new Echo());
     assertThat(net.network.isReliable()).isTrue();
     ClientEnd end = net.network.makeEnd("new");
     net.network.connect("new", "s");
@@ -141,7 +129,6 @@ class CallTest {
 
   @Test
   void goesWhereTheEndIsConnectedNow() {
-    OneServer net = new OneServer(new Echo());
     net.network.addServer("t", net.server(new Echo()));
     net.ping(1);
     net.network.connect("e", "t");
@@ -152,7 +139,6 @@ class CallTest {
 
   @Test
   void rejectsAnEndNameThatIsTaken() {
-    OneServer net = new OneServer(new Echo());
     assertThatThrownBy(() -> net.network.makeEnd("e"))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("\"e\"");
@@ -162,12 +148,8 @@ class CallTest {
 
   @Test
   void rejectsControlsOfAnEndThatDoesNotExist() {
-    Network network = new Network(new ScriptedRandom());
+    Network network = net.network;
     assertThatThrownBy(() -> network.connect("x", "s")).hasMessageContaining("no end named \"x\"");
     assertThatThrownBy(() -> network.enable("x", true)).hasMessageContaining("no end named \"x\"");
-  }
-
-  private static int bytes(String json) {
-    return json.getBytes(UTF_8).length;
   }
 }

@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import codec.Codec;
 import java.time.Duration;
-import java.util.List;
 import java.util.Random;
-import java.util.concurrent.CopyOnWriteArrayList;
 import labrpc.OneServer.Ping;
 import labrpc.OneServer.Pong;
 import org.junit.jupiter.api.Test;
@@ -18,21 +16,12 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 class ExtraFaultsTest {
 
-  /** Notes the requests that arrive. */
-  static final class Noting {
-
-    final List<Integer> arrived = new CopyOnWriteArrayList<>();
-
-    public Pong ping(Ping ping) {
-      arrived.add(ping.n());
-      return new Pong(ping.n());
-    }
-  }
+  private final Echo echo = new Echo();
+  private OneServer net = new OneServer(echo);
 
   @Test
   void oneRequestInTenArrivesTwiceIfAskedFor() throws Exception {
-    Noting noting = new Noting();
-    OneServer net = new OneServer(new Random(2026), noting);
+    net = new OneServer(new Random(2026), echo);
     net.network.duplicating(true);
     int calls = 1000;
     for (int i = 0; i < calls; i++) {
@@ -40,27 +29,24 @@ class ExtraFaultsTest {
     }
     net.joinHandlers();
     // Six standard deviations.
-    assertThat(noting.arrived.size() - calls).isBetween(100 - 57, 100 + 57);
+    assertThat(echo.arrived.size() - calls).isBetween(100 - 57, 100 + 57);
   }
 
   @Test
   void noRequestArrivesTwiceOtherwise() throws Exception {
-    Noting noting = new Noting();
-    OneServer net = new OneServer(noting);
     for (int i = 0; i < 100; i++) {
       assertThat(net.ping(i)).isPresent();
     }
     net.joinHandlers();
-    assertThat(noting.arrived).hasSize(100).doesNotHaveDuplicates();
+    assertThat(echo.arrived).hasSize(100).doesNotHaveDuplicates();
   }
 
   @Test
   void anEndThatLosesRequestsIsNotHeard() {
-    Noting noting = new Noting();
-    OneServer net = new OneServer(new Random(1), noting);
+    net = new OneServer(new Random(1), echo);
     net.network.loseRequests("e", true);
     assertThat(net.ping(1)).isEmpty();
-    assertThat(noting.arrived).isEmpty();
+    assertThat(echo.arrived).isEmpty();
 
     net.network.loseRequests("e", false);
     assertThat(net.ping(2)).isPresent();
@@ -68,11 +54,9 @@ class ExtraFaultsTest {
 
   @Test
   void anEndThatLosesRepliesIsHeardButDoesNotHear() {
-    Noting noting = new Noting();
-    OneServer net = new OneServer(noting);
     net.network.loseReplies("e", true);
     assertThat(net.ping(1)).isEmpty();
-    assertThat(noting.arrived).containsExactly(1);
+    assertThat(echo.arrived).containsExactly(1);
 
     net.network.loseReplies("e", false);
     assertThat(net.ping(2)).isPresent();
@@ -80,12 +64,10 @@ class ExtraFaultsTest {
 
   @Test
   void aReplyThatIsHeldBackComesThoughItsServerIsGone() throws Exception {
-    Noting noting = new Noting();
-    OneServer net = new OneServer(noting);
     net.network.holdReplies("e", Duration.ofMillis(300));
     long start = System.nanoTime();
     OneServer.BackgroundCall call = net.pingInBackground(1);
-    while (noting.arrived.isEmpty()) {
+    while (echo.arrived.isEmpty()) {
       Thread.sleep(1);
     }
     net.joinHandlers();
@@ -96,15 +78,13 @@ class ExtraFaultsTest {
 
   @Test
   void aRequestCanComeLateAndNobodyHearsTheReply() throws Exception {
-    Noting noting = new Noting();
-    OneServer net = new OneServer(noting);
     net.network.arrivesLate("c", "s", "Echo.ping", Codec.encode(new Ping(7)));
     net.joinHandlers();
-    assertThat(noting.arrived).containsExactly(7);
+    assertThat(echo.arrived).containsExactly(7);
 
     net.network.deleteServer("s");
     net.network.arrivesLate("c", "s", "Echo.ping", Codec.encode(new Ping(8)));
     net.joinHandlers();
-    assertThat(noting.arrived).containsExactly(7);
+    assertThat(echo.arrived).containsExactly(7);
   }
 }

@@ -1,6 +1,7 @@
 package labrpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.within;
 
 import java.util.Random;
 import java.util.function.BooleanSupplier;
@@ -63,8 +64,7 @@ class NetworkFaultsTest {
       }
     }
     // An even draw of an even draw below 2000: mean 499.75, standard deviation below 500.
-    assertThat(sum / DRAWS)
-        .isBetween(699.75 - 6 * 500 / root(DRAWS), 699.75 + 6 * 500 / root(DRAWS));
+    assertThat(sum / DRAWS).isCloseTo(699.75, within(6 * 500 / Math.sqrt(DRAWS)));
   }
 
   private static void assertRate(BooleanSupplier draw, double rate) {
@@ -90,11 +90,7 @@ class NetworkFaultsTest {
   }
 
   private static void assertNear(int hits, double rate) {
-    double sigma = root(DRAWS * rate * (1 - rate));
+    double sigma = Math.sqrt(DRAWS * rate * (1 - rate));
     assertThat((double) hits).isBetween(DRAWS * rate - 6 * sigma, DRAWS * rate + 6 * sigma);
-  }
-
-  private static double root(double x) {
-    return Math.sqrt(x);
   }
 }

@@ -1,20 +1,16 @@
 package labrpc;
 
-import static labrpc.ScriptedRandom.HOLD_BACK;
-import static labrpc.ScriptedRandom.HOLD_BACK_SPREAD;
 import static labrpc.ScriptedRandom.LOSS_OR_UNREACHABLE_DELAY;
 import static labrpc.ScriptedRandom.REQUEST_DELAY;
+import static labrpc.ScriptedRandom.givingUpAfter;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
 import java.util.List;
-import java.util.Optional;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import labrpc.OneServer.BackgroundCall;
-import labrpc.OneServer.Ping;
-import labrpc.OneServer.Pong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -67,40 +63,21 @@ class NetworkObserverTest {
 
   private final Notes notes = new Notes();
 
-  private Network network(Random random, Object receiver) {
-    Network network = new Network(random, notes);
-    network.addServer("s", new Server().addService(Service.of("Echo", receiver)));
-    network.makeEnd("e");
-    network.connect("e", "s");
-    network.enable("e", true);
-    return network;
-  }
-
-  private static Optional<Pong> ping(ClientEnd end) {
-    return end.call("Echo.ping", new Ping(1), Pong.class);
-  }
-
-  private ClientEnd newEnd(Network network) {
-    network.deleteEnd("e");
-    ClientEnd end = network.makeEnd("e");
-    network.connect("e", "s");
-    network.enable("e", true);
-    return end;
+  private OneServer observed(Random random, Object receiver) {
+    return new OneServer(random, receiver, notes);
   }
 
   @Test
   void aCallIsSentDeliveredAnsweredAndArrives() {
-    ClientEnd end = newEnd(network(new ScriptedRandom(), new Echo()));
-    assertThat(ping(end)).isPresent();
+    assertThat(observed(new ScriptedRandom(), new Echo()).ping(1)).isPresent();
     assertThat(notes.lines).containsExactly(SENT, "1 delivered to s", ANSWERED, "1 arrived at e");
   }
 
   @Test
   void aCallThatReachesNobodyIsLostAtOnce() {
-    Network network = network(new ScriptedRandom().on(LOSS_OR_UNREACHABLE_DELAY, 0), new Echo());
-    ClientEnd end = newEnd(network);
-    network.enable("e", false);
-    assertThat(ping(end)).isEmpty();
+    OneServer net = observed(givingUpAfter(0), new Echo());
+    net.network.enable("e", false);
+    assertThat(net.ping(1)).isEmpty();
     assertThat(notes.lines).containsExactly(SENT, "1 lost by e: UNREACHABLE");
   }
 
@@ -112,11 +89,10 @@ class NetworkObserverTest {
         new ScriptedRandom()
             .on(REQUEST_DELAY, 0)
             .on(LOSS_OR_UNREACHABLE_DELAY, () -> draws.getAndIncrement() == 1 ? 99 : 0);
-    Network network = network(random, new Echo());
-    ClientEnd end = newEnd(network);
-    network.reliable(false);
-    assertThat(ping(end)).isEmpty();
-    assertThat(ping(end)).isEmpty();
+    OneServer net = observed(random, new Echo());
+    net.network.reliable(false);
+    assertThat(net.ping(1)).isEmpty();
+    assertThat(net.ping(1)).isEmpty();
     assertThat(notes.lines)
         .containsExactly(
             "UNRELIABLE true",
@@ -131,42 +107,27 @@ class NetworkObserverTest {
   @Test
   void aCallWhoseWayIsCutIsLostOnceAndForAll() throws Exception {
     SlowEcho slow = new SlowEcho();
-    Network network = network(new ScriptedRandom(), slow);
-    ClientEnd end = newEnd(network);
-    BackgroundCall call = background(end);
+    OneServer net = observed(new ScriptedRandom(), slow);
+    BackgroundCall call = net.pingInBackground(1);
     slow.running.await();
-    network.enable("e", false);
+    net.network.enable("e", false);
     assertThat(call.result()).isEmpty();
     assertThat(notes.lines).containsExactly(SENT, "1 delivered to s", "1 lost by e: CUT");
     slow.mayEnd.countDown();
   }
 
-  /** Its only handler throws. */
-  static final class Broken {
-    public Pong ping(Ping ping) {
-      throw new IllegalStateException("not with " + ping);
-    }
-  }
-
   @Test
   void aHandlerThatThrowsIsNoLossOfTheNetworks() {
-    ClientEnd end = newEnd(network(new ScriptedRandom(), new Broken()));
-    assertThat(ping(end)).isEmpty();
+    assertThat(observed(new ScriptedRandom(), new HandlerTest.Failing()).ping(1)).isEmpty();
     assertThat(notes.lines)
         .containsExactly(SENT, "1 delivered to s", "1 lost by e: HANDLER_FAILED");
   }
 
-  private static BackgroundCall background(ClientEnd end) {
-    var task = new java.util.concurrent.FutureTask<>(() -> ping(end));
-    return new BackgroundCall(Thread.startVirtualThread(task), task);
-  }
-
   @Test
   void aReplyThatIsHeldBackIsToldWhenItArrives() throws Exception {
-    Network network = holdingBack(100);
-    BackgroundCall call = background(newEnd(network));
-    awaitAnswer();
-    network.deleteServer("s");
+    OneServer net = observed(ScriptedRandom.holdingBack(100), new Echo());
+    BackgroundCall call = answeredCall(net);
+    net.network.deleteServer("s");
     assertThat(notes.lines)
         .containsExactly("LONG_REORDERING true", SENT, "1 delivered to s", ANSWERED);
     assertThat(call.result()).isPresent();
@@ -175,30 +136,26 @@ class NetworkObserverTest {
 
   @Test
   void aReplyThatIsHeldBackIsLostWhenNobodyWaitsForItAnyMore() throws Exception {
-    BackgroundCall call = background(newEnd(holdingBack(Integer.MAX_VALUE / 2)));
-    awaitAnswer();
+    Random forEver = ScriptedRandom.holdingBack(Integer.MAX_VALUE / 2);
+    BackgroundCall call = answeredCall(observed(forEver, new Echo()));
     call.thread().interrupt();
     assertThat(call.result()).isEmpty();
     assertThat(notes.lines).last().isEqualTo("1 lost by e: CUT");
   }
 
-  private void awaitAnswer() throws InterruptedException {
+  /** A call whose reply the network holds back. */
+  private BackgroundCall answeredCall(OneServer net) throws InterruptedException {
+    net.network.longReordering(true);
+    BackgroundCall call = net.pingInBackground(1);
     while (!notes.lines.contains(ANSWERED)) {
       Thread.sleep(5);
     }
-  }
-
-  private Network holdingBack(int ms) {
-    Network network =
-        network(
-            new ScriptedRandom().on(HOLD_BACK, 1).on(HOLD_BACK_SPREAD, 0).on(1, ms), new Echo());
-    network.longReordering(true);
-    return network;
+    return call;
   }
 
   @Test
   void whatTheNetworkIsToldIsToldOnce() {
-    Network network = network(new ScriptedRandom(), new Echo());
+    Network network = new Network(new ScriptedRandom(), notes);
     network.reliable(true);
     network.longReordering(true);
     network.longReordering(true);

@@ -32,7 +32,11 @@ final class OneServer {
   final List<Thread> handlerThreads = new CopyOnWriteArrayList<>();
 
   OneServer(Random random, Object receiver) {
-    network = new Network(random);
+    this(random, receiver, NetworkObserver.NONE);
+  }
+
+  OneServer(Random random, Object receiver, NetworkObserver observer) {
+    network = new Network(random, observer);
     network.addServer("s", server(receiver));
     end = connectedEnd("e");
   }

@@ -1,7 +1,7 @@
 package labrpc;
 
-import static labrpc.ScriptedRandom.LOSS_OR_UNREACHABLE_DELAY;
 import static labrpc.ScriptedRandom.UNREACHABLE_LONG_DELAY;
+import static labrpc.ScriptedRandom.givingUpAfter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -23,8 +23,7 @@ import org.junit.jupiter.api.Timeout;
 class ReleaseTest {
 
   private final SlowEcho slow = new SlowEcho();
-  private final OneServer net =
-      new OneServer(new ScriptedRandom().on(LOSS_OR_UNREACHABLE_DELAY, 0), slow);
+  private final OneServer net = new OneServer(givingUpAfter(0), slow);
 
   @AfterEach
   void letTheHandlersEnd() {
@@ -153,8 +152,7 @@ class ReleaseTest {
 
   @Test
   void cuttingTheWayAgainAndAgainHangsNobody() throws Exception {
-    OneServer flapping =
-        new OneServer(new ScriptedRandom().on(LOSS_OR_UNREACHABLE_DELAY, 0), new Echo());
+    OneServer flapping = new OneServer(givingUpAfter(0), new Echo());
     FutureTask<Integer> calls =
         new FutureTask<>(() -> {
           int answered = 0;

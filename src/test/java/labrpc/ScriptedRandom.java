@@ -23,6 +23,16 @@ final class ScriptedRandom extends Random {
 
   private final transient Map<Integer, IntSupplier> answers = new HashMap<>();
 
+  /** A caller that reaches nobody gives up after this time. */
+  static ScriptedRandom givingUpAfter(int ms) {
+    return new ScriptedRandom().on(LOSS_OR_UNREACHABLE_DELAY, ms);
+  }
+
+  /** Each reply is held back for so long, after the 200 ms that all are. */
+  static ScriptedRandom holdingBack(int ms) {
+    return new ScriptedRandom().on(HOLD_BACK, 1).on(HOLD_BACK_SPREAD, 0).on(1, ms);
+  }
+
   ScriptedRandom on(int bound, IntSupplier answer) {
     answers.put(bound, answer);
     return this;

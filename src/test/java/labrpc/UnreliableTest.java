@@ -5,6 +5,7 @@ import static labrpc.ScriptedRandom.HOLD_BACK_SPREAD;
 import static labrpc.ScriptedRandom.LOSS_OR_UNREACHABLE_DELAY;
 import static labrpc.ScriptedRandom.REQUEST_DELAY;
 import static labrpc.ScriptedRandom.UNREACHABLE_LONG_DELAY;
+import static labrpc.ScriptedRandom.givingUpAfter;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -25,6 +26,9 @@ class UnreliableTest {
 
   private static final int LOST = 9;
   private static final int ARRIVES = 10;
+
+  private final CountDownLatch isDrawing = new CountDownLatch(1);
+  private final CountDownLatch mayGoOn = new CountDownLatch(1);
 
   @Test
   void losesRequestsAndReplies() throws Exception {
@@ -72,22 +76,19 @@ class UnreliableTest {
   @Test
   void holdsRepliesBackSoThatOthersOvertakeThem() throws Exception {
     // The first reply is held back until a second call has come and gone.
-    CountDownLatch heldBack = new CountDownLatch(1);
-    CountDownLatch overtaken = new CountDownLatch(1);
     Iterator<Integer> holds = List.of(1, 2).iterator();
     ScriptedRandom random =
-        new ScriptedRandom()
-            .on(HOLD_BACK, () -> holds.next())
-            .on(HOLD_BACK_SPREAD, () -> awaitThen(heldBack, overtaken, 0))
-            .on(1, 0);
+        ScriptedRandom.holdingBack(0)
+            .on(HOLD_BACK, holds::next)
+            .on(HOLD_BACK_SPREAD, this::pausedDraw);
     OneServer net = new OneServer(random, new Echo());
     net.network.longReordering(true);
     long start = System.nanoTime();
     BackgroundCall first = net.pingInBackground(1);
-    heldBack.await();
+    isDrawing.await();
     assertThat(net.ping(2)).contains(new Pong(2));
     assertThat(first.task().isDone()).isFalse();
-    overtaken.countDown();
+    mayGoOn.countDown();
     assertThat(first.result()).contains(new Pong(1));
     assertThat(elapsed(start)).isGreaterThanOrEqualTo(Duration.ofMillis(200));
   }
@@ -128,20 +129,9 @@ class UnreliableTest {
     assertThatThrownBy(ping::result).hasCauseInstanceOf(NetworkClosedException.class);
   }
 
-  private final CountDownLatch isHeldBack = new CountDownLatch(1);
-
-  /** Each reply is held back for so long, after the 200 ms that all are. */
   private OneServer holdingBack(int ms) {
-    ScriptedRandom random =
-        new ScriptedRandom()
-            .on(HOLD_BACK, 1)
-            .on(
-                HOLD_BACK_SPREAD,
-                () -> {
-                  isHeldBack.countDown();
-                  return 0;
-                })
-            .on(1, ms);
+    mayGoOn.countDown();
+    Random random = ScriptedRandom.holdingBack(ms).on(HOLD_BACK_SPREAD, this::pausedDraw);
     OneServer net = new OneServer(random, new Echo());
     net.network.longReordering(true);
     return net;
@@ -149,15 +139,14 @@ class UnreliableTest {
 
   private BackgroundCall callThatIsHeldBack(OneServer net) throws InterruptedException {
     BackgroundCall ping = net.pingInBackground(1);
-    isHeldBack.await();
+    isDrawing.await();
     net.joinHandlers();
     return ping;
   }
 
   @Test
   void takesUpTo99MsToGiveUp() {
-    OneServer net =
-        new OneServer(new ScriptedRandom().on(LOSS_OR_UNREACHABLE_DELAY, 99), new Echo());
+    OneServer net = new OneServer(givingUpAfter(99), new Echo());
     net.network.deleteServer("s");
     long start = System.nanoTime();
     assertThat(net.ping(1)).isEmpty();
@@ -176,8 +165,7 @@ class UnreliableTest {
 
   @Test
   void givesUpSoonOnADeletedEndEvenWithLongDelays() {
-    OneServer net =
-        new OneServer(new ScriptedRandom().on(LOSS_OR_UNREACHABLE_DELAY, 3), new Echo());
+    OneServer net = new OneServer(givingUpAfter(3), new Echo());
     net.network.longDelays(true);
     net.network.deleteEnd("e");
     assertThat(net.ping(1)).isEmpty(); // a long delay would be a draw that nobody expects
@@ -185,54 +173,37 @@ class UnreliableTest {
 
   @Test
   void deliversARequestInTransitAlthoughTheEndIsDisabled() throws Exception {
-    CountDownLatch inTransit = new CountDownLatch(1);
-    CountDownLatch disabled = new CountDownLatch(1);
-    OneServer net = inTransitUntil(inTransit, disabled);
+    OneServer net = withSlowRequests(new Echo());
     BackgroundCall ping = net.pingInBackground(1);
-    inTransit.await();
+    isDrawing.await();
     net.network.enable("e", false);
     assertThat(ping.result()).isEmpty(); // at once: the request is still under way
-    disabled.countDown();
+    mayGoOn.countDown();
     net.joinHandlers();
     assertThat(net.network.rpcCount("s")).isEqualTo(1);
   }
 
   @Test
   void deliversNoRequestToAServerThatWasDeletedMeanwhile() throws Exception {
-    CountDownLatch inTransit = new CountDownLatch(1);
-    CountDownLatch deleted = new CountDownLatch(1);
-    CountingEcho old = new CountingEcho();
-    CountingEcho successor = new CountingEcho();
-    OneServer net = inTransitUntil(inTransit, deleted, old);
+    Echo old = new Echo();
+    Echo successor = new Echo();
+    OneServer net = withSlowRequests(old);
     BackgroundCall ping = net.pingInBackground(1);
-    inTransit.await();
+    isDrawing.await();
     net.network.deleteServer("s");
     net.network.addServer("s", net.server(successor));
     assertThat(ping.result()).isEmpty();
-    deleted.countDown();
+    mayGoOn.countDown();
     net.joinHandlers();
-    assertThat(old.calls + successor.calls).isZero();
+    assertThat(old.arrived).isEmpty();
+    assertThat(successor.arrived).isEmpty();
   }
 
-  static final class CountingEcho extends Echo {
-    int calls;
-
-    @Override
-    public Pong ping(OneServer.Ping ping) {
-      calls++;
-      return super.ping(ping);
-    }
-  }
-
-  private static OneServer inTransitUntil(CountDownLatch inTransit, CountDownLatch arrives) {
-    return inTransitUntil(inTransit, arrives, new Echo());
-  }
-
-  private static OneServer inTransitUntil(
-      CountDownLatch inTransit, CountDownLatch arrives, Object receiver) {
+  /** Requests are under way until the test lets them arrive. */
+  private OneServer withSlowRequests(Object receiver) {
     ScriptedRandom random =
         new ScriptedRandom()
-            .on(REQUEST_DELAY, () -> awaitThen(inTransit, arrives, 0))
+            .on(REQUEST_DELAY, this::pausedDraw)
             .on(LOSS_OR_UNREACHABLE_DELAY, ARRIVES);
     OneServer net = new OneServer(random, receiver);
     net.network.reliable(false);
@@ -249,14 +220,15 @@ class UnreliableTest {
     return net;
   }
 
-  private static int awaitThen(CountDownLatch reached, CountDownLatch mayGoOn, int answer) {
-    reached.countDown();
+  /** Draws 0 when the test lets it. Until then the message stays in the network. */
+  private int pausedDraw() {
+    isDrawing.countDown();
     try {
       mayGoOn.await();
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }
-    return answer;
+    return 0;
   }
 
   private static Duration elapsed(long startNanos) {
