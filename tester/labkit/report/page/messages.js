@@ -56,8 +56,9 @@ function chosen(inView) {
   const groups = [[], [], [], [], []];
   const [clients, elections] = areBeside ? [2, 3] : [3, 2];
   const concerned = concernedShards();
+  const isFirst = (shard) => concerned.has(shard) || shown.key !== '';
   const rank = (i) => {
-    if (isStepOfShown(i)) return concerned.has(shardsOfSteps.get(i)) || shown.key !== '' ? 0 : 1;
+    if (isStepOfShown(i)) return isFirst(pane.shardsOfSteps.get(i)) ? 0 : 1;
     if (lane[from[i]].kind === 'client') return clients;
     return isRare[kind[i]] ? elections : 4;
   };

@@ -26,25 +26,24 @@ function laneOfShard(text) {
   return lane && lane.height > 0 ? lane : undefined;
 }
 
-/** The requests that move shards: for each its shard, by the index of the message. */
-const shardsOfSteps = new Map();
-
+/** Finds the requests that move shards: for each its shard, by the index of the message. */
 function indexSteps() {
+  pane.shardsOfSteps = new Map();
   if (data.shards.length === 0) return;
   const { kinds, kind, request } = data.messages;
   const isStep = kinds.map(({ name }) => name.endsWith('Shard'));
   request.forEach((text, i) => {
     const shard = isStep[kind[i]] ? /"shard":(\d+)/.exec(text) : null;
-    if (shard && laneOf('shard', Number(shard[1]))) shardsOfSteps.set(i, Number(shard[1]));
+    if (shard && laneOf('shard', Number(shard[1]))) pane.shardsOfSteps.set(i, Number(shard[1]));
   });
 }
 
-const isStepOfShown = (i) => shardsOfSteps.has(i) && isShardShown(shardsOfSteps.get(i));
+const isStepOfShown = (i) => pane.shardsOfSteps.has(i) && isShardShown(pane.shardsOfSteps.get(i));
 
 /** Whether a client moves a shown shard in the time in view. */
 function movesNow(lane) {
   const { from, lane: laneOfParty, sentMicros, endsMicros } = data.messages;
-  for (const i of shardsOfSteps.keys()) {
+  for (const i of pane.shardsOfSteps.keys()) {
     const isInView = endsMicros[i] >= view.fromMicros && sentMicros[i] <= view.toMicros;
     if (isInView && laneOfParty[from[i]] === lane && isStepOfShown(i)) return true;
   }

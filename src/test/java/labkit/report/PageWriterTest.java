@@ -1,5 +1,6 @@
 package labkit.report;
 
+import shardkv.ShardConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -169,8 +170,8 @@ class PageWriterTest extends BrowserTest {
     assertThat(height("S0")).isPositive();
   }
 
-  /** Group 1 has frozen shard 5, and nobody goes on; a group of before has left. */
-  static Script unfinishedMove() {
+  /** Two groups, after one has left. */
+  private static Script groups() {
     Script script = new Script().start(1);
     for (int group = 1; group <= 3; group++) {
       script.add(new Event.GroupAdded(group, 3));
@@ -178,9 +179,30 @@ class PageWriterTest extends BrowserTest {
         script.add(new Event.Started(100 * group + server));
       }
     }
-    script.add(new Event.GroupRemoved(3)).at(2);
-    script.send(Caller.client(7), 100, "ShardServer.freezeShard", "{'shard':5,'num':2}");
-    return script.answer(100, "{'outcome':'OK'}").at(9).fail("nobody serves shard 5");
+    return script.add(new Event.GroupRemoved(3)).at(2);
+  }
+
+  private static Script freeze(Script script, int shard) {
+    String request = "{'shard':%d,'num':2}".formatted(shard);
+    script.send(Caller.client(7), 100, "ShardServer.freezeShard", request);
+    return script.answer(100, "{'outcome':'OK'}");
+  }
+
+  /** Group 1 has frozen shard 5, and nobody goes on. */
+  private static Script unfinishedMove() {
+    return freeze(groups(), 5).at(9).fail("nobody serves shard 5");
+  }
+
+  @Test
+  void theNextRunHasNoStepsOfTheRunBefore() throws IOException {
+    int shard = ShardConfig.shardOf("x");
+    open(freeze(groups(), shard).fail("wrong"));
+    Script next = groups().call(0, "x", "Get").call(1, "y", "Get").request(1, "y");
+    freeze(next, shard).add(new Event.Judged("stale read", List.of(), List.of(1)));
+    String data = PageBuilder.build(next.timeline(), Script.failed()).toJson();
+    browser().evaluate("page.load(" + data + ", 0)");
+    browser().frame();
+    assertThat(number("page.drawn.messages")).as("the step, not the Get of y").isEqualTo(1);
   }
 
   @Test
