@@ -21,6 +21,7 @@ function showBeside(isWanted) {
   isBeside = isWanted && panes.length > 1;
   element('beside').setAttribute('aria-pressed', String(isBeside));
   enter(panes[0]);
+  if (!isBeside && selected && selectedIn !== pane) choose(null);
   // Closes the explanation, because two runs need the height.
   element('explanation').open = !isBeside && data.verdict.result === 'FAILED';
   if (isBeside) {

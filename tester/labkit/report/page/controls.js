@@ -1,6 +1,7 @@
 // Handles user input: navigation, the panel of details, keys, the pointer.
 
 let selected = null;
+let selectedIn; // its pane: an item is an index into the data of one run
 let hits = []; // of the search, in order of time
 let hit = -1; // index of the current hit; -1 if none
 let range = null; // the range that is being marked with the pointer, in pixels
@@ -28,6 +29,7 @@ const following = (place, by, { length }) =>
 
 function goToHit(by) {
   if (hits.length === 0) return;
+  enter(panes[0]);
   hit = following(hit, by, hits);
   sayHits();
   goTo(hits[hit]);
@@ -93,6 +95,7 @@ function goTo(one) {
 
 function choose(one) {
   selected = one;
+  selectedIn = pane;
   if (one) fillDetails(one);
   if (element('details').hidden !== (one === null)) {
     element('details').hidden = one === null;
@@ -156,6 +159,7 @@ function onKey(event) {
   if (isText || isShortcut || document.querySelector('dialog[open]') || !(event.key in KEYS))
     return;
   event.preventDefault();
+  if (selected) enter(selectedIn);
   KEYS[event.key]();
 }
 

@@ -131,6 +131,20 @@ class PageCursorTest extends BrowserTest {
   }
 
   @Test
+  void anItemOfTheRunThatPassesIsSelectedOnlyThere() throws IOException {
+    Script passing = run().at(0.25).call(0, "Put").at(0.26).done("OK").call(1, "Get").at(0.295).done("1");
+    open(SampleRuns.beside(run().at(0.25).call(0, "Put").at(2).fail("wrong"), passing));
+    press("b");
+    browser().move(300, HEIGHT - 60);
+    click(placeOf("operation", 1));
+    assertThat(textOf("title")).startsWith("C1: Get");
+    browser().move(300, canvasTop() + 60);
+    press("+", ".", "b");
+    assertThat(isHidden("details")).isTrue();
+    assertThat(browser().problems()).isEmpty();
+  }
+
+  @Test
   void whatIsShownIsASvgThatHoldsWhatTheCanvasHolds() throws IOException {
     open(SampleRuns.staleRead(15));
     String parsed = "new DOMParser().parseFromString(page.svg(), 'image/svg+xml')";
