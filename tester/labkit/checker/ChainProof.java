@@ -36,15 +36,18 @@ final class ChainProof {
     used.add(effect);
     Proof proof = new Proof(kind(refused, culprit, effect), used.toArray(new KeyOperation[0]));
     proof.lines.add(sentence(refused));
-    String existed = "version %d existed by %s";
-    step(proof, existed.formatted(chain.proven().number, proof.end(evidence)), evidence);
+    String existed =
+        "version %d existed by %s".formatted(chain.proven().number, proof.end(evidence));
+    step(proof, existed, evidence);
     int skipped = Math.max(0, refused.size() - MAX_REFUSED);
     if (skipped > 0) {
       proof.lines.add("  and so on, as %d more refused Puts show;".formatted(skipped));
     }
     for (KeyOperation put : refused.subList(skipped, refused.size())) {
-      String so = "so version %d existed by %s, or this Put would have found version %d";
-      step(proof, so.formatted(put.version() + 1, proof.end(put), put.version()), put);
+      String so =
+          "so version %d existed by %s, or this Put would have found version %d"
+              .formatted(put.version() + 1, proof.end(put), put.version());
+      step(proof, so, put);
     }
     deny(proof, chain.denied());
     if (effect != null) {
@@ -100,8 +103,9 @@ final class ChainProof {
           "  but version %d never existed: no Put can have created it".formatted(version.number));
     } else {
       String when = denial.equals(version.firstPut) ? ", when the first Put for it was called" : "";
-      String but = "but version %d did not exist before %s%s";
-      step(proof, but.formatted(version.number, proof.call(denial), when), denial);
+      String but =
+          "but version %d did not exist before %s".formatted(version.number, proof.call(denial));
+      step(proof, but + when, denial);
     }
   }
 

@@ -2,7 +2,6 @@ package labkit.checker;
 
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
@@ -52,14 +51,7 @@ public final class HistoryFormatter {
     return '"' + cut(text) + '"';
   }
 
-  /** A list in words: "a, b and 3 more". */
-  public static String list(List<String> texts, int limit) {
-    String shown = String.join(", ", texts.subList(0, Math.min(limit, texts.size())));
-    int left = texts.size() - limit;
-    return left > 0 ? shown + " and " + left + " more" : shown;
-  }
-
-  String seconds(double seconds) {
+  private String seconds(double seconds) {
     return number(seconds) + " s";
   }
 

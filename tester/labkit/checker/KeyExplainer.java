@@ -91,7 +91,9 @@ final class KeyExplainer {
       lines.add(CheckResult.OFTEN + often);
     }
     if (!otherKeys.isEmpty()) {
-      lines.add("also not linearizable: " + HistoryFormatter.list(otherKeys, MAX_OTHER_KEYS));
+      int left = Math.max(0, otherKeys.size() - MAX_OTHER_KEYS);
+      String named = String.join(", ", otherKeys.subList(0, otherKeys.size() - left));
+      lines.add("also not linearizable: " + named + (left > 0 ? " and " + left + " more" : ""));
     }
     return new CheckResult.Illegal(
         proof.kind.label(),

@@ -77,14 +77,17 @@ record MissingCreator(Version version, VersionFacts facts) {
 
   /** A Put for an earlier version with the value that was seen. */
   private Optional<Suspicion> executedTwice() {
-    String words = "a Put with version %d has that value: perhaps it was executed twice";
     return facts.operations().stream()
         .filter(put -> put.kind() == Kind.PUT_STORED || put.kind() == Kind.PUT_MAYBE)
         .filter(put -> version.seenBy != null && version.hasValueOf(put))
         .filter(put -> put.version() < version.number - 1)
         .max(Comparator.comparingLong(KeyOperation::version))
         .map(put ->
-            new Suspicion(KeyViolationKind.EXECUTED_TWICE, words.formatted(put.version()), put));
+            new Suspicion(
+                KeyViolationKind.EXECUTED_TWICE,
+                "a Put with version %d has that value: perhaps it was executed twice"
+                    .formatted(put.version()),
+                put));
   }
 
   private Optional<Suspicion> calledLater(KeyOperation evidence, List<KeyOperation> whole) {
