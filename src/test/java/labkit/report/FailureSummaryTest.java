@@ -2,6 +2,7 @@ package labkit.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.Collections;
 import java.util.List;
 import labkit.events.Event;
 import labkit.timeline.Script;
@@ -49,11 +50,11 @@ class FailureSummaryTest {
   }
 
   @Test
-  void theTableSaysThatEventsWereNotKept() {
+  void theTableSaysThatEventsWereNotKept() throws InterruptedException {
     script.start(2).add(new Event.Applied(0, 5, "x"));
-    for (int i = 0; i < 60_000; i++) {
-      script.add(new Event.Saved(0, 10, 0, false));
-    }
+    // The log searches the stack for each event, and that of a new thread is short.
+    Event saved = new Event.Saved(0, 10, 0, false);
+    Thread.startVirtualThread(() -> Collections.nCopies(60_000, saved).forEach(script::add)).join();
     assertThat(ServerTable.of(script.timeline()))
         .anyMatch(line -> line.startsWith("S0      follower") && line.endsWith("-        -"))
         .last()

@@ -132,7 +132,8 @@ class PageCursorTest extends BrowserTest {
 
   @Test
   void anItemOfTheRunThatPassesIsSelectedOnlyThere() throws IOException {
-    Script passing = run().at(0.25).call(0, "Put").at(0.26).done("OK").call(1, "Get").at(0.295).done("1");
+    Script passing =
+        run().at(0.25).call(0, "Put").at(0.26).done("OK").call(1, "Get").at(0.295).done("1");
     open(SampleRuns.beside(run().at(0.25).call(0, "Put").at(2).fail("wrong"), passing));
     press("b");
     browser().move(300, HEIGHT - 60);

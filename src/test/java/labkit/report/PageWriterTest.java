@@ -1,6 +1,5 @@
 package labkit.report;
 
-import shardkv.ShardConfig;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
@@ -14,6 +13,7 @@ import labkit.timeline.Script;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
+import shardkv.ShardConfig;
 
 /** The page of a run. */
 class PageWriterTest extends BrowserTest {
