@@ -1,28 +1,78 @@
 package labkit;
 
 import java.io.IOException;
+import java.nio.file.CopyOption;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** A folder with all that is in it. */
+/** Lists, copies and deletes a folder with its contents. Links to folders are not followed. */
 public final class FileTree {
 
   private FileTree() {}
 
-  /** Deletes it if it is there; links are deleted, not followed. */
-  public static void delete(Path folder) throws IOException {
-    if (!Files.exists(folder)) {
+  /** The plain files below a folder, sorted. Their paths begin with that of the folder. */
+  public static List<Path> files(Path folder, LinkOption... links) throws IOException {
+    try (Stream<Path> files = Files.walk(folder)) {
+      return files.filter(file -> Files.isRegularFile(file, links)).sorted().toList();
+    }
+  }
+
+  /** Creates the folders above a file, and returns the file. */
+  public static Path withParents(Path file) throws IOException {
+    Files.createDirectories(file.toAbsolutePath().getParent());
+    return file;
+  }
+
+  /** Copies a file, or the files below a folder. */
+  public static void copy(Path from, Path to, CopyOption... options) throws IOException {
+    for (Path file : files(from)) {
+      Files.copy(file, withParents(to.resolve(from.relativize(file).toString())), options);
+    }
+  }
+
+  /** Deletes a file or folder if it is there. */
+  public static void delete(Path path) throws IOException {
+    if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
+      try (Stream<Path> files = Files.walk(path)) {
+        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
+          Files.deleteIfExists(file);
+        }
+      }
+    }
+  }
+
+  /** Writes files into an empty folder. */
+  @FunctionalInterface
+  public interface Contents<E extends Exception> {
+    void writeInto(Path folder) throws IOException, E;
+  }
+
+  /**
+   * Creates a folder unless it is there. Several processes may do so at once: each of them sees the
+   * whole folder, or none.
+   */
+  public static <E extends Exception> void createOnce(Path folder, Contents<E> contents)
+      throws IOException, E {
+    if (Files.isDirectory(folder)) {
       return;
     }
-    List<Path> deepestFirst;
-    try (Stream<Path> files = Files.walk(folder)) {
-      deepestFirst = files.sorted(Comparator.reverseOrder()).toList();
-    }
-    for (Path file : deepestFirst) {
-      Files.deleteIfExists(file);
+    Path fresh =
+        Files.createTempDirectory(withParents(folder.toAbsolutePath()).getParent(), "new-");
+    try {
+      contents.writeInto(fresh);
+      Files.move(fresh, folder, StandardCopyOption.ATOMIC_MOVE);
+    } catch (FileSystemException e) {
+      if (!Files.isDirectory(folder)) { // else another process was faster
+        throw e;
+      }
+    } finally {
+      delete(fresh);
     }
   }
 }

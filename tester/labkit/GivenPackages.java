@@ -5,9 +5,7 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
@@ -32,7 +30,7 @@ public final class GivenPackages {
 
   /** Whether a jar beside the kit's has a given package, and is no library. */
   static boolean isGiven(Path jar) {
-    return packages().stream().anyMatch(name -> jar.endsWith(jar(name)));
+    return Lab.allPackages().stream().anyMatch(name -> jar.endsWith(jar(name)));
   }
 
   /**
@@ -47,7 +45,7 @@ public final class GivenPackages {
     if (!Files.exists(project.resolve("lib"))) {
       return used; // a sandbox has no list of labs, either
     }
-    for (String name : packages()) {
+    for (String name : Lab.allPackages()) {
       Path jar = project.resolve(jar(name));
       boolean isOtherChosen = name.equals(RAFT) && variables.containsKey("RAFT");
       if (Files.exists(jar) && !isOtherChosen && !hasClassOf(jar, solution, name)) {
@@ -55,14 +53,6 @@ public final class GivenPackages {
       }
     }
     return used;
-  }
-
-  private static Set<String> packages() {
-    try {
-      return new TreeSet<>(Lab.packagesOf(Lab.all()));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   /** Whether a solution has the source of a class in the jar. The kit's contracts do not count. */

@@ -1,6 +1,7 @@
 package labkit;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -36,8 +37,12 @@ public record Lab(
   /** How the names of test classes end that run a solution on the files of a user's folder. */
   private static final String FOLDER_TEST = ".FolderTest";
 
+  // The source roots: of the solution and the contracts, of the tests, and of the skeletons.
+  public static final Path MAIN = Path.of("src", "main", "java");
+  public static final Path TESTS = Path.of("src", "test", "java");
+  public static final Path SKELETONS = Path.of("src", "skeleton", "java");
+
   private static final Path LIST = Path.of("build", "labs");
-  private static final Path TESTS = Path.of("src", "test", "java");
   private static final int COLUMNS = 5;
   private static final String BYTE_ORDER_MARK = "\uFEFF";
 
@@ -58,6 +63,15 @@ public record Lab(
       packages.addAll(packages(words));
     }
     return lines.stream().map(words -> of(words, packages)).filter(Lab::isHere).toList();
+  }
+
+  /** The packages that all labs need, in the order of the labs. */
+  public static Set<String> allPackages() {
+    try {
+      return packagesOf(all());
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   /** The packages that these labs need, in the order of the labs. */

@@ -1,7 +1,7 @@
 /**
- * Tells whose code a class is: the JDK's, a library's, the kit's or the reader's ({@link
- * labkit.CodeOrigin}). The simulator, the harness and the execution of tests use it; it depends on
- * none of them.
+ * What several parts of the tester need: the list of labs ({@link labkit.Lab}), whose code a class
+ * is ({@link labkit.CodeOrigin}), where the kit is ({@link labkit.KitJar}), and one helper each for
+ * folders, hashes and the encodings of sources. It depends on no other part.
  */
 @NullMarked
 package labkit;

@@ -31,40 +31,31 @@ public final class HandoutCommand {
   private static final int USAGE = 2;
   private static final String NAME = "raft-labs";
   private static final Path SCRIPTS = Path.of("scripts");
-  private static final Path HERE = Path.of("");
   private static final Path DOCUMENTS = Path.of("docs");
   private static final Path RULES = DOCUMENTS.resolve("submission-rules.md");
   private static final Path PICTURES = DOCUMENTS.resolve("pictures");
   private static final Pattern OF_A_LAB = Pattern.compile("\\blab\\d+\\.md$");
   private static final Path OWN_FILES = Path.of("src", "handout");
-  private static final Path MAIN = Path.of("src", "main", "java");
-  private static final Path TESTS = Path.of("src", "test", "java");
   private static final Pattern IMPORT = Pattern.compile("(?m)^import ([a-z.]+\\.[A-Z]\\w*);$");
-  static final Path SKELETONS = Path.of("src", "skeleton", "java");
   private static final String RAFT = "raft";
 
   /** The other files of this repository that students get as they are. */
-  private static final List<String> SAME =
-      List.of(
-          "LICENSE",
-          "lab",
-          "build/allowed",
-          "build/jdk",
-          "build/jvm.args",
-          "build/kit-files",
-          "build/lab",
-          "build/usage",
-          "docs/command-line.md",
-          "docs/debugging.md",
-          "docs/faq.md",
-          "docs/getting-started.md",
-          "docs/mistakes.md",
-          "docs/rpc.md",
-          "docs/scripts.md",
-          "docs/simulation.md");
+  private static final String SAME =
+      """
+      LICENSE lab
+      build/allowed build/jdk build/jvm.args build/kit-files build/lab build/usage
+      docs/command-line.md docs/debugging.md docs/faq.md docs/getting-started.md docs/mistakes.md
+      docs/rpc.md docs/scripts.md docs/simulation.md
+      """;
 
   private final Path folder;
   private final List<Lab> labs;
+
+  /** The packages that students write. */
+  private final Set<String> written;
+
+  /** All packages that the labs need: Lab 4 also needs a Raft, and has its tests. */
+  private final Set<String> needed;
 
   /** The packages that students get compiled. */
   private final Set<String> given;
@@ -72,6 +63,8 @@ public final class HandoutCommand {
   private HandoutCommand(Path folder, List<Lab> labs, Map<String, String> variables) {
     this.folder = folder;
     this.labs = labs;
+    written = labs.stream().map(Lab::testPackage).collect(Collectors.toSet());
+    needed = Lab.packagesOf(labs);
     given = Lab.packagesOfOthers(labs);
     if (!variables.getOrDefault("RAFT", "").isBlank()) {
       given.add(RAFT);
@@ -107,7 +100,7 @@ public final class HandoutCommand {
     DeadLinks.in(folder).forEach(System.err::println);
     Path zip = out.resolve(NAME + ".zip");
     Archive.write(zip, out, folder);
-    System.out.printf("%s: %d files, %d KB%n", zip, count(folder), Files.size(zip) >> 10);
+    System.out.printf("%s: %d files, %d KB%n", zip, filesIn(folder).size(), Files.size(zip) >> 10);
   }
 
   private static void refuse(String message) {
@@ -115,47 +108,48 @@ public final class HandoutCommand {
     System.exit(USAGE);
   }
 
-  private static long count(Path folder) throws IOException {
-    return filesIn(folder).size();
-  }
-
   private void write() throws IOException, SolutionRejectedException {
     HandoutLibraries libraries = new HandoutLibraries(folder.resolve("lib"));
     writeLibraries(libraries);
-    for (String file : SAME) {
-      copy(Path.of(file), HERE, HERE);
-    }
-    for (Path file : filesIn(DOCUMENTS)) {
-      if (file.startsWith(PICTURES) || OF_A_LAB.matcher(file.toString()).find()) {
-        copy(file, HERE, HERE);
-      }
-    }
-    for (Path file : filesIn(OWN_FILES)) {
-      copy(file, OWN_FILES, HERE);
-    }
-    Set<String> own = labs.stream().map(Lab::testPackage).collect(Collectors.toSet());
-    for (Path file : Files.exists(SCRIPTS) ? filesIn(SCRIPTS) : List.<Path>of()) {
-      if (own.contains(SCRIPTS.relativize(file).getName(0).toString())) {
-        copy(file, HERE, HERE);
-      }
-    }
-    text(Path.of("build", "labs"), labLines());
-    text(RULES, LabTexts.withPackages(Files.readString(RULES), Lab.all()));
-    text(
-        Path.of("build", "lab-tests"),
-        KitFiles.tests().stream()
-            .map(file -> TESTS.relativize(file) + "\n")
-            .sorted()
-            .collect(Collectors.joining()));
-    text(
-        Path.of("build", "sim.args"),
-        Files.readString(Path.of("build", "sim.args")).replace("target/kit.jar", "lib/kit.jar"));
-    writeSources();
+    copyFiles();
+    writeLists();
+    // The skeletons with the contracts that they fulfil, and the tests.
+    copyPackages(Lab.SKELETONS, Lab.MAIN, written, _ -> true);
+    copyPackages(Lab.MAIN, Lab.MAIN, needed, KitFiles::isContract);
+    copyPackages(Lab.TESTS, Lab.TESTS, needed, KitFiles::isLabTest);
+    copyImportedContracts();
     Map<String, String> texts = new HashMap<>(new LabTexts(folder, labs, given).byPlace());
     texts.put("@libraries", libraries.dependencies());
     for (Path file : filesIn(OWN_FILES)) {
       replace(OWN_FILES.relativize(file), texts);
     }
+  }
+
+  private void copyFiles() throws IOException {
+    for (String file : SAME.strip().split("\\s+")) {
+      copy(Path.of(file), Path.of(file));
+    }
+    for (Path file : filesIn(DOCUMENTS)) {
+      if (file.startsWith(PICTURES) || OF_A_LAB.matcher(file.toString()).find()) {
+        copy(file, file);
+      }
+    }
+    for (Path file : filesIn(OWN_FILES)) {
+      copy(file, OWN_FILES.relativize(file));
+    }
+    if (Files.exists(SCRIPTS)) {
+      copyPackages(SCRIPTS, SCRIPTS, written, _ -> true);
+    }
+  }
+
+  /** Writes the files that depend on the labs, or on the place of the kit. */
+  private void writeLists() throws IOException {
+    text(Path.of("build", "labs"), labLines());
+    text(RULES, LabTexts.withPackages(Files.readString(RULES), Lab.all()));
+    Stream<String> tests = KitFiles.tests().stream().map(file -> Lab.TESTS.relativize(file) + "\n");
+    text(Path.of("build", "lab-tests"), tests.sorted().collect(Collectors.joining()));
+    Path flags = Path.of("build", "sim.args");
+    text(flags, Files.readString(flags).replace("target/kit.jar", "lib/kit.jar"));
   }
 
   /** Replaces words in a file. It may be anything, such as a picture that a teacher has added. */
@@ -185,7 +179,7 @@ public final class HandoutCommand {
   private String labLines() throws IOException {
     Set<String> names =
         Lab.all().stream()
-            .filter(lab -> packages().contains(lab.testPackage()))
+            .filter(lab -> needed.contains(lab.testPackage()))
             .map(Lab::name)
             .collect(Collectors.toSet());
     return Files.readAllLines(Path.of("build", "labs")).stream()
@@ -194,36 +188,20 @@ public final class HandoutCommand {
         .collect(Collectors.joining());
   }
 
-  /** All packages that the labs need: Lab 4 also needs a Raft, and has its tests. */
-  private Set<String> packages() {
-    Set<String> packages = new TreeSet<>();
-    labs.forEach(lab -> packages.addAll(lab.packages()));
-    return packages;
-  }
-
-  /** The skeletons with the contracts that they fulfil, and the tests. */
-  private void writeSources() throws IOException {
-    Set<String> own = labs.stream().map(Lab::testPackage).collect(Collectors.toSet());
-    copyPackages(SKELETONS, MAIN, own, _ -> true);
-    copyPackages(MAIN, MAIN, packages(), KitFiles::isContract);
-    copyPackages(TESTS, TESTS, packages(), KitFiles::isLabTest);
-    copyImportedContracts();
-  }
-
   /** Lab 2 has the messages of Lab 4: students also want to read what they import. */
   private void copyImportedContracts() throws IOException {
-    Set<String> labs = Lab.all().stream().map(Lab::testPackage).collect(Collectors.toSet());
+    Set<String> others = new TreeSet<>(Lab.all().stream().map(Lab::testPackage).toList());
+    others.removeAll(needed);
     Set<Path> imported = new TreeSet<>();
-    for (Path file : filesIn(folder.resolve(MAIN))) {
+    for (Path file : filesIn(folder.resolve(Lab.MAIN))) {
       IMPORT
           .matcher(Files.readString(file))
           .results()
           .map(found -> Path.of(found.group(1).replace('.', '/') + ".java"))
-          .filter(place -> labs.contains(place.getName(0).toString()))
           .forEach(imported::add);
     }
-    imported.removeIf(place -> packages().contains(place.getName(0).toString()));
-    copyPackages(MAIN, MAIN, labs, file -> KitFiles.isContract(file) && imported.contains(file));
+    copyPackages(
+        Lab.MAIN, Lab.MAIN, others, it -> KitFiles.isContract(it) && imported.contains(it));
   }
 
   private void copyPackages(Path from, Path to, Set<String> packages, Predicate<Path> isWanted)
@@ -231,30 +209,23 @@ public final class HandoutCommand {
     for (Path file : filesIn(from)) {
       Path path = from.relativize(file);
       if (packages.contains(path.getName(0).toString()) && isWanted.test(path)) {
-        copy(file, from, to);
+        copy(file, to.resolve(path));
       }
     }
   }
 
-  private void copy(Path file, Path root, Path below) throws IOException {
-    Path copy = folder.resolve(below).resolve(root.relativize(file));
-    Files.createDirectories(copy.getParent());
-    Files.copy(file, copy);
+  private void copy(Path file, Path place) throws IOException {
+    Files.copy(file, FileTree.withParents(folder.resolve(place)));
   }
 
-  private void text(Path file, String text) throws IOException {
-    Path place = folder.resolve(file);
-    Files.createDirectories(place.toAbsolutePath().getParent());
-    Files.writeString(place, text);
+  private void text(Path place, String text) throws IOException {
+    Files.writeString(FileTree.withParents(folder.resolve(place)), text);
   }
 
+  /** The files below a folder, without those that macOS puts beside each file. */
   static List<Path> filesIn(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      return files
-          .filter(Files::isRegularFile)
-          .filter(file -> !file.getFileName().toString().startsWith("._"))
-          .sorted()
-          .toList();
-    }
+    return FileTree.files(folder).stream()
+        .filter(file -> !file.getFileName().toString().startsWith("._"))
+        .toList();
   }
 }

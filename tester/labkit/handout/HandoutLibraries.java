@@ -17,9 +17,9 @@ import java.util.jar.Attributes;
 import java.util.jar.JarFile;
 import java.util.jar.Manifest;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
 import labkit.GivenPackages;
 import labkit.KitJar;
+import labkit.Lab;
 import labkit.solution.KitFiles;
 
 /** The folder {@code lib} of a handout: the compiled kit, its sources, and its libraries. */
@@ -28,26 +28,16 @@ final class HandoutLibraries {
   /** The libraries that students' runs need; the others are the grader's and those of tests. */
   private static final List<String> ARTIFACTS =
       List.of(
-          "apiguardian-api",
-          "commons-lang3",
-          "commons-text",
-          "gson",
-          "jspecify",
-          "junit-jupiter",
-          "junit-jupiter-api",
-          "junit-jupiter-engine",
-          "junit-jupiter-params",
-          "junit-platform-commons",
-          "junit-platform-engine",
-          "junit-platform-launcher",
-          "opentest4j",
-          "picocli");
+          """
+          apiguardian-api commons-lang3 commons-text gson jspecify opentest4j picocli
+          junit-jupiter junit-jupiter-api junit-jupiter-engine junit-jupiter-params
+          junit-platform-commons junit-platform-engine junit-platform-launcher
+          """
+              .strip()
+              .split("\\s+"));
 
   /** What only teachers need. */
   private static final List<String> OMITTED = List.of("labkit/grader/", "labkit/handout/");
-
-  private static final Path TESTER = Path.of("tester");
-  private static final Path MAIN = Path.of("src", "main", "java");
 
   private final Path folder;
   private final List<Path> libraries;
@@ -58,11 +48,7 @@ final class HandoutLibraries {
   HandoutLibraries(Path folder) {
     this.folder = folder;
     own.add(folder.resolve("kit.jar"));
-    libraries =
-        Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
-            .map(Path::of)
-            .filter(jar -> ARTIFACTS.contains(artifact(jar)))
-            .toList();
+    libraries = KitJar.classPath().stream().filter(it -> ARTIFACTS.contains(artifact(it))).toList();
     if (libraries.size() != ARTIFACTS.size()) {
       throw new IllegalStateException("not all libraries are on the class path: " + libraries);
     }
@@ -129,9 +115,8 @@ final class HandoutLibraries {
 
   private void writeSources() throws IOException {
     Map<String, byte[]> entries = new TreeMap<>();
-    addSources(TESTER, _ -> true, entries);
-    Predicate<Path> isKits = KitFiles::isContract;
-    addSources(MAIN, isKits, entries);
+    addSources(Path.of("tester"), _ -> true, entries);
+    addSources(Lab.MAIN, KitFiles::isContract, entries);
     Archive.write(folder.resolve("kit-sources.jar"), entries);
   }
 

@@ -66,8 +66,8 @@ final class LabTexts {
     return PACKAGES.matcher(rules).replaceFirst(Matcher.quoteReplacement(rows.toString()));
   }
 
-  private Set<String> testClasses() {
-    return labs.stream().map(Lab::testClass).collect(Collectors.toCollection(LinkedHashSet::new));
+  private List<String> testClasses() {
+    return labs.stream().map(Lab::testClass).distinct().toList();
   }
 
   private List<String> commands() {
@@ -126,8 +126,8 @@ final class LabTexts {
   }
 
   private static List<String> skeletons(String packageName) throws IOException {
-    return HandoutCommand.filesIn(HandoutCommand.SKELETONS).stream()
-        .map(HandoutCommand.SKELETONS::relativize)
+    return HandoutCommand.filesIn(Lab.SKELETONS).stream()
+        .map(Lab.SKELETONS::relativize)
         .filter(file -> file.startsWith(packageName))
         .map(file -> "`" + file.getFileName().toString().replace(".java", "") + "`")
         .toList();

@@ -13,7 +13,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.GivenPackages;
 import labkit.KitJar;
@@ -45,7 +44,7 @@ record BuildRequest(Path solution, Optional<Path> raft, List<Path> given, List<P
     Path solution = path("SOLUTION", variables.getOrDefault("SOLUTION", OWN));
     require(
         Files.isDirectory(solution), "There is no folder " + solution + ", which SOLUTION names");
-    Set<String> packages = packagesOfLabs();
+    Set<String> packages = new TreeSet<>(Lab.allPackages());
     if (!hasPackage(solution, packages)) {
       throw SolutionRejectedException.typed(
           "SOLUTION=%s: in this folder is no package of a lab (%s)%s"
@@ -59,16 +58,6 @@ record BuildRequest(Path solution, Optional<Path> raft, List<Path> given, List<P
   private static void require(boolean isRight, String otherwise) throws SolutionRejectedException {
     if (!isRight) {
       throw SolutionRejectedException.typed(otherwise);
-    }
-  }
-
-  private static Set<String> packagesOfLabs() {
-    try {
-      return Lab.all().stream()
-          .flatMap(lab -> lab.packages().stream())
-          .collect(Collectors.toCollection(TreeSet::new));
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
     }
   }
 

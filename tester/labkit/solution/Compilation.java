@@ -1,39 +1,52 @@
 package labkit.solution;
 
 import com.sun.source.util.JavacTask;
+import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
 import javax.tools.ForwardingJavaFileObject;
 import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
+import labkit.Lab;
 import labkit.SourceText;
 
-/** What the compiler is asked for. The libraries are those besides the kit. */
-record Compilation(
+/**
+ * Runs the compiler in this process, with the kit first on its class path. The compiler finds
+ * further files of the tests by itself.
+ *
+ * @param solution files whose declarations are checked
+ * @param libraries jars and folders besides the kit
+ */
+public record Compilation(
     Collection<Path> solution, List<Path> tests, List<Path> libraries, List<String> flags) {
 
   /** The Java release that the kit was compiled for; a newer compiler is as strict as its own. */
   private static final int RELEASE = classFileVersion() - 44;
 
   /** The flags for everything that a run needs. */
-  static final List<String> FLAGS = usualFlags();
+  static final List<String> FLAGS = flags("-g");
 
-  private static List<String> usualFlags() {
+  /** The flags for packages that students get compiled: without the names of local variables. */
+  static final List<String> WITHOUT_NAMES = flags("-g:source,lines");
+
+  private static List<String> flags(String debug) {
     List<String> flags = new ArrayList<>();
     if (Runtime.version().feature() != RELEASE) {
       flags.addAll(List.of("--release", Integer.toString(RELEASE)));
     }
-    flags.addAll(List.of("-g", "-parameters", "-proc:none", "-encoding", "UTF-8"));
+    flags.addAll(List.of(debug, "-parameters", "-proc:none", "-encoding", "UTF-8"));
     return List.copyOf(flags);
   }
 
@@ -43,17 +56,6 @@ record Compilation(
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-  }
-
-  Compilation withoutTests() {
-    return new Compilation(solution, List.of(), libraries, flags);
-  }
-
-  /** Compiles only the tests, with the classes of the solution. */
-  Compilation testsAgainst(Path classes) {
-    List<Path> all = new ArrayList<>(libraries);
-    all.addFirst(classes);
-    return new Compilation(List.of(), tests, all, flags);
   }
 
   /**
@@ -101,16 +103,32 @@ record Compilation(
   }
 
   private List<String> options(Path folder) {
-    List<String> classPath = new ArrayList<>();
-    classPath.add(System.getProperty("java.class.path"));
-    classPath.add(folder.toString());
-    libraries.forEach(jar -> classPath.add(jar.toString()));
+    List<Path> classes = Stream.concat(Stream.of(folder), libraries.stream()).toList();
     List<String> options = new ArrayList<>(flags);
     // A solution of an earlier release may use what is deprecated now, which needs no note.
     options.add("-XDsuppressNotes");
-    options.addAll(
-        List.of("-d", folder.toString(), "-cp", String.join(File.pathSeparator, classPath)));
-    options.addAll(List.of("-sourcepath", "src/test/java"));
+    options.addAll(List.of("-d", folder.toString(), "-cp", classPath(classes)));
+    options.addAll(List.of("-sourcepath", Lab.TESTS.toString()));
     return options;
+  }
+
+  /** Compiles files of the kit, and prints nothing. Returns the errors; empty if there are none. */
+  public static Optional<String> errorsIn(
+      List<Path> files, List<Path> libraries, List<String> options) {
+    List<String> arguments = new ArrayList<>(options);
+    arguments.addAll(List.of("-cp", classPath(libraries)));
+    files.forEach(file -> arguments.add(file.toString()));
+    ByteArrayOutputStream output = new ByteArrayOutputStream();
+    int status =
+        ToolProvider.getSystemJavaCompiler()
+            .run(null, output, output, arguments.toArray(String[]::new));
+    return status == 0 ? Optional.empty() : Optional.of(output.toString(StandardCharsets.UTF_8));
+  }
+
+  /** The class path of this JVM, and then these jars and folders. */
+  public static String classPath(List<Path> more) {
+    List<String> entries = new ArrayList<>(List.of(System.getProperty("java.class.path")));
+    more.forEach(entry -> entries.add(entry.toString()));
+    return String.join(File.pathSeparator, entries);
   }
 }

@@ -5,7 +5,6 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -14,28 +13,24 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Function;
 import java.util.stream.Collectors;
-import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import labkit.CodeOrigin;
 import labkit.KitJar;
 import labkit.Lab;
 import labkit.SourceText;
+import org.jspecify.annotations.Nullable;
 
 /** The files of the kit, by their paths below a source root, and its packages. */
 public final class KitFiles {
 
-  private static final Path CONTRACTS = Path.of("src", "main", "java");
   private static final List<PathMatcher> LISTED_CONTRACTS = patternsIn("kit-files", "");
 
   /** What a solution may have in packages whose other files are contracts. */
   private static final List<PathMatcher> NO_CONTRACTS = patternsIn("kit-files", "!");
-
-  private static final Path TESTS = Path.of("src", "test", "java");
 
   /** A handout has this list, because it may have the tests of fewer labs. */
   private static final List<PathMatcher> LISTED_TESTS = patternsIn("lab-tests", "");
@@ -108,7 +103,7 @@ public final class KitFiles {
             && file.getNameCount() == 2
             && LabPackages.ALL.contains(file.getName(0).toString())
             && !file.getFileName().toString().startsWith(OWN)
-            && Files.exists(TESTS.resolve(file)));
+            && Files.exists(Lab.TESTS.resolve(file)));
   }
 
   private static final class LabPackages {
@@ -142,7 +137,7 @@ public final class KitFiles {
 
   /** Whether a file is no copy, but the kit's file itself: a student's folder can be the kit's. */
   static boolean isKitsOwn(Path place, Path file) {
-    Path kits = CONTRACTS.resolve(file);
+    Path kits = Lab.MAIN.resolve(file);
     try {
       return isContract(file) && Files.exists(kits) && Files.isSameFile(place, kits);
     } catch (IOException e) {
@@ -159,56 +154,45 @@ public final class KitFiles {
     if (copies.isEmpty()) {
       return List.of();
     }
-    // In a handout the contracts may have been edited, too.
-    List<Path> folders =
-        KitJar.isInHandout() ? List.of(TESTS) : List.of(CONTRACTS, TESTS, Path.of("tester"));
-    try {
-      Optional<ZipFile> jar =
-          Files.exists(SOURCES) ? Optional.of(new ZipFile(SOURCES.toFile())) : Optional.empty();
-      try {
-        List<Path> edited = new ArrayList<>();
-        for (Map.Entry<Path, Path> copy : copies.entrySet()) {
-          if (!linesOf(copy.getKey(), folders, jar).equals(lines(copy.getValue()))) {
-            edited.add(copy.getValue());
-          }
-        }
-        return edited;
-      } finally {
-        if (jar.isPresent()) {
-          jar.get().close();
+    try (ZipFile jar = Files.exists(SOURCES) ? new ZipFile(SOURCES.toFile()) : null) {
+      List<Path> edited = new ArrayList<>();
+      for (Map.Entry<Path, Path> copy : copies.entrySet()) {
+        if (!haveSameLines(kitsText(copy.getKey(), jar), SourceText.of(copy.getValue()).text())) {
+          edited.add(copy.getValue());
         }
       }
+      return edited;
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  private static List<String> lines(Path file) {
-    return SourceText.of(file).text().lines().toList();
-  }
-
   /** The text of a file of the kit; empty if the kit has none of this name any more. */
-  private static List<String> linesOf(Path file, List<Path> folders, Optional<ZipFile> jar)
-      throws IOException {
-    for (Path folder : folders) {
-      if (Files.exists(folder.resolve(file))) {
-        return lines(folder.resolve(file));
+  private static String kitsText(Path file, @Nullable ZipFile jar) throws IOException {
+    // In a handout the contracts may have been edited, too.
+    List<Path> roots =
+        KitJar.isInHandout() ? List.of(Lab.TESTS) : List.of(Lab.MAIN, Lab.TESTS, Path.of("tester"));
+    for (Path root : roots) {
+      if (Files.exists(root.resolve(file))) {
+        return SourceText.of(root.resolve(file)).text();
       }
     }
-    ZipEntry entry =
-        jar.map(sources -> sources.getEntry(file.toString().replace(File.separatorChar, '/')))
-            .orElse(null);
-    return entry == null
-        ? List.of()
-        : new String(jar.orElseThrow().getInputStream(entry).readAllBytes(), UTF_8)
-            .lines()
-            .toList();
+    String name = file.toString().replace(File.separatorChar, '/');
+    return jar == null || jar.getEntry(name) == null
+        ? ""
+        : new String(jar.getInputStream(jar.getEntry(name)).readAllBytes(), UTF_8);
   }
 
+  /** Whether two texts are the same, apart from their line ends. */
+  static boolean haveSameLines(String one, String other) {
+    return one.lines().toList().equals(other.lines().toList());
+  }
+
+  /** The files of the labs' tests. */
   public static List<Path> tests() {
-    return SourceFolder.read(TESTS).files().stream()
+    return SourceFolder.read(Lab.TESTS).files().stream()
         .filter(KitFiles::isLabTest)
-        .map(TESTS::resolve)
+        .map(Lab.TESTS::resolve)
         .toList();
   }
 
@@ -219,23 +203,11 @@ public final class KitFiles {
 
   /** Whether a text is the kit's contract of this path. */
   private static boolean isUnedited(Path file, String text) {
-    return hasContract(file) && lines(CONTRACTS.resolve(file)).equals(text.lines().toList());
+    return hasContract(file) && haveSameLines(SourceText.of(Lab.MAIN.resolve(file)).text(), text);
   }
 
   private static boolean hasContract(Path file) {
-    return isContract(file) && Files.exists(CONTRACTS.resolve(file));
-  }
-
-  /** Whether two files have the same text; line ends may differ. */
-  public static boolean haveSameText(Path one, Path other) {
-    try {
-      return Files.mismatch(one, other) < 0
-          || Files.readAllLines(one).equals(Files.readAllLines(other));
-    } catch (CharacterCodingException _) {
-      return false;
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+    return isContract(file) && Files.exists(Lab.MAIN.resolve(file));
   }
 
   /**

@@ -1,12 +1,10 @@
 package labkit.solution;
 
-import java.io.ByteArrayOutputStream;
 import java.io.File;
 import java.io.IOException;
 import java.lang.classfile.ClassFile;
 import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.constantpool.PoolEntry;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -17,9 +15,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
-import java.util.stream.Collectors;
-import java.util.stream.Stream;
-import javax.tools.ToolProvider;
 import labkit.Lab;
 
 /**
@@ -31,31 +26,11 @@ import labkit.Lab;
  */
 public final class LabTests {
 
-  private static final Path HERE = Path.of("src", "test", "java");
-
-  private final Path sources;
-  private final String classPath;
-
-  /**
-   * Prepares to compile tests.
-   *
-   * @param sources their source root
-   * @param classes the classes of a solution, and the libraries that it uses
-   */
-  private LabTests(Path sources, List<Path> classes) {
-    this.sources = sources;
-    classPath =
-        Stream.concat(
-                Stream.of(System.getProperty("java.class.path")),
-                classes.stream().map(Path::toString))
-            .collect(Collectors.joining(File.pathSeparator));
-  }
+  private LabTests() {}
 
   public static void main(String[] arguments) {
     List<String> words = List.of(arguments);
-    LabTests tests = new LabTests(Path.of(words.get(0)), List.of(Path.of(words.get(1))));
-    tests
-        .problems(words.subList(2, words.size()))
+    problems(words.subList(2, words.size()), Path.of(words.get(0)), List.of(Path.of(words.get(1))))
         .forEach((testClass, reason) -> System.out.println(testClass + " " + reason));
   }
 
@@ -98,7 +73,7 @@ public final class LabTests {
     all.add(classes);
     List<Lab> labs = labsOf(classes);
     Map<String, String> problems =
-        new LabTests(HERE, all).problems(labs.stream().map(Lab::testClass).toList());
+        problems(labs.stream().map(Lab::testClass).toList(), Lab.TESTS, all);
     if (!problems.isEmpty()) {
       throw new SolutionRejectedException(sentences(problems, labs));
     }
@@ -120,34 +95,34 @@ public final class LabTests {
         .toList();
   }
 
-  /** The test classes that do not compile, with the reasons. */
-  private Map<String, String> problems(List<String> testClasses) {
+  /**
+   * The test classes that do not compile, with the reasons.
+   *
+   * @param sources their source root
+   * @param classes the classes of a solution, and the libraries that it uses
+   */
+  private static Map<String, String> problems(
+      List<String> tests, Path sources, List<Path> classes) {
     Map<String, String> problems = new LinkedHashMap<>();
-    if (!testClasses.isEmpty() && errors(testClasses).isPresent()) {
-      for (String testClass : new LinkedHashSet<>(testClasses)) {
-        errors(List.of(testClass)).ifPresent(reason -> problems.put(testClass, reason));
+    if (!tests.isEmpty() && errors(tests, sources, classes).isPresent()) {
+      for (String test : new LinkedHashSet<>(tests)) {
+        errors(List.of(test), sources, classes).ifPresent(reason -> problems.put(test, reason));
       }
     }
     return problems;
   }
 
-  /** What the compiler says against these test classes; empty if nothing. */
-  private Optional<String> errors(List<String> testClasses) {
-    List<String> arguments =
-        new ArrayList<>(List.of("-proc:none", "-nowarn", "-encoding", "UTF-8"));
-    arguments.add("-XDshould-stop.ifNoError=FLOW"); // writes no classes
-    arguments.addAll(List.of("-cp", classPath, "-sourcepath", sources.toString()));
-    for (String testClass : testClasses) {
-      arguments.add(sources.resolve(testClass.replace('.', '/') + ".java").toString());
-    }
-    ByteArrayOutputStream output = new ByteArrayOutputStream();
+  /** Why these test classes do not compile; empty if they do. */
+  private static Optional<String> errors(List<String> tests, Path sources, List<Path> classes) {
+    List<String> options = new ArrayList<>(List.of("-proc:none", "-nowarn", "-encoding", "UTF-8"));
+    options.add("-XDshould-stop.ifNoError=FLOW"); // writes no classes
+    options.addAll(List.of("-sourcepath", sources.toString()));
+    List<Path> files =
+        tests.stream().map(test -> sources.resolve(test.replace('.', '/') + ".java")).toList();
     Locale users = Locale.getDefault();
     Locale.setDefault(Locale.ENGLISH);
-    int status =
-        ToolProvider.getSystemJavaCompiler()
-            .run(null, output, output, arguments.toArray(String[]::new));
+    Optional<String> errors = Compilation.errorsIn(files, classes, options);
     Locale.setDefault(users);
-    String text = output.toString(StandardCharsets.UTF_8).replace(sources + File.separator, "");
-    return status == 0 ? Optional.empty() : Optional.of(CompilerErrors.ofTests(text));
+    return errors.map(text -> CompilerErrors.ofTests(text.replace(sources + File.separator, "")));
   }
 }

@@ -1,5 +1,6 @@
 package labkit.solution;
 
+import java.lang.classfile.MethodModel;
 import java.lang.classfile.constantpool.MemberRefEntry;
 
 /** A field or a method, as a class file names it; the owner is an internal name. */
@@ -10,11 +11,12 @@ record MemberReference(String owner, String name, String descriptor) {
         member.owner().asInternalName(), member.name().stringValue(), member.type().stringValue());
   }
 
-  boolean isField() {
-    return !descriptor.startsWith("(");
+  static MemberReference of(String owner, MethodModel method) {
+    return new MemberReference(
+        owner, method.methodName().stringValue(), method.methodType().stringValue());
   }
 
-  MemberReference of(String otherOwner) {
-    return new MemberReference(otherOwner, name, descriptor);
+  boolean isField() {
+    return !descriptor.startsWith("(");
   }
 }

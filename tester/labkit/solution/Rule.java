@@ -116,14 +116,14 @@ public enum Rule {
       "servers could tell each other something by the seed of a Random that they share",
       "give each server its own Random",
       "java.util.Random.setSeed"),
-  NATIVE("native code cannot be verified", "write it in Java", ""),
-  FINALIZER("when the collector comes is not the same in each run", "release in kill()", ""),
+  NATIVE("native code cannot be verified", "write it in Java"),
+  FINALIZER("when the collector comes is not the same in each run", "release in kill()"),
   SHARED_BY_SERVERS(
       "all servers and clerks of a test would share it, which real ones could not",
       "keep it in an object that each of them has, or make it a constant"),
-  KIT("it is the kit's, and no part of the contracts", "use the contracts that the page names", ""),
-  UNKNOWN("there is no such thing in the JDK or the kit", "compile against this kit", ""),
-  OTHER("it is not on the list of what a submission may use", "see build/allowed", "");
+  KIT("it is the kit's, and no part of the contracts", "use the contracts that the page names"),
+  UNKNOWN("there is no such thing in the JDK or the kit", "compile against this kit"),
+  OTHER("it is not on the list of what a submission may use", "see build/allowed");
 
   final String reason;
   final String instead;

@@ -62,7 +62,7 @@ public final class SharedStatics {
   /** What would be shared by the classes in a folder, by file and line. */
   public static List<Rejection> shared(Path folder) throws IOException {
     Set<Rejection> found = new TreeSet<>();
-    Verifier.read(folder).forEach(model -> new SharedStatics(model, found).check());
+    SolutionClasses.in(folder).forEach(model -> new SharedStatics(model, found).check());
     return List.copyOf(found);
   }
 

@@ -2,25 +2,23 @@ package labkit.solution;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.FileTime;
-import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.FileTree;
 import labkit.KitJar;
+import labkit.Lab;
+import labkit.Sha256;
 
 /**
  * The classes of a solution and of a lab's tests, in a folder of their own. The next run finds them
@@ -32,8 +30,6 @@ import labkit.KitJar;
  */
 public final class SolutionBuild {
 
-  private static final Path TARGET = Path.of("target");
-  private static final Path TESTS = Path.of("src", "test", "java");
   private static final String NOTES = "notes";
   private static final String TOLD = "told";
   private static final Duration KEPT = Duration.ofDays(1);
@@ -42,7 +38,7 @@ public final class SolutionBuild {
   private final Order order;
   private final BuildRequest request;
   private final SolutionSources solution;
-  private final Compilation compilation;
+  private final Collection<Path> files;
   private final Path home;
   private final Path folder;
   private final boolean isCompiled;
@@ -60,11 +56,8 @@ public final class SolutionBuild {
     this.order = order;
     request = BuildRequest.from(order.variables);
     solution = SolutionSources.of(request);
-    Path test = TESTS.resolve(order.testClass.replace('.', '/') + ".java");
-    compilation =
-        new Compilation(
-            solution.without(order.omitted), List.of(test), request.libraries(), Compilation.FLAGS);
-    home = Files.createDirectories(TARGET.resolve(order.lab));
+    files = solution.without(order.omitted);
+    home = Files.createDirectories(Path.of("target", order.lab));
     entry = home.resolve(fingerprint());
     Optional<Path> known = given.isPresent() ? Optional.empty() : known();
     isCompiled = known.isPresent();
@@ -124,81 +117,72 @@ public final class SolutionBuild {
       Files.setLastModifiedTime(entry, now);
       Files.setLastModifiedTime(folder, now);
     } else {
-      compileInto(folder);
+      compileAnew();
       deleteOld();
     }
     Files.readAllLines(folder.resolve(NOTES)).forEach(System.err::println);
   }
 
   private String fingerprint() throws IOException {
-    return fingerprint(order.testClass, compilation.solution());
+    return fingerprint("", files);
   }
 
-  /** The same without the solution, but with the signatures that the tests see of it. */
-  private String fingerprintOfTests(String signatures) {
-    try {
-      return fingerprint(order.testClass + signatures, List.of());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
-  }
-
+  /** A name for a text, for some files of the solution, and for the tests and jars. */
   private String fingerprint(String text, Collection<Path> solutionFiles) throws IOException {
-    MessageDigest digest;
-    try {
-      digest = MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("every JDK has it", e);
-    }
-    for (String word : Stream.concat(Stream.of(text), compilation.flags().stream()).toList()) {
-      digest.update((word + "\0").getBytes(StandardCharsets.UTF_8));
-    }
+    Sha256 hash = new Sha256().add(order.testClass + text + "\0");
+    Compilation.FLAGS.forEach(flag -> hash.add(flag + "\0"));
     List<Path> sources = new ArrayList<>(solutionFiles);
     sources.addAll(KitFiles.tests());
     for (Path file : sources) {
-      byte[] bytes = Files.readAllBytes(file);
-      digest.update((file + "\0" + bytes.length + "\0").getBytes(StandardCharsets.UTF_8));
-      digest.update(bytes);
+      hash.addFile(file.toString(), Files.readAllBytes(file));
     }
     List<Path> jars = new ArrayList<>(request.libraries());
     jars.addAll(request.compiledPackages());
     jars.add(KitJar.path());
     for (Path jar : jars) { // they may be large
-      String line = jar + "\0" + Files.size(jar) + "\0" + Files.getLastModifiedTime(jar) + "\0";
-      digest.update(line.getBytes(StandardCharsets.UTF_8));
+      hash.add(jar + "\0" + Files.size(jar) + "\0" + Files.getLastModifiedTime(jar) + "\0");
     }
-    return HexFormat.of().formatHex(digest.digest()).substring(0, NAME_LENGTH);
+    return hash.hex().substring(0, NAME_LENGTH);
   }
 
-  private void compileInto(Path classes) throws SolutionRejectedException, IOException {
+  private void compileAnew() throws SolutionRejectedException, IOException {
     boolean isDone = false;
-    Files.createDirectories(classes);
+    Files.createDirectories(folder);
     try {
       List<String> notes = new ArrayList<>(SolutionLibraries.check(request.libraries()));
-      notes.addAll(SolutionLibraries.extractPackages(request, classes));
-      compilation.withoutTests().into(classes, notes);
-      notes.addAll(SharedStatics.notes(classes, compilation.solution()));
-      tellOnce(VerifierCommand.summary(classes).orElse(""));
-      TestClasses.addTo(
-          classes,
-          home,
-          this::fingerprintOfTests,
-          fresh -> compilation.testsAgainst(classes).into(fresh, new ArrayList<>()));
-      TaskCalls.watch(classes, request.libraries());
-      Files.write(classes.resolve(NOTES), notes);
+      notes.addAll(SolutionLibraries.extractPackages(request, folder));
+      new Compilation(files, List.of(), request.libraries(), Compilation.FLAGS).into(folder, notes);
+      notes.addAll(SharedStatics.notes(folder, files));
+      tellOnce(VerifierCommand.summary(folder).orElse(""));
+      addTests();
+      TaskCalls.watch(folder, request.libraries());
+      Files.write(folder.resolve(NOTES), notes);
       isDone = true;
     } finally {
       if (!isDone) {
-        FileTree.delete(classes);
-        Files.createDirectory(classes); // a JVM that starts now would not look into it later
+        FileTree.delete(folder);
+        Files.createDirectory(folder); // a JVM that starts now would not look into it later
       }
     }
     // After an edit during the build, nobody can tell which text was compiled.
     if (entry.endsWith(fingerprint())) {
       Path fresh = Files.createTempFile(home.toAbsolutePath(), "entry-", "");
-      Files.writeString(fresh, classes.getFileName().toString());
+      Files.writeString(fresh, folder.getFileName().toString());
       Files.move(fresh, entry, StandardCopyOption.REPLACE_EXISTING);
     }
+  }
+
+  /**
+   * Adds the classes of the tests. They take longer to compile than most solutions, and do not
+   * change while a solution keeps its signatures: so they are kept for the next edit.
+   */
+  private void addTests() throws SolutionRejectedException, IOException {
+    Path test = Lab.TESTS.resolve(order.testClass.replace('.', '/') + ".java");
+    Compilation tests = new Compilation(List.of(), List.of(test), classPath(), Compilation.FLAGS);
+    Path kept = home.resolve("tests-" + fingerprint(ClassSignatures.of(folder), List.of()));
+    FileTree.createOnce(kept, fresh -> tests.into(fresh, new ArrayList<>()));
+    Files.setLastModifiedTime(kept, FileTime.from(Instant.now())); // old ones are deleted
+    FileTree.copy(kept, folder, StandardCopyOption.REPLACE_EXISTING);
   }
 
   /** Prints a line only if it is new: a course may allow what it is about. */

@@ -10,6 +10,7 @@ import java.lang.classfile.FieldModel;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.reflect.AccessFlag;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -18,6 +19,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
+import labkit.FileTree;
 
 /**
  * The classes of a solution, and all that they can refer to: those of the JDK and the kit. They are
@@ -35,9 +37,15 @@ final class SolutionClasses {
     classes.forEach(model -> own.put(model.thisClass().asInternalName(), model));
   }
 
-  static MemberReference reference(String owner, MethodModel method) {
-    return new MemberReference(
-        owner, method.methodName().stringValue(), method.methodType().stringValue());
+  /** The classes in a folder, sorted by their files. */
+  static List<ClassModel> in(Path folder) throws IOException {
+    List<ClassModel> classes = new ArrayList<>();
+    for (Path file : FileTree.files(folder)) {
+      if (file.toString().endsWith(".class")) {
+        classes.add(ClassFile.of().parse(file));
+      }
+    }
+    return classes;
   }
 
   boolean isOwn(String internalName) {

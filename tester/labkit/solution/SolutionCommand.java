@@ -10,8 +10,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.function.Predicate;
-import java.util.stream.Stream;
+import labkit.FileTree;
 import labkit.Lab;
 
 /**
@@ -57,14 +56,8 @@ public final class SolutionCommand {
       extractPackages(request, folder);
     } else {
       Path raft = request.raft().orElse(request.solution());
-      compile(SolutionSources.raftOnly(raft), request, folder, withoutNames());
+      compile(SolutionSources.raftOnly(raft), request, folder, Compilation.WITHOUT_NAMES);
     }
-  }
-
-  private static List<String> withoutNames() {
-    List<String> flags = new ArrayList<>(Compilation.FLAGS);
-    flags.set(flags.indexOf("-g"), "-g:source,lines");
-    return flags;
   }
 
   /**
@@ -85,21 +78,15 @@ public final class SolutionCommand {
     }
     Path whole = Files.createTempDirectory(folder, "solution-");
     extractPackages(request, whole);
-    compile(SolutionSources.of(request), request, whole, withoutNames());
-    Set<String> labs = Lab.packagesOf(Lab.all());
+    compile(SolutionSources.of(request), request, whole, Compilation.WITHOUT_NAMES);
+    Set<String> labs = Lab.allPackages();
     for (String name : others) {
       List<Path> omitted = labs.stream().filter(lab -> !lab.equals(name)).map(Path::of).toList();
       Set<String> needed = SolutionSources.neededBy(Path.of(name), omitted, request.solution());
-      copy(whole, folder.resolve(name), file -> needed.contains(SolutionSources.packageOf(file)));
-    }
-  }
-
-  private static void copy(Path from, Path to, Predicate<Path> isWanted) throws IOException {
-    try (Stream<Path> files = Files.walk(from)) {
-      for (Path file : files.filter(Files::isRegularFile).map(from::relativize).toList()) {
-        if (isWanted.test(file)) {
-          Files.createDirectories(to.resolve(file).getParent());
-          Files.copy(from.resolve(file), to.resolve(file));
+      for (Path file : FileTree.files(whole)) {
+        Path place = whole.relativize(file);
+        if (needed.contains(SolutionSources.packageOf(place))) {
+          FileTree.copy(file, folder.resolve(name).resolve(place));
         }
       }
     }
@@ -113,8 +100,7 @@ public final class SolutionCommand {
       throws SolutionRejectedException, IOException {
     BuildRequest request = BuildRequest.from(variables);
     extractPackages(request, folder);
-    SolutionSources solution = SolutionSources.of(request);
-    compile(solution, request, folder, Compilation.FLAGS);
+    compile(SolutionSources.of(request), request, folder, Compilation.FLAGS);
     LabTests.requireCompiling(folder, request.libraries());
   }
 

@@ -10,6 +10,7 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipException;
 import java.util.zip.ZipFile;
 import labkit.CodeOrigin;
+import labkit.FileTree;
 
 /**
  * Checks the jars that come with a solution. Where the kit has a class of the same name, the kit's
@@ -126,8 +127,7 @@ final class SolutionLibraries {
             && omitted.stream().noneMatch(place::startsWith)
             && !KitFiles.hasClass(name)
             && !isInKitPackage(name)) {
-          Files.createDirectories(file.getParent());
-          Files.copy(zip.getInputStream(entry), file);
+          Files.copy(zip.getInputStream(entry), FileTree.withParents(file));
         }
       }
     }

@@ -32,8 +32,6 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
   /** The packages of Lab 4, which no Raft needs. */
   static final List<Path> LAB_4 = List.of(Path.of("rsm"), Path.of("kvraft"));
 
-  private static final int FEW = 3;
-
   /** Collects the files of the chosen folders; refuses those that may not be there. */
   static SolutionSources of(BuildRequest request) throws SolutionRejectedException {
     Collector collector = new Collector();
@@ -66,7 +64,7 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
    */
   static Set<String> neededBy(Path root, Collection<Path> omitted, Path folder) {
     List<Path> all = SourceFolder.read(folder).files();
-    Set<Path> copies = KitFiles.copiesIn(all, file -> text(folder, file));
+    Set<Path> copies = KitFiles.copiesIn(all, file -> text(folder.resolve(file)));
     Map<String, List<Path>> packages =
         all.stream()
             .filter(file -> !copies.contains(file) && file.getNameCount() > 1)
@@ -80,7 +78,7 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
       if (needed.add(next)) {
         String text =
             packages.getOrDefault(next, List.of()).stream()
-                .map(file -> text(folder, file))
+                .map(file -> text(folder.resolve(file)))
                 .collect(Collectors.joining("\n"));
         packages.keySet().stream().filter(name -> mentions(text, name)).forEach(found::push);
       }
@@ -98,8 +96,8 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
     return folder == null ? "" : folder.toString().replace(File.separatorChar, '.');
   }
 
-  private static String text(Path folder, Path file) {
-    return SourceText.of(folder.resolve(file)).text();
+  private static String text(Path file) {
+    return SourceText.of(file).text();
   }
 
   /**
@@ -132,7 +130,7 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
     void add(Path folder, Predicate<Path> isNeeded) {
       SourceFolder read = SourceFolder.read(folder);
       refusals.addAll(read.refusals());
-      Set<Path> kits = KitFiles.copiesIn(read.files(), file -> text(folder, file));
+      Set<Path> kits = KitFiles.copiesIn(read.files(), file -> text(folder.resolve(file)));
       for (Path file : read.files()) {
         Path place = folder.resolve(file);
         if (kits.contains(file)) {
@@ -143,7 +141,7 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
           }
         } else if (isNeeded.test(file)) {
           Path other = files.putIfAbsent(file, place);
-          if (other != null && !KitFiles.haveSameText(place, other)) {
+          if (other != null && !KitFiles.haveSameLines(text(place), text(other))) {
             refusals.add(
                 "%s is refused: there is another %s in %s"
                     .formatted(SourceFolder.label(folder, file), file, other));
@@ -159,10 +157,8 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
       List<String> notes = new ArrayList<>();
       List<Path> others = KitFiles.edited(copies);
       if (!others.isEmpty()) { // one note: a solution may come with the whole kit of its time
-        String few =
-            others.stream().limit(FEW).map(SourceFolder::label).collect(Collectors.joining(", "));
-        String more = others.size() > FEW ? " and %d more".formatted(others.size() - FEW) : "";
-        notes.add("note: the kit uses its own files in place of these: " + few + more);
+        String few = SourceNames.few(others.stream().map(SourceFolder::label).toList());
+        notes.add("note: the kit uses its own files in place of these: " + few);
       }
       KitFiles.edited(kitsOwn).stream()
           .map("note: %s is the kit's: your changes there are not used"::formatted)

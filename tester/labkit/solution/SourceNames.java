@@ -1,9 +1,12 @@
 package labkit.solution;
 
 import java.io.File;
+import java.util.List;
 
-/** Which names the files of a solution may have, for make and for the grader. */
+/** The names of the files of a solution, for make and for the grader. */
 public final class SourceNames {
+
+  private static final int FEW = 3;
 
   private SourceNames() {}
 
@@ -17,5 +20,12 @@ public final class SourceNames {
         .allMatch(c ->
             (Character.isJavaIdentifierPart(c) && !Character.isIdentifierIgnorable(c))
                 || "-./".indexOf(c) >= 0);
+  }
+
+  /** The first few names for a message, and how many more there are. */
+  public static String few(List<String> names) {
+    return names.size() > FEW
+        ? "%s and %d more".formatted(few(names.subList(0, FEW)), names.size() - FEW)
+        : String.join(", ", names);
   }
 }

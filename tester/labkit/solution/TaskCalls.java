@@ -20,7 +20,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
+import labkit.FileTree;
 import labkit.MethodReferences;
 
 /**
@@ -43,14 +43,14 @@ public final class TaskCalls {
     for (Path library : libraries) {
       places.add(library.toUri().toURL());
     }
-    try (Stream<Path> files = Files.walk(folder);
-        URLClassLoader loader = new URLClassLoader(places.toArray(URL[]::new))) {
+    try (URLClassLoader loader = new URLClassLoader(places.toArray(URL[]::new))) {
       ClassFile classFile =
           ClassFile.of(
               ClassFile.ClassHierarchyResolverOption.of(
                   ClassHierarchyResolver.ofResourceParsing(loader)
                       .orElse(ClassHierarchyResolver.defaultResolver())));
-      for (Path file : files.filter(file -> isSolutions(folder, file)).toList()) {
+      for (Path file :
+          FileTree.files(folder).stream().filter(it -> isSolutions(folder, it)).toList()) {
         Optional<byte[]> watched = watched(classFile, Files.readAllBytes(file));
         if (watched.isPresent()) {
           Files.write(file, watched.get());

@@ -2,18 +2,14 @@ package labkit.solution;
 
 import java.io.IOException;
 import java.lang.classfile.Attributes;
-import java.lang.classfile.ClassFile;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.MethodModel;
 import java.lang.reflect.AccessFlag;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.stream.Stream;
 import labkit.CodeOrigin;
 
 /**
@@ -36,20 +32,10 @@ public final class Verifier {
 
   /** What is refused in a folder, by file and line; nothing: its classes may be run. */
   public static List<Rejection> verify(AllowList allowList, Path folder) throws IOException {
-    List<ClassModel> classes = read(folder);
+    List<ClassModel> classes = SolutionClasses.in(folder);
     Verifier verifier = new Verifier(allowList, classes);
     classes.forEach(verifier::verify);
     return List.copyOf(verifier.rejections);
-  }
-
-  static List<ClassModel> read(Path folder) throws IOException {
-    List<ClassModel> classes = new ArrayList<>();
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.filter(path -> path.toString().endsWith(".class")).sorted().toList()) {
-        classes.add(ClassFile.of().parse(Files.readAllBytes(file)));
-      }
-    }
-    return classes;
   }
 
   private void verify(ClassModel model) {
@@ -99,7 +85,7 @@ public final class Verifier {
         .filter(above -> classes.isOwn(above.thisClass().asInternalName()))
         .flatMap(above -> above.methods().stream())
         .filter(method -> !method.flags().has(AccessFlag.STATIC))
-        .map(method -> SolutionClasses.reference(name, method))
+        .map(method -> MemberReference.of(name, method))
         .forEach(member ->
             classes
                 .declaringClass(member)
@@ -115,7 +101,7 @@ public final class Verifier {
   private void verifyUse(MemberReference member, String file, int line) {
     Optional<ClassModel> declaring = classes.declaring(member);
     if (declaring.isEmpty()) {
-      rejections.add(new Rejection(file, line, Rule.UNKNOWN, written(member)));
+      rejections.add(new Rejection(file, line, Rule.UNKNOWN, written(member.owner(), member)));
       return;
     }
     verifyUse(member, declaring.get(), file, line);
@@ -135,7 +121,7 @@ public final class Verifier {
             && (CodeOrigin.ofInternal(owner) == CodeOrigin.JDK
                 || SolutionClasses.isOpen(declaring, member));
     if (!isAllowed) {
-      refuse(dotted(owner), written(member.of(owner)), file, line);
+      refuse(dotted(owner), written(owner, member), file, line);
     }
   }
 
@@ -150,8 +136,8 @@ public final class Verifier {
     rejections.add(new Rejection(file, line, rule, what));
   }
 
-  private static String written(MemberReference member) {
-    return dotted(member.owner()) + "." + AllowList.written(member.name());
+  private static String written(String owner, MemberReference member) {
+    return dotted(owner) + "." + AllowList.written(member.name());
   }
 
   private static String dotted(String internalName) {

@@ -100,7 +100,7 @@ public final class VerifierCommand {
         isRefused
             ? "check-submission: rejected, see above"
             : "check-submission: nothing is refused (%d classes)"
-                .formatted(Verifier.read(folder).size()));
+                .formatted(SolutionClasses.in(folder).size()));
     return !isRefused;
   }
 

@@ -2,16 +2,15 @@ package labkit.grader.submissions;
 
 import java.io.IOException;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
-import java.util.Comparator;
 import java.util.Set;
 import java.util.stream.Stream;
+import labkit.FileTree;
 
-/** Copies and deletes folders with their contents, without following links. */
+/** Makes files readable for the user of a sandbox. Links are not followed. */
 public final class FileTrees {
 
   private static final Set<PosixFilePermission> FILE = PosixFilePermissions.fromString("r--r--r--");
@@ -20,15 +19,9 @@ public final class FileTrees {
 
   private FileTrees() {}
 
-  /** Deletes a file, or a folder with its contents. Does nothing if it does not exist. */
+  /** The same as {@link FileTree#delete}. */
   public static void delete(Path path) throws IOException {
-    if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
-      try (Stream<Path> files = Files.walk(path)) {
-        for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
-          Files.deleteIfExists(file);
-        }
-      }
-    }
+    FileTree.delete(path);
   }
 
   /** Whether all users can read a file, or a folder with its contents. */
