@@ -70,7 +70,7 @@ final class BubblewrapSandbox extends Sandbox {
       all.add("--unshare-user");
     }
     all.addAll(mounts.words());
-    all.addAll(List.of("--chdir", KitPaths.HOME.toString(), "--"));
+    all.addAll(List.of("--chdir", KIT.toString(), "--"));
     user.ifPresent(other -> {
       all.addAll(mounts.prefix());
       all.addAll(other.prefix());

@@ -1,11 +1,14 @@
 package labkit.grader.submissions;
 
-import java.io.ByteArrayOutputStream;
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.net.URI;
+import java.net.URLDecoder;
 import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
+import java.util.SortedMap;
 import java.util.stream.Collectors;
 import labkit.SourceText;
 
@@ -14,8 +17,6 @@ import labkit.SourceText;
  * process has no UTF-8, but the addresses of files keep all bytes.
  */
 public final class FileNames {
-
-  private static final int HEX = 16;
 
   private FileNames() {}
 
@@ -46,9 +47,14 @@ public final class FileNames {
     }
     String names =
         Arrays.stream(path.split("/"))
-            .map(name -> URLEncoder.encode(name, StandardCharsets.UTF_8).replace("+", "%20"))
+            .map(name -> URLEncoder.encode(name, UTF_8).replace("+", "%20"))
             .collect(Collectors.joining("/"));
     return Path.of(URI.create("file://" + address(folder) + "/" + names));
+  }
+
+  /** A view of the files in and below a folder. */
+  static <T> SortedMap<String, T> within(String folder, SortedMap<String, T> files) {
+    return files.subMap(folder + '/', folder + (char) ('/' + 1));
   }
 
   static boolean isAscii(String text) {
@@ -60,15 +66,8 @@ public final class FileNames {
   }
 
   private static String decoded(String address) {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    for (int i = 0; i < address.length(); i++) {
-      if (address.charAt(i) == '%') {
-        bytes.write(Integer.parseInt(address.substring(i + 1, i + 3), HEX));
-        i += 2;
-      } else {
-        bytes.write(address.charAt(i));
-      }
-    }
-    return SourceText.of(bytes.toByteArray()).text(); // also names in the code page of Windows
+    String escaped = address.replace("+", "%2B");
+    byte[] bytes = URLDecoder.decode(escaped, ISO_8859_1).getBytes(ISO_8859_1);
+    return SourceText.of(bytes).text(); // also names in the code page of Windows
   }
 }

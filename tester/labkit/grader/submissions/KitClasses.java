@@ -1,12 +1,8 @@
 package labkit.grader.submissions;
 
-import java.io.ByteArrayOutputStream;
-import java.io.File;
 import java.io.IOException;
-import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -14,18 +10,20 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.function.Predicate;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
-import javax.tools.ToolProvider;
+import labkit.FileTree;
+import labkit.Lab;
 import labkit.grader.marks.Plan.RaftChoice;
 import labkit.grader.marks.ShortHash;
 import labkit.runner.UsageException;
 import labkit.simulator.rewriting.RewrittenClasses;
 import labkit.solution.AllowList;
+import labkit.solution.Compilation;
 import labkit.solution.KitFiles;
 import labkit.solution.TaskCalls;
 
@@ -35,15 +33,10 @@ import labkit.solution.TaskCalls;
  */
 public final class KitClasses {
 
-  private static final Path JAR = Path.of("target", "kit.jar");
   private static final Path HOME = Path.of("target", "grader");
-  private static final Path SOLUTION = Path.of("src", "main", "java");
-  private static final Path SKELETON = Path.of("src", "skeleton", "java");
-  private static final Path TESTS = Path.of("src", "test", "java");
   private static final List<Path> FLAGS =
       List.of(Path.of("build", "sim.args"), Path.of("build", "jvm.args"));
 
-  private static final String RAFT = "raft";
   private static final String TEST_SOURCES = "test-sources";
 
   private final String hash;
@@ -63,19 +56,10 @@ public final class KitClasses {
     } catch (IllegalArgumentException e) { // else it would be the fault of each submission
       throw new UsageException(String.valueOf(e.getMessage()));
     }
-    Submission solution = ownFiles(SOLUTION);
+    Submission solution = ownFiles(Lab.MAIN);
     String hash = hash(solution);
     Path folder = HOME.resolve("tests-" + hash);
-    if (!Files.isDirectory(folder)) {
-      Path fresh =
-          Files.createTempDirectory(Files.createDirectories(HOME).toAbsolutePath(), "new-");
-      try {
-        compileAll(solution, fresh);
-        move(fresh, folder);
-      } finally {
-        FileTrees.delete(fresh);
-      }
-    }
+    FileTree.createOnce(folder, fresh -> compileAll(solution, fresh));
     RewrittenClasses.keep(); // the workers are in a sandbox, and can only read them
     return new KitClasses(hash, solution, folder);
   }
@@ -90,7 +74,7 @@ public final class KitClasses {
 
   /** The skeleton, as a submission. */
   public static Submission skeleton() throws IOException {
-    Submission own = ownFiles(SKELETON);
+    Submission own = ownFiles(Lab.SKELETONS);
     return new Submission("skeleton", "skeleton", own.source(), own.files(), List.of(), List.of());
   }
 
@@ -100,7 +84,7 @@ public final class KitClasses {
    */
   private static String hash(Submission solution) throws IOException {
     ShortHash hash = new ShortHash().add(Runtime.version().toString()).add(solution.hash());
-    try (JarFile jar = new JarFile(JAR.toFile())) {
+    try (JarFile jar = new JarFile(Sandbox.KIT_JAR)) {
       for (JarEntry entry :
           jar.stream()
               .filter(entry -> entry.getName().endsWith(".class"))
@@ -120,44 +104,23 @@ public final class KitClasses {
   }
 
   private static void compileAll(Submission solution, Path folder) throws IOException {
-    Submission.write(solution.files(), folder.resolve("src"));
-    List<Path> sources =
-        solution.files().keySet().stream().map(folder.resolve("src")::resolve).toList();
-    String libraries = System.getProperty("java.class.path");
+    solution.writeTo(folder.resolve("src"));
     Path reference = Files.createDirectories(folder.resolve("solution"));
-    Path tests = Files.createDirectories(folder.resolve("tests"));
-    compile(sources, reference, libraries);
-    compile(KitFiles.tests(), tests, libraries + File.pathSeparator + reference);
+    compile(FileTree.files(folder.resolve("src")), List.of(), reference);
+    compile(KitFiles.tests(), List.of(reference), Files.createDirectories(folder.resolve("tests")));
     for (Path test : KitFiles.tests()) {
-      Path copy = folder.resolve(TEST_SOURCES).resolve(TESTS.relativize(test));
-      Files.createDirectories(copy.getParent());
-      Files.copy(test, copy);
+      FileTree.copy(test, folder.resolve(TEST_SOURCES).resolve(Lab.TESTS.relativize(test)));
     }
     TaskCalls.watch(reference, List.of());
   }
 
-  private static void compile(List<Path> sources, Path classes, String classPath)
+  private static void compile(List<Path> sources, List<Path> libraries, Path classes)
       throws IOException {
-    List<String> arguments = new ArrayList<>(SandboxedCompiler.OPTIONS);
-    arguments.addAll(List.of("-d", classes.toString(), "-cp", classPath));
-    arguments.addAll(List.of("-sourcepath", TESTS.toString()));
-    sources.forEach(source -> arguments.add(source.toString()));
-    ByteArrayOutputStream errors = new ByteArrayOutputStream();
-    int status =
-        ToolProvider.getSystemJavaCompiler()
-            .run(null, errors, errors, arguments.toArray(String[]::new));
-    if (status != 0) {
-      throw new IOException("the kit's own tests do not compile: " + errors);
-    }
-  }
-
-  private static void move(Path fresh, Path place) throws IOException {
-    try {
-      Files.move(fresh, place, StandardCopyOption.ATOMIC_MOVE);
-    } catch (FileSystemException e) {
-      if (!Files.isDirectory(place)) { // unless another process has created it
-        throw e;
-      }
+    List<String> options = new ArrayList<>(SandboxedCompiler.OPTIONS);
+    options.addAll(List.of("-d", classes.toString(), "-sourcepath", Lab.TESTS.toString()));
+    Optional<String> errors = Compilation.errorsIn(sources, libraries, options);
+    if (errors.isPresent()) {
+      throw new IOException("the kit's own tests do not compile: " + errors.get());
     }
   }
 
@@ -167,11 +130,8 @@ public final class KitClasses {
 
   /** The class path of a worker, with a solution's classes. */
   private String classPath(Path classes) {
-    return String.join(
-        File.pathSeparator,
-        System.getProperty("java.class.path"),
-        folder.resolve("tests").toAbsolutePath().toString(),
-        classes.toAbsolutePath().toString());
+    return Compilation.classPath(
+        List.of(folder.resolve("tests").toAbsolutePath(), classes.toAbsolutePath()));
   }
 
   /**
@@ -206,32 +166,17 @@ public final class KitClasses {
 
   /** The submission with the kit's own packages in place of given ones that it does not have. */
   public Submission complete(Submission submission, Collection<String> given) {
+    List<String> missing = given.stream().filter(name -> !submission.has(name)).toList();
+    return submission.isRefused() ? submission : withOwn(submission, missing);
+  }
+
+  /** The submission with these packages replaced by the kit's own. */
+  Submission withOwn(Submission submission, List<String> packages) {
     SortedMap<String, byte[]> all = new TreeMap<>(submission.files());
-    given.stream()
-        .filter(name -> submission.files().keySet().stream().noneMatch(isOf(name)))
-        .forEach(name -> addOwn(name, all));
-    return submission.isRefused() ? submission : submission.with(all);
-  }
-
-  /** The files with their Raft replaced by the kit's. */
-  SortedMap<String, byte[]> onGivenRaft(SortedMap<String, byte[]> files) {
-    SortedMap<String, byte[]> all = new TreeMap<>(files);
-    all.keySet().removeIf(isOf(RAFT));
-    addOwn(RAFT, all);
-    return all;
-  }
-
-  private void addOwn(String packageName, Map<String, byte[]> files) {
-    solution
-        .files()
-        .forEach((path, bytes) -> {
-          if (isOf(packageName).test(path)) {
-            files.put(path, bytes);
-          }
-        });
-  }
-
-  private static Predicate<String> isOf(String packageName) {
-    return path -> path.startsWith(packageName + "/");
+    for (String name : packages) {
+      FileNames.within(name, all).clear();
+      all.putAll(FileNames.within(name, solution.files()));
+    }
+    return submission.with(all);
   }
 }

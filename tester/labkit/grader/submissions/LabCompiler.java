@@ -3,57 +3,61 @@ package labkit.grader.submissions;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.regex.Pattern;
 import labkit.Lab;
+import labkit.grader.submissions.SandboxedProgram.End;
 import labkit.solution.CompilerErrors;
+import labkit.solution.LabTests;
 
 /**
- * Compiles a submission. Each lab is tested without the packages of others that it does not need,
- * so if those do not compile, they are left out, as {@code make} does.
+ * Compiles a submission, and the tests with it. Each lab is tested without the packages of others
+ * that it does not need, so if those do not compile, they are left out, as {@code make} does.
  *
- * @param labs those whose tests are run
+ * @param labs those whose tests are run; none if the submission must compile as a whole
+ * @param notes gets a sentence if only some of the labs can be tested
  */
-record LabCompiler(Sandbox sandbox, List<Lab> labs) {
+record LabCompiler(Sandbox sandbox, List<Lab> labs, Collection<String> notes) {
 
-  /**
-   * Compiles the files that were written to a folder.
-   *
-   * @param notes gets a sentence if packages were left out
-   * @return the compiler's errors if there are no classes to test
-   */
-  Optional<String> compile(
-      SortedMap<String, byte[]> files, Path sources, Path classes, Collection<String> notes)
-      throws IOException {
+  /** What {@link LabTests} prints: a test class, and why it does not compile. */
+  private static final Pattern PROBLEM = Pattern.compile("(?m)^([\\w.]+) (.+)$");
+
+  /** Compiles a folder. Returns the first error if there are no classes to test. */
+  Optional<String> compile(Path sources, Path classes) throws IOException {
     SandboxedCompiler compiler = new SandboxedCompiler(sandbox);
-    Optional<String> errors = compiler.compile(sources, classes);
-    if (errors.isEmpty()) {
-      return errors;
+    Optional<String> error =
+        compiler
+            .compile(sources, classes)
+            .map(errors -> CompilerErrors.ofSolution(errors, Lab.allPackages()));
+    if (error.isEmpty()) {
+      return error;
     }
     Set<String> leftOut = new TreeSet<>(Lab.packagesOf(labs));
-    leftOut.retainAll(files.keySet().stream().map(LabCompiler::packageOf).toList());
+    leftOut.removeIf(name -> !Files.isDirectory(sources.resolve(name)));
     boolean hasLab = false;
     for (Lab lab : fewestPackagesFirst()) {
       Set<String> others = new TreeSet<>(leftOut);
       others.removeAll(lab.packages());
       boolean isNew = leftOut.contains(lab.testPackage()) && !others.isEmpty();
-      if (isNew && compiles(compiler, without(others, files), sources, classes)) {
+      if (isNew && compiler.compile(sources, classes, others).isEmpty()) {
         leftOut = others;
         hasLab = true;
       }
     }
     if (!hasLab) {
-      return errors;
+      return error;
     }
     notes.add(
         "%s does not compile, so its tests fail: %s"
-            .formatted(String.join(" or ", leftOut), firstError(errors.get())));
+            .formatted(String.join(" or ", leftOut), error.get()));
     return Optional.empty();
   }
 
@@ -62,40 +66,43 @@ record LabCompiler(Sandbox sandbox, List<Lab> labs) {
     return labs.stream().sorted(Comparator.comparingInt(lab -> lab.packages().size())).toList();
   }
 
-  private static SortedMap<String, byte[]> without(
-      Set<String> packages, SortedMap<String, byte[]> files) {
-    SortedMap<String, byte[]> others = new TreeMap<>(files);
-    others.keySet().removeIf(path -> packages.contains(packageOf(path)));
-    return others;
-  }
-
-  /** Replaces the classes if these files compile. */
-  private static boolean compiles(
-      SandboxedCompiler compiler, SortedMap<String, byte[]> files, Path sources, Path classes)
-      throws IOException {
-    Path part = sources.resolveSibling("src-part");
-    Path fresh = classes.resolveSibling("classes-part");
-    FileTrees.delete(part);
-    FileTrees.delete(fresh);
-    try {
-      Submission.write(files, part);
-      if (compiler.compile(part, fresh).isPresent()) {
-        return false;
-      }
-      FileTrees.delete(classes);
-      Files.move(fresh, classes);
-      return true;
-    } finally {
-      FileTrees.delete(part);
-      FileTrees.delete(fresh);
+  /**
+   * Compiles the tests, like {@code make check-submission}: they use files that the submission may
+   * lack, such as those of an earlier lab. Returns why no lab can be tested; empty if one can.
+   *
+   * @param tests their source root
+   */
+  List<String> compileTests(Path tests, Path classes) throws IOException {
+    List<Lab> handedIn =
+        labs.isEmpty()
+            ? LabTests.labsOf(classes)
+            : labs.stream()
+                .filter(lab -> Files.isDirectory(classes.resolve(lab.testPackage())))
+                .toList();
+    List<String> testClasses = handedIn.stream().map(Lab::testClass).toList();
+    Map<String, String> problems = problems(testClasses, tests, classes);
+    List<String> sentences = LabTests.sentences(problems, handedIn);
+    if (labs.isEmpty() || problems.keySet().containsAll(testClasses)) {
+      return sentences;
     }
+    notes.addAll(sentences);
+    return List.of();
   }
 
-  private static String packageOf(String path) {
-    return path.replaceFirst("/.*", "");
-  }
-
-  static String firstError(String messages) throws IOException {
-    return CompilerErrors.ofSolution(messages, Lab.packagesOf(Lab.all()));
+  /** The test classes that do not compile, with the reasons. */
+  private Map<String, String> problems(List<String> testClasses, Path tests, Path classes)
+      throws IOException {
+    List<String> arguments = new ArrayList<>(List.of(LabTests.class.getName()));
+    arguments.add(tests.toAbsolutePath().toString());
+    arguments.add(classes.toAbsolutePath().toString());
+    arguments.addAll(testClasses);
+    End end = SandboxedProgram.runOfKit(sandbox, arguments, tests, classes);
+    Map<String, String> problems = new LinkedHashMap<>();
+    if (end.status() == 0) {
+      PROBLEM.matcher(end.output()).results().forEach(it -> problems.put(it.group(1), it.group(2)));
+    } else {
+      testClasses.forEach(test -> problems.put(test, "status %d".formatted(end.status())));
+    }
+    return problems;
   }
 }

@@ -1,13 +1,13 @@
 package labkit.grader.submissions;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Stream;
 
 /** Builds the arguments of bubblewrap that define the file system of a sandbox. */
 final class Mounts {
@@ -39,34 +39,38 @@ final class Mounts {
   /** Adds programs, the JDK and the kit. */
   void addSystem() throws IOException {
     bindReadOnly(Path.of("/usr"));
-    TOP.forEach(this::top);
+    for (String name : TOP) {
+      top(ROOT.resolve(name));
+    }
     words.addAll(List.of("--proc", "/proc", "--dev", "/dev"));
     made.addAll(List.of(Path.of("/proc"), Path.of("/dev")));
     temporary(Path.of("/dev/shm"));
     words.addAll(List.of("--remount-ro", "/dev"));
     temporary(TEMPORARY);
-    KitPaths.ofSystem().forEach(this::bindReadOnly);
+    ofSystem().forEach(this::bindReadOnly);
     bindReadOnly(Path.of(System.getProperty("java.home")));
-    temporary(KitPaths.HOME.resolve("target"));
-    addReadOnly(KitPaths.files());
+    temporary(Sandbox.KIT.resolve("target"));
+    addReadOnly(Sandbox.kitFiles());
   }
 
-  private void top(String name) {
-    Path path = ROOT.resolve(name);
+  private void top(Path path) throws IOException {
     if (Files.isSymbolicLink(path)) {
-      words.addAll(List.of("--symlink", linked(path), path.toString()));
+      words.addAll(List.of("--symlink", Files.readSymbolicLink(path).toString(), path.toString()));
       made.add(path);
     } else if (Files.exists(path)) {
       bindReadOnly(path);
     }
   }
 
-  private static String linked(Path link) {
-    try {
-      return Files.readSymbolicLink(link).toString();
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
+  /** Files that the JDK and the dynamic linker read in other places. */
+  private static Stream<Path> ofSystem() {
+    Path etc = Path.of("/etc");
+    String[] ofJava = etc.toFile().list((_, name) -> name.startsWith("java-"));
+    return Stream.concat(
+            Stream.of("ld.so.cache", "ld.so.conf", "ld.so.conf.d", "alternatives"),
+            ofJava == null ? Stream.of() : Stream.of(ofJava).sorted())
+        .map(etc::resolve)
+        .filter(Files::exists);
   }
 
   void addWritable(Path folder) {

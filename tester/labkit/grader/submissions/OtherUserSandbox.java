@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import labkit.FileTree;
 import labkit.grader.marks.Isolation;
 
 /**
@@ -36,7 +37,7 @@ final class OtherUserSandbox extends Sandbox {
     // The sticky bit lets the user add files beside the kit's, but not replace those.
     Files.createDirectory(kit.resolve("target"));
     Files.setAttribute(kit.resolve("target"), "unix:mode", 01777);
-    for (Path file : KitPaths.files()) {
+    for (Path file : kitFiles()) {
       copy(file);
     }
   }
@@ -79,10 +80,8 @@ final class OtherUserSandbox extends Sandbox {
    */
   private static String moved(String word, Map<Path, Path> others) {
     String now = word;
-    List<Path> longestFirst =
-        others.keySet().stream()
-            .sorted(Comparator.comparingInt((Path path) -> path.toString().length()).reversed())
-            .toList();
+    List<Path> longestFirst = new ArrayList<>(others.keySet());
+    longestFirst.sort(Comparator.comparingInt(path -> -path.toString().length()));
     for (Path path : longestFirst) {
       now = now.replace(path.toString(), String.valueOf(others.get(path)));
     }
@@ -92,8 +91,8 @@ final class OtherUserSandbox extends Sandbox {
   /** Copies a file or folder for the user, and replaces an older copy. */
   private Path copy(Path from) throws IOException {
     Path to =
-        from.startsWith(KitPaths.HOME)
-            ? kit.resolve(KitPaths.HOME.relativize(from))
+        from.startsWith(KIT)
+            ? kit.resolve(KIT.relativize(from))
             : home.resolve("other").resolve(from.getRoot().relativize(from));
     FileTrees.copyReadable(from, to);
     copies.put(from, to);
@@ -117,7 +116,7 @@ final class OtherUserSandbox extends Sandbox {
       for (Path file : files.toList()) {
         try {
           if (user.orElseThrow().owns(file)) {
-            FileTrees.delete(file);
+            FileTree.delete(file);
           }
         } catch (NoSuchFileException _) {
           // deleted by another process

@@ -11,6 +11,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import labkit.FileTree;
+import labkit.KitJar;
 import labkit.grader.marks.Isolation;
 
 /**
@@ -23,6 +25,20 @@ import labkit.grader.marks.Isolation;
  */
 public abstract sealed class Sandbox implements AutoCloseable
     permits BubblewrapSandbox, OtherUserSandbox, Sandbox.None {
+
+  /** The folder of the kit, which corresponds to the working directory of a process. */
+  static final Path KIT = Path.of("").toAbsolutePath();
+
+  static final String KIT_JAR = "target/kit.jar";
+
+  private static final List<String> OF_KIT =
+      List.of(
+          "build/jvm.args",
+          "build/sim.args",
+          KIT_JAR,
+          "target/hooks.jar",
+          "target/node.aot",
+          "target/simulated.classes");
 
   private static final boolean HAS_ALL_LETTERS =
       "UTF-8".equals(System.getProperty("sun.jnu.encoding"));
@@ -84,8 +100,18 @@ public abstract sealed class Sandbox implements AutoCloseable
   }
 
   static Path newHome() throws IOException {
-    Path all = KitPaths.HOME.resolve("target").resolve("box");
+    Path all = KIT.resolve("target", "box");
     return Files.createTempDirectory(Files.createDirectories(all), "box-");
+  }
+
+  /** The absolute paths of the kit and its libraries, which every process may read. */
+  static List<Path> kitFiles() {
+    Stream<Path> jars = KitJar.classPath().stream().filter(jar -> jar.toString().endsWith(".jar"));
+    return Stream.concat(OF_KIT.stream().map(Path::of), jars)
+        .map(file -> file.toAbsolutePath().normalize())
+        .distinct()
+        .filter(Files::exists)
+        .toList();
   }
 
   /** Creates an empty folder that a process may write to. Closing the sandbox deletes it. */
@@ -153,7 +179,7 @@ public abstract sealed class Sandbox implements AutoCloseable
     if (user.isPresent()) {
       user.get().close();
     }
-    FileTrees.delete(home);
+    FileTree.delete(home);
   }
 
   // ---- Test

@@ -8,11 +8,12 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Collectors;
-import java.util.stream.Stream;
+import labkit.FileTree;
+import labkit.KitJar;
 import labkit.grader.submissions.SandboxedProgram.End;
 
 /**
@@ -21,8 +22,6 @@ import labkit.grader.submissions.SandboxedProgram.End;
  * File names are passed in an argument file, not on the command line.
  */
 public final class SandboxedCompiler {
-
-  static final String KIT = "target/kit.jar";
 
   /** Options for code of the kit and of submissions. */
   static final List<String> OPTIONS =
@@ -37,7 +36,7 @@ public final class SandboxedCompiler {
 
   /** Creates a compiler with a limit of one minute. */
   public SandboxedCompiler(Sandbox sandbox) {
-    this(sandbox, Duration.ofSeconds(60));
+    this(sandbox, SandboxedProgram.USUAL_LIMIT);
   }
 
   SandboxedCompiler(Sandbox sandbox, Duration limit) {
@@ -46,19 +45,22 @@ public final class SandboxedCompiler {
   }
 
   /**
-   * Compiles all Java files in a folder. Returns the compiler's errors, or a sentence about another
-   * problem; empty if there is none.
+   * Compiles all Java files in a folder, and replaces the classes if they compile. Returns the
+   * compiler's errors, or a sentence about another problem; empty if there is none.
    */
   public Optional<String> compile(Path sources, Path classes) throws IOException {
-    Path folder = sandbox.newFolder();
-    Path copies = folder.resolve("src");
-    Path written = Files.createDirectory(folder.resolve("classes"));
-    try {
+    return compile(sources, classes, Set.of());
+  }
+
+  /** The same without the files in and below some packages. */
+  Optional<String> compile(Path sources, Path classes, Set<String> leftOut) throws IOException {
+    try (var javac = new SandboxedProgram(sandbox, sandbox.newFolder(), limit)) {
+      Path copies = javac.folder().resolve("src");
+      Path written = Files.createDirectory(javac.folder().resolve("classes"));
       FileTrees.copyReadable(sources, copies);
       Files.setPosixFilePermissions(written, PosixFilePermissions.fromString("rwxrwxrwx"));
       End end =
-          new SandboxedProgram(sandbox, folder, limit)
-              .run(arguments(folder, copies, written), List.of(), copies);
+          javac.run(arguments(javac.folder(), listed(copies, leftOut), written), List.of(), copies);
       return switch (end.status()) {
         case 0 -> copyClasses(written, classes);
         case 1 -> Optional.of(end.output());
@@ -68,8 +70,6 @@ public final class SandboxedCompiler {
                 "the compiler gives up on it (status %d): %s"
                     .formatted(end.status(), firstLine(end.output())));
       };
-    } finally {
-      FileTrees.delete(folder);
     }
   }
 
@@ -77,12 +77,12 @@ public final class SandboxedCompiler {
     return text.lines().filter(line -> !line.isBlank()).findFirst().orElse("it says nothing");
   }
 
-  private static List<String> arguments(Path folder, Path sources, Path classes)
+  private static List<String> arguments(Path folder, List<String> sources, Path classes)
       throws IOException {
     Path noSources = folder.resolve("nothing");
     FileTrees.createReadable(noSources);
     Path files = folder.resolve("files.args");
-    Files.write(files, listed(sources));
+    Files.write(files, sources);
     Files.setPosixFilePermissions(files, PosixFilePermissions.fromString("r--r--r--"));
     List<String> arguments = new ArrayList<>(List.of("com.sun.tools.javac.Main"));
     arguments.addAll(OPTIONS);
@@ -92,26 +92,22 @@ public final class SandboxedCompiler {
   }
 
   /** The Java files in a folder, quoted for an argument file. */
-  private static List<String> listed(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      return files
-          .filter(file -> file.toString().endsWith(".java") && Files.isRegularFile(file))
-          .map(file -> folder + "/" + FileNames.below(folder, file))
-          .map(file -> file.replace("\\", "\\\\").replace("\"", "\\\""))
-          .map(file -> "\"" + file + "\"")
-          .sorted()
-          .toList();
-    }
+  private static List<String> listed(Path folder, Set<String> leftOut) throws IOException {
+    return FileTree.files(folder).stream()
+        .map(file -> FileNames.below(folder, file))
+        .filter(path -> path.endsWith(".java") && !leftOut.contains(path.replaceFirst("/.*", "")))
+        .map(path -> (folder + "/" + path).replace("\\", "\\\\").replace("\"", "\\\""))
+        .map(file -> "\"" + file + "\"")
+        .sorted()
+        .toList();
   }
 
   /** The kit comes first, so that nothing can replace its classes. */
   private static String classPath() {
-    return Stream.concat(
-            Stream.of(KIT),
-            Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
-                .filter(entry -> Path.of(entry).getFileName().toString().startsWith(ANNOTATIONS))
-                .map(entry -> Path.of(entry).toAbsolutePath().normalize().toString()))
-        .collect(Collectors.joining(File.pathSeparator));
+    return KitJar.classPath().stream()
+        .filter(jar -> jar.getFileName().toString().startsWith(ANNOTATIONS))
+        .map(jar -> File.pathSeparator + jar.toAbsolutePath().normalize())
+        .collect(Collectors.joining("", Sandbox.KIT_JAR, ""));
   }
 
   /**
@@ -119,21 +115,17 @@ public final class SandboxedCompiler {
    * large.
    */
   private static Optional<String> copyClasses(Path from, Path to) throws IOException {
-    List<Path> files;
-    try (Stream<Path> all = Files.walk(from)) {
-      files = all.filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)).toList();
-    }
+    List<Path> files = FileTree.files(from, LinkOption.NOFOLLOW_LINKS);
     if (files.size() > MOST_CLASSES) {
       return Optional.of("it has more than %,d classes".formatted(MOST_CLASSES));
     }
-    if (files.stream().mapToLong(file -> file.toFile().length()).sum() > MOST_BYTES) {
+    if (SandboxedProgram.bytesIn(from) > MOST_BYTES) {
       return Optional.of("its classes have more than %d MB".formatted(MOST_BYTES >> 20));
     }
+    FileTree.delete(to);
     Files.createDirectories(to);
     for (Path file : files) {
-      Path copy = to.resolve(from.relativize(file));
-      Files.createDirectories(copy.getParent());
-      Files.copy(file, copy);
+      Files.copy(file, FileTree.withParents(to.resolve(from.relativize(file))));
     }
     return Optional.empty();
   }

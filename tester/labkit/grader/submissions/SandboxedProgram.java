@@ -1,11 +1,12 @@
 package labkit.grader.submissions;
 
+import java.io.Closeable;
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.LinkOption;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -14,15 +15,18 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
+import labkit.FileTree;
 
 /**
  * Runs a program of the kit or the JDK that reads a submission. The program is trusted, but a
  * submission can make it use much time or memory, so it runs in a sandbox with limits.
  *
- * @param folder the folder of the sandbox that it may write to
+ * @param folder the folder of the sandbox that it may write to; closing deletes it
  * @param limit for its CPU time, since the machine may be busy
  */
-record SandboxedProgram(Sandbox sandbox, Path folder, Duration limit) {
+record SandboxedProgram(Sandbox sandbox, Path folder, Duration limit) implements Closeable {
+
+  static final Duration USUAL_LIMIT = Duration.ofSeconds(60);
 
   private static final List<String> JVM_OPTIONS =
       List.of(
@@ -48,6 +52,21 @@ record SandboxedProgram(Sandbox sandbox, Path folder, Duration limit) {
    */
   record End(int status, String output) {
     static final int STOPPED = -1;
+  }
+
+  /**
+   * Runs a main class of the kit on the classes of a submission.
+   *
+   * @param arguments the main class and its arguments
+   * @param needed a folder that it reads besides the classes
+   */
+  static End runOfKit(Sandbox sandbox, List<String> arguments, Path needed, Path classes)
+      throws IOException {
+    String classPath = Sandbox.KIT_JAR + File.pathSeparator + System.getProperty("java.class.path");
+    List<String> all = Stream.concat(Stream.of("-cp", classPath), arguments.stream()).toList();
+    try (var program = new SandboxedProgram(sandbox, sandbox.newFolder(), USUAL_LIMIT)) {
+      return program.run(all, List.of(needed, classes), classes);
+    }
   }
 
   /**
@@ -113,7 +132,7 @@ record SandboxedProgram(Sandbox sandbox, Path folder, Duration limit) {
       if (cpu(process).compareTo(limit) > 0 || System.nanoTime() > endNanos) {
         return "within %d s".formatted(limit.toSeconds());
       }
-      if (bytes() > MOST_BYTES) {
+      if (bytesIn(folder) > MOST_BYTES) {
         return "to less than %d MB".formatted(MOST_BYTES >> 20);
       }
     }
@@ -126,17 +145,19 @@ record SandboxedProgram(Sandbox sandbox, Path folder, Duration limit) {
         .reduce(Duration.ZERO, Duration::plus);
   }
 
-  /**
-   * The size of all files in its folder. Files that appear or disappear meanwhile may be left out.
-   */
-  private long bytes() {
-    try (Stream<Path> files = Files.walk(folder)) {
-      return files
-          .filter(file -> Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS))
+  /** The size of the files in a folder; 0 if one of them disappears meanwhile. */
+  static long bytesIn(Path folder) {
+    try {
+      return FileTree.files(folder, LinkOption.NOFOLLOW_LINKS).stream()
           .mapToLong(file -> file.toFile().length())
           .sum();
     } catch (IOException | UncheckedIOException _) {
       return 0;
     }
+  }
+
+  @Override
+  public void close() throws IOException {
+    FileTree.delete(folder);
   }
 }

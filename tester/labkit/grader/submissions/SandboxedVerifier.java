@@ -1,25 +1,21 @@
 package labkit.grader.submissions;
 
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import labkit.FileTree;
 import labkit.grader.submissions.SandboxedProgram.End;
 import labkit.solution.VerifierCommand;
 
 /** Runs the verifier on the classes of a submission, like {@code make check-submission}. */
 public final class SandboxedVerifier {
 
-  private static final Duration LIMIT = Duration.ofSeconds(60);
-
   /**
    * The verifier reads from this folder which class names are the kit's and which classes a
    * submission may use.
    */
-  private static final List<Path> KIT = List.of(Path.of("build"));
+  private static final Path LISTS = Path.of("build");
 
   /** The start of the last line, which is only a summary. */
   private static final String SUMMARY = "check-submission: ";
@@ -71,24 +67,14 @@ public final class SandboxedVerifier {
         throw new IOException("the kit can verify no submission: " + end.output().strip());
       }
     } finally {
-      FileTrees.delete(none);
+      FileTree.delete(none);
     }
   }
 
   private End run(Path classes, List<String> allowed) throws IOException {
-    Path folder = sandbox.newFolder();
-    List<String> arguments = new ArrayList<>();
-    String libraries = System.getProperty("java.class.path");
-    arguments.addAll(List.of("-cp", SandboxedCompiler.KIT + File.pathSeparator + libraries));
-    arguments.add(program);
-    arguments.add(classes.toAbsolutePath().toString());
+    List<String> arguments = new ArrayList<>(List.of(program, classes.toAbsolutePath().toString()));
     arguments.addAll(allowed);
-    try {
-      return new SandboxedProgram(sandbox, folder, LIMIT)
-          .run(arguments, Stream.concat(KIT.stream(), Stream.of(classes)).toList(), classes);
-    } finally {
-      FileTrees.delete(folder);
-    }
+    return SandboxedProgram.runOfKit(sandbox, arguments, LISTS, classes);
   }
 
   private static Verified read(End end) {

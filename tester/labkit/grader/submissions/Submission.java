@@ -1,22 +1,20 @@
 package labkit.grader.submissions;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
-import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import labkit.FileTree;
 import labkit.Lab;
-import labkit.grader.marks.ShortHash;
+import labkit.Sha256;
 import labkit.grader.marks.StudentsFile.Student;
 
 /**
@@ -96,7 +94,7 @@ public record Submission(
 
   /** Reads a folder or an archive as one submission to all labs that this kit has. */
   public static Submission read(Path source) throws IOException {
-    return ClassReader.readOne(source, Lab.packagesOf(Lab.all()));
+    return ClassReader.readOne(source, Lab.allPackages());
   }
 
   Submission with(String note) {
@@ -124,20 +122,21 @@ public record Submission(
     if (isRefused()) {
       return "";
     }
-    MessageDigest digest = ShortHash.sha256();
-    files.forEach((path, bytes) -> {
-      digest.update((path + "\0" + bytes.length + "\0").getBytes(StandardCharsets.UTF_8));
-      digest.update(bytes);
-    });
-    return HexFormat.of().formatHex(digest.digest());
+    Sha256 hash = new Sha256();
+    files.forEach(hash::addFile);
+    return hash.hex();
   }
 
-  /** Writes files below a folder. Creates the folder if it is missing. */
-  static void write(SortedMap<String, byte[]> files, Path folder) throws IOException {
+  /** Whether it has files in or below a package. */
+  boolean has(String packageName) {
+    return !FileNames.within(packageName, files).isEmpty();
+  }
+
+  /** Replaces a folder by one with its files. */
+  void writeTo(Path folder) throws IOException {
+    FileTree.delete(folder);
     for (Map.Entry<String, byte[]> file : files.entrySet()) {
-      Path path = FileNames.in(folder, file.getKey());
-      Files.createDirectories(path.getParent());
-      Files.write(path, file.getValue());
+      Files.write(FileTree.withParents(FileNames.in(folder, file.getKey())), file.getValue());
     }
   }
 }

@@ -2,11 +2,10 @@ package labkit.grader.submissions;
 
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
-import labkit.grader.marks.ShortHash;
+import labkit.Sha256;
 
 /** Checks the names of submissions and of the files in them. */
 final class SubmissionNames {
@@ -82,8 +81,7 @@ final class SubmissionNames {
   }
 
   private static String hash(String name) {
-    byte[] hash = ShortHash.sha256().digest(name.getBytes(StandardCharsets.UTF_8));
-    return HexFormat.of().formatHex(hash).substring(0, HASH_CHARACTERS);
+    return new Sha256().add(name).hex().substring(0, HASH_CHARACTERS);
   }
 
   /** The parts of a path in an archive, which must be valid and not lead out of it. */

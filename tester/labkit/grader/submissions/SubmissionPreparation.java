@@ -12,20 +12,19 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.SortedMap;
-import java.util.stream.Collectors;
+import labkit.FileTree;
 import labkit.Lab;
 import labkit.grader.marks.AboutFile;
 import labkit.grader.marks.IntakeFile;
 import labkit.grader.marks.Plan.RaftChoice;
 import labkit.grader.marks.SubmissionResult.Status;
-import labkit.solution.LabTests;
 import labkit.solution.TaskCalls;
 
 /** Compiles and verifies submissions. One thread may use it, which must not share the sandbox. */
 public final class SubmissionPreparation {
 
   private static final int MOST_SENTENCES = 20;
+  private static final String RAFT = "raft";
 
   private final KitClasses kit;
   private final Sandbox sandbox;
@@ -37,10 +36,13 @@ public final class SubmissionPreparation {
     this.rafts = rafts;
   }
 
-  /** The same for a submission that must compile as a whole, and is allowed no more than others. */
-  public IntakeFile prepare(Submission submission, Path folder) throws IOException {
-    return prepare(submission, folder, List.of(), List.of());
-  }
+  /** A submission with the arguments of {@link #prepare}, and the notes about it. */
+  private record Job(
+      Submission submission,
+      Path folder,
+      List<String> allowed,
+      List<Lab> labs,
+      Set<String> notes) {}
 
   /**
    * Compiles and verifies a submission in its folder, and writes its notes there. Returns whether
@@ -51,120 +53,80 @@ public final class SubmissionPreparation {
    */
   public IntakeFile prepare(
       Submission submission, Path folder, List<String> allowed, List<Lab> labs) throws IOException {
-    Set<String> notes = new LinkedHashSet<>(submission.notes());
-    if (!submission.isRefused()) {
-      notes.addAll(missingPackages(submission, labs));
-    }
+    Job job = new Job(submission, folder, allowed, labs, new LinkedHashSet<>(submission.notes()));
     IntakeFile intake =
         submission.isRefused()
             ? intake(submission, Status.REFUSED, submission.refusals())
-            : compileAndVerify(submission, folder, allowed, labs, notes);
-    new AboutFile(submission.id(), submission.name(), allowed, shortened(notes)).write(folder);
+            : compileAndVerify(job);
+    new AboutFile(submission.id(), submission.name(), allowed, shortened(job.notes)).write(folder);
     return intake;
   }
 
-  private IntakeFile compileAndVerify(
-      Submission submission, Path folder, List<String> allowed, List<Lab> labs, Set<String> notes)
-      throws IOException {
-    Files.deleteIfExists(folder.resolve(IntakeFile.NAME)); // outdated until this is complete
-    FileTrees.delete(folder.resolve("src"));
-    Submission.write(submission.files(), folder.resolve("src"));
-    LabCompiler compiler = new LabCompiler(sandbox, labs);
+  private IntakeFile compileAndVerify(Job job) throws IOException {
+    noteMissingPackages(job);
+    Files.deleteIfExists(job.folder.resolve(IntakeFile.NAME)); // outdated until this is complete
+    job.submission.writeTo(job.folder.resolve("src"));
     for (RaftChoice raft : rafts) {
-      Path classes = KitClasses.classes(folder, raft);
-      FileTrees.delete(classes);
-      Path sources = folder.resolve(raft == RaftChoice.OWN ? "src" : "src-given");
-      SortedMap<String, byte[]> files = submission.files();
-      boolean hasRaft = files.keySet().stream().anyMatch(path -> path.startsWith("raft/"));
-      if (raft == RaftChoice.OWN && !hasRaft && rafts.contains(RaftChoice.GIVEN)) {
-        notes.add("it has no package raft, so only its results on the kit's Raft count");
-        if (!compilesWithoutRaft(files, sources, classes, labs)) {
-          Files.createDirectories(classes);
-          continue;
-        }
-      } else {
-        if (raft == RaftChoice.GIVEN) {
-          files = kit.onGivenRaft(files);
-          FileTrees.delete(sources);
-          Submission.write(files, sources);
-        }
-        Optional<String> errors = compiler.compile(files, sources, classes, notes);
-        if (errors.isPresent()) {
-          String why = "it does not compile: " + LabCompiler.firstError(errors.get());
-          return refused(submission, folder, Status.NOT_COMPILED, List.of(why));
-        }
-      }
-      Verified verified = new SandboxedVerifier(sandbox).verify(classes, allowed);
-      notes.addAll(verified.notes());
-      List<String> why = verified.refusals().isEmpty() ? unwatchable(classes) : verified.refusals();
-      if (!why.isEmpty()) {
-        return refused(submission, folder, Status.REFUSED, shortened(why));
-      }
-      List<String> withoutTests = withoutTests(classes, labs, notes);
-      if (!withoutTests.isEmpty()) {
-        return refused(submission, folder, Status.NOT_COMPILED, withoutTests);
+      Optional<IntakeFile> refusal = compileAndVerify(job, raft);
+      if (refusal.isPresent()) {
+        FileTree.delete(job.folder.resolve("classes"));
+        return refusal.get();
       }
     }
-    return intake(submission, Status.GRADED, List.of());
+    return intake(job.submission, Status.GRADED, List.of());
   }
 
-  /** A sentence for each package that these labs are about and the submission does not have. */
-  private static List<String> missingPackages(Submission submission, List<Lab> labs) {
-    Map<String, String> missing =
-        labs.stream()
-            .filter(lab ->
-                submission.files().keySet().stream()
-                    .noneMatch(path -> path.startsWith(lab.testPackage() + "/")))
-            .collect(
-                Collectors.groupingBy(
-                    Lab::testPackage,
-                    LinkedHashMap::new,
-                    Collectors.mapping(Lab::name, Collectors.joining(", "))));
-    return missing.entrySet().stream()
-        .map(each ->
-            "it has no package %s, so the tests of %s fail"
-                .formatted(each.getKey(), each.getValue()))
-        .toList();
-  }
-
-  /**
-   * Why the tests cannot run: they use files that the submission may lack, such as those of an
-   * earlier lab. If some labs can be tested, this is only noted.
-   */
-  private List<String> withoutTests(Path classes, List<Lab> labs, Set<String> notes)
-      throws IOException {
-    List<Lab> handedIn =
-        labs.isEmpty()
-            ? LabTests.labsOf(classes)
-            : labs.stream()
-                .filter(lab -> Files.isDirectory(classes.resolve(lab.testPackage())))
-                .toList();
-    Map<String, String> problems =
-        new SandboxedLabTests(sandbox, kit.testSources()).problems(classes, handedIn);
-    List<String> sentences = LabTests.sentences(problems, handedIn);
-    if (labs.isEmpty()
-        || handedIn.stream().allMatch(lab -> problems.containsKey(lab.testClass()))) {
-      return sentences;
+  /** Prepares the classes for one Raft. Returns why they cannot be run; empty if they can. */
+  private Optional<IntakeFile> compileAndVerify(Job job, RaftChoice raft) throws IOException {
+    Path classes = KitClasses.classes(job.folder, raft);
+    FileTree.delete(classes);
+    Path sources = job.folder.resolve(raft == RaftChoice.OWN ? "src" : "src-given");
+    if (raft == RaftChoice.GIVEN) {
+      kit.withOwn(job.submission, List.of(RAFT)).writeTo(sources);
     }
-    notes.addAll(sentences);
-    return List.of();
+    LabCompiler compiler = new LabCompiler(sandbox, job.labs, job.notes);
+    if (raft == RaftChoice.OWN && !job.submission.has(RAFT) && rafts.contains(RaftChoice.GIVEN)) {
+      job.notes.add("it has no package raft, so only its results on the kit's Raft count");
+      if (!compilesWithoutRaft(job.labs, sources, classes)) {
+        Files.createDirectories(classes);
+        return Optional.empty();
+      }
+    } else {
+      Optional<String> error = compiler.compile(sources, classes);
+      if (error.isPresent()) {
+        return refusal(job, Status.NOT_COMPILED, List.of("it does not compile: " + error.get()));
+      }
+    }
+    Verified verified = new SandboxedVerifier(sandbox).verify(classes, job.allowed);
+    job.notes.addAll(verified.notes());
+    List<String> why = verified.refusals().isEmpty() ? unwatchable(classes) : verified.refusals();
+    return why.isEmpty()
+        ? refusal(job, Status.NOT_COMPILED, compiler.compileTests(kit.testSources(), classes))
+        : refusal(job, Status.REFUSED, shortened(why));
+  }
+
+  /** Notes each package that the labs are about and the submission does not have. */
+  private static void noteMissingPackages(Job job) {
+    Map<String, List<String>> missing = new LinkedHashMap<>();
+    for (Lab lab : job.labs) {
+      if (!job.submission.has(lab.testPackage())) {
+        missing.computeIfAbsent(lab.testPackage(), _ -> new ArrayList<>()).add(lab.name());
+      }
+    }
+    String note = "it has no package %s, so the tests of %s fail";
+    missing.forEach((name, labs) -> job.notes.add(note.formatted(name, String.join(", ", labs))));
   }
 
   /** Compiles the labs that need no Raft, if there are any. The others have the kit's. */
-  private boolean compilesWithoutRaft(
-      SortedMap<String, byte[]> files, Path sources, Path classes, List<Lab> labs)
+  private boolean compilesWithoutRaft(List<Lab> labs, Path sources, Path classes)
       throws IOException {
-    List<Lab> others = labs.stream().filter(lab -> !lab.packages().contains("raft")).toList();
-    return !others.isEmpty()
-        && new LabCompiler(sandbox, labs)
-            .compile(files, sources, classes, new ArrayList<>())
-            .isEmpty();
+    return labs.stream().anyMatch(lab -> !lab.packages().contains(RAFT))
+        && new LabCompiler(sandbox, labs, new ArrayList<>()).compile(sources, classes).isEmpty();
   }
 
-  private IntakeFile refused(Submission submission, Path folder, Status status, List<String> why)
-      throws IOException {
-    FileTrees.delete(folder.resolve("classes"));
-    return intake(submission, status, why);
+  /** A refusal for these reasons; empty if there are none. */
+  private Optional<IntakeFile> refusal(Job job, Status status, List<String> why) {
+    return why.isEmpty() ? Optional.empty() : Optional.of(intake(job.submission, status, why));
   }
 
   private IntakeFile intake(Submission submission, Status status, List<String> why) {

@@ -3,12 +3,12 @@ package labkit.grader.submissions;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.SortedMap;
-import java.util.TreeMap;
+import labkit.FileTree;
 import labkit.Lab;
 import labkit.grader.marks.Isolation;
 import org.junit.jupiter.api.Tag;
@@ -22,18 +22,16 @@ class LabCompilerTest {
   @TempDir private Path folder;
 
   private final List<String> notes = new ArrayList<>();
-  private final SortedMap<String, byte[]> files = new TreeMap<>();
 
   private Optional<String> compile(String broken) throws IOException {
     for (String name : List.of("kvsrv", "raft", "rsm", "kvraft")) {
       String text = "package " + name + "; class A {" + (name.equals(broken) ? "" : "}");
-      files.put(name + "/A.java", Packed.bytes(text));
+      Files.writeString(FileTree.withParents(folder.resolve("src", name, "A.java")), text);
     }
-    Submission.write(files, folder.resolve("src"));
     List<Lab> labs = Lab.all().stream().filter(lab -> lab.part().matches("[234]")).toList();
     try (Sandbox sandbox = Sandboxes.of(Isolation.NONE)) {
-      return new LabCompiler(sandbox, labs)
-          .compile(files, folder.resolve("src"), folder.resolve("classes/own"), notes);
+      return new LabCompiler(sandbox, labs, notes)
+          .compile(folder.resolve("src"), folder.resolve("classes/own"));
     }
   }
 

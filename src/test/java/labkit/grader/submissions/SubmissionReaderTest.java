@@ -130,7 +130,7 @@ class SubmissionReaderTest {
   @Test
   void writesWhatItHasRead() throws IOException {
     Path zip = Packed.zip(folder.resolve("ada.zip"), Map.of("x/raft/Raft.java", RAFT));
-    Submission.write(taken(zip).files(), folder.resolve("out"));
+    taken(zip).writeTo(folder.resolve("out"));
     assertThat(folder.resolve("out/raft/Raft.java")).hasBinaryContent(RAFT);
   }
 
