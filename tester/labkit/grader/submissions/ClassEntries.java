@@ -4,24 +4,21 @@ import java.io.Closeable;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
-import java.nio.file.LinkOption;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
-import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.Lab;
-import labkit.SourceText;
 import labkit.grader.marks.StudentsFile.Student;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
@@ -29,10 +26,14 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
 /**
  * What is in the folder of a class, or in its zip. If there is only such a zip in the folder, or
  * only the folder that it was unpacked to, that is the class.
+ *
+ * @param all sorted by name
+ * @param gradescope the students by the folders of their submissions, if Gradescope names them
+ * @param zip stays open until the entries were read
  */
-final class ClassEntries implements Closeable {
-
-  private static final Pattern GRADESCOPE = Pattern.compile("submission_\\d+");
+record ClassEntries(
+    List<ClassEntry> all, Map<String, List<Student>> gradescope, Optional<ZipFile> zip)
+    implements Closeable {
 
   /** The names that hosted autograders give to the one submission that they grade. */
   private static final Set<String> HOSTED = Set.of("submission", "submission.zip");
@@ -40,132 +41,116 @@ final class ClassEntries implements Closeable {
   private static final Set<String> OF_PROJECT =
       Set.of("src", "main", "test", "java", "pom.xml", "Makefile");
 
-  private final List<ClassEntry> entries = new ArrayList<>();
-  private Map<String, List<Student>> gradescope = Map.of();
-  private Optional<ZipFile> zip = Optional.empty();
+  private static final int MOST_METADATA_BYTES = 16 << 20;
 
-  private ClassEntries() {}
-
-  /** Lists the entries of a class, sorted by name. Must be closed after they were read. */
+  /** Lists the entries of a class. Must be closed after they were read. */
   static ClassEntries in(Path source) throws IOException {
-    ClassEntries found = new ClassEntries();
-    if (Files.isDirectory(source)) {
-      found.addFolder(source);
-    } else if (Files.isRegularFile(source) && isZip(FileNames.of(source))) {
-      found.addZip(source);
-    } else {
+    boolean isFolder = Files.isDirectory(source);
+    if (!isFolder && !(Files.isRegularFile(source) && ArchiveReader.isZip(FileNames.of(source)))) {
       throw new NotDirectoryException(source.toString());
     }
-    Set<String> labs = Lab.packagesOf(Lab.all());
-    if (found.entries.stream().anyMatch(entry -> entry.isFolder() && labs.contains(entry.name()))) {
-      found.entries.clear(); // who named it has only one submission
-      found.entries.add(of(source));
-    }
-    return found;
+    ClassEntries found = isFolder ? inFolder(source) : inZip(source);
+    Set<String> labs = Lab.allPackages();
+    boolean isOne = found.all.stream().anyMatch(it -> it.isFolder() && labs.contains(it.name()));
+    return isOne
+        ? new ClassEntries(List.of(ClassEntry.of(source)), found.gradescope, found.zip)
+        : found;
   }
 
-  private static boolean isZip(String name) {
-    return name.matches("(?i).+\\.zip");
-  }
-
-  // ---- Folders
-
-  private void addFolder(Path folder) throws IOException {
+  private static ClassEntries inFolder(Path folder) throws IOException {
+    List<ClassEntry> all = new ArrayList<>();
     try (Stream<Path> files = Files.list(folder)) {
-      for (Path file : files.toList()) {
-        String name = FileNames.of(file);
-        if (name.equals(GradescopeStudents.FILE)) {
-          gradescope = GradescopeStudents.in(SourceText.of(file).text());
-        }
-        if (!SubmissionNames.isHidden(List.of(name))) {
-          entries.add(of(file));
-        }
+      for (Path file : files.filter(it -> !SubmissionNames.isHidden(FileNames.of(it))).toList()) {
+        all.add(ClassEntry.of(file));
       }
     }
-    entries.sort((one, other) -> one.name().compareTo(other.name()));
-    List<ClassEntry> submissions = entries.stream().filter(ClassEntry::isSubmission).toList();
-    if (submissions.size() == 1) {
-      openClassInside(submissions.getFirst());
-    }
+    all.sort(Comparator.comparing(ClassEntry::name));
+    Path metadata = folder.resolve(GradescopeStudents.FILE);
+    byte[] students = Files.exists(metadata) ? Files.readAllBytes(metadata) : new byte[0];
+    ClassEntries found = new ClassEntries(all, GradescopeStudents.in(students), Optional.empty());
+    List<ClassEntry> submissions = found.submissions();
+    return submissions.size() == 1 ? classIn(submissions.getFirst()).orElse(found) : found;
   }
 
-  /** An entry of a folder, or a file or folder that was named alone. */
-  static ClassEntry of(Path file) throws IOException {
-    BasicFileAttributes attributes =
-        Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
-    String name = FileNames.of(file);
-    return new ClassEntry(
-        name,
-        !attributes.isRegularFile(), // a link will be refused with a reason
-        file,
-        "%020d".formatted(attributes.lastModifiedTime().toMillis()),
-        (content, path) -> read(file, attributes, content, path));
-  }
-
-  private static void read(
-      Path file, BasicFileAttributes attributes, SubmissionContent content, String path)
-      throws IOException {
-    if (attributes.isDirectory()) {
-      content.addFolder(file, path.isEmpty() ? "" : path + "/");
-    } else if (!attributes.isRegularFile()) {
-      throw new SubmissionRejectedException("is a link, or no file");
-    } else if (path.isEmpty()) {
-      Archive.in(file).readInto(content, "");
-    } else {
-      content.add(path, SubmissionContent.Kind.FILE, 0, () -> Files.newInputStream(file));
+  /** What is in the only entry of a folder, if that has the form of a class. */
+  private static Optional<ClassEntries> classIn(ClassEntry only) throws IOException {
+    boolean isStudents =
+        ExportName.of(only.name(), true).isPresent() || HOSTED.contains(only.name());
+    if (isStudents || !(only.isFolder() || ArchiveReader.isZip(only.name()))) {
+      return Optional.empty();
     }
-  }
-
-  /** Replaces the entries by those of the only one, if that has the form of a class. */
-  private void openClassInside(ClassEntry only) throws IOException {
-    ClassEntries inside = new ClassEntries();
-    boolean isExport = ExportName.of(only.name(), true).isPresent();
-    if (isExport || HOSTED.contains(only.name()) || !(only.isFolder() || isZip(only.name()))) {
-      return;
-    }
+    ClassEntries inside;
     try {
-      if (only.isFolder()) {
-        inside.addFolder(only.source());
-      } else {
-        inside.addZip(only.source());
-      }
+      inside = only.isFolder() ? inFolder(only.source()) : inZip(only.source());
     } catch (IOException _) {
-      return; // reported when the submission is read
+      return Optional.empty(); // reported when the submission is read
     }
     if (inside.isClass()) {
-      entries.clear();
-      entries.addAll(inside.entries);
-      gradescope = inside.gradescope;
-      zip = inside.zip;
-    } else {
-      inside.close();
+      return Optional.of(inside);
+    }
+    inside.close();
+    return Optional.empty();
+  }
+
+  private static ClassEntries inZip(Path source) throws IOException {
+    ZipFile zip = ZipFile.builder().setPath(source).get();
+    SortedMap<String, ZipArchiveEntry> files = new TreeMap<>();
+    for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
+      String path = ArchiveReader.name(entry);
+      if (!entry.isDirectory() && !SubmissionNames.isHidden(path)) {
+        files.put(path, entry);
+      }
+    }
+    String common = commonFolder(files);
+    Map<String, Map<String, ZipArchiveEntry>> byName = new LinkedHashMap<>();
+    files.forEach((whole, entry) -> {
+      String path = whole.substring(common.length());
+      String name = path.replaceFirst("(?s)/.*", "");
+      byName.computeIfAbsent(name, _ -> new LinkedHashMap<>()).put(path, entry);
+    });
+    List<ClassEntry> all = new ArrayList<>();
+    byName.forEach((name, below) -> all.add(ClassEntry.of(name, source, zip, below)));
+    ZipArchiveEntry metadata = files.get(common + GradescopeStudents.FILE);
+    try (InputStream in =
+        metadata == null ? InputStream.nullInputStream() : zip.getInputStream(metadata)) {
+      byte[] students = in.readNBytes(MOST_METADATA_BYTES);
+      return new ClassEntries(all, GradescopeStudents.in(students), Optional.of(zip));
     }
   }
 
+  /** The folder in which all files are, with a slash; empty if it is itself a submission's. */
+  private static String commonFolder(SortedMap<String, ZipArchiveEntry> files) {
+    String name = files.isEmpty() ? "" : files.firstKey().replaceFirst("(?s)/.*", "");
+    boolean isCommon = FileNames.within(name, files).size() == files.size();
+    boolean isStudents = ExportName.of(name, true).isPresent() || Lab.allPackages().contains(name);
+    return isCommon && !isStudents ? name + "/" : "";
+  }
+
+  // ---- A class, or one submission
+
   /** Whether what was named is a class, and not what one student has handed in. */
-  boolean areSeveral() throws IOException {
-    long packed = entries.stream().filter(entry -> entry.isFolder() || entry.isArchive()).count();
+  boolean areSeveral() {
+    long packed = all.stream().filter(ClassEntry::isPacked).count();
     return isClass() || (zip.isEmpty() && packed > 1 && !isOneProject());
   }
 
   /** Whether what is in the only folder or zip of a class is the class itself. */
-  private boolean isClass() throws IOException {
+  private boolean isClass() {
     return isExport() || (!isOneProject() && hasPackageTwice());
   }
 
-  private boolean isOneProject() throws IOException {
-    Set<String> ofOne = new HashSet<>(OF_PROJECT);
-    ofOne.addAll(Lab.packagesOf(Lab.all()));
-    return entries.stream().map(ClassEntry::name).anyMatch(ofOne::contains);
+  private boolean isOneProject() {
+    Set<String> labs = Lab.allPackages();
+    return all.stream().anyMatch(it -> OF_PROJECT.contains(it.name()) || labs.contains(it.name()));
   }
 
   /** Whether two submissions have the same package of a lab. */
-  private boolean hasPackageTwice() throws IOException {
-    Set<String> labs = Lab.packagesOf(Lab.all());
+  private boolean hasPackageTwice() {
+    Set<String> labs = Lab.allPackages();
     Set<String> found = new HashSet<>();
-    for (ClassEntry entry : entries) {
+    for (ClassEntry entry : submissions()) {
       // The archives in a student's folder can be versions.
-      if (entry.isSubmission() && (entry.isFolder() || zip.isPresent())) {
+      if (entry.isFolder() || zip.isPresent()) {
         SubmissionContent content = new SubmissionContent(labs);
         try {
           entry.reader().readInto(content, entry.name());
@@ -182,103 +167,22 @@ final class ClassEntries implements Closeable {
 
   /** Whether all submissions have names of a learning system, or several are clones. */
   private boolean isExport() {
-    boolean isCanvas = ExportName.areCanvas(entries.stream().map(ClassEntry::name).toList());
-    List<ClassEntry> submissions = entries.stream().filter(ClassEntry::isSubmission).toList();
+    boolean isCanvas = areCanvas();
+    List<ClassEntry> submissions = submissions();
     long clones =
-        zip.isPresent()
-            ? 0
-            : submissions.stream()
-                .filter(entry -> Files.isDirectory(entry.source().resolve(".git")))
-                .count();
+        submissions.stream().filter(it -> Files.isDirectory(it.source().resolve(".git"))).count();
     return !gradescope.isEmpty()
         || clones > 1
         || (!submissions.isEmpty()
-            && submissions.stream()
-                .allMatch(entry -> ExportName.of(entry.name(), isCanvas).isPresent()));
+            && submissions.stream().allMatch(it -> ExportName.of(it.name(), isCanvas).isPresent()));
   }
 
-  // ---- The zip of a class
-
-  private void addZip(Path file) throws IOException {
-    ZipFile opened = ZipFile.builder().setPath(file).get();
-    zip = Optional.of(opened);
-    Map<String, ZipArchiveEntry> files = new TreeMap<>();
-    for (ZipArchiveEntry entry : Collections.list(opened.getEntries())) {
-      String path = Archive.name(entry);
-      if (!entry.isDirectory() && !SubmissionNames.isHidden(List.of(path.split("/")))) {
-        files.put(path, entry);
-      }
-    }
-    int start = commonFolder(files).length();
-    Map<String, Map<String, ZipArchiveEntry>> byName = new LinkedHashMap<>();
-    for (Map.Entry<String, ZipArchiveEntry> each : files.entrySet()) {
-      String path = each.getKey().substring(start);
-      if (path.equals(GradescopeStudents.FILE)) {
-        try (InputStream in = opened.getInputStream(each.getValue())) {
-          gradescope = GradescopeStudents.in(SourceText.of(in.readNBytes(1 << 24)).text());
-        }
-      }
-      String name = path.replaceFirst("(?s)/.*", "");
-      byName.computeIfAbsent(name, _ -> new LinkedHashMap<>()).put(path, each.getValue());
-    }
-    byName.forEach((name, parts) -> {
-      boolean isFolder = !parts.containsKey(name);
-      entries.add(
-          new ClassEntry(
-              name,
-              isFolder,
-              file,
-              "",
-              (content, path) -> read(opened, parts, isFolder, content, path)));
-    });
+  boolean areCanvas() {
+    return ExportName.areCanvas(all.stream().map(ClassEntry::name).toList());
   }
 
-  /** The folder in which all files are, unless it is itself a submission's. */
-  private static String commonFolder(Map<String, ZipArchiveEntry> files) throws IOException {
-    String first = files.keySet().stream().findFirst().orElse("").replaceFirst("(?s)[^/]*$", "");
-    String folder = first.replaceFirst("(?s)/.*", "/");
-    String name = folder.replace("/", "");
-    return !folder.isEmpty()
-            && ExportName.of(name, true).isEmpty()
-            && !Lab.packagesOf(Lab.all()).contains(name)
-            && files.keySet().stream().allMatch(path -> path.startsWith(folder))
-        ? folder
-        : "";
-  }
-
-  private static void read(
-      ZipFile zip,
-      Map<String, ZipArchiveEntry> parts,
-      boolean isFolder,
-      SubmissionContent content,
-      String path)
-      throws IOException {
-    for (Map.Entry<String, ZipArchiveEntry> part : parts.entrySet()) {
-      String below = part.getKey().replaceFirst("(?s)^[^/]*/?", "");
-      String place = isFolder ? (path.isEmpty() ? below : path + "/" + below) : path;
-      Archive.add(content, place.isEmpty() ? part.getKey() : place, zip, part.getValue());
-    }
-  }
-
-  // ---- Results
-
-  List<ClassEntry> all() {
-    return entries;
-  }
-
-  /** Those who have handed in the submission in a folder, if Gradescope has written it. */
-  Optional<List<Student>> gradescopeStudents(String folder) {
-    return Optional.ofNullable(gradescope.get(folder))
-        .filter(_ -> GRADESCOPE.matcher(folder).matches());
-  }
-
-  /** The name that Gradescope has for the folder of a submission. */
-  Optional<ExportName> gradescopeName(String folder) {
-    return gradescopeStudents(folder)
-        .map(students -> students.stream().map(Student::name).collect(Collectors.joining(", ")))
-        .map(name ->
-            new ExportName(
-                folder, name, folder.substring(folder.indexOf('_') + 1), "", "", false, false));
+  private List<ClassEntry> submissions() {
+    return all.stream().filter(ClassEntry::isSubmission).toList();
   }
 
   @Override

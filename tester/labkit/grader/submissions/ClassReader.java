@@ -15,6 +15,8 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.grader.marks.StudentsFile.Student;
@@ -25,113 +27,97 @@ import labkit.grader.marks.StudentsFile.Student;
  */
 final class ClassReader {
 
-  private static final int FEW = 5;
+  private static final Pattern GRADESCOPE = Pattern.compile("submission_(\\d+)");
 
-  private final ClassEntries entries;
-  private final boolean isCanvas;
   private final Predicate<String> isStored;
-  private final Set<String> packages;
 
-  /** An entry with what its name says. */
-  private record Handed(ClassEntry entry, ExportName name) {
+  /** What each student has handed in. */
+  private final SortedMap<String, List<Handed>> byStudent = new TreeMap<>();
+
+  /**
+   * An entry with what its name says.
+   *
+   * @param written in the form of Unicode in which it came
+   * @param students who has handed it in
+   */
+  private record Handed(ClassEntry entry, ExportName written, List<Student> students) {
+
+    ExportName name() {
+      return written.in(Normalizer.Form.NFC);
+    }
+
+    /** Whether it is a student's file. A report alone counts, but no receipt and no text. */
+    boolean isHandedIn() {
+      return !written.isReceipt() && (entry.isSubmission() || !written.file().isEmpty());
+    }
 
     /** The path at which a file is read. A source keeps the name that the student gave to it. */
     String path() {
-      boolean isSource = entry.name().endsWith(".java") && !name.file().isEmpty();
-      return isSource ? name.file() : entry.name();
+      boolean isSource = entry.name().endsWith(".java") && !written.file().isEmpty();
+      return isSource ? written.file() : entry.name();
     }
-  }
-
-  private ClassReader(ClassEntries entries, Predicate<String> isStored, Set<String> packages) {
-    this.packages = packages;
-    this.entries = entries;
-    this.isStored = isStored;
-    isCanvas = ExportName.areCanvas(entries.all().stream().map(ClassEntry::name).toList());
   }
 
   /**
-   * Reads a class.
+   * Groups the entries of a class by student.
    *
    * @param isStored whether there are results of an id, which is then kept
-   * @param packages those of the labs to which they were handed in
    */
-  static List<Submission> read(Path source, Predicate<String> isStored, Set<String> packages)
-      throws IOException {
-    try (ClassEntries entries = ClassEntries.in(source)) {
-      return new ClassReader(entries, isStored, packages).read();
+  ClassReader(ClassEntries entries, Predicate<String> isStored) {
+    this.isStored = isStored;
+    boolean isCanvas = entries.areCanvas();
+    for (ClassEntry entry : entries.all()) {
+      Handed handed = handed(entry, isCanvas, entries.gradescope());
+      String student = handed.name().student().toLowerCase(Locale.ROOT);
+      byStudent.computeIfAbsent(student, _ -> new ArrayList<>()).add(handed);
     }
+    // A receipt shows that there is a student, unlike a list beside the submissions.
+    byStudent
+        .values()
+        .removeIf(all -> all.stream().noneMatch(it -> it.isHandedIn() || it.written.isReceipt()));
   }
 
-  /** The ids of a class, sorted, without reading what was handed in. */
-  static List<String> ids(Path source, Predicate<String> isStored) throws IOException {
-    try (ClassEntries entries = ClassEntries.in(source)) {
-      ClassReader reader = new ClassReader(entries, isStored, Set.of());
-      return reader.ids(reader.byStudent()).values().stream().sorted().toList();
-    }
+  /** Reads the submissions to the labs with these packages, sorted by id. */
+  List<Submission> read(Set<String> packages) {
+    List<Submission> all = new ArrayList<>();
+    ids()
+        .forEach((student, id) -> {
+          List<Handed> handed = Objects.requireNonNull(byStudent.get(student));
+          all.add(lastAttempt(id, handed, packages).by(handed.getFirst().students()));
+        });
+    all.sort(Comparator.comparing(Submission::id));
+    return List.copyOf(all);
   }
 
   /** Reads a folder or an archive that is one submission. */
   static Submission readOne(Path source, Set<String> packages) {
-    ClassEntry entry;
     try {
-      entry = ClassEntries.of(source);
+      Handed handed = handed(ClassEntry.of(source), true, Map.of());
+      return submission(id(handed.name()), List.of(handed), packages);
     } catch (IOException _) {
       String name = FileNames.of(source);
-      return new Submission(
-          SubmissionNames.id(name),
-          name,
-          source,
-          new TreeMap<>(),
-          List.of("the submission cannot be read: there is no such file"),
-          List.of());
+      String why = "the submission cannot be read: there is no such file";
+      return refused(SubmissionNames.id(name), name, source, why);
     }
-    ExportName name =
-        ExportName.of(entry.name(), true).orElseGet(() -> plainName(entry)).in(Normalizer.Form.NFC);
-    return submission(id(name), name, List.of(new Handed(entry, name)), packages);
-  }
-
-  private List<Submission> read() {
-    SortedMap<String, List<Handed>> byStudent = byStudent();
-    Map<String, String> ids = ids(byStudent);
-    return byStudent.entrySet().stream()
-        .map(student ->
-            lastAttempt(Objects.requireNonNull(ids.get(student.getKey())), student.getValue())
-                .by(students(student.getValue().getFirst())))
-        .sorted(Comparator.comparing(Submission::id))
-        .toList();
-  }
-
-  private List<Student> students(Handed handed) {
-    ExportName name = handed.name();
-    return entries
-        .gradescopeStudents(handed.entry().name())
-        .orElseGet(() -> List.of(new Student(name.name(), name.number(), "")));
-  }
-
-  private SortedMap<String, List<Handed>> byStudent() {
-    SortedMap<String, List<Handed>> byStudent = new TreeMap<>();
-    for (ClassEntry entry : entries.all()) {
-      ExportName name = nameAsWritten(entry).in(Normalizer.Form.NFC);
-      byStudent
-          .computeIfAbsent(name.student().toLowerCase(Locale.ROOT), _ -> new ArrayList<>())
-          .add(new Handed(entry, name));
-    }
-    byStudent.values().removeIf(handed -> handed.stream().noneMatch(ClassReader::isOfStudent));
-    return byStudent;
   }
 
   // ---- Names
 
-  private ExportName nameAsWritten(ClassEntry entry) {
-    return entries
-        .gradescopeName(entry.name())
-        .or(() -> ExportName.of(entry.name(), isCanvas))
-        .orElseGet(() -> plainName(entry));
-  }
-
-  private static ExportName plainName(ClassEntry entry) {
-    String name = entry.isFolder() ? entry.name() : Archive.withoutSuffix(entry.name());
-    return new ExportName(name, name, "", entry.time(), "", false, false);
+  private static Handed handed(
+      ClassEntry entry, boolean isCanvas, Map<String, List<Student>> gradescope) {
+    List<Student> group = gradescope.get(entry.name());
+    Matcher folder = GRADESCOPE.matcher(entry.name());
+    if (group != null && folder.matches()) {
+      String names = group.stream().map(Student::name).collect(Collectors.joining(", "));
+      ExportName name = new ExportName(entry.name(), names, folder.group(1), "", "", false, false);
+      return new Handed(entry, name, group);
+    }
+    String bare = entry.bareName();
+    ExportName name =
+        ExportName.of(entry.name(), isCanvas)
+            .orElse(new ExportName(bare, bare, "", entry.time(), "", false, false));
+    Student student = new Student(name.in(Normalizer.Form.NFC).name(), name.number(), "");
+    return new Handed(entry, name, List.of(student));
   }
 
   private static String id(ExportName name) {
@@ -141,14 +127,14 @@ final class ClassReader {
   }
 
   /** The ids by student. Results that are stored under an id of an earlier version keep it. */
-  private Map<String, String> ids(SortedMap<String, List<Handed>> byStudent) {
+  Map<String, String> ids() {
     Map<String, String> plain = new HashMap<>();
     Map<String, String> stored = new HashMap<>();
     byStudent.forEach((student, handed) -> {
       plain.put(student, id(handed.getFirst().name()));
       earlierIds(handed).filter(isStored).findFirst().ifPresent(id -> stored.put(student, id));
     });
-    Map<String, String> ids = new HashMap<>();
+    Map<String, String> ids = new TreeMap<>();
     plain.forEach((student, id) -> {
       String unique = isOnlyOne(id, plain.values()) ? id : SubmissionNames.distinctId(id, student);
       String earlier = stored.getOrDefault(student, unique);
@@ -158,17 +144,14 @@ final class ClassReader {
     return ids;
   }
 
-  private Stream<String> earlierIds(List<Handed> handed) {
+  private static Stream<String> earlierIds(List<Handed> handed) {
     Stream<String> ofEntries =
         handed.reversed().stream()
-            .map(Handed::entry)
-            .map(entry -> entry.isFolder() ? entry.name() : Archive.withoutSuffix(entry.name()))
-            .flatMap(name -> SubmissionNames.earlierIds(name).stream());
+            .flatMap(each -> SubmissionNames.earlierIds(each.entry().bareName()).stream());
     // They depended on how the name is written in Unicode.
     Stream<String> ofOtherForms =
         handed.stream()
-            .map(each -> nameAsWritten(each.entry()))
-            .flatMap(name -> Stream.of(name, name.in(Normalizer.Form.NFD)))
+            .flatMap(each -> Stream.of(each.written(), each.written().in(Normalizer.Form.NFD)))
             .map(ClassReader::id)
             .filter(id -> !id.equals(id(handed.getFirst().name())));
     return Stream.concat(ofEntries, ofOtherForms);
@@ -179,86 +162,61 @@ final class ClassReader {
     return all.stream().filter(id::equalsIgnoreCase).count() == 1;
   }
 
-  /** Whether it shows that there is a student, unlike a list beside the submissions. */
-  private static boolean isOfStudent(Handed handed) {
-    return handed.name().isReceipt() || isHandedIn(handed);
-  }
-
-  /** Whether a student has handed in a file. A report alone counts, but no receipt and no text. */
-  private static boolean isHandedIn(Handed handed) {
-    return !handed.name().isReceipt()
-        && (handed.entry().isSubmission() || !handed.name().file().isEmpty());
-  }
-
   // ---- Attempts
 
   /** The last attempt that has packages of the labs, or the last one if none has. */
-  private Submission lastAttempt(String id, List<Handed> handed) {
-    SortedMap<String, List<Handed>> attempts =
-        handed.stream()
-            .filter(ClassReader::isHandedIn)
-            .collect(
-                Collectors.groupingBy(
-                    each -> each.name().attempt(), TreeMap::new, Collectors.toList()));
-    if (attempts.isEmpty()) {
-      Handed text = handed.getLast();
-      String why = "no file was handed in, only a text: ";
-      return refused(
-          id,
-          text.name(),
-          text.entry().source(),
-          why + SubmissionNames.quoted(text.entry().name()));
+  private static Submission lastAttempt(String id, List<Handed> handed, Set<String> packages) {
+    SortedMap<String, List<Handed>> byAttempt = new TreeMap<>();
+    for (Handed each : handed.stream().filter(Handed::isHandedIn).toList()) {
+      byAttempt.computeIfAbsent(each.written().attempt(), _ -> new ArrayList<>()).add(each);
     }
-    List<Submission> read =
-        List.copyOf(attempts.values()).reversed().stream()
-            .map(attempt -> submission(id, attempt.getFirst().name(), attempt, packages))
-            .toList();
+    if (byAttempt.isEmpty()) {
+      Handed text = handed.getLast();
+      String why =
+          "no file was handed in, only a text: " + SubmissionNames.quoted(text.entry.name());
+      return refused(id, text.name().name(), text.entry.source(), why);
+    }
+    List<List<Handed>> attempts = List.copyOf(byAttempt.reversed().values());
+    List<Submission> read = attempts.stream().map(it -> submission(id, it, packages)).toList();
     Submission counts =
         read.stream().filter(each -> !each.isRefused()).findFirst().orElse(read.getFirst());
     if (read.stream().map(Submission::hash).distinct().count() < 2) {
       return counts;
     }
-    List<Handed> counting = List.copyOf(attempts.values()).reversed().get(read.indexOf(counts));
-    String which =
-        counting.stream()
-            .map(each -> SubmissionNames.quoted(each.entry().name()))
-            .limit(FEW)
-            .collect(Collectors.joining(", "));
+    int index = read.indexOf(counts);
+    String which = SubmissionNames.quoted(attempts.get(index).stream().map(it -> it.entry.name()));
     return counts.with(
-        counts.equals(read.getFirst())
+        index == 0
             ? "there are %d attempts, and the last one counts: %s".formatted(read.size(), which)
             : "%s counts, as the last of %d attempts cannot be used: %s"
                 .formatted(which, read.size(), read.getFirst().refusals().getFirst()));
   }
 
   /** Reads what belongs to one attempt. */
-  private static Submission submission(
-      String id, ExportName name, List<Handed> handed, Set<String> packages) {
+  private static Submission submission(String id, List<Handed> handed, Set<String> packages) {
+    ExportName name = handed.getFirst().name();
     Path source = handed.getFirst().entry().source();
     SubmissionContent content = new SubmissionContent(packages);
     try {
       for (Handed each : handed) {
         boolean isAlone = handed.size() == 1 && !each.entry().name().endsWith(".java");
-        if (isAlone && !each.entry().isFolder() && !Archive.isNamed(each.entry().name())) {
+        if (isAlone && !each.entry().isFolder() && !ArchiveReader.isNamed(each.entry().name())) {
           throw new SubmissionRejectedException(
               "is neither a folder nor a .zip, .tar, .tar.gz or .tgz");
         }
         each.entry().reader().readInto(content, isAlone ? "" : each.path());
       }
-      FileSelection selection = new FileSelection(content).choose();
-      Submission read =
-          new Submission(
-              id, name.name(), source, selection.taken(), selection.refusals(), selection.notes());
+      Submission read = new FileSelection(content).asSubmission(id, name.name(), source);
       return name.isLate() ? read.with("the learning system marks it as late") : read;
     } catch (SubmissionRejectedException e) {
-      return refused(id, name, source, "the submission " + e.getMessage());
+      return refused(id, name.name(), source, "the submission " + e.getMessage());
     } catch (IOException | RuntimeException e) {
       String why = SubmissionNames.quoted(String.valueOf(e));
-      return refused(id, name, source, "the submission cannot be read: " + why);
+      return refused(id, name.name(), source, "the submission cannot be read: " + why);
     }
   }
 
-  private static Submission refused(String id, ExportName name, Path source, String why) {
-    return new Submission(id, name.name(), source, new TreeMap<>(), List.of(why), List.of());
+  private static Submission refused(String id, String name, Path source, String why) {
+    return new Submission(id, name, source, new TreeMap<>(), List.of(why), List.of());
   }
 }

@@ -29,7 +29,6 @@ final class FileSelection {
 
   private static final int MOST_FILES = 200;
   private static final long MOST_BYTES = 4L << 20;
-  private static final int FEW = 3;
 
   private static final Pattern NAME_AND_DOT = Pattern.compile("\\b([A-Za-z_]\\w*+)\\.(?=(\\w*))");
   private static final int DEEPEST = 8;
@@ -44,11 +43,9 @@ final class FileSelection {
     this.content = content.unpacked();
   }
 
-  /** Selects the files. Fails if there is none, or the choice is ambiguous. */
-  FileSelection choose() throws SubmissionRejectedException {
-    SourceRoots roots = new SourceRoots(content);
-    SortedMap<String, Source> files = roots.files();
-    notes.addAll(roots.notes());
+  /** The submission with the selected files. Fails if there is none, or the choice is ambiguous. */
+  Submission asSubmission(String id, String name, Path origin) throws SubmissionRejectedException {
+    SortedMap<String, Source> files = new SourceRoots(content, notes).files();
     notes.addAll(content.problems());
     leaveOutCopies(files);
     Set<String> folders = neededFolders(files);
@@ -62,7 +59,7 @@ final class FileSelection {
     });
     note(unused, "not used, as no package of the labs mentions them");
     checkLimits();
-    return this;
+    return new Submission(id, name, origin, taken, refusals, notes);
   }
 
   private void leaveOutCopies(SortedMap<String, Source> files) {
@@ -95,11 +92,7 @@ final class FileSelection {
 
   private void note(List<String> paths, String what) {
     if (!paths.isEmpty()) {
-      notes.add(
-          what
-              + ": "
-              + String.join(", ", paths.subList(0, Math.min(FEW, paths.size())))
-              + (paths.size() > FEW ? " and %d more".formatted(paths.size() - FEW) : ""));
+      notes.add(what + ": " + SourceNames.few(paths));
     }
   }
 
@@ -191,19 +184,5 @@ final class FileSelection {
     if (taken.isEmpty() && refusals.isEmpty()) {
       throw new SubmissionRejectedException("has no file that is not the kit's");
     }
-  }
-
-  SortedMap<String, byte[]> taken() {
-    return taken;
-  }
-
-  /** A sentence for each file that is not allowed. */
-  List<String> refusals() {
-    return refusals;
-  }
-
-  /** A sentence for each thing that a student or teacher should know, but that is not wrong. */
-  List<String> notes() {
-    return notes;
   }
 }

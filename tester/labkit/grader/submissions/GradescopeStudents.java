@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import labkit.SourceText;
 import labkit.grader.marks.StudentsFile.Student;
 
 /**
@@ -25,11 +26,11 @@ final class GradescopeStudents {
 
   private GradescopeStudents() {}
 
-  static Map<String, List<Student>> in(String text) {
+  static Map<String, List<Student>> in(byte[] file) {
     Map<String, List<Student>> all = new LinkedHashMap<>();
     List<Student> students = new ArrayList<>();
     boolean areSubmitters = false;
-    for (String line : text.lines().toList()) {
+    for (String line : SourceText.of(file).text().lines().toList()) {
       Matcher found = FOLDER.matcher(line);
       if (found.matches()) {
         students = new ArrayList<>();

@@ -1,21 +1,20 @@
 package labkit.grader.submissions;
 
-import java.nio.charset.StandardCharsets;
-import java.util.ArrayList;
-import java.util.Arrays;
+import java.nio.ByteBuffer;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import labkit.SourceText;
 import labkit.grader.submissions.SubmissionContent.Source;
+import org.apache.commons.lang3.StringUtils;
 
 /**
  * Finds the folders of a submission that have packages of the labs, its source roots. If there are
@@ -24,62 +23,44 @@ import labkit.grader.submissions.SubmissionContent.Source;
 final class SourceRoots {
 
   private static final String MAVEN = "src/main/java/";
-  private static final int FEW = 5;
+  private static final Pattern NUMBER = Pattern.compile("\\d+");
   private static final Pattern PACKAGE = Pattern.compile("(?m)^\\s*package\\s+([\\w.]+)\\s*;");
 
   /** What browsers and learning systems add to the name of a file that was there already. */
   private static final Pattern COPY = Pattern.compile("(?:-\\d+| ?\\(\\d+\\))\\.java$");
 
   private final SubmissionContent content;
-  private final List<String> notes = new ArrayList<>();
+  private final List<String> notes;
 
-  SourceRoots(SubmissionContent content) {
+  /** Adds a sentence to the notes for each choice that it makes. */
+  SourceRoots(SubmissionContent content, List<String> notes) {
     this.content = content;
+    this.notes = notes;
   }
 
-  /** A source root, with its files by their paths below it. */
-  private record Root(
-      String path, String archive, SortedMap<String, Source> files, Set<String> packages) {
+  /** A source root, with its files by their paths below it, and the labs' packages among them. */
+  private record Root(String path, SortedMap<String, Source> files, List<String> labs) {
 
     long time() {
       return files.values().stream().mapToLong(Source::time).max().orElse(0);
     }
 
-    Set<String> labs() {
-      return packages.stream()
-          .filter(lab -> files.keySet().stream().anyMatch(path -> path.startsWith(lab + "/")))
-          .collect(Collectors.toSet());
-    }
-
-    /** The texts of a package and of those below it, by their paths. */
-    Map<String, String> textsOf(String lab) {
-      return files.entrySet().stream()
-          .filter(file -> file.getKey().startsWith(lab + "/"))
+    /** The contents of a package and of those below it, in a form that can be compared. */
+    Map<String, ByteBuffer> version(String lab) {
+      return FileNames.within(lab, files).entrySet().stream()
           .collect(
-              Collectors.toMap(
-                  Map.Entry::getKey,
-                  file -> new String(file.getValue().bytes(), StandardCharsets.ISO_8859_1)));
+              Collectors.toMap(Map.Entry::getKey, it -> ByteBuffer.wrap(it.getValue().bytes())));
     }
-  }
 
-  /** The path of the folder above a lab's package, with a slash at its end; or nothing. */
-  Optional<String> rootOf(String path) {
-    List<String> parts = List.of(path.split("/"));
-    int folder = parts.size() - 2;
-    return folder >= 0 && content.packages().contains(parts.get(folder))
-        ? Optional.of(
-            parts.subList(0, folder).stream().map(part -> part + "/").collect(Collectors.joining()))
-        : Optional.empty();
+    /** Whether another root is in this one, and has no package that this one lacks. */
+    boolean covers(Root other) {
+      return other.path.startsWith(path) && labs.containsAll(other.labs);
+    }
   }
 
   /** The files that count, by their paths below the source root. */
   SortedMap<String, Source> files() throws SubmissionRejectedException {
-    List<Root> roots =
-        content.sources().keySet().stream()
-            .flatMap(path -> rootOf(path).stream())
-            .distinct()
-            .map(this::root)
-            .toList();
+    List<Root> roots = content.roots().stream().map(this::root).toList();
     if (roots.isEmpty()) {
       return withoutFolders();
     }
@@ -88,47 +69,29 @@ final class SourceRoots {
     if (mavens.size() == 1) {
       return mavens.getFirst().files();
     }
-    Optional<Root> outermost = outermost(roots);
-    return outermost.isPresent()
-        ? outermost.get().files()
-        : merged(mavens.isEmpty() ? roots : mavens);
-  }
-
-  /** The root in which all others are, unless they have packages that it does not have itself. */
-  private Optional<Root> outermost(List<Root> roots) {
-    Optional<Root> found =
-        roots.stream()
-            .filter(root ->
-                roots.stream()
-                    .allMatch(each ->
-                        each.path().startsWith(root.path())
-                            && root.labs().containsAll(each.labs())))
-            .findFirst();
-    if (found.isPresent() && roots.size() > 1) {
-      notes.add(
-          roots.stream()
-              .filter(root -> !root.equals(found.get()))
-              .map(root -> SubmissionNames.quoted(root.path()))
-              .limit(FEW)
-              .collect(Collectors.joining(", ", "not used, as there are packages above: ", "")));
+    for (Root root : roots) {
+      if (roots.stream().allMatch(root::covers)) {
+        if (roots.size() > 1) {
+          Stream<String> others =
+              roots.stream().map(Root::path).filter(it -> !it.equals(root.path));
+          notes.add("not used, as there are packages above: " + SubmissionNames.quoted(others));
+        }
+        return root.files();
+      }
     }
-    return found;
-  }
-
-  List<String> notes() {
-    return notes;
+    return merged(mavens.isEmpty() ? roots : mavens);
   }
 
   private Root root(String path) {
     SortedMap<String, Source> files = new TreeMap<>();
-    content
-        .sources()
-        .forEach((each, source) -> {
-          if (each.startsWith(path)) {
-            files.put(each.substring(path.length()), source);
-          }
-        });
-    return new Root(path, content.archiveOf(path), files, content.packages());
+    for (Map.Entry<String, Source> source : content.sources().entrySet()) {
+      if (source.getKey().startsWith(path)) {
+        files.put(source.getKey().substring(path.length()), source.getValue());
+      }
+    }
+    Stream<String> labs = content.packages().stream();
+    return new Root(
+        path, files, labs.filter(it -> !FileNames.within(it, files).isEmpty()).toList());
   }
 
   // ---- Several source roots
@@ -143,7 +106,7 @@ final class SourceRoots {
             .toList();
     SortedMap<String, Source> merged = new TreeMap<>();
     for (Root root : inOrder) {
-      root.labs().forEach(lab -> merged.keySet().removeIf(path -> path.startsWith(lab + "/")));
+      root.labs().forEach(lab -> FileNames.within(lab, merged).clear());
       merged.putAll(root.files());
     }
     for (String lab : content.packages().stream().sorted().toList()) {
@@ -154,20 +117,15 @@ final class SourceRoots {
 
   /** Requires that it is known which version of a package is the last. */
   private void checkVersions(String lab, List<Root> inOrder) throws SubmissionRejectedException {
-    List<Root> having = inOrder.stream().filter(root -> !root.textsOf(lab).isEmpty()).toList();
-    if (having.stream().map(root -> root.textsOf(lab)).distinct().count() < 2) {
+    List<Root> having = inOrder.stream().filter(root -> root.labs().contains(lab)).toList();
+    if (having.stream().map(root -> root.version(lab)).distinct().count() < 2) {
       return;
     }
-    if (having.stream().map(Root::archive).distinct().count() < having.size()) {
+    if (having.stream().map(root -> content.archiveOf(root.path)).distinct().count()
+        < having.size()) {
       throw new SubmissionRejectedException(
           "has packages of the labs in several folders (%s); hand in one of them"
-              .formatted(
-                  having.stream()
-                      .map(Root::path)
-                      .sorted()
-                      .limit(FEW)
-                      .map(SubmissionNames::quoted)
-                      .collect(Collectors.joining(", "))));
+              .formatted(SubmissionNames.quoted(having.stream().map(Root::path).sorted())));
     }
     notes.add(
         "there are %d versions of the package %s; that in %s counts, the last one"
@@ -176,13 +134,11 @@ final class SourceRoots {
 
   /** A text by which {@code lab4-10} comes after {@code lab4-9}, and {@code lab4} before both. */
   private static String inNumericOrder(String path) {
-    return Pattern.compile("\\d+")
-        .matcher(
-            Arrays.stream(path.split("/"))
-                .map(Archive::withoutSuffix)
-                .collect(Collectors.joining("/")))
-        .replaceAll(
-            number -> "0".repeat(Math.max(0, 20 - number.group().length())) + number.group());
+    String bare =
+        Stream.of(path.split("/"))
+            .map(ArchiveReader::withoutSuffix)
+            .collect(Collectors.joining("/"));
+    return NUMBER.matcher(bare).replaceAll(number -> StringUtils.leftPad(number.group(), 20, '0'));
   }
 
   // ---- Files without folders
@@ -224,12 +180,7 @@ final class SourceRoots {
 
   /** A list for people: {@code a, b or c}. */
   private static String listed(List<String> words, String last) {
-    return words.size() == 1
-        ? words.getFirst()
-        : String.join(", ", words.subList(0, words.size() - 1))
-            + " "
-            + last
-            + " "
-            + words.getLast();
+    String others = String.join(", ", words.subList(0, words.size() - 1));
+    return (others.isEmpty() ? "" : others + " " + last + " ") + words.getLast();
   }
 }

@@ -67,7 +67,9 @@ public record Submission(
    */
   public static List<Submission> allIn(
       Path source, Predicate<String> isStored, Collection<Lab> labs) throws IOException {
-    return ClassReader.read(source, isStored, Lab.packagesOf(labs));
+    try (ClassEntries entries = ClassEntries.in(source)) {
+      return new ClassReader(entries, isStored).read(Lab.packagesOf(labs));
+    }
   }
 
   /** The same for submissions to all labs that this kit has. */
@@ -87,9 +89,11 @@ public record Submission(
     }
   }
 
-  /** The ids of the submissions of a class, sorted. */
+  /** The ids of the submissions of a class, sorted, without reading what was handed in. */
   public static List<String> ids(Path source, Predicate<String> isStored) throws IOException {
-    return ClassReader.ids(source, isStored);
+    try (ClassEntries entries = ClassEntries.in(source)) {
+      return new ClassReader(entries, isStored).ids().values().stream().sorted().toList();
+    }
   }
 
   /** Reads a folder or an archive as one submission to all labs that this kit has. */

@@ -2,14 +2,12 @@ package labkit.grader.submissions;
 
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.file.FileVisitResult;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
-import java.nio.file.SimpleFileVisitor;
 import java.nio.file.attribute.BasicFileAttributes;
 import java.util.ArrayList;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -18,6 +16,10 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
+import org.apache.commons.io.function.IOSupplier;
 
 /**
  * The sources in a folder or an archive, with their bytes. Other files are ignored. Archives inside
@@ -38,6 +40,9 @@ final class SubmissionContent {
   /** A source with an ending that some programs add, and Windows does not show. */
   private static final Pattern WITH_SUFFIX =
       Pattern.compile("(?is)(?:.*/)?[^./][^/]*\\.java\\.txt");
+
+  private static final Pattern IN_PACKAGE =
+      Pattern.compile("(?s)(?<root>|.*/)(?<package>[^/]+)/[^/]+");
 
   private final Set<String> packages;
   private final SortedMap<String, Source> sources = new TreeMap<>();
@@ -75,82 +80,68 @@ final class SubmissionContent {
     FILE,
     FOLDER,
     LINK,
-    OTHER
-  }
+    OTHER;
 
-  interface Opener {
-    InputStream open() throws IOException;
+    static Kind of(Path file) throws IOException {
+      BasicFileAttributes it =
+          Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
+      if (it.isDirectory()) {
+        return FOLDER;
+      }
+      return it.isRegularFile() ? FILE : it.isSymbolicLink() ? LINK : OTHER;
+    }
   }
 
   // ---- Adding
 
   /** Adds a folder without following links. */
   void addFolder(Path folder, String prefix) throws IOException {
-    Files.walkFileTree(
-        folder,
-        new SimpleFileVisitor<>() {
-          @Override
-          public FileVisitResult preVisitDirectory(Path visited, BasicFileAttributes attributes) {
-            return !visited.equals(folder) && isHidden(visited)
-                ? FileVisitResult.SKIP_SUBTREE
-                : FileVisitResult.CONTINUE;
-          }
-
-          @Override
-          public FileVisitResult visitFile(Path visited, BasicFileAttributes attributes)
-              throws IOException {
-            if (!isHidden(visited)) {
-              String path = prefix + FileNames.below(folder, visited);
-              add(path, kind(attributes), 0, () -> Files.newInputStream(visited));
-            }
-            return FileVisitResult.CONTINUE;
-          }
-        });
-  }
-
-  private static boolean isHidden(Path file) {
-    return SubmissionNames.isHidden(List.of(file.getFileName().toString()));
-  }
-
-  static Kind kind(BasicFileAttributes attributes) {
-    return attributes.isRegularFile()
-        ? Kind.FILE
-        : attributes.isSymbolicLink() ? Kind.LINK : Kind.OTHER;
+    try (Stream<Path> files = Files.list(folder)) {
+      for (Path file : files.toList()) {
+        String name = FileNames.of(file);
+        if (SubmissionNames.isHidden(name)) {
+          continue;
+        }
+        Kind kind = Kind.of(file);
+        if (kind == Kind.FOLDER) {
+          addFolder(file, prefix + name + "/");
+        } else {
+          add(prefix + name, kind, 0, () -> Files.newInputStream(file));
+        }
+      }
+    }
   }
 
   /** Adds an entry. Opens it only if it is a source or an archive. */
-  void add(String path, Kind kind, long time, Opener opener) throws IOException {
+  void add(String path, Kind kind, long time, IOSupplier<InputStream> opener) throws IOException {
     if (++entries > MOST_ENTRIES) {
       throw tooManyEntries(MOST_ENTRIES);
     }
     boolean isSource = path.endsWith(".java");
-    if (kind == Kind.FILE && Archive.isOfUnknownKind(path)) {
+    if (kind == Kind.FILE && ArchiveReader.isOfUnknownKind(path)) {
       unreadable.put(path, "is no zip or tar, and was not read");
     }
     if (kind == Kind.FILE && WITH_SUFFIX.matcher(path).matches()) {
       withSuffix.add(path);
     }
-    if (kind == Kind.FOLDER || !(isSource || Archive.isNamed(path) || isLab(path))) {
+    if (kind == Kind.FOLDER || !(isSource || ArchiveReader.isNamed(path) || isLab(path))) {
       return;
     }
-    List<String> parts = SubmissionNames.parts(path);
-    if (SubmissionNames.isHidden(parts)) {
+    String place = SubmissionNames.normalized(path);
+    if (SubmissionNames.isHidden(place)) {
       return;
     }
-    if (kind == Kind.LINK) {
-      throw new SubmissionRejectedException(
-          "has a link, " + SubmissionNames.quoted(path) + "; hand in the file itself");
-    }
-    if (kind == Kind.OTHER) {
-      throw new SubmissionRejectedException(
-          "has an entry that is no file: "
-              + SubmissionNames.quoted(path)
-              + "; hand in files alone");
+    if (kind != Kind.FILE) {
+      String why =
+          kind == Kind.LINK
+              ? "has a link, %s; hand in the file itself"
+              : "has an entry that is no file: %s; hand in files alone";
+      throw new SubmissionRejectedException(why.formatted(SubmissionNames.quoted(path)));
     }
     if (isSource) {
-      addSource(String.join("/", parts), time, opener);
-    } else if (Archive.isNamed(path)) {
-      addArchive(String.join("/", parts), opener);
+      addSource(place, time, opener);
+    } else if (ArchiveReader.isNamed(path)) {
+      addArchive(place, opener);
     }
   }
 
@@ -159,7 +150,8 @@ final class SubmissionContent {
     return packages.contains(path.substring(path.lastIndexOf('/') + 1));
   }
 
-  private void addSource(String path, long time, Opener opener) throws IOException {
+  private void addSource(String path, long time, IOSupplier<InputStream> opener)
+      throws IOException {
     if (sources.size() >= MOST_SOURCES) {
       throw tooManyEntries(MOST_SOURCES);
     }
@@ -174,7 +166,7 @@ final class SubmissionContent {
     sources.put(path, new Source(read, time));
   }
 
-  private void addArchive(String path, Opener opener) throws IOException {
+  private void addArchive(String path, IOSupplier<InputStream> opener) throws IOException {
     byte[] read = read(opener, (int) (MOST_BYTES - archiveBytes) + 1);
     if (archiveBytes + read.length > MOST_BYTES) {
       unreadable.put(path, "is too large");
@@ -184,8 +176,8 @@ final class SubmissionContent {
     }
   }
 
-  private static byte[] read(Opener opener, int most) throws IOException {
-    try (InputStream in = opener.open()) {
+  private static byte[] read(IOSupplier<InputStream> opener, int most) throws IOException {
+    try (InputStream in = opener.get()) {
       return in.readNBytes(most);
     }
   }
@@ -204,27 +196,22 @@ final class SubmissionContent {
 
   /** Opens the archives inside, also those in them, until there is a package of the labs. */
   SubmissionContent unpacked() {
-    for (int depth = 0; depth < DEEPEST && !hasPackages(); depth++) {
-      Map<String, byte[]> found = new HashMap<>(archives);
+    for (int depth = 0; depth < DEEPEST && roots().isEmpty(); depth++) {
+      Map<String, byte[]> found = new TreeMap<>(archives);
       archives.clear();
-      new TreeMap<>(found).forEach(this::open);
+      found.forEach(this::open);
     }
     return this;
-  }
-
-  private boolean hasPackages() {
-    return sources.keySet().stream()
-        .anyMatch(path -> new SourceRoots(this).rootOf(path).isPresent());
   }
 
   /** Opens one archive. If it cannot be read, the others may still be right. */
   private void open(String path, byte[] packed) {
     String prefix = path + "/";
     try {
-      Archive.in(path, packed).readInto(this, prefix);
+      ArchiveReader.read(path, () -> new SeekableInMemoryByteChannel(packed), this, prefix);
       opened.add(prefix);
     } catch (SubmissionRejectedException e) {
-      sources.keySet().removeIf(source -> source.startsWith(prefix));
+      FileNames.within(path, sources).clear();
       unreadable.put(path, String.valueOf(e.getMessage()));
     }
   }
@@ -238,14 +225,20 @@ final class SubmissionContent {
 
   /** The packages of the labs that are in it. */
   Set<String> packagesInIt() {
-    Set<String> found = new TreeSet<>();
-    for (String path : sources.keySet()) {
-      List<String> folders = List.of(path.split("/"));
-      folders.subList(0, folders.size() - 1).stream()
-          .filter(packages::contains)
-          .forEach(found::add);
-    }
-    return found;
+    return packages.stream()
+        .filter(
+            name -> sources.keySet().stream().anyMatch(it -> ("/" + it).contains("/" + name + "/")))
+        .collect(Collectors.toSet());
+  }
+
+  /** The folders directly above the labs' packages: empty, or with a slash at their end. */
+  List<String> roots() {
+    return sources.keySet().stream()
+        .map(IN_PACKAGE::matcher)
+        .filter(path -> path.matches() && packages.contains(path.group("package")))
+        .map(path -> path.group("root"))
+        .distinct()
+        .toList();
   }
 
   SortedMap<String, Source> sources() {

@@ -4,6 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.Sha256;
 
@@ -21,6 +22,7 @@ final class SubmissionNames {
   private static final Pattern DRIVE = Pattern.compile("[A-Za-z]:.*", Pattern.DOTALL);
   private static final int PATH_CHARACTERS = 1_000;
   private static final int SHOWN_CHARACTERS = 80;
+  private static final int SHOWN_NAMES = 5;
   private static final int ID_CHARACTERS = 40;
   private static final int HASH_CHARACTERS = 8;
 
@@ -84,8 +86,8 @@ final class SubmissionNames {
     return new Sha256().add(name).hex().substring(0, HASH_CHARACTERS);
   }
 
-  /** The parts of a path in an archive, which must be valid and not lead out of it. */
-  static List<String> parts(String path) throws SubmissionRejectedException {
+  /** A path in an archive without needless parts. It must be valid and not lead out of it. */
+  static String normalized(String path) throws SubmissionRejectedException {
     if (path.isBlank() || path.codePoints().anyMatch(Character::isISOControl)) {
       throw new SubmissionRejectedException(
           "has an entry whose name is no file name: " + quoted(path));
@@ -106,12 +108,18 @@ final class SubmissionNames {
     if (parts.contains("..")) {
       throw new SubmissionRejectedException("has an entry that leads out of it: " + quoted(path));
     }
-    return parts;
+    return String.join("/", parts);
   }
 
   /** Whether a file belongs to an editor, the system or version control. */
-  static boolean isHidden(List<String> parts) {
-    return parts.stream().anyMatch(part -> part.startsWith(".") || part.equals("__MACOSX"));
+  static boolean isHidden(String path) {
+    return Stream.of(path.split("/"))
+        .anyMatch(part -> part.startsWith(".") || part.equals("__MACOSX"));
+  }
+
+  /** Quotes the first few names for a message. */
+  static String quoted(Stream<String> names) {
+    return names.limit(SHOWN_NAMES).map(SubmissionNames::quoted).collect(Collectors.joining(", "));
   }
 
   /** Quotes a name for a message: in one line, without control characters, and not too long. */

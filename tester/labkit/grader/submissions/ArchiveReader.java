@@ -1,14 +1,11 @@
 package labkit.grader.submissions;
 
 import java.io.BufferedInputStream;
-import java.io.FilterInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.SeekableByteChannel;
 import java.nio.charset.Charset;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.Collections;
 import java.util.HexFormat;
 import java.util.Locale;
@@ -21,10 +18,12 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.apache.commons.compress.compressors.bzip2.BZip2CompressorInputStream;
 import org.apache.commons.compress.compressors.gzip.GzipCompressorInputStream;
-import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
+import org.apache.commons.io.function.IOSupplier;
+import org.apache.commons.io.input.BoundedInputStream;
+import org.apache.commons.io.input.CloseShieldInputStream;
 
-/** A zip or tar file, also one in another archive. It is never unpacked to the disk. */
-final class Archive {
+/** Reads a zip or tar file, also one in another archive. It is never unpacked to the disk. */
+final class ArchiveReader {
 
   private static final long MOST_BYTES = 64L << 20;
   private static final Pattern NAME =
@@ -41,26 +40,10 @@ final class Archive {
   private static final int PLAIN_FILE = 0100000;
   private static final int FOLDER = 0040000;
 
-  private final boolean isZip;
-  private final Bytes bytes;
+  private ArchiveReader() {}
 
-  /** Opens the archive. */
-  private interface Bytes {
-    SeekableByteChannel open() throws IOException;
-  }
-
-  private Archive(String name, Bytes bytes) {
-    isZip = name.toLowerCase(Locale.ROOT).endsWith(".zip");
-    this.bytes = bytes;
-  }
-
-  static Archive in(Path file) {
-    return new Archive(FileNames.of(file), () -> Files.newByteChannel(file));
-  }
-
-  /** An archive that was read from another one. */
-  static Archive in(String name, byte[] packed) {
-    return new Archive(name, () -> new SeekableInMemoryByteChannel(packed));
+  static boolean isZip(String name) {
+    return name.toLowerCase(Locale.ROOT).endsWith(".zip");
   }
 
   /** Whether a file has the name of an archive that can be read. */
@@ -80,13 +63,15 @@ final class Archive {
   }
 
   /** Adds the contents of the archive, with a prefix to their paths. */
-  void readInto(SubmissionContent content, String prefix) throws SubmissionRejectedException {
-    try (SeekableByteChannel channel = bytes.open()) {
+  static void read(
+      String name, IOSupplier<SeekableByteChannel> bytes, SubmissionContent content, String prefix)
+      throws SubmissionRejectedException {
+    try (SeekableByteChannel channel = bytes.get()) {
       if (channel.size() > MOST_BYTES) {
         throw new SubmissionRejectedException(
             "is larger than %d MB; hand in the sources alone".formatted(MOST_BYTES >> 20));
       }
-      if (isZip) {
+      if (isZip(name)) {
         try (ZipFile zip = ZipFile.builder().setSeekableByteChannel(channel).get()) {
           for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
             add(content, prefix + name(entry), zip, entry);
@@ -99,10 +84,9 @@ final class Archive {
       throw e;
     } catch (IOException | RuntimeException e) {
       // The library throws both for invalid archives.
+      String why = SubmissionNames.quoted(String.valueOf(e.getMessage()));
       throw new SubmissionRejectedException(
-          "cannot be read as a %s archive: %s"
-              .formatted(
-                  isZip ? "zip" : "tar", SubmissionNames.quoted(String.valueOf(e.getMessage()))));
+          "cannot be read as a %s archive: %s".formatted(isZip(name) ? "zip" : "tar", why));
     }
   }
 
@@ -144,7 +128,7 @@ final class Archive {
   private static void readTar(SeekableByteChannel channel, SubmissionContent content, String prefix)
       throws IOException {
     try (InputStream packed = new BufferedInputStream(Channels.newInputStream(channel));
-        InputStream unpacked = new LimitedStream(unpacked(packed));
+        InputStream unpacked = limited(unpacked(packed));
         TarArchiveInputStream tar = new TarArchiveInputStream(unpacked)) {
       TarArchiveEntry entry = tar.getNextEntry();
       if (entry == null) {
@@ -152,7 +136,9 @@ final class Archive {
       }
       for (; entry != null; entry = tar.getNextEntry()) {
         long time = entry.getLastModifiedTime().toMillis();
-        content.add(prefix + entry.getName(), kind(entry), time, () -> new EntryStream(tar));
+        // The stream stays open, since it has the next entries.
+        content.add(
+            prefix + entry.getName(), kind(entry), time, () -> CloseShieldInputStream.wrap(tar));
       }
     }
   }
@@ -172,17 +158,6 @@ final class Archive {
     };
   }
 
-  /** One entry of a tar. The stream behind it stays open, since it has the next entries. */
-  private static final class EntryStream extends FilterInputStream {
-
-    EntryStream(TarArchiveInputStream tar) {
-      super(tar);
-    }
-
-    @Override
-    public void close() {}
-  }
-
   private static Kind kind(TarArchiveEntry entry) {
     if (entry.isSymbolicLink() || entry.isLink()) {
       return Kind.LINK;
@@ -196,40 +171,13 @@ final class Archive {
   }
 
   /** Refuses a submission that unpacks to too many bytes, even in entries that are skipped. */
-  private static final class LimitedStream extends FilterInputStream {
-
-    private long left = SubmissionContent.MOST_BYTES;
-
-    LimitedStream(InputStream in) {
-      super(in);
-    }
-
-    @Override
-    public int read() throws IOException {
-      int read = super.read();
-      count(read < 0 ? 0 : 1);
-      return read;
-    }
-
-    @Override
-    public int read(byte[] bytes, int from, int length) throws IOException {
-      int read = super.read(bytes, from, length);
-      count(Math.max(0, read));
-      return read;
-    }
-
-    @Override
-    public long skip(long wanted) throws IOException {
-      long skipped = super.skip(wanted);
-      count(skipped);
-      return skipped;
-    }
-
-    private void count(long bytes) throws SubmissionRejectedException {
-      left -= bytes;
-      if (left < 0) {
-        throw SubmissionContent.tooMuch();
-      }
-    }
+  private static InputStream limited(InputStream bytes) throws IOException {
+    return BoundedInputStream.builder()
+        .setInputStream(bytes)
+        .setMaxCount(SubmissionContent.MOST_BYTES + 1)
+        .setOnMaxCount((_, _) -> {
+          throw SubmissionContent.tooMuch();
+        })
+        .get();
   }
 }
