@@ -16,6 +16,8 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
+import labkit.FileTree;
+import labkit.Lab;
 import labkit.solution.KitFiles;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
@@ -29,10 +31,6 @@ class HandoutTest {
 
   /** As in src/main/java. */
   private static final int SOURCE_ROOT_NAMES = 3;
-
-  private static final Path WORLD = Path.of("src", "main", "java");
-  private static final Path TESTER = Path.of("tester");
-  private static final Path SKELETONS = Path.of("src", "skeleton", "java");
 
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)]+)\\)");
 
@@ -66,9 +64,10 @@ class HandoutTest {
     for (Path file : unchanged) {
       assertThat(handout.folder().resolve(file)).hasSameBinaryContentAs(file);
     }
-    List<Path> skeletons = filesBelow(SKELETONS).stream().filter(HandoutTest::isInALab).toList();
+    List<Path> skeletons =
+        FileTree.files(Lab.SKELETONS).stream().filter(HandoutTest::isInALab).toList();
     for (Path skeleton : skeletons) {
-      Path file = WORLD.resolve(SKELETONS.relativize(skeleton));
+      Path file = Lab.MAIN.resolve(Lab.SKELETONS.relativize(skeleton));
       assertThat(handout.folder().resolve(file)).hasSameBinaryContentAs(skeleton);
     }
     assertThat(handout.files().stream().filter(file -> file.startsWith("src")))
@@ -147,72 +146,31 @@ class HandoutTest {
 
   @Test
   void hasNothingElse() {
-    assertThat(
-            Repository.whole().files().stream()
-                .filter(file -> !file.startsWith("src") && !file.startsWith("scripts"))
-                .map(Path::toString)
-                .map(file -> file.replaceFirst("-[0-9.]+jar$", ".jar")))
-        .containsExactlyInAnyOrder(
-            "README.md",
-            "LICENSE",
-            "Makefile",
-            "pom.xml",
-            ".gitattributes",
-            ".gitignore",
-            ".github/workflows/ci.yml",
-            ".run/attach-to-make.run.xml",
-            ".run/simulated-test.run.xml",
-            ".vscode/launch.json",
-            ".vscode/settings.json",
-            ".vscode/tasks.json",
-            "build/allowed",
-            "build/jdk",
-            "build/jvm.args",
-            "build/kit-files",
-            "build/lab",
-            "build/lab-tests",
-            "build/labs",
-            "build/sim.args",
-            "build/usage",
-            "docs/command-line.md",
-            "docs/debugging.md",
-            "docs/faq.md",
-            "docs/getting-started.md",
-            "docs/lab1.md",
-            "docs/lab2.md",
-            "docs/lab3.md",
-            "docs/lab4.md",
-            "docs/lab5.md",
-            "docs/mistakes.md",
-            "docs/pictures/deadlock.png",
-            "docs/pictures/figure-8.png",
-            "docs/pictures/play.png",
-            "docs/pictures/snapshot-forgotten.png",
-            "docs/pictures/split-votes.png",
-            "docs/pictures/stale-read.png",
-            "docs/rpc.md",
-            "docs/scripts.md",
-            "docs/simulation.md",
-            "docs/submission-rules.md",
-            "lab",
-            "lab.cmd",
-            "lib/apiguardian-api.jar",
-            "lib/commons-lang3.jar",
-            "lib/commons-text.jar",
-            "lib/gson.jar",
-            "lib/hooks.jar",
-            "lib/jspecify.jar",
-            "lib/junit-jupiter-api.jar",
-            "lib/junit-jupiter-engine.jar",
-            "lib/junit-jupiter-params.jar",
-            "lib/junit-jupiter.jar",
-            "lib/junit-platform-commons.jar",
-            "lib/junit-platform-engine.jar",
-            "lib/junit-platform-launcher.jar",
-            "lib/kit-sources.jar",
-            "lib/kit.jar",
-            "lib/opentest4j.jar",
-            "lib/picocli.jar");
+    String expected =
+        """
+        README.md LICENSE Makefile pom.xml lab lab.cmd
+        .gitattributes .gitignore .github/workflows/ci.yml
+        .run/attach-to-make.run.xml .run/simulated-test.run.xml
+        .vscode/launch.json .vscode/settings.json .vscode/tasks.json
+        build/allowed build/jdk build/jvm.args build/kit-files build/lab build/lab-tests build/labs
+        build/sim.args build/usage
+        docs/command-line.md docs/debugging.md docs/faq.md docs/getting-started.md
+        docs/lab1.md docs/lab2.md docs/lab3.md docs/lab4.md docs/lab5.md
+        docs/mistakes.md docs/rpc.md docs/scripts.md docs/simulation.md docs/submission-rules.md
+        docs/pictures/deadlock.png docs/pictures/figure-8.png docs/pictures/play.png
+        docs/pictures/snapshot-forgotten.png docs/pictures/split-votes.png
+        docs/pictures/stale-read.png
+        lib/kit.jar lib/kit-sources.jar lib/hooks.jar
+        lib/apiguardian-api.jar lib/commons-lang3.jar lib/commons-text.jar lib/gson.jar
+        lib/jspecify.jar lib/opentest4j.jar lib/picocli.jar
+        lib/junit-jupiter.jar lib/junit-jupiter-api.jar lib/junit-jupiter-engine.jar
+        lib/junit-jupiter-params.jar lib/junit-platform-commons.jar lib/junit-platform-engine.jar
+        lib/junit-platform-launcher.jar
+        """;
+    assertThat(Repository.whole().files())
+        .filteredOn(file -> !file.startsWith("src") && !file.startsWith("scripts"))
+        .map(file -> file.toString().replaceFirst("-[0-9.]+jar$", ".jar"))
+        .containsExactlyInAnyOrder(expected.split("\\s+"));
   }
 
   @ParameterizedTest
@@ -234,7 +192,7 @@ class HandoutTest {
     ReferenceLines reference = referenceLines();
     assertThat(reference.size()).isGreaterThan(400);
     for (String file : List.of("raft/Raft.java", "rsm/Rsm.java", "kvraft/Clerk.java")) {
-      assertThat(reference.in(WORLD.resolve(file))).hasSizeGreaterThan(10);
+      assertThat(reference.in(Lab.MAIN.resolve(file))).hasSizeGreaterThan(10);
     }
   }
 
@@ -274,7 +232,7 @@ class HandoutTest {
             .replace("NEW", newer.folder().toAbsolutePath().toString());
     assertThat(newer.type(typed).status()).isZero();
     assertThat(newer.folder().resolve("src/main/java/raft/Raft.java"))
-        .hasSameBinaryContentAs(WORLD.resolve("raft/Raft.java"));
+        .hasSameBinaryContentAs(Lab.MAIN.resolve("raft/Raft.java"));
   }
 
   // ---- A teacher's choices
@@ -294,7 +252,7 @@ class HandoutTest {
 
     // A Raft of one's own comes before the one in lib/: here one that elects nobody.
     Files.copy(
-        SKELETONS.resolve("raft/Raft.java"),
+        Lab.SKELETONS.resolve("raft/Raft.java"),
         handout.folder().resolve("src/main/java/raft/Raft.java"));
     assertThat(handout.type("make SIM=1 SEED=1 RUN='-run TestInitialElection3A' raft1").out())
         .anyMatch(line -> line.endsWith("Fatal: expected one leader, got none"));
@@ -335,21 +293,15 @@ class HandoutTest {
   // ---- steps
 
   private static ReferenceLines referenceLines() throws IOException {
-    List<Path> kit = new ArrayList<>(filesBelow(TESTER));
+    List<Path> kit = new ArrayList<>(FileTree.files(Path.of("tester")));
     kit.addAll(contracts());
     kit.addAll(KitFiles.tests());
-    return ReferenceLines.without(kit);
-  }
-
-  private static List<Path> filesBelow(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      return files.filter(Files::isRegularFile).toList();
-    }
+    return new ReferenceLines(kit);
   }
 
   private static List<Path> contracts() throws IOException {
-    return filesBelow(WORLD).stream()
-        .filter(file -> KitFiles.isContract(WORLD.relativize(file)))
+    return FileTree.files(Lab.MAIN).stream()
+        .filter(file -> KitFiles.isContract(Lab.MAIN.relativize(file)))
         .toList();
   }
 

@@ -3,13 +3,11 @@ package handout;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.attribute.FileTime;
 import java.util.List;
-import java.util.Map;
-import labkit.runner.ChildProcess;
+import labkit.FileTree;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,9 +25,8 @@ class JdkChoiceTest {
 
   @BeforeEach
   void aProjectForRelease900() throws IOException {
-    Files.createDirectories(folder.resolve("build"));
     for (String script : List.of("build/env", "build/jdk")) {
-      Files.copy(Path.of(script), folder.resolve(script));
+      FileTree.copy(Path.of(script), folder.resolve(script));
     }
     Files.writeString(
         folder.resolve("pom.xml"), "<maven.compiler.release>900</maven.compiler.release>\n");
@@ -114,15 +111,13 @@ class JdkChoiceTest {
   void aJdkWithoutHotspotIsNotEnough() throws IOException {
     Path openj9 = jdk("home/.jdks/semeru", 900, OPENJ9);
     assertThat(look("").out())
-        .isEqualTo(
+        .containsExactly(
             "The JVM of %s is OpenJ9, and the kit needs HotSpot. No JDK 900 or newer was found:"
                     .formatted(openj9)
-                + " install one (say, from adoptium.net) or set JAVA_HOME to it\n");
+                + " install one (say, from adoptium.net) or set JAVA_HOME to it");
   }
 
   // ---- steps
-
-  private record Printed(String out, String err) {}
 
   /** The JDK that is written down for make. */
   private Path chosen(String javaHome) throws IOException {
@@ -135,23 +130,14 @@ class JdkChoiceTest {
         .orElseThrow();
   }
 
-  private Printed look(String javaHome) throws IOException {
-    ProcessBuilder builder =
-        ChildProcess.of(List.of("sh", "build/env", "mvn")).directory(folder.toFile());
-    String path = folder.resolve("bin") + ":" + System.getenv("PATH");
-    builder
-        .environment()
-        .putAll(Map.of("HOME", folder.resolve("home") + "", "JAVA_HOME", javaHome, "PATH", path));
-    Path err = folder.resolve("err");
-    Process process = builder.redirectError(err.toFile()).start();
-    String out = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    return new Printed(out, Files.readString(err));
+  private Repository.Printed look(String javaHome) {
+    String variables = "HOME='%1$s/home' PATH='%1$s/bin':\"$PATH\" JAVA_HOME='%2$s'";
+    return Repository.type(folder, variables.formatted(folder, javaHome) + " sh build/env mvn");
   }
 
   /** A folder that looks like a JDK. */
   private Path jdk(String name, int release, String more) throws IOException {
     Path jdk = folder.resolve(name);
-    Files.createDirectories(jdk.resolve("bin"));
     executable(jdk.resolve("bin/javac"), "");
     Files.writeString(
         jdk.resolve("release"), "JAVA_VERSION=\"%d.0.1\"%n%s%n".formatted(release, more));
@@ -163,12 +149,11 @@ class JdkChoiceTest {
   }
 
   private void program(String name, String script) throws IOException {
-    Files.createDirectories(folder.resolve("bin"));
     executable(folder.resolve("bin").resolve(name), "#!/bin/sh\n" + script);
   }
 
   private static void executable(Path file, String text) throws IOException {
-    Files.writeString(file, text);
+    Files.writeString(FileTree.withParents(file), text);
     assertThat(file.toFile().setExecutable(true)).isTrue();
   }
 }

@@ -9,12 +9,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
+import labkit.Lab;
 import mistakes.WrongSolution;
 
 /** The lines of code that make up the reference solution: none of them may get to students. */
 final class ReferenceLines {
-
-  private static final Path SOLUTION = Path.of("src", "main", "java");
 
   /** Shorter ones are everybody's: {@code lock.lock();}. */
   private static final int SHORTEST = 16;
@@ -48,24 +47,19 @@ final class ReferenceLines {
   private final Set<String> lines = new HashSet<>();
 
   /**
-   * @param everybodys lines of the kit: what also stands there gives nothing away
+   * Those of the reference, without the lines of these files of the kit: they give nothing away.
    */
-  private ReferenceLines(Set<String> everybodys) throws IOException {
-    for (Path file : WrongSolution.studentsFiles()) {
-      Files.readAllLines(SOLUTION.resolve(file)).stream()
-          .map(String::strip)
-          .filter(line -> isOwn(line) && !everybodys.contains(line))
-          .forEach(lines::add);
-    }
-  }
-
-  /** Those of the reference, without what stands in these files of the kit, too. */
-  static ReferenceLines without(List<Path> kit) throws IOException {
+  ReferenceLines(List<Path> kit) throws IOException {
     Set<String> everybodys = new HashSet<>();
     for (Path file : kit) {
       everybodys.addAll(stripped(file));
     }
-    return new ReferenceLines(everybodys);
+    for (Path file : WrongSolution.studentsFiles()) {
+      Files.readAllLines(Lab.MAIN.resolve(file)).stream()
+          .map(String::strip)
+          .filter(line -> isOwn(line) && !everybodys.contains(line))
+          .forEach(lines::add);
+    }
   }
 
   private static boolean isOwn(String line) {

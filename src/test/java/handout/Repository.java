@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.List;
 import java.util.stream.Stream;
+import labkit.Lab;
 import labkit.runner.ChildProcess;
 import mistakes.WrongSolution;
 
@@ -17,9 +18,6 @@ final class Repository {
 
   /** Where all of them are. */
   private static final Path PLACE = Path.of("target", "handouts");
-
-  private static final Path SOURCES = Path.of("src", "main", "java");
-  private static final Path SKELETONS = Path.of("src", "skeleton", "java");
 
   private final Path folder;
 
@@ -93,24 +91,24 @@ final class Repository {
   Repository withReference() throws IOException {
     for (Path file : WrongSolution.studentsFiles()) {
       if (hasSkeletonIn(file.getName(0))) {
-        Path copy = folder.resolve(SOURCES).resolve(file);
-        Files.copy(SOURCES.resolve(file), copy, StandardCopyOption.REPLACE_EXISTING);
+        Path copy = folder.resolve(Lab.MAIN).resolve(file);
+        Files.copy(Lab.MAIN.resolve(file), copy, StandardCopyOption.REPLACE_EXISTING);
       }
     }
     return this;
   }
 
   private boolean hasSkeletonIn(Path packageName) throws IOException {
-    try (Stream<Path> skeletons = Files.list(SKELETONS.resolve(packageName))) {
+    try (Stream<Path> skeletons = Files.list(Lab.SKELETONS.resolve(packageName))) {
       return skeletons
-          .map(SKELETONS::relativize)
-          .allMatch(file -> Files.exists(folder.resolve(SOURCES).resolve(file)));
+          .map(Lab.SKELETONS::relativize)
+          .allMatch(file -> Files.exists(folder.resolve(Lab.MAIN).resolve(file)));
     }
   }
 
   /** The reference solution with a mistake, in place of the skeletons. */
   Repository withMistake(String title) throws IOException {
-    WrongSolution.write(title, folder.resolve(SOURCES));
+    WrongSolution.write(title, folder.resolve(Lab.MAIN));
     return this;
   }
 
@@ -142,7 +140,8 @@ final class Repository {
     return type(folder, command);
   }
 
-  private static Printed type(Path folder, String command) {
+  /** Types a command in any folder. */
+  static Printed type(Path folder, String command) {
     ProcessBuilder builder =
         ChildProcess.of(List.of("sh", "-c", command)).directory(folder.toAbsolutePath().toFile());
     builder.environment().put("AOT", ""); // what is run once need not be recorded to start sooner

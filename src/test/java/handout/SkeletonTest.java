@@ -24,8 +24,10 @@ import java.util.stream.Stream;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
+import labkit.FileTree;
+import labkit.KitJar;
+import labkit.Lab;
 import labkit.cluster.LabTest;
-import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -44,8 +46,6 @@ class SkeletonTest {
               + "(, if desired| \\([2-5][A-D](, [2-5][A-D])*\\))?[.:].*");
 
   private static final String LINE_OF_A_SCRIPT = "|[a-z0-9-]+\\.play:\\d+: .*";
-
-  private static final Path SKELETONS = Path.of("src", "skeleton", "java");
 
   // Built from nothing, as a student does.
   private static final Repository HANDOUT = Repository.make("skeleton", "PARTS='1 2 3 4 5'");
@@ -153,9 +153,9 @@ class SkeletonTest {
   /** The skeletons that implement an interface. */
   static List<String> contracts() throws IOException {
     List<String> names = new ArrayList<>();
-    for (Path file : skeletons()) {
+    for (Path file : FileTree.files(Lab.SKELETONS)) {
       if (Files.readString(file).contains(" implements ")) {
-        String name = SKELETONS.relativize(file).toString();
+        String name = Lab.SKELETONS.relativize(file).toString();
         names.add(name.replace(".java", "").replace(File.separatorChar, '.'));
       }
     }
@@ -166,10 +166,9 @@ class SkeletonTest {
   private URLClassLoader studentsClasses() throws IOException {
     assertThat(compile()).isEmpty();
     List<URL> urls = new ArrayList<>(List.of(url(folder), url(Path.of("target", "kit.jar"))));
-    String classPath = System.getProperty("java.class.path");
-    for (String entry : StringUtils.split(classPath, File.pathSeparatorChar)) {
-      if (entry.endsWith(".jar")) {
-        urls.add(url(Path.of(entry)));
+    for (Path entry : KitJar.classPath()) {
+      if (entry.toString().endsWith(".jar")) {
+        urls.add(url(entry));
       }
     }
     return new URLClassLoader(urls.toArray(URL[]::new), ClassLoader.getPlatformClassLoader());
@@ -191,7 +190,12 @@ class SkeletonTest {
     try (StandardJavaFileManager files = compiler.getStandardFileManager(null, null, null)) {
       compiler
           .getTask(
-              messages, files, null, options, null, files.getJavaFileObjectsFromPaths(skeletons()))
+              messages,
+              files,
+              null,
+              options,
+              null,
+              files.getJavaFileObjectsFromPaths(FileTree.files(Lab.SKELETONS)))
           .call();
     }
     return messages.toString();
@@ -199,16 +203,10 @@ class SkeletonTest {
 
   @Test
   void marksWhatIsToBeDoneInOneWay() throws IOException {
-    for (Path file : skeletons()) {
+    for (Path file : FileTree.files(Lab.SKELETONS)) {
       assertThat(Files.readAllLines(file).stream().filter(line -> line.contains("// Your")))
           .isNotEmpty()
           .allMatch(line -> REGION.matcher(line).matches());
-    }
-  }
-
-  private static List<Path> skeletons() throws IOException {
-    try (Stream<Path> files = Files.walk(SKELETONS)) {
-      return files.filter(Files::isRegularFile).toList();
     }
   }
 }

@@ -2,11 +2,11 @@ package handout;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import labkit.FileTree;
 import labkit.runner.Flags;
 import labkit.runner.TypedCommand;
 import org.junit.jupiter.api.Tag;
@@ -71,15 +71,11 @@ class SurroundingsTest {
                 .status())
         .isZero();
     Path lab = clone.resolve("clone");
-    for (Path file : sources(lab)) {
-      Files.writeString(file.resolveSibling("._" + file.getFileName()), "\0\5Mac OS X");
+    for (Path file : FileTree.files(lab)) {
+      if (file.toString().endsWith(".java")) {
+        Files.writeString(file.resolveSibling("._" + file.getFileName()), "\0\5Mac OS X");
+      }
     }
     assertThat(TypedCommand.run("cd " + lab + " && make " + ELECTION).text()).contains("\nPASS\n");
-  }
-
-  private static List<Path> sources(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      return files.filter(file -> file.toString().endsWith(".java")).toList();
-    }
   }
 }

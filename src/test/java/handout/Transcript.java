@@ -7,6 +7,10 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.assertj.core.util.diff.Chunk;
+import org.assertj.core.util.diff.Delta;
+import org.assertj.core.util.diff.DiffUtils;
 
 /**
  * A command in a document, with what it prints: a block of "console" code that begins with {@code
@@ -107,12 +111,40 @@ record Transcript(
 
   /** Whether this is what the command prints, too. */
   boolean shows(List<String> printed) {
-    return difference(printed).isEmpty();
+    String pattern =
+        lines.stream()
+            .map(line -> isLeftOut(line) ? "(?s:.*\n)?" : Pattern.quote(plain(line) + "\n"))
+            .collect(Collectors.joining());
+    return printed.stream()
+        .map(line -> plain(line) + "\n")
+        .collect(Collectors.joining())
+        .matches(pattern);
   }
 
-  /** Where it is not what the command prints, for a reader. */
+  /** Where it is not what the command prints, for a reader: - in the document, + printed. */
   List<String> difference(List<String> printed) {
-    return Difference.between(lines, printed, Transcript::plain, LEFT_OUT);
+    List<String> difference = new ArrayList<>();
+    for (Delta<String> delta : DiffUtils.diff(plain(lines), plain(printed)).getDeltas()) {
+      List<String> shown = part(lines, delta.getOriginal());
+      if (shown.isEmpty() || !shown.stream().allMatch(Transcript::isLeftOut)) {
+        difference.add("line %d of the output:".formatted(delta.getRevised().getPosition() + 1));
+        shown.forEach(line -> difference.add("- " + line));
+        part(printed, delta.getRevised()).forEach(line -> difference.add("+ " + line));
+      }
+    }
+    return difference;
+  }
+
+  private static List<String> part(List<String> lines, Chunk<String> chunk) {
+    return lines.subList(chunk.getPosition(), chunk.getPosition() + chunk.size());
+  }
+
+  private static boolean isLeftOut(String line) {
+    return line.strip().equals(LEFT_OUT);
+  }
+
+  private static List<String> plain(List<String> lines) {
+    return lines.stream().map(Transcript::plain).toList();
   }
 
   private static String plain(String line) {

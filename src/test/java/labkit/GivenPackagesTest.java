@@ -3,7 +3,6 @@ package labkit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.io.OutputStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
@@ -21,10 +20,8 @@ class GivenPackagesTest {
   @BeforeEach
   void aHandoutWithTwoGivenPackages() throws IOException {
     for (String name : new String[] {"raft", "kvsrv"}) {
-      Path jar = folder.resolve(GivenPackages.jar(name));
-      Files.createDirectories(jar.getParent());
-      try (OutputStream file = Files.newOutputStream(jar);
-          ZipOutputStream zip = new ZipOutputStream(file)) {
+      Path jar = FileTree.withParents(folder.resolve(GivenPackages.jar(name)));
+      try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
         zip.putNextEntry(new ZipEntry(name + "/Given.class"));
       }
     }
@@ -55,8 +52,6 @@ class GivenPackagesTest {
   }
 
   private void write(String file) throws IOException {
-    Path place = folder.resolve(file);
-    Files.createDirectories(place.getParent());
-    Files.writeString(place, "");
+    Files.createFile(FileTree.withParents(folder.resolve(file)));
   }
 }

@@ -9,8 +9,8 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import labkit.FileTree;
 import labkit.Lab;
-import labkit.grader.submissions.FileTrees;
 import labkit.runner.TypedCommand;
 import mistakes.WrongSolution;
 
@@ -43,7 +43,7 @@ final class Freeze {
     Release release = new Release(Files.createDirectory(scratch.resolve("release")));
     Files.write(release.file("contracts.txt"), Signatures.promised());
     Files.copy(Path.of(arguments[1]), release.file("raft.jar"));
-    Release.copy(Path.of("src", "main", "java"), release.file("java"));
+    FileTree.copy(Lab.MAIN, release.file("java"));
     Files.write(release.file("commands.txt"), commands());
     Freeze freeze = new Freeze(release, scratch);
     freeze.history();
@@ -92,7 +92,7 @@ final class Freeze {
 
   /** The marks of the reference solution and the skeleton. */
   private void marks() throws IOException, InterruptedException {
-    Release.copy(Path.of("src", "skeleton", "java"), scratch.resolve("class/skeleton"));
+    FileTree.copy(Lab.SKELETONS, scratch.resolve("class/skeleton"));
     WrongSolution.writeReference(scratch.resolve("class/reference"));
     Path plan = scratch.resolve("plan.json");
     Files.writeString(
@@ -110,8 +110,8 @@ final class Freeze {
       throw new IllegalStateException("nothing was graded: " + printed.text());
     }
     for (String id : List.of("reference", "skeleton")) { // these two are made again when needed
-      FileTrees.delete(release.file("marks").resolve(id).resolve("src"));
-      FileTrees.delete(release.file("marks").resolve(id).resolve("classes"));
+      FileTree.delete(release.file("marks").resolve(id).resolve("src"));
+      FileTree.delete(release.file("marks").resolve(id).resolve("classes"));
     }
   }
 }

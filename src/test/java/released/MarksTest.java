@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import labkit.FileTree;
 import labkit.grader.GradeCommand;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -60,16 +61,11 @@ class MarksTest {
 
   private Path copy(Path frozen) throws IOException {
     Path copy = folder.resolve("marks");
-    for (Path file : files(frozen)) {
-      Files.createDirectories(copy.resolve(file).getParent());
-      Files.copy(frozen.resolve(file), copy.resolve(file));
-    }
+    FileTree.copy(frozen, copy);
     return copy;
   }
 
   private static List<Path> files(Path root) throws IOException {
-    try (Stream<Path> files = Files.walk(root)) {
-      return files.filter(Files::isRegularFile).map(root::relativize).sorted().toList();
-    }
+    return FileTree.files(root).stream().map(root::relativize).toList();
   }
 }

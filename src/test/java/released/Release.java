@@ -2,8 +2,6 @@ package released;
 
 import java.io.IOException;
 import java.io.UncheckedIOException;
-import java.nio.file.DirectoryNotEmptyException;
-import java.nio.file.FileAlreadyExistsException;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
@@ -11,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import labkit.FileTree;
 
 /**
  * The frozen files of a release: an archive, named by its commit, that the tests unpack below
@@ -42,15 +41,13 @@ public record Release(Path folder) {
   private static Release unpacked(Path zip) {
     Path folder = UNPACKED.resolve(zip.getFileName().toString().replace(ZIP, ""));
     try {
-      if (!Files.exists(folder)) {
-        Path fresh = Files.createTempDirectory(Files.createDirectories(UNPACKED), "new");
-        try (FileSystem files = FileSystems.newFileSystem(zip)) {
-          copy(files.getPath("/"), fresh);
-        }
-        Files.move(fresh, folder);
-      }
-    } catch (FileAlreadyExistsException | DirectoryNotEmptyException _) {
-      // Another JVM of the tests was faster.
+      FileTree.createOnce(
+          folder,
+          fresh -> {
+            try (FileSystem files = FileSystems.newFileSystem(zip)) {
+              FileTree.copy(files.getPath("/"), fresh);
+            }
+          });
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -60,17 +57,7 @@ public record Release(Path folder) {
   /** Packs the files of a new release. */
   void pack(Path zip) throws IOException {
     try (FileSystem files = FileSystems.newFileSystem(zip, Map.of("create", "true"))) {
-      copy(folder, files.getPath("/"));
-    }
-  }
-
-  static void copy(Path from, Path to) throws IOException {
-    try (Stream<Path> files = Files.walk(from)) {
-      for (Path file : files.filter(Files::isRegularFile).toList()) {
-        Path copy = to.resolve(from.relativize(file).toString());
-        Files.createDirectories(copy.getParent());
-        Files.copy(file, copy);
-      }
+      FileTree.copy(folder, files.getPath("/"));
     }
   }
 

@@ -7,6 +7,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import labkit.FileTree;
 import labkit.runner.TypedCommand;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -75,11 +76,7 @@ class SolutionsTest {
     Path submissions = Files.createDirectory(folder.resolve("class"));
     List<Release> releases = Release.all().toList();
     for (Release release : releases) {
-      Path java = release.file("java").toAbsolutePath();
-      assertThat(
-              TypedCommand.run("cp -R " + java + " " + submissions.resolve("of-" + release))
-                  .status())
-          .isZero();
+      FileTree.copy(release.file("java"), submissions.resolve("of-" + release));
     }
     Path plan = Files.writeString(folder.resolve("plan.json"), PLAN);
     TypedCommand.Printed said =
@@ -117,8 +114,7 @@ class SolutionsTest {
   @Test
   @Tag("long")
   void aSolutionMayHaveThePackageOfALaterLab(@TempDir Path folder) throws Exception {
-    Path java = Release.all().findFirst().orElseThrow().file("java").toAbsolutePath();
-    assertThat(TypedCommand.run("cp -R " + java + " " + folder.resolve("java")).status()).isZero();
+    FileTree.copy(Release.all().findFirst().orElseThrow().file("java"), folder.resolve("java"));
     Path own = Files.createDirectory(folder.resolve("java/kvsrv"));
     Files.writeString(
         own.resolve("KvServer.java"),

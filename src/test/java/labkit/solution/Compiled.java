@@ -6,7 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Optional;
 import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
@@ -46,8 +46,7 @@ final class Compiled {
         .toList();
   }
 
-  /** Compiles files. */
-  static Path of(Path folder, List<Path> files) throws IOException {
+  private static Path of(Path folder, List<Path> files) throws IOException {
     Path classes = Files.createDirectories(folder.resolve("classes"));
     StringWriter messages = new StringWriter();
     List<String> options =
@@ -63,10 +62,9 @@ final class Compiled {
     return classes;
   }
 
-  /** The Java files below a folder. */
-  static List<Path> sources(Path folder) throws IOException {
-    try (Stream<Path> files = Files.walk(folder)) {
-      return files.filter(file -> file.toString().endsWith(".java")).sorted().toList();
-    }
+  /** Compiles a solution, without the kit's files in it. */
+  static Path ofSolution(Path folder, Path solution) throws Exception {
+    BuildRequest request = new BuildRequest(solution, Optional.empty(), List.of(), List.of());
+    return of(folder, List.copyOf(SolutionSources.of(request).files().values()));
   }
 }

@@ -16,11 +16,11 @@ class LabTestsTest {
 
   @TempDir private Path folder;
 
-  /** Writes the reference solution without a file or package. */
-  private Path without(String missing, String name) throws IOException, InterruptedException {
+  /** Writes the reference solution without a file. */
+  private Path without(String missing, String name) throws IOException {
     Path solution = Files.createDirectory(folder.resolve(name));
     WrongSolution.writeReference(solution);
-    assertThat(TypedCommand.run("rm -r " + solution.resolve(missing)).status()).isZero();
+    Files.delete(solution.resolve(missing));
     return solution;
   }
 

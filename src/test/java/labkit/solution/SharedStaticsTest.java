@@ -10,11 +10,8 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import mistakes.WrongSolution;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** What servers would share is named; constants are not. */
 class SharedStaticsTest {
@@ -138,22 +135,5 @@ class SharedStaticsTest {
         .last()
         .isEqualTo("note: 16 more like these; see make check-submission");
     assertThat(SharedStatics.notes(classes, List.of(Path.of("mine", "Raft.java")))).isEmpty();
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {"src/skeleton/java", "src/test/fixtures/monitors", "src/test/fixtures/executors"})
-  void takesTheSolutionsOfTheKit(String solution) throws IOException {
-    Path classes = Compiled.of(folder, Compiled.sources(Path.of(solution)));
-    assertThat(SharedStatics.shared(classes)).isEmpty();
-  }
-
-  @Test
-  void takesTheReferenceSolution() throws IOException {
-    List<Path> files =
-        WrongSolution.studentsFiles().stream()
-            .map(Path.of("src", "main", "java")::resolve)
-            .toList();
-    assertThat(SharedStatics.shared(Compiled.of(folder, files))).isEmpty();
   }
 }

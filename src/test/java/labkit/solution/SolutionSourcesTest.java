@@ -12,12 +12,14 @@ import java.util.Optional;
 import java.util.TreeSet;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
+import labkit.FileTree;
 import labkit.Lab;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What is the kit's stays the kit's, and no name does anything but name. */
@@ -37,35 +39,23 @@ class SolutionSourcesTest {
     write(".idea/Odd name.java", "");
     write("raft/notes (1).txt", "");
     Files.createSymbolicLink(folder.resolve("raft/.#Raft.java"), Path.of("me@host.123"));
-    SolutionSources solution = SolutionSources.of(request());
+    SolutionSources solution = sources(folder);
     assertThat(solution.files().keySet().stream().map(Path::toString))
         .containsExactly("clocks/package-info.java", "raft/Raft.java", "raft/wal/Größe.java");
     assertThat(solution.notes()).isEmpty();
   }
 
+  static String[] hostileNames() {
+    return "a b|a\"b|a'b|`touch x`|$(touch x)|$(shell touch x)|a\nb|a;b|a\\b|a#b|@a|a%|a:b|a\tb|a\u200bb"
+        .split("\\|");
+  }
+
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "a b",
-        "a\"b",
-        "a'b",
-        "`touch x`",
-        "$(touch x)",
-        "$(shell touch x)",
-        "a\nb",
-        "a;b",
-        "a\\b",
-        "a#b",
-        "@a",
-        "a%",
-        "a:b",
-        "a\tb",
-        "a\u200bb"
-      })
+  @MethodSource("hostileNames")
   void refusesHostileNamesOfFilesAndFolders(String name) throws IOException {
     write("raft/" + name + ".java", "");
     write("raft/" + name + "/Deep.java", "");
-    assertThat(refusals(() -> SolutionSources.of(request())))
+    assertThat(refusals(() -> sources(folder)))
         .hasSize(2)
         .allMatch(line -> line.contains("refused: names may have"))
         .allMatch(line -> line.startsWith("\"" + folder + "/raft/"));
@@ -85,7 +75,7 @@ class SolutionSourcesTest {
     String kitsText = Files.readString(Path.of(kits));
     for (String text : List.of(kitsText, kitsText.replace("\n", "\r\n"), "package mine;")) {
       write(file, text);
-      SolutionSources solution = SolutionSources.of(request());
+      SolutionSources solution = sources(folder);
       assertThat(solution.files()).containsOnlyKeys(Path.of("raft/Raft.java"));
       String note = "note: the kit uses its own files in place of these: " + folder + "/" + file;
       assertThat(solution.notes())
@@ -98,7 +88,7 @@ class SolutionSourcesTest {
     for (String file : List.of("Adapters", "ClientEnd", "Gone", "Network", "Shapes")) {
       write("labrpc/" + file + ".java", "package labrpc;");
     }
-    assertThat(SolutionSources.of(request()).notes())
+    assertThat(sources(folder).notes())
         .singleElement()
         .asString()
         .endsWith("/labrpc/Gone.java and 2 more");
@@ -110,43 +100,30 @@ class SolutionSourcesTest {
   void aPackageIsTheSolutionsUnlessItHasTheContract(String contract) throws Exception {
     Path file = Path.of(contract).resolveSibling("Shapes.java");
     write(file.toString(), "package mine; class Shapes {}");
-    assertThat(SolutionSources.of(request()).files()).containsKey(file);
+    assertThat(sources(folder).files()).containsKey(file);
 
     write(contract, Files.readString(Path.of("src/main/java").resolve(contract)));
-    assertThat(SolutionSources.of(request()).files()).doesNotContainKey(Path.of(contract));
+    assertThat(sources(folder).files()).doesNotContainKey(Path.of(contract));
 
     Path mine = Path.of(contract).resolveSibling("Mine.java");
     write(mine.toString(), "package mine; class Mine {}");
-    assertThat(SolutionSources.of(request()).files()).containsKey(mine);
+    assertThat(sources(folder).files()).containsKey(mine);
   }
 
   /** Packages of a solution; earlier kits had some of these names themselves. */
+  static String[] freeNames() {
+    return """
+    checker codec events execution grader harness intake machines monitors origin pictures
+    simulator story sweep timeline trace verifier why workers
+    """
+        .split("\\s+");
+  }
+
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "checker",
-        "codec",
-        "events",
-        "execution",
-        "grader",
-        "harness",
-        "intake",
-        "machines",
-        "monitors",
-        "origin",
-        "pictures",
-        "simulator",
-        "story",
-        "sweep",
-        "timeline",
-        "trace",
-        "verifier",
-        "why",
-        "workers"
-      })
+  @MethodSource("freeNames")
   void aSolutionMayHaveAPackageOfAnyOtherName(String name) throws Exception {
     write(name + "/Mine.java", "");
-    SolutionSources solution = SolutionSources.of(request());
+    SolutionSources solution = sources(folder);
     assertThat(solution.files()).containsKey(Path.of(name, "Mine.java"));
     assertThat(solution.notes()).isEmpty();
   }
@@ -158,18 +135,13 @@ class SolutionSourcesTest {
     Files.createSymbolicLink(folder.resolve("other"), elsewhere);
     Files.createSymbolicLink(folder.resolve("raft/Gone.java"), Path.of("nowhere"));
     Files.createSymbolicLink(folder.resolve("raft/circle"), Path.of("."));
-    assertThat(refusals(() -> SolutionSources.of(request())))
-        .hasSize(4)
-        .allMatch(line -> line.contains("link"));
+    assertThat(refusals(() -> sources(folder))).hasSize(4).allMatch(line -> line.contains("link"));
   }
 
   @Test
   void takesAFolderThatIsALinkItself(@TempDir Path elsewhere) throws Exception {
     Path link = Files.createSymbolicLink(elsewhere.resolve("solution"), folder);
-    assertThat(
-            SolutionSources.of(new BuildRequest(link, Optional.empty(), List.of(), List.of()))
-                .files())
-        .hasSize(1);
+    assertThat(sources(link).files()).hasSize(1);
   }
 
   @Test
@@ -200,20 +172,8 @@ class SolutionSourcesTest {
   // ---- What is typed
 
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "$(shell touch x)",
-        "`touch x`",
-        "a b",
-        "a\"b",
-        "a'b",
-        "a\nb",
-        "a;b",
-        "a:b",
-        "a#b",
-        "a*",
-        ""
-      })
+  @MethodSource("hostileNames")
+  @ValueSource(strings = {"a*", ""})
   void refusesHostilePaths(String typed) {
     assertThat(refusals(() -> BuildRequest.from(Map.of("SOLUTION", typed)))).hasSize(1);
     if (!typed.isEmpty()) { // which means: none
@@ -300,8 +260,8 @@ class SolutionSourcesTest {
 
   // ---- steps
 
-  private BuildRequest request() {
-    return new BuildRequest(folder, Optional.empty(), List.of(), List.of());
+  private static SolutionSources sources(Path solution) throws SolutionRejectedException {
+    return SolutionSources.of(new BuildRequest(solution, Optional.empty(), List.of(), List.of()));
   }
 
   private void write(String file, String text) throws IOException {
@@ -309,9 +269,7 @@ class SolutionSourcesTest {
   }
 
   private static void write(Path root, String file, String text) throws IOException {
-    Path place = root.resolve(file);
-    Files.createDirectories(place.getParent());
-    Files.writeString(place, text);
+    Files.writeString(FileTree.withParents(root.resolve(file)), text);
   }
 
   private Path jar(String... entries) throws IOException {

@@ -13,6 +13,7 @@ import java.util.Optional;
 import labkit.cluster.Outcome;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What tasks throw that were given to executors and futures is known, and told. */
@@ -20,23 +21,16 @@ class TaskCallsTest {
 
   private final ClassLoader watched = new Watched();
 
+  static String[] waysToAFuture() {
+    return """
+    submittedRunnable submittedCallable delayed async chained futureTask allAtOnce byReference
+    byFreeReference ownClassOfPool forked adapted executedByScheduler
+    """
+        .split("\\s+");
+  }
+
   @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "submittedRunnable",
-        "submittedCallable",
-        "delayed",
-        "async",
-        "chained",
-        "futureTask",
-        "allAtOnce",
-        "byReference",
-        "byFreeReference",
-        "ownClassOfPool",
-        "forked",
-        "adapted",
-        "executedByScheduler"
-      })
+  @MethodSource("waysToAFuture")
   void namesWhatAFutureKeeps(String way) {
     assertThat(failsAfter(way).output().lines())
         .singleElement()

@@ -10,7 +10,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
-import mistakes.WrongSolution;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -89,23 +88,12 @@ class VerifierTest {
 
   @ParameterizedTest
   @ValueSource(
-      strings = {
-        "src/skeleton/java",
-        "src/test/fixtures/monitors",
-        "src/test/fixtures/executors",
-      })
-  void takesTheSolutionsOfTheKit(String solution) throws IOException {
-    assertThat(verify(Compiled.sources(Path.of(solution)))).isEmpty();
-  }
-
-  @Test
-  void takesTheReferenceSolution() throws IOException {
-    assertThat(
-            verify(
-                WrongSolution.studentsFiles().stream()
-                    .map(Path.of("src", "main", "java")::resolve)
-                    .toList()))
-        .isEmpty();
+      strings = {"main/java", "skeleton/java", "test/fixtures/monitors", "test/fixtures/executors"})
+  void takesTheSolutionsOfTheKit(String solution) throws Exception {
+    Path classes = Compiled.ofSolution(folder, Path.of("src", solution));
+    assertThat(classes.resolve("raft/Raft.class")).exists();
+    assertThat(Verifier.verify(AllowList.ofKit(), classes)).isEmpty();
+    assertThat(SharedStatics.shared(classes)).isEmpty();
   }
 
   @Test
@@ -121,9 +109,5 @@ class VerifierTest {
 
   private static List<Rejection> verifyAll(Path folder, List<String> files) throws IOException {
     return Verifier.verify(AllowList.ofKit(), Compiled.ofAll(folder, files));
-  }
-
-  private List<Rejection> verify(List<Path> files) throws IOException {
-    return Verifier.verify(AllowList.ofKit(), Compiled.of(folder, files));
   }
 }

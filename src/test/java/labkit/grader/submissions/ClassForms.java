@@ -1,17 +1,13 @@
 package labkit.grader.submissions;
 
-import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipOutputStream;
 
 /**
  * Writes sixteen submissions as teachers get them: from learning systems, from clones and by
@@ -40,6 +36,19 @@ public final class ClassForms {
               Map.entry("eve", "eve"),
               Map.entry("Ivan_Petrov-2b8929ba", "Иван Петров")));
 
+  private static final String GRADESCOPE =
+      """
+      ---
+      submission_57136234:
+        :submitters:
+        - :name: Zoë García
+          :sid: '17'
+          :email: zoe@example.edu
+        :created_at: 2026-11-02 10:11:12.000000000 Z
+        :history:
+        - :id: 57136000
+      """;
+
   private final Path folder;
   private final Map<String, byte[]> files;
 
@@ -63,18 +72,18 @@ public final class ClassForms {
   }
 
   private void writePlain() throws IOException {
-    putAll("ada/", files);
-    put("bob.zip", zip(below("lab3/src/main/java/")));
-    Packed.tar(folder.resolve("cyd.tar.gz"), files);
-    put("王芳.zip", zip(files));
+    put("ada", files);
+    put("bob.zip", below("lab3/src/main/java/"));
+    put("cyd.tar.gz", files);
+    put("王芳.zip", files);
     Map<String, byte[]> old = new LinkedHashMap<>(files);
     old.computeIfPresent("raft/Raft.java", (_, text) -> inWindows("// für Übung 3\n", text));
-    putAll("Müller/", old);
+    put("Müller", old);
     Map<String, byte[]> mac = below("lab3/");
     mac.put("__MACOSX/lab3/raft/._Raft.java", Packed.bytes("Mac OS X"));
     mac.put("lab3/.DS_Store", new byte[9]);
     mac.put("lab3/raft/._Raft.java", new byte[9]);
-    put("eve.zip", zip(mac));
+    put("eve.zip", mac);
   }
 
   private static byte[] inWindows(String comment, byte[] text) {
@@ -83,18 +92,18 @@ public final class ClassForms {
   }
 
   private void writeMoodle() throws IOException {
-    put("Doe Jane_1234501_assignsubmission_file_/lab3.zip", zip(files));
+    put("Doe Jane_1234501_assignsubmission_file_/lab3.zip", files);
     put("Doe Jane_1234501_assignsubmission_file_/report.pdf", Packed.bytes("%PDF-1.4"));
     put("Doe Jane_1234501_assignsubmission_onlinetext_/onlinetext.html", Packed.bytes("Hello"));
-    put("Roe John_1234502_assignsubmission_file_/lab3.zip", zip(unfinished()));
-    put("Roe John_1234502_assignsubmission_file_/lab3-final.zip", zip(files));
+    put("Roe John_1234502_assignsubmission_file_/lab3.zip", unfinished());
+    put("Roe John_1234502_assignsubmission_file_/lab3-final.zip", files);
     put(
         "李伟_1234503_assignsubmission_file_/lab3.zip",
-        zip(Map.of("lab3/lab3.zip", zip(files), "lab3/readme.txt", Packed.bytes("unzip twice"))));
+        Map.of("lab3/lab3.zip", Packed.zip(files), "lab3/readme.txt", Packed.bytes("unzip twice")));
   }
 
   private void writeCanvas() throws IOException {
-    put("doejane_LATE_12345_67890_lab3-1.zip", zip(files));
+    put("doejane_LATE_12345_67890_lab3-1.zip", files);
     int upload = 67891;
     for (Map.Entry<String, byte[]> file : files.entrySet()) {
       String name = file.getKey().substring(file.getKey().lastIndexOf('/') + 1);
@@ -106,31 +115,18 @@ public final class ClassForms {
     String first = "Lab3_jdoe_attempt_2026-11-01-23-59-59";
     String second = "Lab3_jdoe_attempt_2026-11-02-10-11-12";
     put(first + ".txt", Packed.bytes("Name: Jo Doe (jdoe)"));
-    put(first + "_lab3.zip", zip(unfinished()));
+    put(first + "_lab3.zip", unfinished());
     put(second + ".txt", Packed.bytes("Name: Jo Doe (jdoe)"));
-    put(second + "_lab3.zip", zip(files));
+    put(second + "_lab3.zip", files);
   }
 
   private void writeOthers() throws IOException {
-    put("77001-88002 - Ann Lee - Nov 2, 2026 1011 AM/lab3.zip", zip(files));
-    put("77001-88002 - Ann Lee - Nov 1, 2026 911 PM/lab3.zip", zip(unfinished()));
+    put("77001-88002 - Ann Lee - Nov 2, 2026 1011 AM/lab3.zip", files);
+    put("77001-88002 - Ann Lee - Nov 1, 2026 911 PM/lab3.zip", unfinished());
     put("index.html", Packed.bytes("<html>"));
-    putAll("submission_57136234/", files);
-    put(
-        "submission_metadata.yml",
-        Packed.bytes(
-            """
-            ---
-            submission_57136234:
-              :submitters:
-              - :name: Zoë García
-                :sid: '17'
-                :email: zoe@example.edu
-              :created_at: 2026-11-02 10:11:12.000000000 Z
-              :history:
-              - :id: 57136000
-            """));
-    putAll("lab3-octocat/src/main/java/", files);
+    put("submission_57136234", files);
+    put("submission_metadata.yml", Packed.bytes(GRADESCOPE));
+    put("lab3-octocat/src/main/java", files);
     put("lab3-octocat/.git/config", Packed.bytes("[core]"));
     put("lab3-octocat/src/test/java/raft/RaftTest.java", Packed.bytes("package raft;"));
     for (Map.Entry<String, byte[]> file : files.entrySet()) {
@@ -150,29 +146,11 @@ public final class ClassForms {
     return below;
   }
 
-  private void putAll(String above, Map<String, byte[]> all) throws IOException {
-    for (Map.Entry<String, byte[]> file : all.entrySet()) {
-      put(above + file.getKey(), file.getValue());
-    }
+  private void put(String name, Map<String, byte[]> packed) throws IOException {
+    Packed.put(folder, name, packed);
   }
 
   private void put(String path, byte[] bytes) throws IOException {
-    Path file = FileNames.in(folder, path);
-    Files.createDirectories(file.getParent());
-    Files.write(file, bytes);
-  }
-
-  static byte[] zip(Map<String, byte[]> entries) throws IOException {
-    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
-    try (ZipOutputStream out = new ZipOutputStream(bytes)) {
-      for (Map.Entry<String, byte[]> entry : entries.entrySet()) {
-        ZipEntry header = new ZipEntry(entry.getKey());
-        header.setTime(0); // the same for all: the order of their names tells the last one
-        out.putNextEntry(header);
-        out.write(entry.getValue());
-        out.closeEntry();
-      }
-    }
-    return bytes.toByteArray();
+    Packed.put(folder, path, bytes);
   }
 }

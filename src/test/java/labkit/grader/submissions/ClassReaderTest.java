@@ -1,35 +1,30 @@
 package labkit.grader.submissions;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.entry;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.text.Normalizer;
-import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
-import java.util.Set;
-import java.util.TreeMap;
+import java.util.function.Function;
 import java.util.stream.Collectors;
+import labkit.FileTree;
 import labkit.Lab;
 import labkit.grader.marks.StudentsFile.Student;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A class is read as learning systems export it: a submission for each student, and no others. */
 class ClassReaderTest {
 
   private static final Map<String, byte[]> FILES =
-      Map.of(
-          "raft/Raft.java", Packed.bytes("package raft; public class Raft {}"),
-          "raft/Log.java", Packed.bytes("package raft; class Log {}"));
-
-  private static final byte[] RAFT = Objects.requireNonNull(FILES.get("raft/Raft.java"));
+      Packed.files("raft/Raft.java", "raft/Log.java = package raft; class Log {}");
 
   @TempDir private Path folder;
 
@@ -41,8 +36,7 @@ class ClassReaderTest {
         .allSatisfy(each -> assertThat(each.refusals()).as(each.name()).isEmpty())
         .allSatisfy(
             each -> assertThat(each.files()).as(each.name()).containsOnlyKeys(FILES.keySet()));
-    assertThat(all.stream().collect(Collectors.toMap(Submission::id, Submission::name)))
-        .containsExactlyInAnyOrderEntriesOf(ClassForms.NAMES);
+    assertThat(byId(Submission::name)).isEqualTo(ClassForms.NAMES);
     assertThat(all.stream().map(Submission::hash).distinct())
         .as("one has another comment")
         .hasSize(2);
@@ -50,8 +44,9 @@ class ClassReaderTest {
 
   @Test
   void gradescopeTellsHowAGradeBookKnowsTheStudents() throws IOException {
-    put("submission_1/raft/Raft.java", RAFT);
-    put(
+    put("submission_1/raft/Raft.java");
+    Packed.put(
+        folder,
         "submission_metadata.yml",
         Packed.bytes(
             """
@@ -82,9 +77,7 @@ class ClassReaderTest {
   @Test
   void notesSayWhatCounts() throws IOException {
     ClassForms.write(folder, FILES);
-    Map<String, List<String>> notes =
-        Submission.allIn(folder).stream()
-            .collect(Collectors.toMap(Submission::id, Submission::notes));
+    Map<String, List<String>> notes = byId(Submission::notes);
     assertThat(notes.get("jdoe"))
         .containsExactly(
             "there are 2 attempts, and the last one counts:"
@@ -101,118 +94,85 @@ class ClassReaderTest {
 
   @Test
   void theZipOfAWholeClassIsTheClass() throws IOException {
-    Map<String, byte[]> entries = new LinkedHashMap<>();
-    entries.put("Doe Jane_1_assignsubmission_file_/lab3.zip", ClassForms.zip(FILES));
-    entries.put("李伟_2_assignsubmission_file_/raft/Raft.java", RAFT);
-    entries.put("Roe John_3_assignsubmission_file_lab3.zip", ClassForms.zip(FILES));
-    entries.put("Roe John_3_assignsubmission_file_report.pdf", new byte[9]);
-    Path zip = Files.write(folder.resolve("CS-Lab 3-17.zip"), ClassForms.zip(entries));
-    for (Path source : List.of(zip, folder)) {
+    Map<String, byte[]> entries =
+        files(
+            "Doe Jane_1_assignsubmission_file_/lab3.zip",
+            "李伟_2_assignsubmission_file_/raft/Raft.java",
+            "Roe John_3_assignsubmission_file_lab3.zip",
+            "Roe John_3_assignsubmission_file_report.pdf");
+    for (Path source : List.of(Packed.put(folder, "CS-Lab 3-17.zip", entries), folder)) {
       assertThat(Submission.allIn(source))
-          .allSatisfy(each -> assertThat(each.refusals()).isEmpty())
-          .extracting(Submission::id, Submission::name)
-          .extracting(Object::toString)
-          .containsExactly(
-              "(\"Doe_Jane_1\", \"Doe Jane\")",
-              "(\"Roe_John_3\", \"Roe John\")",
-              "(\"student_2\", \"李伟\")");
+          .noneMatch(Submission::isRefused)
+          .extracting(each -> each.id() + ": " + each.name())
+          .containsExactly("Doe_Jane_1: Doe Jane", "Roe_John_3: Roe John", "student_2: 李伟");
     }
   }
 
   /** Whatever the names in it say: here they are those of students. */
-  @Test
-  void theOnlyZipOrFolderInAFolderIsTheClass() throws IOException {
-    byte[] ofClass =
-        ClassForms.zip(
-            Map.of("ada.zip", ClassForms.zip(FILES), "bob/raft/Raft.java", RAFT, "cyd/", RAFT));
-    put("zip/Lab 3.zip", ofClass);
-    put("zip/names.csv", new byte[9]);
-    put("folder/lab3/ada/raft/Raft.java", RAFT);
-    put("folder/lab3/bob/src/main/java/raft/Raft.java", RAFT);
-    for (String name : List.of("zip", "folder", "zip/Lab 3.zip")) {
-      Path source = folder.resolve(name);
-      assertThat(Submission.areSeveral(source)).as(name).isTrue();
-      assertThat(Submission.allIn(source)).extracting(Submission::id).startsWith("ada", "bob");
-    }
+  @ParameterizedTest
+  @ValueSource(strings = {"zip", "folder", "zip/Lab 3.zip"})
+  void theOnlyZipOrFolderInAFolderIsTheClass(String name) throws IOException {
+    Packed.put(folder, "zip/Lab 3.zip", files("ada.zip", "bob/raft/Raft.java", "cyd/"));
+    put("zip/names.csv");
+    put("folder/lab3/ada/raft/Raft.java", "folder/lab3/bob/src/main/java/raft/Raft.java");
+    assertThat(Submission.areSeveral(folder.resolve(name))).isTrue();
+    assertThat(ids(folder.resolve(name))).startsWith("ada", "bob");
   }
 
-  @Test
-  void whatOneStudentHandsInIsNoClass() throws IOException {
-    put("whole/ada.zip", ClassForms.zip(Map.of("src/main/java/raft/Raft.java", RAFT)));
-    put(
-        "project/ada.zip",
-        ClassForms.zip(Map.of("main/raft/A.java", RAFT, "test/raft/B.java", RAFT)));
-    put("versions/ada/lab3.zip", ClassForms.zip(FILES));
-    put("versions/ada/lab3-final.zip", ClassForms.zip(FILES));
-    put(
-        "report/ada.zip",
-        ClassForms.zip(Map.of("code/raft/Raft.java", RAFT, "report/a.pdf", RAFT)));
-    for (String name : List.of("whole", "project", "versions", "report")) {
-      assertThat(Submission.allIn(folder.resolve(name)))
-          .extracting(Submission::id)
-          .containsExactly("ada");
-      Path zip = folder.resolve(name).resolve("ada.zip");
-      assertThat(Files.exists(zip) && Submission.areSeveral(zip)).as(name).isFalse();
-    }
+  @ParameterizedTest
+  @CsvSource({
+    "ada.zip, src/main/java/raft/Raft.java",
+    "ada.zip, main/raft/A.java test/raft/B.java",
+    "ada.zip, code/raft/Raft.java report/a.pdf",
+    "ada, lab3.zip lab3-final.zip",
+    "ada, raft/Raft.java notes_12345_67890_x.zip",
+  })
+  void whatOneStudentHandsInIsNoClass(String name, String paths) throws IOException {
+    Path ada = Packed.put(folder, name, files(paths.split(" ")));
+    assertThat(ids(folder)).containsExactly("ada");
+    assertThat(name.endsWith(".zip") && Submission.areSeveral(ada)).isFalse();
   }
 
   @Test
   void noStudentCanHandInForAnother() throws IOException {
-    put("ada.zip", ClassForms.zip(FILES));
-    put("bob.zip", ClassForms.zip(Map.of("ada/raft/Raft.java", Packed.bytes("package raft;"))));
-    put(
-        "Lab3_eve_attempt_2026-11-02-10-11-12_Lab3_jdoe_attempt_2027-11-02-10-11-12_lab3.zip",
-        ClassForms.zip(FILES));
-    assertThat(Submission.allIn(folder))
-        .extracting(Submission::id)
-        .containsExactly("ada", "bob", "eve");
+    Packed.put(folder, "bob.zip", Packed.files("ada/raft/Raft.java = package raft;"));
+    put("ada.zip");
+    put("Lab3_eve_attempt_2026-11-02-10-11-12_Lab3_jdoe_attempt_2027-11-02-10-11-12_lab3.zip");
+    assertThat(ids(folder)).containsExactly("ada", "bob", "eve");
   }
 
-  @Test
-  void aSubmissionIsAClassOfOne() throws IOException {
-    put("ada/raft/Raft.java", RAFT);
-    put("ada/rsm/Rsm.java", Packed.bytes("package rsm; class Rsm {}"));
-    put("bob.zip", ClassForms.zip(FILES));
-    for (String name : List.of("ada", "bob.zip")) {
-      assertThat(Submission.allIn(folder.resolve(name)))
-          .singleElement()
-          .satisfies(each -> assertThat(each.id()).isEqualTo(name.replace(".zip", "")))
-          .satisfies(each -> assertThat(each.refusals()).isEmpty());
-    }
+  @ParameterizedTest
+  @CsvSource({"ada, ada", "bob.zip, bob"})
+  void aSubmissionIsAClassOfOne(String name, String id) throws IOException {
+    put("ada/raft/Raft.java", "ada/rsm/Rsm.java", "bob.zip");
+    assertThat(Submission.allIn(folder.resolve(name)))
+        .noneMatch(Submission::isRefused)
+        .extracting(Submission::id)
+        .containsExactly(id);
   }
 
   /** A hosted autograder grades one submission, whatever its student has put into it. */
   @Test
   void aSubmissionAloneIsNoClass() throws IOException {
-    put("submission/Lab3_jdoe_attempt_2026-11-02-10-11-12_lab3.zip", ClassForms.zip(FILES));
-    assertThat(Submission.allIn(folder)).extracting(Submission::id).containsExactly("submission");
-    put("other/ada/raft/Raft.java", RAFT);
-    put("other/ada/notes_12345_67890_x.zip", ClassForms.zip(FILES));
-    assertThat(Submission.allIn(folder.resolve("other")))
-        .extracting(Submission::id)
-        .containsExactly("ada");
+    put("submission/Lab3_jdoe_attempt_2026-11-02-10-11-12_lab3.zip");
+    assertThat(ids(folder)).containsExactly("submission");
   }
 
   @Test
   void clonesInOneFolderAreAClass() throws IOException {
-    for (String user : List.of("ada", "bob")) {
-      put("lab3-submissions/lab3-" + user + "/.git/config", new byte[9]);
-      put("lab3-submissions/lab3-" + user + "/src/main/java/raft/Raft.java", new byte[9]);
+    for (String clone : List.of("lab3-submissions/lab3-ada", "lab3-submissions/lab3-bob")) {
+      put(clone + "/.git/config", clone + "/src/main/java/raft/Raft.java");
     }
-    assertThat(Submission.allIn(folder))
-        .extracting(Submission::id)
-        .containsExactly("lab3-ada", "lab3-bob");
+    assertThat(ids(folder)).containsExactly("lab3-ada", "lab3-bob");
   }
 
   @Test
   void keepsTheIdsOfStoredResults() throws IOException {
-    put("李伟/raft/Raft.java", RAFT);
-    put("doejane_12345_67890_lab3.zip", ClassForms.zip(FILES));
-    assertThat(
-            Submission.allIn(
-                folder, Set.of("_-5ed4d58e", "doejane_12345_67890_lab3")::contains, Lab.all()))
-        .extracting(Submission::id)
-        .containsExactlyInAnyOrder("_-5ed4d58e", "doejane_12345_67890_lab3");
+    put("李伟/raft/Raft.java", "doejane_12345_67890_lab3.zip");
+    List<String> stored = List.of("_-5ed4d58e", "doejane_12345_67890_lab3");
+    assertThat(Submission.allIn(folder, stored::contains, Lab.all()))
+        .map(Submission::id)
+        .isEqualTo(stored);
     assertThat(SubmissionNames.earlierIds("李伟"))
         .containsExactly("_-5ed4d58e", SubmissionNames.earlierIds("\uFFFD".repeat(6)).getFirst());
   }
@@ -221,10 +181,7 @@ class ClassReaderTest {
   @Test
   void noTwoStudentsHaveOneId() throws IOException {
     String ofBoth = SubmissionNames.earlierIds("李伟").getLast();
-    put("李伟/raft/Raft.java", RAFT);
-    put("王芳/raft/Raft.java", RAFT);
-    put("Müller/raft/Raft.java", RAFT);
-    put("Mü ller/raft/Raft.java", RAFT);
+    put("李伟/raft/A.java", "王芳/raft/A.java", "Müller/raft/A.java", "Mü ller/raft/A.java");
     assertThat(Submission.allIn(folder, ofBoth::equals, Lab.all()))
         .extracting(Submission::id)
         .doesNotHaveDuplicates()
@@ -238,83 +195,86 @@ class ClassReaderTest {
     String decomposed = Normalizer.normalize(composed, Normalizer.Form.NFD);
     String earlier = "Muller_Ada-97a5334a"; // of the decomposed form
     for (String name : List.of(composed, decomposed)) {
-      put(name + "/raft/Raft.java", RAFT);
-      put("bob/raft/Raft.java", RAFT);
-      Map<String, String> names = new HashMap<>();
-      Submission.allIn(folder).forEach(each -> names.put(each.id(), each.name()));
-      assertThat(names).isEqualTo(Map.of("Muller_Ada-60285aa8", composed, "bob", "bob"));
+      put(name + "/raft/Raft.java", "bob/raft/Raft.java");
+      assertThat(byId(Submission::name))
+          .isEqualTo(Map.of("Muller_Ada-60285aa8", composed, "bob", "bob"));
       assertThat(Submission.ids(folder, earlier::equals))
           .as("a class that was graded before keeps its ids")
           .containsExactly(earlier, "bob");
-      FileTrees.delete(folder.resolve(name));
+      FileTree.delete(folder.resolve(name));
     }
   }
 
   @Test
   void whoHasTypedOnlyATextIsToldSo() throws IOException {
-    put("Doe Jane_1_assignsubmission_file_/raft/Raft.java", RAFT);
-    put("Doe Jane_1_assignsubmission_onlinetext_/onlinetext.html", new byte[9]);
-    put("Text Tina_2_assignsubmission_onlinetext_/onlinetext.html", new byte[9]);
-    put("Lab 3_jdoe_attempt_2026-11-01-23-59-59.txt", new byte[9]);
-    put("anon_x2Ya9_text.html", new byte[9]);
-    put("names.csv", new byte[9]);
-    Map<String, List<String>> refusals = new TreeMap<>();
-    Submission.allIn(folder).forEach(each -> refusals.put(each.id(), each.refusals()));
-    String why = "no file was handed in, only a text: ";
-    assertThat(refusals)
-        .isEqualTo(
-            Map.of(
-                "Doe_Jane_1",
-                List.of(),
-                "Text_Tina_2",
-                List.of(why + "\"Text Tina_2_assignsubmission_onlinetext_\""),
-                "jdoe",
-                List.of(why + "\"Lab 3_jdoe_attempt_2026-11-01-23-59-59.txt\""),
-                "anon_x2Ya9",
-                List.of(why + "\"anon_x2Ya9_text.html\"")));
+    String moodle = "Text Tina_2_assignsubmission_onlinetext_";
+    String blackboard = "Lab 3_jdoe_attempt_2026-11-01-23-59-59.txt";
+    String canvas = "anon_x2Ya9_text.html";
+    put(moodle + "/onlinetext.html", blackboard, canvas, "names.csv");
+    put("Doe Jane_1_assignsubmission_file_/raft/Raft.java");
+    put("Doe Jane_1_assignsubmission_onlinetext_/onlinetext.html");
+    String why = "no file was handed in, only a text: \"%s\"";
+    assertThat(byId(Submission::refusals))
+        .containsOnly(
+            entry("Doe_Jane_1", List.of()),
+            entry("Text_Tina_2", List.of(why.formatted(moodle))),
+            entry("jdoe", List.of(why.formatted(blackboard))),
+            entry("anon_x2Ya9", List.of(why.formatted(canvas))));
   }
 
   @Test
   void theLastAttemptThatCanBeReadCounts() throws IOException {
-    put("L_ada_attempt_2026-11-01-00-00-00_lab.zip", ClassForms.zip(FILES));
-    put("L_ada_attempt_2026-11-02-00-00-00_report.pdf", new byte[9]);
-    assertThat(Submission.allIn(folder))
+    put(
+        "L_ada_attempt_2026-11-01-00-00-00_lab.zip",
+        "L_ada_attempt_2026-11-02-00-00-00_report.pdf");
+    assertThat(byId(Submission::isRefused)).containsOnly(entry("ada", false));
+    assertThat(byId(Submission::notes).get("ada"))
         .singleElement()
-        .satisfies(ada -> {
-          assertThat(ada.isRefused()).isFalse();
-          assertThat(ada.notes()).singleElement().asString().contains("cannot be used");
-        });
+        .asString()
+        .contains("cannot be used");
   }
 
   @ParameterizedTest
   @CsvSource({
-    "lab4_2026_1102_ada.zip, lab4_2026_1103_bob.zip",
-    "ada_1234567_20261102_lab4.zip, bob_1234568_20261102_lab4.zip",
-    "team_1.zip, team_2.zip",
+    "lab4_2026_1102_ada, lab4_2026_1103_bob",
+    "ada_1234567_20261102_lab4, bob_1234568_20261102_lab4",
+    "team_1, team_2",
   })
   void otherNamesWithNumbersStayApart(String one, String other) throws IOException {
-    put(one, ClassForms.zip(FILES));
-    put(other, ClassForms.zip(FILES));
-    assertThat(Submission.allIn(folder))
-        .extracting(each -> each.id() + ".zip")
-        .containsExactlyInAnyOrder(one, other);
+    put(one + ".zip", other + ".zip");
+    assertThat(ids(folder)).containsExactly(one, other);
   }
 
   @Test
   void saysWhichArchivesItCannotRead() throws IOException {
-    put("ada.rar", new byte[9]);
-    put("bob/lab3.7z", new byte[9]);
-    put("cyd/raft/Raft.java", RAFT);
-    put("cyd/backup.zip", new byte[9]);
-    List<Submission> all = Submission.allIn(folder);
-    assertThat(all.get(0).refusals()).singleElement().asString().contains("neither a folder nor");
-    assertThat(all.get(1).refusals()).singleElement().asString().contains("lab3.7z");
-    assertThat(all.get(2).refusals()).isEmpty();
+    put("ada.rar", "bob/lab3.7z", "cyd/raft/Raft.java");
+    Packed.put(folder, "cyd/backup.zip", new byte[9]);
+    Map<String, List<String>> refusals = byId(Submission::refusals);
+    assertThat(refusals.get("ada.rar")).singleElement().asString().contains("neither a folder nor");
+    assertThat(refusals.get("bob")).singleElement().asString().contains("lab3.7z");
+    assertThat(refusals.get("cyd")).isEmpty();
   }
 
-  private void put(String path, byte[] bytes) throws IOException {
-    Path file = FileNames.in(folder, path);
-    Files.createDirectories(file.getParent());
-    Files.write(file, bytes);
+  // ---- steps
+
+  /** Files with these paths: zips have {@link #FILES}, and all others a Raft. */
+  private static Map<String, byte[]> files(String... paths) throws IOException {
+    Map<String, byte[]> files = new LinkedHashMap<>();
+    for (String path : paths) {
+      files.put(path, path.endsWith(".zip") ? Packed.zip(FILES) : Packed.RAFT);
+    }
+    return files;
+  }
+
+  private void put(String... paths) throws IOException {
+    Packed.put(folder, ".", files(paths));
+  }
+
+  private static List<String> ids(Path source) throws IOException {
+    return Submission.allIn(source).stream().map(Submission::id).toList();
+  }
+
+  private <T> Map<String, T> byId(Function<Submission, T> part) throws IOException {
+    return Submission.allIn(folder).stream().collect(Collectors.toMap(Submission::id, part));
   }
 }

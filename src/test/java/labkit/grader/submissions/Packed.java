@@ -1,20 +1,24 @@
 package labkit.grader.submissions;
 
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.zip.GZIPOutputStream;
+import labkit.FileTree;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
-import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 
-/** Writes archives, also invalid ones. */
+/** Writes files and archives, also invalid ones: names are not checked. */
 final class Packed {
+
+  static final byte[] RAFT = bytes("package raft; class Raft {}");
 
   private Packed() {}
 
@@ -22,61 +26,64 @@ final class Packed {
     return text.getBytes(StandardCharsets.UTF_8);
   }
 
-  /** A zip with these files; their names are not checked. */
-  static Path zip(Path file, Map<String, byte[]> entries) throws IOException {
-    try (ZipArchiveOutputStream out = new ZipArchiveOutputStream(file.toFile())) {
-      for (Map.Entry<String, byte[]> entry : entries.entrySet()) {
-        out.putArchiveEntry(new ZipArchiveEntry(entry.getKey()));
-        out.write(entry.getValue());
+  /** Files, each as {@code PATH = TEXT}, or as a path alone if it has the text {@link #RAFT}. */
+  static Map<String, byte[]> files(String... lines) {
+    Map<String, byte[]> files = new LinkedHashMap<>();
+    for (String line : lines) {
+      String[] parts = line.split(" = ", 2);
+      files.put(parts[0], parts.length == 1 ? RAFT : bytes(parts[1]));
+    }
+    return files;
+  }
+
+  static Path put(Path folder, String path, byte[] bytes) throws IOException {
+    return Files.write(FileTree.withParents(FileNames.in(folder, path)), bytes);
+  }
+
+  /** Writes a zip, a tar or a folder, as the name says. */
+  static Path put(Path folder, String name, Map<String, byte[]> files) throws IOException {
+    if (ArchiveReader.isNamed(name)) {
+      return put(folder, name, name.endsWith(".zip") ? zip(files) : tar(files, name));
+    }
+    for (Map.Entry<String, byte[]> file : files.entrySet()) {
+      put(folder, name + "/" + file.getKey(), file.getValue());
+    }
+    return FileNames.in(folder, name);
+  }
+
+  static byte[] zip(Map<String, byte[]> files) throws IOException {
+    return zip(files, 0100644);
+  }
+
+  /** A zip whose entries have this Unix mode. */
+  static byte[] zip(Map<String, byte[]> files, int mode) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (ZipArchiveOutputStream out = new ZipArchiveOutputStream(bytes)) {
+      for (Map.Entry<String, byte[]> file : files.entrySet()) {
+        ZipArchiveEntry entry = new ZipArchiveEntry(file.getKey());
+        entry.setTime(0); // the same for all: the order of their names tells the last one
+        entry.setUnixMode(mode);
+        out.putArchiveEntry(entry);
+        out.write(file.getValue());
         out.closeArchiveEntry();
       }
     }
-    return file;
+    return bytes.toByteArray();
   }
 
-  /** A zip of one entry with a Unix mode. */
-  static Path zipOfMode(Path file, String name, int mode) throws IOException {
-    try (ZipArchiveOutputStream out = new ZipArchiveOutputStream(file.toFile())) {
-      ZipArchiveEntry entry = new ZipArchiveEntry(name);
-      entry.setUnixMode(mode);
-      out.putArchiveEntry(entry);
-      out.write(bytes("/etc/passwd"));
-      out.closeArchiveEntry();
-    }
-    return file;
-  }
-
-  /** A tar of these files; compressed if its name says so. */
-  static Path tar(Path file, Map<String, byte[]> entries) throws IOException {
-    try (TarArchiveOutputStream out = open(file)) {
-      for (Map.Entry<String, byte[]> entry : entries.entrySet()) {
-        TarArchiveEntry header = new TarArchiveEntry(entry.getKey(), true);
-        header.setSize(entry.getValue().length);
-        out.putArchiveEntry(header);
-        out.write(entry.getValue());
+  /** A tar that is compressed if its name says so. */
+  private static byte[] tar(Map<String, byte[]> files, String name) throws IOException {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    OutputStream packed = name.endsWith(".tar") ? bytes : new GZIPOutputStream(bytes);
+    try (TarArchiveOutputStream out = new TarArchiveOutputStream(packed)) {
+      for (Map.Entry<String, byte[]> file : files.entrySet()) {
+        TarArchiveEntry entry = new TarArchiveEntry(file.getKey(), true);
+        entry.setSize(file.getValue().length);
+        out.putArchiveEntry(entry);
+        out.write(file.getValue());
         out.closeArchiveEntry();
       }
     }
-    return file;
-  }
-
-  /** A tar with an entry of a type from {@link TarConstants}. */
-  static Path tarOfType(Path file, String name, byte type) throws IOException {
-    try (TarArchiveOutputStream out = open(file)) {
-      TarArchiveEntry header = new TarArchiveEntry(name, type);
-      header.setLinkName("/etc/passwd");
-      out.putArchiveEntry(header);
-      out.closeArchiveEntry();
-    }
-    return file;
-  }
-
-  private static TarArchiveOutputStream open(Path file) throws IOException {
-    OutputStream bytes = Files.newOutputStream(file);
-    TarArchiveOutputStream out =
-        new TarArchiveOutputStream(
-            file.toString().endsWith(".tar") ? bytes : new GZIPOutputStream(bytes));
-    out.setLongFileMode(TarArchiveOutputStream.LONGFILE_POSIX);
-    return out;
+    return bytes.toByteArray();
   }
 }

@@ -4,9 +4,9 @@ import static java.util.stream.Collectors.joining;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
 import labkit.grader.marks.Isolation;
@@ -33,14 +33,13 @@ class SandboxedCompilerTest {
   }
 
   private Path source(String file, String text) throws IOException {
-    Path path = folder.resolve("src").resolve(file);
-    Files.createDirectories(path.getParent());
-    Files.writeString(path, text);
-    return folder.resolve("src");
+    return Packed.put(folder, "src", Map.of(file, Packed.bytes(text)));
   }
 
-  private String messages(Path sources) throws IOException {
-    Optional<String> errors = compile(Isolation.NONE, sources);
+  /** Why a file with this text below its first line does not compile. */
+  private String messages(String text) throws IOException {
+    Optional<String> errors =
+        compile(Isolation.NONE, source("raft/Raft.java", "package raft;\n" + text));
     assertThat(classes()).doesNotExist();
     return errors.orElseThrow();
   }
@@ -55,16 +54,14 @@ class SandboxedCompilerTest {
 
   @Test
   void saysWhatIsWrong() throws IOException {
-    assertThat(messages(source("raft/Raft.java", "package raft;\nclass Raft { int x = \"\"; }")))
+    assertThat(messages("class Raft { int x = \"\"; }"))
         .startsWith("raft/Raft.java:2: error: incompatible types");
   }
 
   @Test
   void findsNoTestsAndNoLibraries() throws IOException {
-    assertThat(messages(source("raft/Raft.java", "package raft;\nclass Raft { RaftTest test; }")))
-        .contains("cannot find symbol");
-    assertThat(messages(source("raft/Raft.java", "package raft;\nclass Raft { picocli.X x; }")))
-        .contains("package picocli does not exist");
+    assertThat(messages("class Raft { RaftTest test; }")).contains("cannot find symbol");
+    assertThat(messages("class Raft { picocli.X x; }")).contains("package picocli does not exist");
   }
 
   @Test
@@ -86,9 +83,7 @@ class SandboxedCompilerTest {
   @Test
   void keepsSoManyMessages() throws IOException {
     String line = "int x = y" + "z".repeat(5_000) + ";\n";
-    assertThat(
-            messages(
-                source("raft/Raft.java", "package raft;\nclass Raft {" + line.repeat(90) + "}")))
+    assertThat(messages("class Raft {" + line.repeat(90) + "}"))
         .hasSizeLessThanOrEqualTo(64 * 1024)
         .endsWith("... (more is left out)\n");
   }
@@ -96,9 +91,7 @@ class SandboxedCompilerTest {
   @Test
   void aCompilerThatGivesUpIsNoVerdictOnTheMachine() throws IOException {
     String deep = "(".repeat(20_000) + "1" + ")".repeat(20_000);
-    assertThat(
-            messages(
-                source("raft/Raft.java", "package raft;\nclass Raft { int x = " + deep + "; }")))
+    assertThat(messages("class Raft { int x = " + deep + "; }"))
         .startsWith("the compiler gives up on it (status ")
         .hasLineCount(1);
   }
@@ -106,15 +99,13 @@ class SandboxedCompilerTest {
   @Test
   void tooManyClassesAreNoVerdictOnTheMachine() throws IOException {
     String many = IntStream.range(0, 6_000).mapToObj(i -> "class C" + i + "{}").collect(joining());
-    assertThat(messages(source("raft/Raft.java", "package raft;" + many)))
-        .isEqualTo("it has more than 5,000 classes");
+    assertThat(messages(many)).isEqualTo("it has more than 5,000 classes");
   }
 
   /** Each constant is folded: 200 KB of source are 60 MB of classes. */
   @Test
   void neitherAreClassesThatAreTooLarge() throws IOException {
-    StringBuilder text =
-        new StringBuilder("package raft; class S { static final String S0 = \"x\"; ");
+    StringBuilder text = new StringBuilder("class S { static final String S0 = \"x\"; ");
     for (int i = 1; i <= 15; i++) {
       text.append("static final String S%d = S%d + S%d;".formatted(i, i - 1, i - 1));
     }
@@ -122,7 +113,7 @@ class SandboxedCompilerTest {
     for (int i = 0; i < 2_000; i++) {
       text.append("class C%d { static final String T = S.S15 + %d; }".formatted(i, i));
     }
-    assertThat(messages(source("raft/Raft.java", text.toString()))).contains(" MB");
+    assertThat(messages(text.toString())).contains(" MB");
   }
 
   @Test

@@ -1,5 +1,6 @@
 package labkit.grader.submissions;
 
+import static labkit.grader.submissions.Packed.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -8,12 +9,15 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NotDirectoryException;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Random;
 import labkit.Lab;
+import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarConstants;
+import org.assertj.core.api.AbstractStringAssert;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -24,8 +28,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Reads valid submissions, and refuses others with a reason. */
 class SubmissionReaderTest {
 
-  private static final byte[] RAFT = Packed.bytes("package raft; class Raft {}");
-  private static final Path KIT = Path.of("src", "main", "java");
+  private static final String RAFT = "raft/Raft.java";
 
   @TempDir private Path folder;
 
@@ -33,161 +36,147 @@ class SubmissionReaderTest {
 
   @Test
   void readsFoldersZipsAndTars() throws IOException {
-    write("ada/raft/Raft.java", RAFT);
-    Packed.zip(folder.resolve("bob.zip"), Map.of("raft/Raft.java", RAFT));
-    Packed.tar(folder.resolve("cyd.tar"), Map.of("./raft/Raft.java", RAFT));
-    Packed.tar(folder.resolve("dan.tar.gz"), Map.of("raft/Raft.java", RAFT));
-    Packed.tar(folder.resolve("eve.tgz"), Map.of("raft/Raft.java", RAFT));
+    for (String name : List.of("ada", "bob.zip", "dan.tar.gz", "eve.tgz")) {
+      put(name, files(RAFT));
+    }
+    put("cyd.tar", files("./" + RAFT));
     List<Submission> all = Submission.allIn(folder);
     assertThat(all).extracting(Submission::id).containsExactly("ada", "bob", "cyd", "dan", "eve");
-    assertThat(all).allSatisfy(one -> assertThat(one.files()).containsOnlyKeys("raft/Raft.java"));
-    assertThat(all.stream().map(one -> one.hash()).distinct()).hasSize(1);
+    assertThat(all).allSatisfy(one -> assertThat(one.files()).containsOnlyKeys(RAFT));
+    assertThat(all.stream().map(Submission::hash).distinct()).hasSize(1);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "src/main/java/", "lab/", "my lab/src/main/java/", "a/b/c/", "raft/"})
   void findsThePackagesBelowOtherFolders(String above) throws IOException {
-    Path zip =
-        Packed.zip(
-            folder.resolve("ada.zip"),
-            Map.of(above + "raft/Raft.java", RAFT, above + "kvraft/Clerk.java", RAFT));
-    assertThat(taken(zip).files()).containsOnlyKeys("raft/Raft.java", "kvraft/Clerk.java");
+    assertThat(taken(files(above + RAFT, above + "kvraft/Clerk.java")))
+        .containsOnlyKeys(RAFT, "kvraft/Clerk.java");
   }
 
   @Test
   void takesThePackagesThatAreMentionedAndNoOthers() throws IOException {
-    Path zip =
-        Packed.zip(
-            folder.resolve("ada.zip"),
-            Map.of(
-                "raft/Raft.java", Packed.bytes("package raft; import loops.EventLoop;"),
-                "loops/EventLoop.java", Packed.bytes("package loops; import raft.parts.Part;"),
-                "raft/parts/Part.java", Packed.bytes("package raft.parts;"),
-                "games/Snake.java", Packed.bytes("package games;"),
-                "README.md", Packed.bytes("hello"),
-                "raft/.Raft.java", RAFT));
-    assertThat(taken(zip).files())
-        .containsOnlyKeys("raft/Raft.java", "loops/EventLoop.java", "raft/parts/Part.java");
+    Map<String, byte[]> files =
+        files(
+            "raft/Raft.java = package raft; import loops.EventLoop;",
+            "loops/EventLoop.java = package loops; import raft.parts.Part;",
+            "raft/parts/Part.java = package raft.parts;",
+            "games/Snake.java = package games;",
+            "README.md = hello",
+            "raft/.Raft.java");
+    assertThat(taken(files)).containsOnlyKeys(RAFT, "loops/EventLoop.java", "raft/parts/Part.java");
   }
 
   @Test
   void ignoresTheKitsOwnFilesAndAnotherFolderOfTests() throws IOException {
-    Path zip =
-        Packed.zip(
-            folder.resolve("ada.zip"),
-            Map.of(
-                "lab/src/main/java/raft/Raft.java", RAFT,
-                "lab/src/main/java/raft/Persister.java",
-                    withOtherLineEnds(KIT.resolve("raft/Persister.java")),
-                "lab/src/main/java/codec/Codec.java",
-                    Files.readAllBytes(KIT.resolve("codec/Codec.java")),
-                "lab/src/test/java/raft/RaftTest.java", RAFT,
-                "lab/tester/harness/Cluster.java", RAFT));
-    assertThat(taken(zip).files()).containsOnlyKeys("raft/Raft.java");
+    String persister = Files.readString(Lab.MAIN.resolve("raft/Persister.java"));
+    String codec = Files.readString(Lab.MAIN.resolve("codec/Codec.java"));
+    Map<String, byte[]> files =
+        files(
+            "lab/src/main/java/raft/Raft.java",
+            "lab/src/main/java/raft/Persister.java = " + persister.replace("\n", "\r\n"),
+            "lab/src/main/java/codec/Codec.java = " + codec,
+            "lab/src/test/java/raft/RaftTest.java",
+            "lab/tester/harness/Cluster.java");
+    assertThat(taken(files)).containsOnlyKeys(RAFT);
   }
 
-  private static byte[] withOtherLineEnds(Path file) throws IOException {
-    return Packed.bytes(Files.readString(file).replace("\n", "\r\n"));
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"raft/Persister", "raft/RaftTest", "labrpc/Shapes", "labkit/cluster/Mine"})
+  void leavesOutWhatHasTheNameOfAFileOrPackageOfTheKit(String name) throws IOException {
+    assertThat(taken(files(RAFT + " = package raft; import labkit.cluster.Mine;", name + ".java")))
+        .containsOnlyKeys(RAFT);
+  }
+
+  @ParameterizedTest(name = "{0} to {1}")
+  @CsvSource({
+    "ada, raft1, kvsrv/Tools.java raft/Raft.java",
+    "bob, raft1, raft/Raft.java",
+    "bob, kvsrv1, kvsrv/Clerk.java",
+    "bob, kvsrv1 raft1, kvsrv/Clerk.java raft/Raft.java",
+    // Single copies of contracts and tests are left out only in the packages of the graded labs.
+    "cyd, lock1, kvsrv/Clerk.java",
+    "dan, raft1, kvsrv/LockTest.java raft/Raft.java",
+  })
+  void readsThePackagesOfTheGradedLabsAndWhatTheyUse(String id, String labs, String taken)
+      throws IOException {
+    put("ada", files(RAFT + " = kvsrv.Tools tools;", "kvsrv/Tools.java", "rsm/Rsm.java"));
+    put("bob", files(RAFT, "kvsrv/Clerk.java = import kvraft.rpc.Err;", "kvraft/Clerk.java"));
+    put("cyd", files("kvsrv/Clerk.java", "kvsrv/VersionedStore.java", "kvsrv/LockTest.java"));
+    put("dan", files(RAFT + " = kvsrv.LockTest own;", "kvsrv/LockTest.java"));
+    List<Lab> graded =
+        Lab.all().stream().filter(lab -> List.of(labs.split(" ")).contains(lab.name())).toList();
+    assertThat(Submission.allIn(folder, _ -> false, graded))
+        .filteredOn(one -> one.id().equals(id))
+        .extracting(one -> String.join(" ", one.files().keySet()))
+        .containsExactly(taken);
   }
 
   @Test
   void aFolderThatHoldsOnlyAnArchiveIsThatArchive() throws IOException {
-    Files.createDirectory(folder.resolve("Ada Lovelace_17_file"));
-    Packed.zip(folder.resolve("Ada Lovelace_17_file/lab.zip"), Map.of("raft/Raft.java", RAFT));
-    assertThat(Submission.allIn(folder))
-        .singleElement()
-        .satisfies(one -> {
-          assertThat(one.id()).matches("Ada_Lovelace_17_file-[0-9a-f]{8}");
-          assertThat(one.files()).containsOnlyKeys("raft/Raft.java");
-        });
+    put("Ada Lovelace_17_file/lab.zip", files(RAFT));
+    List<Submission> all = Submission.allIn(folder);
+    assertThat(all).hasSize(1);
+    assertThat(all.getFirst().id()).matches("Ada_Lovelace_17_file-[0-9a-f]{8}");
+    assertThat(all.getFirst().files()).containsOnlyKeys(RAFT);
   }
 
   @Test
   void idsArePlainWhateverFoldersAreCalled() throws IOException {
-    for (String name :
-        List.of(
-            "-rf",
-            "$(reboot)",
-            "a;b",
-            "ä",
-            "日本",
-            ".hidden",
-            "a\nb",
-            "x.",
-            "~",
-            "plan.json",
-            "GRADES.csv")) {
-      write(name + "/raft/Raft.java", RAFT);
+    for (String name : "-rf $(reboot) a;b ä 日本 .hidden a\nb x. ~ plan.json GRADES.csv".split(" ")) {
+      put(name, files(RAFT));
     }
-    List<Submission> all = Submission.allIn(folder);
-    assertThat(all).hasSize(10);
-    assertThat(all)
-        .allSatisfy(one -> assertThat(one.id()).matches("[A-Za-z0-9_]*-[0-9a-f]{8}"))
+    assertThat(Submission.allIn(folder))
         .extracting(Submission::id)
+        .hasSize(10)
+        .allMatch(id -> id.matches("[A-Za-z0-9_]*-[0-9a-f]{8}"))
         .doesNotHaveDuplicates();
   }
 
   @Test
   void writesWhatItHasRead() throws IOException {
-    Path zip = Packed.zip(folder.resolve("ada.zip"), Map.of("x/raft/Raft.java", RAFT));
-    taken(zip).writeTo(folder.resolve("out"));
-    assertThat(folder.resolve("out/raft/Raft.java")).hasBinaryContent(RAFT);
+    Submission.read(put("ada.zip", files("x/" + RAFT))).writeTo(folder.resolve("out"));
+    assertThat(folder.resolve("out", RAFT)).hasBinaryContent(Packed.RAFT);
+  }
+
+  @Test
+  void readsWhatIsNotUtf8() throws IOException {
+    String text = "package raft; // für";
+    assertThat(taken(Map.of(RAFT, text.getBytes(StandardCharsets.ISO_8859_1))).get(RAFT))
+        .isEqualTo(Packed.bytes(text));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"main/java", "skeleton/java", "test/fixtures/monitors", "test/fixtures/executors"})
+  void eachSolutionOfTheKitIsTaken(String solution) throws IOException {
+    assertThat(taken(Path.of("src", solution))).containsKey(RAFT);
   }
 
   // ---- What is refused
 
   @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {
-        "../raft/Raft.java | leads out of it",
-        "raft/../../Raft.java | leads out of it",
-        "/etc/raft/Raft.java | absolute path",
-        "C:/raft/Raft.java | absolute path",
-        "raft\\Raft.java | backslash",
-        "raft/a\u0007.java | no file name",
-        "raft/Raft.class | raft/NAME.java",
-        "notes.txt | raft/NAME.java",
-      })
+  @CsvSource({
+    "../raft/Raft.java, leads out of it",
+    "raft/../../Raft.java, leads out of it",
+    "/etc/raft/Raft.java, absolute path",
+    "C:/raft/Raft.java, absolute path",
+    "raft\\Raft.java, backslash",
+    "raft/a\u0007.java, no file name",
+    "raft/Raft.class, raft/NAME.java",
+    "notes.txt, raft/NAME.java",
+  })
   void refusesNames(String name, String why) throws IOException {
-    assertThat(refused(Packed.tar(folder.resolve("b.tgz"), Map.of(name, RAFT))))
-        .singleElement()
-        .asString()
-        .contains(why)
-        .doesNotContain("\n");
+    assertRefusal(put("b.tgz", files(name))).contains(why);
     if (!name.contains("\\")) { // in a zip of Windows' it is a /
-      assertThat(refused(Packed.zip(folder.resolve("a.zip"), Map.of(name, RAFT))))
-          .singleElement()
-          .asString()
-          .contains(why);
+      assertRefusal(files(name)).contains(why);
     }
   }
 
   @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {
-        "raft/a b.java | names of files may have",
-        "raft/$(reboot).java | names of files may have",
-        "raft/@args.java | names of files may have",
-      })
-  void refusesFilesByName(String name, String why) throws IOException {
-    Path zip = Packed.zip(folder.resolve("a.zip"), Map.of("raft/Raft.java", RAFT, name, RAFT));
-    assertThat(refused(zip)).singleElement().asString().contains(name).contains(why);
-  }
-
-  @ParameterizedTest
-  @ValueSource(
-      strings = {
-        "raft/Persister.java",
-        "raft/RaftTest.java",
-        "labrpc/Shapes.java",
-        "labkit/cluster/Mine.java",
-      })
-  void leavesOutWhatHasTheNameOfAFileOrPackageOfTheKit(String name) throws IOException {
-    byte[] raft = Packed.bytes("package raft; import labkit.cluster.Mine;");
-    Path zip = Packed.zip(folder.resolve("a.zip"), Map.of("raft/Raft.java", raft, name, RAFT));
-    assertThat(taken(zip).files()).containsOnlyKeys("raft/Raft.java");
+  @ValueSource(strings = {"raft/a b.java", "raft/$(reboot).java", "raft/@args.java"})
+  void refusesFilesByName(String name) throws IOException {
+    assertRefusal(files(RAFT, name)).contains(name, "names of files may have");
   }
 
   @ParameterizedTest
@@ -200,115 +189,38 @@ class SubmissionReaderTest {
         TarConstants.LF_FIFO,
       })
   void refusesWhatIsNoFileInATar(byte type) throws IOException {
-    assertThat(refused(Packed.tarOfType(folder.resolve("a.tar"), "raft/Raft.java", type)))
-        .singleElement()
-        .asString()
-        .containsPattern("has a link|no file");
+    TarArchiveEntry entry = new TarArchiveEntry(RAFT, type);
+    entry.setLinkName("elsewhere");
+    byte[] tar = new byte[TarConstants.DEFAULT_BLKSIZE];
+    entry.writeEntryHeader(tar);
+    assertRefusal(Packed.put(folder, "a.tar", tar)).containsPattern("has a link|that is no file");
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0120777, 0020666, 0060666, 0010666, 0140777})
   void refusesWhatIsNoFileInAZip(int mode) throws IOException {
-    assertThat(refused(Packed.zipOfMode(folder.resolve("a.zip"), "raft/Raft.java", mode)))
-        .singleElement()
-        .asString()
-        .containsPattern("has a link|no file");
+    assertRefusal(Packed.put(folder, "a.zip", Packed.zip(files(RAFT), mode)))
+        .containsPattern("has a link|that is no file");
   }
 
   @Test
   void refusesLinksInAFolder() throws IOException {
-    write("ada/raft/Raft.java", RAFT);
-    Files.createSymbolicLink(folder.resolve("ada/raft/Other.java"), Path.of("/etc/passwd"));
-    write("bob/raft/Raft.java", RAFT);
-    Files.createSymbolicLink(folder.resolve("bob/kvraft"), Path.of("/etc"));
+    Path ada = put("ada", files(RAFT));
+    Path bob = put("bob", files(RAFT));
+    Files.createSymbolicLink(ada.resolve("raft/Other.java"), bob.resolve(RAFT));
+    Files.createSymbolicLink(bob.resolve("kvraft"), ada.resolve("raft"));
     assertThat(Submission.allIn(folder))
+        .hasSize(2)
         .allSatisfy(
             one -> assertThat(one.refusals()).singleElement().asString().contains("has a link"));
   }
 
   @Test
-  void readsWhatIsNotUtf8() throws IOException {
-    byte[] latin = "package raft; // für".getBytes(StandardCharsets.ISO_8859_1);
-    Path zip = Packed.zip(folder.resolve("a.zip"), Map.of("raft/Raft.java", latin));
-    assertThat(taken(zip).files().get("raft/Raft.java"))
-        .isEqualTo("package raft; // für".getBytes(StandardCharsets.UTF_8));
-  }
-
-  @Test
-  void readsThePackagesOfTheGradedLabsAndWhatTheyUse() throws IOException {
-    write("ada/raft/Raft.java", Packed.bytes("package raft; class Raft { kvsrv.Tools tools; }"));
-    write("ada/kvsrv/Tools.java", RAFT);
-    write("ada/rsm/Rsm.java", RAFT);
-    write("bob/raft/Raft.java", RAFT);
-    write("bob/kvsrv/Clerk.java", Packed.bytes("package kvsrv; import kvraft.rpc.Err;"));
-    write("bob/kvraft/Clerk.java", RAFT);
-
-    assertThat(taken("ada", "raft1")).containsExactly("kvsrv/Tools.java", "raft/Raft.java");
-    assertThat(taken("bob", "raft1")).containsExactly("raft/Raft.java");
-    assertThat(taken("bob", "kvsrv1")).containsExactly("kvsrv/Clerk.java");
-    assertThat(taken("bob", "kvsrv1", "raft1"))
-        .containsExactly("kvsrv/Clerk.java", "raft/Raft.java");
-  }
-
-  @Test
-  void leavesOutSingleCopiesOfTheLabsContractsAndTests() throws IOException {
-    for (String file : List.of("Clerk", "VersionedStore", "LockTest")) {
-      write("ada/kvsrv/" + file + ".java", RAFT);
-    }
-    write("bob/raft/Raft.java", Packed.bytes("package raft; class Raft { kvsrv.LockTest own; }"));
-    write("bob/kvsrv/LockTest.java", RAFT);
-
-    assertThat(taken("ada", "lock1")).containsExactly("kvsrv/Clerk.java");
-    assertThat(taken("bob", "raft1")).containsExactly("kvsrv/LockTest.java", "raft/Raft.java");
-  }
-
-  private Set<String> taken(String id, String... labs) throws IOException {
-    List<Lab> chosen =
-        Lab.all().stream().filter(lab -> List.of(labs).contains(lab.name())).toList();
-    return Submission.allIn(folder, _ -> false, chosen).stream()
-        .filter(one -> one.id().equals(id))
-        .findFirst()
-        .orElseThrow()
-        .files()
-        .keySet();
-  }
-
-  @Test
   void refusesTooMuch() throws IOException {
-    Path many = Packed.zip(folder.resolve("many.zip"), numbered(201, 10));
-    assertThat(refused(many)).singleElement().asString().contains("more than 200 source files");
-    Path heavy = Packed.zip(folder.resolve("heavy.zip"), numbered(9, 512 << 10));
-    assertThat(refused(heavy)).singleElement().asString().contains("more than 4 MB");
-    Path entries = Packed.zip(folder.resolve("entries.zip"), numbered(10_000, 1));
-    assertThat(refused(entries)).singleElement().asString().contains("more than 5000 entries");
-    Path most = Packed.zip(folder.resolve("most.zip"), numbered(200, 20 << 10));
-    assertThat(taken(most).files()).hasSize(200);
-  }
-
-  @Test
-  void refusesPathsThatNoDiskHas() throws IOException {
-    String name = "raft/" + "x".repeat(300) + ".java";
-    Path one = Packed.zip(folder.resolve("one.zip"), Map.of("raft/Raft.java", RAFT, name, RAFT));
-    assertThat(refused(one)).singleElement().asString().contains("more than 200 bytes");
-    String deep = "a/".repeat(20_000) + "X.java";
-    Path two = Packed.zip(folder.resolve("two.zip"), Map.of("raft/Raft.java", RAFT, deep, RAFT));
-    assertThat(refused(two)).singleElement().asString().contains("more than 1000 characters");
-  }
-
-  /** Each package mentions the next one. The time must not grow with the square of their number. */
-  @Test
-  @Timeout(20)
-  void followsAChainOfPackagesOnce() throws IOException {
-    Map<String, byte[]> files = new LinkedHashMap<>();
-    files.put("raft/Raft.java", Packed.bytes("package raft; import p0.X;"));
-    for (int i = 0; i < 4_000; i++) {
-      files.put(
-          "p" + i + "/X.java", Packed.bytes("import p%d.X;".formatted(i + 1) + " ".repeat(500)));
-    }
-    assertThat(refused(Packed.zip(folder.resolve("chain.zip"), files)))
-        .singleElement()
-        .asString()
-        .contains("more than 200 source files");
+    assertRefusal(numbered(201, 10)).contains("more than 200 source files");
+    assertRefusal(numbered(9, 512 << 10)).contains("more than 4 MB");
+    assertRefusal(numbered(10_000, 1)).contains("more than 5000 entries");
+    assertThat(taken(numbered(200, 20 << 10))).hasSize(200);
   }
 
   private static Map<String, byte[]> numbered(int count, int size) {
@@ -319,22 +231,31 @@ class SubmissionReaderTest {
     return files;
   }
 
-  @ParameterizedTest
-  @ValueSource(strings = {"a.zip", "a.tgz"})
-  void refusesABombWhileReading(String name) throws IOException {
-    Path file = folder.resolve(name);
-    Map<String, byte[]> bomb = Map.of("raft/Raft.java", new byte[100 << 20]);
-    if (name.endsWith(".zip")) {
-      Packed.zip(file, bomb);
-    } else {
-      Packed.tar(file, bomb);
+  @Test
+  void refusesPathsThatNoDiskHas() throws IOException {
+    assertRefusal(files(RAFT, "raft/" + "x".repeat(300) + ".java")).contains("more than 200 bytes");
+    assertRefusal(files(RAFT, "a/".repeat(20_000) + "X.java"))
+        .contains("more than 1000 characters");
+  }
+
+  /** Each package mentions the next one. The time must not grow with the square of their number. */
+  @Test
+  @Timeout(20)
+  void followsAChainOfPackagesOnce() throws IOException {
+    Map<String, byte[]> files = files(RAFT + " = package raft; import p0.X;");
+    for (int i = 0; i < 4_000; i++) {
+      files.putAll(files("p%d/X.java = import p%d.X;".formatted(i, i + 1) + " ".repeat(500)));
     }
+    assertRefusal(files).contains("more than 200 source files");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"a.zip, larger than 512 KB", "a.tgz, unpacks to more than 64 MB"})
+  void refusesABombWhileReading(String name, String why) throws IOException {
+    Path file = put(name, Map.of(RAFT, new byte[100 << 20]));
     assertThat(Files.size(file)).isLessThan(1 << 20);
     long before = System.nanoTime();
-    assertThat(refused(file))
-        .singleElement()
-        .asString()
-        .containsPattern("larger than 512 KB|unpacks to more than 64 MB");
+    assertRefusal(file).contains(why);
     assertThat(System.nanoTime() - before).isLessThan(10_000_000_000L);
   }
 
@@ -342,73 +263,48 @@ class SubmissionReaderTest {
   @ValueSource(strings = {"a.zip", "a.tar", "a.tar.gz", "a.txt"})
   void refusesWhatIsNoArchive(String name) throws IOException {
     for (int length : new int[] {0, 1, 100, 5_000}) {
-      Path file = Files.write(folder.resolve(name), Packed.bytes("PK?".repeat(length)));
-      assertThat(refused(file)).singleElement().asString().doesNotContain("\n");
+      assertRefusal(Packed.put(folder, name, Packed.bytes("PK?".repeat(length))));
     }
   }
 
-  @Test
-  void refusesATornArchive() throws IOException {
+  @ParameterizedTest
+  @ValueSource(strings = {"a.zip", "a.tgz"})
+  void refusesATornArchive(String name) throws IOException {
     byte[] text = new byte[20_000];
-    new java.util.Random(1).nextBytes(text);
-    for (Path whole :
-        List.of(
-            Packed.zip(folder.resolve("a.zip"), Map.of("raft/Raft.java", text)),
-            Packed.tar(folder.resolve("a.tgz"), Map.of("raft/Raft.java", text)))) {
-      byte[] bytes = Files.readAllBytes(whole);
-      Files.write(whole, java.util.Arrays.copyOf(bytes, bytes.length / 2));
-      assertThat(refused(whole)).singleElement().asString().contains("cannot be read as a");
-    }
+    new Random(1).nextBytes(text);
+    byte[] whole = Files.readAllBytes(put(name, Map.of(RAFT, text)));
+    assertRefusal(Packed.put(folder, name, Arrays.copyOf(whole, whole.length / 2)))
+        .contains("cannot be read as a");
   }
 
   @Test
   void refusesAnEmptyOneAndGoesOn() throws IOException {
     Files.createDirectory(folder.resolve("ada"));
-    write("bob/raft/Raft.java", RAFT);
-    List<Submission> all = Submission.allIn(folder);
-    assertThat(all.get(0).isRefused()).isTrue();
-    assertThat(all.get(1).isRefused()).isFalse();
+    put("bob", files(RAFT));
+    assertThat(Submission.allIn(folder)).map(Submission::isRefused).containsExactly(true, false);
   }
 
   @Test
   void refusesTwoFoldersWithPackages() throws IOException {
-    Path zip =
-        Packed.zip(
-            folder.resolve("a.zip"),
-            Map.of(
-                "old/raft/Raft.java", RAFT, "new/raft/Raft.java", Packed.bytes("package raft;")));
-    assertThat(refused(zip))
-        .containsExactly(
+    assertRefusal(files("old/" + RAFT, "new/" + RAFT + " = package raft;"))
+        .isEqualTo(
             "the submission has packages of the labs in several folders (\"new/\", \"old/\");"
                 + " hand in one of them");
   }
 
   @Test
   void refusesAFileThatComesTwice() throws IOException {
-    Path first = Packed.tar(folder.resolve("1.tar"), Map.of("raft/Raft.java", RAFT));
-    Path second = Packed.tar(folder.resolve("2.tar"), Map.of("./raft/Raft.java", RAFT));
-    byte[] both = Files.readAllBytes(first);
-    byte[] more = Files.readAllBytes(second);
-    byte[] joined = java.util.Arrays.copyOf(both, 1024 + more.length);
-    System.arraycopy(more, 0, joined, 1024, more.length);
-    assertThat(refused(Files.write(folder.resolve("3.tar"), joined)))
-        .containsExactly("the submission has \"raft/Raft.java\" twice");
+    assertRefusal(put("a.tar", files(RAFT, "./" + RAFT)))
+        .isEqualTo("the submission has \"raft/Raft.java\" twice");
   }
 
   @Test
   void namesTheFilesThatMustBeRenamedOrRemoved() throws IOException {
-    write("ada/Log.java.txt", RAFT);
-    write("ada/Raft.java.txt", RAFT);
-    write("ada/._Raft.java.txt", RAFT);
-    write("bob/Raft.java", RAFT);
-    write("bob/Raft (2).java", RAFT);
-    assertThat(refused(folder.resolve("ada")))
-        .singleElement()
-        .asString()
+    assertRefusal(put("ada", files("Log.java.txt", "Raft.java.txt", "._Raft.java.txt")))
         .endsWith(
             "; \"Log.java.txt\" and 1 more such files were not read: remove .txt from the name");
-    assertThat(refused(folder.resolve("bob")))
-        .containsExactly(
+    assertRefusal(put("bob", files("Raft.java", "Raft (2).java")))
+        .isEqualTo(
             "the submission has \"raft/Raft.java\" twice, by its files' packages: \"Raft (2).java\""
                 + " and \"Raft.java\"; hand in one of them");
   }
@@ -419,35 +315,31 @@ class SubmissionReaderTest {
         .isInstanceOf(NotDirectoryException.class);
   }
 
-  @Test
-  void eachSolutionOfTheKitIsTaken() throws IOException {
-    for (Path solution :
-        List.of(
-            Path.of("src/skeleton/java"),
-            Path.of("src/test/fixtures/monitors"),
-            Path.of("src/test/fixtures/executors"),
-            KIT)) {
-      assertThat(taken(solution).files()).containsKey("raft/Raft.java");
-    }
-  }
-
   // ---- steps
 
-  private void write(String path, byte[] bytes) throws IOException {
-    Path file = folder.resolve(path);
-    Files.createDirectories(file.getParent());
-    Files.write(file, bytes);
+  private Path put(String name, Map<String, byte[]> files) throws IOException {
+    return Packed.put(folder, name, files);
   }
 
-  private static Submission taken(Path source) throws IOException {
+  /** What is taken of a zip with these files. */
+  private Map<String, byte[]> taken(Map<String, byte[]> files) throws IOException {
+    return taken(put("a.zip", files));
+  }
+
+  private static Map<String, byte[]> taken(Path source) throws IOException {
     Submission one = Submission.read(source);
     assertThat(one.refusals()).isEmpty();
-    return one;
+    return one.files();
   }
 
-  private static List<String> refused(Path source) throws IOException {
-    Submission one = Submission.read(source);
-    assertThat(one.refusals()).isNotEmpty();
-    return one.refusals();
+  private AbstractStringAssert<?> assertRefusal(Map<String, byte[]> files) throws IOException {
+    return assertRefusal(put("a.zip", files));
+  }
+
+  /** Asserts that it is refused in one line, and goes on with this line. */
+  private static AbstractStringAssert<?> assertRefusal(Path source) throws IOException {
+    List<String> refusals = Submission.read(source).refusals();
+    assertThat(refusals).hasSize(1);
+    return assertThat(refusals.getFirst()).doesNotContain("\n");
   }
 }
