@@ -2,11 +2,8 @@ package labkit.solution;
 
 import java.io.File;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Deque;
-import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -70,20 +67,10 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
             .filter(file -> !copies.contains(file) && file.getNameCount() > 1)
             .filter(file -> omitted.stream().noneMatch(file::startsWith))
             .collect(Collectors.groupingBy(SolutionSources::packageOf));
-    Set<String> needed = new HashSet<>();
-    Deque<String> found = new ArrayDeque<>(List.of(root.toString()));
-    packages.keySet().stream().filter(name -> name.startsWith(root + ".")).forEach(found::add);
-    while (!found.isEmpty()) {
-      String next = found.pop();
-      if (needed.add(next)) {
-        String text =
-            packages.getOrDefault(next, List.of()).stream()
-                .map(file -> text(folder.resolve(file)))
-                .collect(Collectors.joining("\n"));
-        packages.keySet().stream().filter(name -> mentions(text, name)).forEach(found::push);
-      }
-    }
-    return needed;
+    List<String> own = new ArrayList<>(List.of(root.toString()));
+    packages.keySet().stream().filter(name -> name.startsWith(root + ".")).forEach(own::add);
+    return UsedPackages.by(
+        own, packages, file -> SourceText.of(folder.resolve(file)), Long.MAX_VALUE);
   }
 
   private static boolean mentions(String text, String packageName) {

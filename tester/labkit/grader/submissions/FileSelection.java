@@ -2,10 +2,8 @@ package labkit.grader.submissions;
 
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
-import java.util.ArrayDeque;
 import java.util.ArrayList;
-import java.util.Deque;
-import java.util.HashSet;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -13,13 +11,11 @@ import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import labkit.SourceText;
 import labkit.grader.submissions.SubmissionContent.Source;
 import labkit.solution.KitFiles;
 import labkit.solution.SourceNames;
+import labkit.solution.UsedPackages;
 
 /**
  * Selects the files of a submission: those of the labs' packages, and of other packages that these
@@ -29,9 +25,6 @@ final class FileSelection {
 
   private static final int MOST_FILES = 200;
   private static final long MOST_BYTES = 4L << 20;
-
-  private static final Pattern NAME_AND_DOT = Pattern.compile("\\b([A-Za-z_]\\w*+)\\.(?=(\\w*))");
-  private static final int DEEPEST = 8;
   private static final int LONGEST_PATH = 200;
 
   private final SubmissionContent content;
@@ -48,10 +41,10 @@ final class FileSelection {
     SortedMap<String, Source> files = new SourceRoots(content, notes).files();
     notes.addAll(content.problems());
     leaveOutCopies(files);
-    Set<String> folders = neededFolders(files);
+    Set<String> needed = neededPackages(files);
     List<String> unused = new ArrayList<>();
     files.forEach((path, source) -> {
-      if (folders.contains(folderOf(path))) {
+      if (needed.contains(packageOf(path))) {
         take(path, source);
       } else if (SourceNames.arePlain(path)) {
         unused.add(path);
@@ -96,60 +89,17 @@ final class FileSelection {
     }
   }
 
-  /** The folders of the labs' packages and, transitively, of all packages that they mention. */
-  private Set<String> neededFolders(SortedMap<String, Source> files) {
-    Map<String, List<byte[]>> byFolder =
-        files.entrySet().stream()
-            .collect(
-                Collectors.groupingBy(
-                    file -> folderOf(file.getKey()),
-                    Collectors.mapping(file -> file.getValue().bytes(), Collectors.toList())));
-    Set<String> needed = new TreeSet<>(content.packages());
-    Deque<String> unread = new ArrayDeque<>(content.packages());
-    long read = 0;
-    while (!unread.isEmpty() && read <= MOST_BYTES) { // larger submissions are refused anyway
-      for (byte[] file : byFolder.getOrDefault(unread.pop(), List.of())) {
-        read += file.length;
-        mentioned(new String(file, StandardCharsets.UTF_8), byFolder.keySet()).stream()
-            .filter(needed::add)
-            .forEach(unread::push);
-      }
-    }
-    return needed;
+  /** The labs' packages and all that they use. */
+  private Set<String> neededPackages(SortedMap<String, Source> files) {
+    Map<String, List<byte[]>> byPackage = new HashMap<>();
+    files.forEach((path, file) ->
+        byPackage.computeIfAbsent(packageOf(path), _ -> new ArrayList<>()).add(file.bytes()));
+    // Larger submissions are refused anyway.
+    return UsedPackages.by(content.packages(), byPackage, SourceText::of, MOST_BYTES);
   }
 
-  /**
-   * The folders that {@code a.b.C} in a text may refer to: a, b and a/b; but not a if a.b is a
-   * package of the kit, such as kvraft.rpc.
-   */
-  private static Set<String> mentioned(String text, Set<String> folders) {
-    Set<String> mentioned = new HashSet<>();
-    Deque<String> before = new ArrayDeque<>();
-    Matcher name = NAME_AND_DOT.matcher(text);
-    for (int end = -1; name.find(); end = name.end()) {
-      if (name.start() != end) {
-        before.clear();
-      } else if (before.size() == DEEPEST) {
-        before.removeLast();
-      }
-      before.push(name.group(1));
-      String folder = "";
-      for (String part : before) {
-        folder = folder.isEmpty() ? part : part + "/" + folder;
-        if (folders.contains(folder) && !isKitPackage(folder, name.group(2))) {
-          mentioned.add(folder);
-        }
-      }
-    }
-    return mentioned;
-  }
-
-  private static boolean isKitPackage(String folder, String below) {
-    return !below.isEmpty() && KitFiles.has(Path.of(folder, below, "package-info.java"));
-  }
-
-  private static String folderOf(String path) {
-    return path.substring(0, Math.max(0, path.lastIndexOf('/')));
+  private static String packageOf(String path) {
+    return path.substring(0, Math.max(0, path.lastIndexOf('/'))).replace('/', '.');
   }
 
   private void take(String path, Source source) {

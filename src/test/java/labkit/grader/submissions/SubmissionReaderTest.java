@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
+import java.nio.charset.Charset;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NotDirectoryException;
@@ -64,6 +65,14 @@ class SubmissionReaderTest {
             "README.md = hello",
             "raft/.Raft.java");
     assertThat(taken(files)).containsOnlyKeys(RAFT, "loops/EventLoop.java", "raft/parts/Part.java");
+  }
+
+  @ParameterizedTest
+  @CsvSource({"größe, UTF-8", "größe, windows-1252", "loops, UTF-16"})
+  void findsAMentionInAnyScriptAndEncoding(String name, Charset encoding) throws IOException {
+    Map<String, byte[]> files = files(name + "/Part.java");
+    files.put(RAFT, "package raft; import %s.Part;".formatted(name).getBytes(encoding));
+    assertThat(taken(files)).containsOnlyKeys(RAFT, name + "/Part.java");
   }
 
   @Test
