@@ -126,7 +126,7 @@ public final class HandoutCommand {
   }
 
   private void copyFiles() throws IOException {
-    for (String file : SAME.strip().split("\\s+")) {
+    for (String file : List.of(SAME.split("\\s+"))) {
       copy(Path.of(file), Path.of(file));
     }
     for (Path file : filesIn(DOCUMENTS)) {

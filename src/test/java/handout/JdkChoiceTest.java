@@ -131,8 +131,10 @@ class JdkChoiceTest {
   }
 
   private Repository.Printed look(String javaHome) {
-    String variables = "HOME='%1$s/home' PATH='%1$s/bin':\"$PATH\" JAVA_HOME='%2$s'";
-    return Repository.type(folder, variables.formatted(folder, javaHome) + " sh build/env mvn");
+    return Repository.type(
+        folder,
+        "HOME='%1$s/home' PATH='%1$s/bin':\"$PATH\" JAVA_HOME='%2$s' sh build/env mvn"
+            .formatted(folder, javaHome));
   }
 
   /** A folder that looks like a JDK. */

@@ -113,8 +113,10 @@ public final class SubmissionPreparation {
         missing.computeIfAbsent(lab.testPackage(), _ -> new ArrayList<>()).add(lab.name());
       }
     }
-    String note = "it has no package %s, so the tests of %s fail";
-    missing.forEach((name, labs) -> job.notes.add(note.formatted(name, String.join(", ", labs))));
+    missing.forEach((name, labs) ->
+        job.notes.add(
+            "it has no package %s, so the tests of %s fail"
+                .formatted(name, String.join(", ", labs))));
   }
 
   /** Compiles the labs that need no Raft, if there are any. The others have the kit's. */

@@ -132,7 +132,8 @@ class SubmissionReaderTest {
 
   @Test
   void idsArePlainWhateverFoldersAreCalled() throws IOException {
-    for (String name : "-rf $(reboot) a;b ä 日本 .hidden a\nb x. ~ plan.json GRADES.csv".split(" ")) {
+    String names = "-rf $(reboot) a;b ä 日本 .hidden a\nb x. ~ plan.json GRADES.csv";
+    for (String name : List.of(names.split(" "))) {
       put(name, files(RAFT));
     }
     assertThat(Submission.allIn(folder))
