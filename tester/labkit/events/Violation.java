@@ -35,7 +35,8 @@ public record Violation(
     /** A correct run hardly ever does this. */
     SUSPECTED("suspicious: ");
 
-    private final String words;
+    /** How the line of such a violation begins. */
+    public final String words;
 
     Certainty(String words) {
       this.words = words;

@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.Callable;
+import labkit.FileTree;
 import labkit.grader.marks.AboutFile;
 import labkit.grader.marks.Isolation;
 import labkit.grader.marks.Plan;
@@ -16,7 +17,6 @@ import labkit.grader.marks.Plan.RaftChoice;
 import labkit.grader.marks.PlanFile;
 import labkit.grader.marks.TestList;
 import labkit.grader.submissions.FileNames;
-import labkit.grader.submissions.FileTrees;
 import labkit.grader.submissions.KitClasses;
 import labkit.grader.submissions.MachineException;
 import labkit.grader.submissions.Sandbox;
@@ -125,7 +125,7 @@ final class CheckCommand implements Callable<Integer> {
             .flatMap(about -> about.notes().stream())
             .forEach(note -> System.out.println(source + ": note: " + note));
       } finally {
-        FileTrees.delete(folder);
+        FileTree.delete(folder);
       }
     }
     why.forEach(sentence -> System.out.println(source + ": " + sentence));

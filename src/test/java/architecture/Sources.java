@@ -4,13 +4,11 @@ import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.net.URL;
-import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import labkit.solution.KitFiles;
 import raft.RaftPeer;
 
 /** The classes of this project by source folder, which a class file does not tell. */
@@ -19,8 +17,6 @@ final class Sources {
   static final Path MAIN = Path.of("src", "main", "java");
   static final Path TESTER = Path.of("tester");
   static final Path TESTS = Path.of("src", "test", "java");
-
-  private static final List<String> KIT_FILES = lines(Path.of("build", "kit-files"));
 
   private Sources() {}
 
@@ -45,24 +41,12 @@ final class Sources {
 
   /** Whether its source is a file of src/main/java that students write. */
   static boolean isStudents(JavaClass javaClass) {
-    Path source = source(javaClass);
-    return isIn(MAIN, javaClass)
-        && KIT_FILES.stream()
-            .map(pattern -> FileSystems.getDefault().getPathMatcher("glob:" + pattern))
-            .noneMatch(matcher -> matcher.matches(source));
+    return isIn(MAIN, javaClass) && !KitFiles.isContract(source(javaClass));
   }
 
   // Below its source root. Nested classes have the source file of the outermost one.
   private static Path source(JavaClass javaClass) {
     String file = javaClass.getSource().flatMap(source -> source.getFileName()).orElse("none");
     return Path.of(javaClass.getPackageName().replace('.', '/'), file);
-  }
-
-  private static List<String> lines(Path file) {
-    try {
-      return Files.readAllLines(file);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 }

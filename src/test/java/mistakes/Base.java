@@ -1,10 +1,9 @@
 package mistakes;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.stream.Stream;
+import labkit.FileTree;
 
 /**
  * A solution in which mistakes are made, and its way with threads. All but the skeleton are right.
@@ -33,11 +32,8 @@ enum Base {
   List<Path> files() throws IOException {
     return switch (this) {
       case REFERENCE -> WrongSolution.studentsFiles();
-      case MONITORS, EXECUTORS, SKELETON -> {
-        try (Stream<Path> files = Files.walk(root)) {
-          yield files.filter(Files::isRegularFile).map(root::relativize).sorted().toList();
-        }
-      }
+      case MONITORS, EXECUTORS, SKELETON ->
+          FileTree.files(root).stream().map(root::relativize).toList();
     };
   }
 }

@@ -56,7 +56,10 @@ class MarksTest {
   }
 
   private GradeCommand.Said merge(Path marks) throws IOException, InterruptedException {
-    return GradeCommand.run(folder, "merge", marks.toString());
+    GradeCommand.Said said = GradeCommand.run(folder, "merge", marks.toString());
+    // Files that a failed merge has not touched would be the same, too.
+    assertThat(said.status()).as(said.err()).isZero();
+    return said;
   }
 
   private Path copy(Path frozen) throws IOException {

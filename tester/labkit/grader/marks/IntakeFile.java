@@ -17,6 +17,10 @@ public record IntakeFile(
     String id, String source, String submission, String kit, Status status, List<String> why) {
 
   public static final String NAME = "intake.json";
+
+  /** How the reason begins if a submission does not compile. */
+  public static final String NOT_COMPILED = "it does not compile: ";
+
   private static final int LONGEST_SENTENCE = 1_000;
 
   public IntakeFile {

@@ -2,15 +2,15 @@ package labkit.grader.marks;
 
 import java.nio.charset.StandardCharsets;
 import java.security.MessageDigest;
-import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
+import labkit.Sha256;
 
 /** SHA-256, shortened to a length that is enough within one grading. */
 public final class ShortHash {
 
   private static final int BYTES = 8;
 
-  private final MessageDigest digest = sha256();
+  private final MessageDigest digest = Sha256.newDigest();
 
   public static String of(String text) {
     return new ShortHash().add(text).toString();
@@ -31,13 +31,5 @@ public final class ShortHash {
   @Override
   public String toString() {
     return HexFormat.of().formatHex(digest.digest(), 0, BYTES);
-  }
-
-  public static MessageDigest sha256() {
-    try {
-      return MessageDigest.getInstance("SHA-256");
-    } catch (NoSuchAlgorithmException e) {
-      throw new IllegalStateException("each JDK has SHA-256", e);
-    }
   }
 }

@@ -15,8 +15,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import labkit.FileTree;
 import labkit.KitJar;
-import labkit.grader.submissions.FileTrees;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 
@@ -113,7 +113,7 @@ public final class Autograders {
   }
 
   private static void writeKit(List<Path> libraries, Path to) throws IOException {
-    FileTrees.delete(to);
+    FileTree.delete(to);
     for (String part : READ) {
       copy(Path.of(part), to.resolve(part));
     }

@@ -14,6 +14,7 @@ import java.util.function.ToDoubleFunction;
 import java.util.stream.Collectors;
 import labkit.grader.marks.AboutFile;
 import labkit.grader.marks.ClassResults;
+import labkit.grader.marks.IntakeFile;
 import labkit.grader.marks.PlainText;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.SubmissionResult.PartResult;
@@ -21,6 +22,7 @@ import labkit.grader.marks.SubmissionResult.Status;
 import labkit.grader.marks.TestResult;
 import labkit.grader.marks.TestResult.FailureGroup;
 import labkit.grader.reports.FailureCause.Occurrence;
+import org.apache.commons.lang3.Strings;
 
 /** What the page of a class shows. Its template calls the public methods. */
 public final class ClassView {
@@ -129,7 +131,8 @@ public final class ClassView {
     public Help {
       why =
           why.stream()
-              .map(each -> each.replaceFirst("^it does not compile: ", "")) // the status says so
+              // The status says the same.
+              .map(each -> Strings.CS.removeStart(each, IntakeFile.NOT_COMPILED))
               .map(each -> PlainText.line(each, MOST_CHARACTERS))
               .toList();
     }

@@ -3,11 +3,13 @@ package labkit.grader.reports;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import labkit.events.Violation.Certainty;
 import labkit.grader.marks.PlainText;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.SubmissionResult.Status;
 import labkit.grader.marks.TestResult;
 import labkit.grader.marks.TestResult.FailureGroup;
+import org.apache.commons.lang3.Strings;
 
 /** Describes a result in words. The templates of the pages call the public methods. */
 public final class FeedbackText {
@@ -85,7 +87,7 @@ public final class FeedbackText {
     String first =
         failure.firstWrong().isBlank()
             ? failure.kind()
-            : "first wrong: " + firstWrong(failure, mostCharacters);
+            : Certainty.SURE.words + firstWrong(failure, mostCharacters);
     return "%d %s: %s\n  %s"
         .formatted(
             failure.count(),
@@ -96,7 +98,8 @@ public final class FeedbackText {
 
   /** What was wrong first, without the words that begin such a line below a failure. */
   public static String firstWrong(FailureGroup failure, int mostCharacters) {
-    return PlainText.line(failure.firstWrong().replaceFirst("^first wrong: ", ""), mostCharacters);
+    return PlainText.line(
+        Strings.CS.removeStart(failure.firstWrong(), Certainty.SURE.words), mostCharacters);
   }
 
   /** What was wrong first, or the reason if that is unknown. */

@@ -82,11 +82,11 @@ final class BubblewrapSandbox extends Sandbox {
 
   /** The path itself, or a copy that the user of the sandbox can read. */
   private Path readable(Path path) throws IOException {
-    if (user.isEmpty() || FileTrees.isReadable(path)) {
+    if (user.isEmpty() || ReadableFiles.isReadable(path)) {
       return path;
     }
     Path copy = home.resolve("given").resolve(path.getRoot().relativize(path));
-    FileTrees.copyReadable(path, copy);
+    ReadableFiles.copy(path, copy);
     return copy;
   }
 

@@ -31,9 +31,9 @@ final class OtherUserSandbox extends Sandbox {
 
   private OtherUserSandbox(SandboxUser user) throws IOException {
     super(Isolation.UID, Files.createTempDirectory("raft-box-"), Optional.of(user));
-    FileTrees.createReadable(home);
+    ReadableFiles.createFolder(home);
     kit = home.resolve("kit");
-    FileTrees.createReadable(kit);
+    ReadableFiles.createFolder(kit);
     // The sticky bit lets the user add files beside the kit's, but not replace those.
     Files.createDirectory(kit.resolve("target"));
     Files.setAttribute(kit.resolve("target"), "unix:mode", 01777);
@@ -94,7 +94,7 @@ final class OtherUserSandbox extends Sandbox {
         from.startsWith(KIT)
             ? kit.resolve(KIT.relativize(from))
             : home.resolve("other").resolve(from.getRoot().relativize(from));
-    FileTrees.copyReadable(from, to);
+    ReadableFiles.copy(from, to);
     copies.put(from, to);
     return to;
   }

@@ -57,7 +57,7 @@ public final class SandboxedCompiler {
     try (var javac = new SandboxedProgram(sandbox, sandbox.newFolder(), limit)) {
       Path copies = javac.folder().resolve("src");
       Path written = Files.createDirectory(javac.folder().resolve("classes"));
-      FileTrees.copyReadable(sources, copies);
+      ReadableFiles.copy(sources, copies);
       Files.setPosixFilePermissions(written, PosixFilePermissions.fromString("rwxrwxrwx"));
       End end =
           javac.run(arguments(javac.folder(), listed(copies, leftOut), written), List.of(), copies);
@@ -80,7 +80,7 @@ public final class SandboxedCompiler {
   private static List<String> arguments(Path folder, List<String> sources, Path classes)
       throws IOException {
     Path noSources = folder.resolve("nothing");
-    FileTrees.createReadable(noSources);
+    ReadableFiles.createFolder(noSources);
     Path files = folder.resolve("files.args");
     Files.write(files, sources);
     Files.setPosixFilePermissions(files, PosixFilePermissions.fromString("r--r--r--"));

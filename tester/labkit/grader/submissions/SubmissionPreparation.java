@@ -94,7 +94,7 @@ public final class SubmissionPreparation {
     } else {
       Optional<String> error = compiler.compile(sources, classes);
       if (error.isPresent()) {
-        return refusal(job, Status.NOT_COMPILED, List.of("it does not compile: " + error.get()));
+        return refusal(job, Status.NOT_COMPILED, List.of(IntakeFile.NOT_COMPILED + error.get()));
       }
     }
     Verified verified = new SandboxedVerifier(sandbox).verify(classes, job.allowed);

@@ -5,9 +5,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import labkit.FileTree;
 import labkit.grader.marks.SubmissionResult.PartResult;
 import labkit.grader.marks.SubmissionResult.Status;
-import labkit.grader.submissions.FileTrees;
+import labkit.grader.submissions.ReadableFiles;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -63,7 +64,7 @@ class SeveralLabsTest extends GradingSteps {
         {"name": "given", "seeds": 1, "isolation": "none", "audit": "none", %s
          "parts": [{"name": "5A", "tests": [{"name": "TestInitQuery5A", "points": 1}]}]}
         """;
-    FileTrees.copyReadable(
+    ReadableFiles.copy(
         Path.of("src", "main", "java", "shardkv"), submissions.resolve("ada/shardkv"));
 
     writePlan(plan.formatted(""));
@@ -78,8 +79,8 @@ class SeveralLabsTest extends GradingSteps {
 
   private Path handInWithoutRaft(String id) throws IOException {
     Path files = handIn(id);
-    FileTrees.delete(files.resolve("raft"));
-    FileTrees.delete(files.resolve("kvraft"));
+    FileTree.delete(files.resolve("raft"));
+    FileTree.delete(files.resolve("kvraft"));
     return files;
   }
 }

@@ -12,7 +12,7 @@ import labkit.grader.marks.Samples;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.TestResult;
 import labkit.grader.marks.TestResult.FailureGroup;
-import labkit.grader.submissions.FileTrees;
+import labkit.grader.submissions.ReadableFiles;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -39,7 +39,7 @@ class ClassCodeTest {
   }
 
   private void handIn(Path root, String name) throws IOException {
-    FileTrees.copyReadable(root.resolve(name), out.resolve("ada").resolve("src").resolve(name));
+    ReadableFiles.copy(root.resolve(name), out.resolve("ada").resolve("src").resolve(name));
   }
 
   private List<String> unwritten() throws IOException {

@@ -11,9 +11,10 @@ import java.nio.file.Path;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import labkit.FileTree;
 import labkit.grader.GradeCommand;
 import labkit.grader.marks.Isolation;
-import labkit.grader.submissions.FileTrees;
+import labkit.grader.submissions.ReadableFiles;
 import labkit.grader.submissions.Sandboxes;
 import labkit.runner.ChildProcess;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
@@ -107,8 +108,8 @@ class HostedGradingTest {
     Map<String, String> environment = Map.of("AUTOGRADER", here.toString());
     run(environment, here + "/source/setup.sh");
     assertGrades(sources -> {
-      FileTrees.delete(here.resolve("submission"));
-      FileTrees.copyReadable(sources, here.resolve("submission"));
+      FileTree.delete(here.resolve("submission"));
+      ReadableFiles.copy(sources, here.resolve("submission"));
       run(environment, here + "/run_autograder");
       return json(here.resolve("results/results.json")).get("score").getAsDouble();
     });
@@ -134,8 +135,8 @@ class HostedGradingTest {
     Map<String, String> environment =
         Map.of("GRADER", grader.toString(), "GRADE", grade.toString());
     assertGrades(sources -> {
-      FileTrees.delete(grade.resolve("student"));
-      FileTrees.copyReadable(sources, grade.resolve("student"));
+      FileTree.delete(grade.resolve("student"));
+      ReadableFiles.copy(sources, grade.resolve("student"));
       run(environment, grader + "/grade.sh");
       JsonObject results = json(grade.resolve("results/results.json"));
       return 10 * results.get("score").getAsDouble();

@@ -11,18 +11,13 @@ import java.util.stream.Stream;
 import labkit.FileTree;
 
 /** Makes files readable for the user of a sandbox. Links are not followed. */
-public final class FileTrees {
+public final class ReadableFiles {
 
   private static final Set<PosixFilePermission> FILE = PosixFilePermissions.fromString("r--r--r--");
   private static final Set<PosixFilePermission> FOLDER =
       PosixFilePermissions.fromString("rwxr-xr-x");
 
-  private FileTrees() {}
-
-  /** The same as {@link FileTree#delete}. */
-  public static void delete(Path path) throws IOException {
-    FileTree.delete(path);
-  }
+  private ReadableFiles() {}
 
   /** Whether all users can read a file, or a folder with its contents. */
   static boolean isReadable(Path path) throws IOException {
@@ -40,14 +35,14 @@ public final class FileTrees {
   }
 
   /** Copies a file or folder so that all users can read it. Replaces an existing copy. */
-  public static void copyReadable(Path from, Path to) throws IOException {
-    delete(to); // removes files that no longer exist in the original
+  public static void copy(Path from, Path to) throws IOException {
+    FileTree.delete(to); // removes files that no longer exist in the original
     makeParents(to);
     try (Stream<Path> files = Files.walk(from)) {
       for (Path file : files.toList()) {
         Path copy = to.resolve(from.relativize(file)).normalize();
         if (Files.isDirectory(file)) {
-          createReadable(copy);
+          createFolder(copy);
         } else {
           Files.copy(file, copy, StandardCopyOption.REPLACE_EXISTING);
           Files.setPosixFilePermissions(copy, FILE);
@@ -60,12 +55,12 @@ public final class FileTrees {
     Path parent = path.getParent();
     if (parent != null && !Files.exists(parent)) {
       makeParents(parent);
-      createReadable(parent);
+      createFolder(parent);
     }
   }
 
   /** Creates a folder that all users can list. */
-  public static void createReadable(Path folder) throws IOException {
+  public static void createFolder(Path folder) throws IOException {
     Files.createDirectories(folder);
     Files.setPosixFilePermissions(folder, FOLDER);
   }
