@@ -1,10 +1,11 @@
 package labkit.cluster;
 
+import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Set;
 import labkit.cluster.environment.NetworkRecorder;
 import labkit.events.Caller;
@@ -20,6 +21,9 @@ import labrpc.Servers;
  * <p>Threading: any thread.
  */
 public final class ClientConnections implements Servers {
+
+  /** A network that holds an answer back has taken it from its server. */
+  private static final Duration WAY_BACK = Duration.ofMillis(1);
 
   private final Network network;
   private final NetworkRecorder recorder;
@@ -47,13 +51,17 @@ public final class ClientConnections implements Servers {
   }
 
   @Override
-  public synchronized ClientEnd named(String server) {
+  public ClientEnd named(String server) {
+    return connection(server).end;
+  }
+
+  private synchronized Connection connection(String server) {
     Connection known = byServer.get(server);
     if (known == null) {
       known = connectTo(server);
       byServer.put(server, known);
     }
-    return known.end;
+    return known;
   }
 
   private Connection connectTo(String server) {
@@ -63,7 +71,7 @@ public final class ClientConnections implements Servers {
     network.connect(name, server);
     network.enable(name, isConnected);
     if (crashing.contains(server)) {
-      network.holdReplies(name, ClerkConnections.WAY_BACK);
+      network.holdReplies(name, WAY_BACK);
     }
     if (isClosed) {
       network.deleteEnd(name);
@@ -90,10 +98,13 @@ public final class ClientConnections implements Servers {
     }
   }
 
+  void enable(String server, boolean isEnabled) {
+    network.enable(connection(server).name, isEnabled);
+  }
+
   /** Whether the client's later requests to a server are lost, or the replies to them. */
   public synchronized void lose(String server, boolean areRequestsLost, boolean areRepliesLost) {
-    named(server);
-    String end = Objects.requireNonNull(byServer.get(server)).name;
+    String end = connection(server).name;
     if (!isClosed) {
       network.loseRequests(end, areRequestsLost);
       network.loseReplies(end, areRepliesLost);
@@ -105,13 +116,18 @@ public final class ClientConnections implements Servers {
     crashing.add(server);
     Connection known = byServer.get(server);
     if (known != null && !isClosed) {
-      network.holdReplies(known.name, ClerkConnections.WAY_BACK);
+      network.holdReplies(known.name, WAY_BACK);
     }
   }
 
   /** Deletes the connections, when the client is not used any more. Later calls get no reply. */
   public synchronized void close() {
+    close(byServer.keySet());
+  }
+
+  /** The same in this order, in which the calls that wait are released. */
+  synchronized void close(Collection<String> servers) {
     isClosed = true;
-    byServer.values().forEach(connection -> network.deleteEnd(connection.name));
+    servers.forEach(server -> network.deleteEnd(connection(server).name));
   }
 }

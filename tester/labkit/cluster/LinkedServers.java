@@ -3,18 +3,24 @@ package labkit.cluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.List;
 import java.util.Random;
+import java.util.SortedSet;
+import java.util.TreeSet;
 import java.util.stream.IntStream;
 import labkit.cluster.environment.NetworkRecorder;
 import labkit.cluster.environment.OldRequests;
-import labkit.cluster.environment.ServerLinks;
+import labkit.events.Caller;
+import labkit.events.Event;
 import labkit.events.ServerId;
+import labrpc.ClientEnd;
 import labrpc.Network;
 
 /**
  * The servers of a group on their network: how they are called, and which of them reach each other.
- * {@link ServerGroup} starts and stops them.
+ * Each pair has two links, one for each direction; a link lives as long as the server instance that
+ * calls by it. {@link ServerGroup} starts and stops the servers.
  *
  * <p>Threading: any thread; one change at a time.
  */
@@ -25,10 +31,19 @@ public abstract class LinkedServers {
   final int group;
   final int size;
 
-  /** Guarded by this. */
-  final ServerLinks links;
-
   private final NetworkRecorder recorder;
+
+  // All below are guarded by this.
+
+  /** The names of the ends by which each server calls all others and itself; none if it is down. */
+  private final List<List<String>> ends;
+
+  /** Whether the link from one server to another is enabled. */
+  private final boolean[][] enabled;
+
+  private final SortedSet<Integer> connected = new TreeSet<>();
+  private List<List<Integer>> sides = List.of();
+  private boolean haveBeenCut;
 
   LinkedServers(TestRun run, Network network, NetworkRecorder recorder, int group, int size) {
     if (size > ServerId.MOST_IN_GROUP) {
@@ -40,8 +55,8 @@ public abstract class LinkedServers {
     this.recorder = recorder;
     this.group = group;
     this.size = size;
-    List<String> names = all().stream().map(this::serverName).toList();
-    links = new ServerLinks(network, recorder, run.events(), group, names);
+    ends = new ArrayList<>(Collections.nCopies(size, List.of()));
+    enabled = new boolean[size][size];
     all().forEach(server -> recorder.addServer(serverName(server), id(server)));
   }
 
@@ -56,11 +71,11 @@ public abstract class LinkedServers {
 
   /** The servers that run and are not cut off. */
   public synchronized List<Integer> connected() {
-    return links.connected();
+    return List.copyOf(connected);
   }
 
   public synchronized boolean isConnected(int server) {
-    return links.connected().contains(server);
+    return connected.contains(server);
   }
 
   public String serverName(int server) {
@@ -77,8 +92,43 @@ public abstract class LinkedServers {
     return ServerId.of(group, server);
   }
 
-  /** The servers that run, cut off or not. */
-  abstract List<Integer> running();
+  /** Whether a server runs, cut off or not. */
+  public synchronized boolean isRunning(int server) {
+    return hasLinks(server);
+  }
+
+  private boolean hasLinks(int server) {
+    return !ends.get(server).isEmpty();
+  }
+
+  final List<Integer> running() {
+    return all().stream().filter(this::hasLinks).toList();
+  }
+
+  /** Makes the links by which a server that starts calls all others and itself. */
+  final List<ClientEnd> addLinks(int server) {
+    List<String> names = new ArrayList<>();
+    List<ClientEnd> made = new ArrayList<>();
+    for (int to = 0; to < size; to++) {
+      String name = Cluster.randomName(run.random());
+      names.add(name);
+      recorder.addEnd(name, Caller.server(id(server)));
+      made.add(network.makeEnd(name));
+      network.connect(name, serverName(to));
+    }
+    ends.set(server, names);
+    return made;
+  }
+
+  /** Takes a server that stops off the network. {@link #recordSides} must follow. */
+  final void removeLinks(int server) {
+    cutOff(server);
+    network.deleteServer(serverName(server));
+    ends.get(server).forEach(network::deleteEnd);
+    ends.set(server, List.of());
+  }
+
+  // ---- cuts
 
   /** Connects a server to all connected servers. */
   public void connect(int server) {
@@ -86,16 +136,23 @@ public abstract class LinkedServers {
   }
 
   synchronized void connect(int server, Collection<Integer> others) {
-    if (!links.isRunning(server)) {
+    if (!hasLinks(server)) {
       throw new IllegalStateException(serverName(server) + " does not run; start it");
     }
-    links.connect(server, others);
+    connected.add(server);
+    enable(server, connected.stream().filter(others::contains).toList(), true);
+    recordSides();
   }
 
   /** Cuts a server off from all others; it goes on running. */
   public synchronized void disconnect(int server) {
-    links.disconnect(server);
-    links.recordSides();
+    cutOff(server);
+    recordSides();
+  }
+
+  private void cutOff(int server) {
+    connected.remove(server);
+    enable(server, all(), false);
   }
 
   /** Heals all cuts between the servers that run. */
@@ -105,7 +162,12 @@ public abstract class LinkedServers {
 
   /** Cuts the links between two sides, in both directions, and connects the servers of each. */
   public synchronized void partition(Collection<Integer> one, Collection<Integer> other) {
-    links.partition(one, other);
+    for (int server : one) {
+      enable(server, other, false);
+      enable(server, one, true);
+    }
+    other.forEach(server -> enable(server, other, true));
+    recordSides();
   }
 
   /**
@@ -113,7 +175,9 @@ public abstract class LinkedServers {
    * election.
    */
   public synchronized void star(int center, Collection<Integer> others) {
-    links.star(center, others);
+    all().forEach(server -> enable(server, all(), false));
+    enable(center, others, true);
+    recordSides();
   }
 
   /** Puts the leader into the minority, as its last member. */
@@ -122,10 +186,9 @@ public abstract class LinkedServers {
     int majoritySize = size / 2 + 1;
     List<Integer> minority = new ArrayList<>(others.subList(majoritySize, others.size()));
     minority.add(leader);
-    ServerGroup.Sides sides =
-        new ServerGroup.Sides(others.subList(0, majoritySize), List.copyOf(minority));
-    partition(sides.majority(), sides.minority());
-    return sides;
+    List<Integer> majority = others.subList(0, majoritySize);
+    partition(majority, minority);
+    return new ServerGroup.Sides(majority, List.copyOf(minority));
   }
 
   public void partitionAtRandom() {
@@ -139,20 +202,70 @@ public abstract class LinkedServers {
   /** Connects a server that gets requests and answers them; its own requests reach nobody. */
   public synchronized void connectMuted(int server) {
     connect(server);
-    links.mute(server);
+    running().stream().filter(to -> to != server).forEach(to -> enableOneWay(server, to, false));
+    recordSides();
+  }
+
+  /** Enables or disables the links between a server and others, in both directions. */
+  private void enable(int server, Collection<Integer> others, boolean isEnabled) {
+    for (int other : others) {
+      // While the group starts, some links do not exist yet.
+      if (hasLinks(server) && hasLinks(other)) {
+        enableOneWay(server, other, isEnabled);
+        enableOneWay(other, server, isEnabled);
+      }
+    }
+  }
+
+  private void enableOneWay(int from, int to, boolean isEnabled) {
+    network.enable(ends.get(from).get(to), isEnabled);
+    enabled[from][to] = isEnabled;
   }
 
   /** Whether a running server was ever cut off from another running one. */
   public synchronized boolean haveBeenCut() {
-    return links.haveBeenCut();
+    return haveBeenCut;
   }
+
+  /** Records which servers reach each other, if that has changed and there is or was a cut. */
+  final void recordSides() {
+    List<List<Integer>> now = new ArrayList<>();
+    List<Integer> left = new ArrayList<>(running());
+    while (!left.isEmpty()) {
+      now.add(takeSide(left));
+    }
+    haveBeenCut |= now.size() > 1;
+    if (!now.equals(sides) && (now.size() > 1 || sides.size() > 1)) {
+      run.events().add(new Event.Parted(now));
+    }
+    sides = now;
+  }
+
+  /** Removes the first server, and all that it reaches even through others; returns their ids. */
+  private List<Integer> takeSide(List<Integer> left) {
+    List<Integer> side = new ArrayList<>(List.of(left.removeFirst()));
+    for (int i = 0; i < side.size(); i++) {
+      int from = side.get(i);
+      side.addAll(left.stream().filter(to -> enabled[from][to] && enabled[to][from]).toList());
+      left.removeAll(side);
+    }
+    return side.stream().sorted().map(this::id).toList();
+  }
+
+  // ---- faults of single links
 
   /**
    * Loses, or no longer loses, what one server sends to another; the other direction works. This
    * stays so however the servers are connected later.
    */
   public synchronized void cutOneWay(int from, int to, boolean isCut) {
-    links.cutOneWay(from, to, isCut);
+    // One of them may be down when the cut is healed.
+    if (hasLinks(from)) {
+      network.loseRequests(ends.get(from).get(to), isCut);
+    }
+    if (hasLinks(to)) {
+      network.loseReplies(ends.get(to).get(from), isCut);
+    }
     run.step(
         "what S%d sends %s S%d"
             .formatted(id(from), isCut ? "does not reach" : "reaches again", id(to)));
@@ -160,7 +273,9 @@ public abstract class LinkedServers {
 
   /** Delays the replies to later requests of one server to another by this time. */
   public synchronized void holdReplies(int from, int to, Duration howLong) {
-    links.holdReplies(from, to, howLong);
+    if (hasLinks(from)) {
+      network.holdReplies(ends.get(from).get(to), howLong);
+    }
   }
 
   /** Keeps the requests to servers from now on, for {@link #bringOldRequest}. */
