@@ -132,7 +132,7 @@ final class ServerProbe extends Probe {
 
   private void takes(int index) {
     if (owner() instanceof ServerInstance server) {
-      server.service().takes(index);
+      server.service.takes(index);
     }
   }
 
@@ -142,7 +142,7 @@ final class ServerProbe extends Probe {
    */
   private int snapshotCall(boolean isEmpty) {
     return (isEmpty || events.isKept()) && owner() instanceof ServerInstance server
-        ? server.service().snapshotCall()
+        ? server.service.snapshotCall()
         : Event.Saved.NO_SNAPSHOT_CALL;
   }
 

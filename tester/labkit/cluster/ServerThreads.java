@@ -33,9 +33,6 @@ final class ServerThreads {
   private static final int MOST_LINES = 8;
   private static final int MOST_OF_SERVERS = 3;
 
-  /** What the names of threads begin with that handle requests. */
-  private static final String HANDLER = "handler";
-
   private ServerThreads() {}
 
   /** Interrupts all threads of a server instance, but no thread of the test that is calling it. */
@@ -55,7 +52,7 @@ final class ServerThreads {
         owner ->
             owner instanceof ServerInstance instance
                 && instance.testRun() == run
-                && !instance.hasLostPower();
+                && !(instance instanceof SimulatedInstance simulated && simulated.hasLostPower());
     long deadline = System.nanoTime() + GRACE.toNanos();
     List<OwnedThread> survivors = find(isServer);
     while (!survivors.isEmpty() && System.nanoTime() < deadline) {
@@ -106,7 +103,7 @@ final class ServerThreads {
             .distinct()
             .flatMap(owner ->
                 owner instanceof ServerInstance instance
-                    ? instance.service().endedReceiver().stream()
+                    ? instance.service.endedReceiver().stream()
                         .map(thread -> new OwnedThread(thread, instance).fullName())
                     : Stream.empty())
             .sorted()
@@ -118,7 +115,7 @@ final class ServerThreads {
   }
 
   private static boolean isBusy(List<Thread> threads) {
-    return threads.stream().anyMatch(thread -> thread.getName().startsWith(HANDLER));
+    return threads.stream().anyMatch(thread -> thread.getName().startsWith(ServerInstance.HANDLER));
   }
 
   private static Set<String> places(List<Thread> threads) {

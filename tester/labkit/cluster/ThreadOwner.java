@@ -3,6 +3,7 @@ package labkit.cluster;
 import java.util.Objects;
 import java.util.function.Supplier;
 import labkit.cluster.environment.Owner;
+import labkit.cluster.environment.ProcessControl;
 import labkit.events.Caller;
 import org.jspecify.annotations.Nullable;
 
@@ -64,6 +65,11 @@ public abstract sealed class ThreadOwner implements Owner permits TestRun, Serve
       threadStarts();
       body.run();
     };
+  }
+
+  /** Makes a thread of this owner, which inherits nothing from the calling thread. */
+  final Thread newThread(Thread.Builder kind, String name, Runnable body) {
+    return kind.name(name).inheritInheritableThreadLocals(false).unstarted(owned(body));
   }
 
   /** Called by each thread of this owner when it starts. */

@@ -16,17 +16,6 @@ import java.util.stream.Stream;
  */
 public final class OtherProcesses {
 
-  /** One of these processes; {@link Object#toString} is its name. */
-  public interface Member {
-
-    /**
-     * Where the threads of the process are, in words; empty if the process has ended.
-     *
-     * @throws TimeoutException if the process does not answer
-     */
-    Optional<String> places(Duration limit) throws InterruptedException, TimeoutException;
-  }
-
   private record Answer(String name, Optional<String> places, boolean isMissing) {}
 
   /** Enough time, because the kit answers on a thread of its own. */
@@ -35,13 +24,13 @@ public final class OtherProcesses {
   private static final String MISSING =
       " does not answer: its process has stopped, or is very busy";
 
-  private final List<Member> members = new CopyOnWriteArrayList<>();
+  private final List<ProcessControl> members = new CopyOnWriteArrayList<>();
 
-  public void add(Member member) {
+  public void add(ProcessControl member) {
     members.add(member);
   }
 
-  public void remove(Member member) {
+  public void remove(ProcessControl member) {
     members.remove(member);
   }
 
@@ -84,7 +73,7 @@ public final class OtherProcesses {
     return answers.stream().map(CompletableFuture::join);
   }
 
-  private static Answer ask(Member member) {
+  private static Answer ask(ProcessControl member) {
     Optional<String> places = Optional.empty();
     boolean isMissing = false;
     try {

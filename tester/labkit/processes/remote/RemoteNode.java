@@ -15,14 +15,12 @@ import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import java.util.stream.Stream;
 import labkit.ProcessGoneException;
 import labkit.cluster.CheckFailedError;
-import labkit.cluster.ProcessControl;
 import labkit.cluster.TestRun;
 import labkit.cluster.ThreadOwner;
-import labkit.cluster.environment.OtherProcesses;
+import labkit.cluster.environment.ProcessControl;
 import labkit.cluster.environment.ServerMemory;
 import labkit.events.TestOutput;
 import labkit.processes.BadFrameException;
@@ -41,7 +39,7 @@ import rsm.SubmitResult;
  *
  * <p>Threading: any thread. One thread reads the frames; it never waits for the process.
  */
-final class RemoteNode extends Connection implements ProcessControl, OtherProcesses.Member {
+final class RemoteNode extends Connection implements ProcessControl {
 
   /** Each call needs a thread here. A server needs some hundreds when all others are cut off. */
   private static final int MOST_CALLS = 5_000;
@@ -253,19 +251,11 @@ final class RemoteNode extends Connection implements ProcessControl, OtherProces
     return name;
   }
 
-  @Override
-  public Optional<CheckFailedError> end(
-      Ending ending, Supplier<Optional<CheckFailedError>> askToStop) {
-    Optional<CheckFailedError> complaint =
-        ending == Ending.CRASH ? Optional.empty() : askToStop.get();
-    end();
-    return complaint;
-  }
-
   /**
    * Kills the process, and reads what it has written before. Threads that wait for it are released.
    */
-  void end() {
+  @Override
+  public void end() {
     errors.expectEnd();
     process.kill();
     boolean interrupted = Thread.interrupted();

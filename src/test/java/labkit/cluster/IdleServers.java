@@ -10,14 +10,14 @@ public final class IdleServers {
 
   /** One that goes on, in the test of the calling thread. */
   public static ThreadOwner going() {
-    return new ServerInstance("server", 0, TestRun.current(), new Persister(), List.of());
+    return new RealTimeInstance("server", 0, TestRun.current(), new Persister(), List.of());
   }
 
   /** One that has ended by a crash. */
   public static ThreadOwner crashed() {
     ServerInstance instance =
-        new ServerInstance("server", 0, TestRun.current(), new Persister(), List.of());
-    Persister _ = instance.leaveDisk(ProcessControl.Ending.CRASH);
+        new RealTimeInstance("server", 0, TestRun.current(), new Persister(), List.of());
+    Persister _ = instance.leaveDisk(ServerInstance.Ending.CRASH);
     return instance;
   }
 }
