@@ -1,7 +1,12 @@
 package labkit.cluster;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
-import static labkit.cluster.Cluster.Net.RELIABLE;
+import static labkit.cluster.Clusters.call;
+import static labkit.cluster.Clusters.fork;
+import static labkit.cluster.Clusters.raise;
+import static labkit.cluster.Clusters.returning;
+import static labkit.cluster.Clusters.start;
+import static labkit.cluster.Clusters.startOne;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import fixtures.Stubborn;
@@ -13,8 +18,9 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Future;
+import labkit.cluster.ServerFactory.Replica;
 import labrpc.ClientEnd;
-import labrpc.Service;
+import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import raft.Persister;
@@ -22,21 +28,39 @@ import raft.Persister;
 /** A crashed server is gone: nobody sees what it still does. */
 class CrashTest {
 
-  private static ServerFactory.Replica replica(Object service, Runnable kill) {
-    return new ServerFactory.Replica(List.of(Service.of("Service", service)), kill);
+  private final EchoService echo = new EchoService();
+  private final Stubborn stubborn = new Stubborn();
+  private final CompletableFuture<Thread> ended = new CompletableFuture<>();
+
+  @AfterEach
+  void release() {
+    stubborn.released.set(true);
   }
 
-  private static Cluster open(ServerFactory factory) {
-    Cluster cluster = new Cluster(1, RELIABLE, factory);
-    cluster.servers().startAll();
-    return cluster;
+  private void hang() {
+    stubborn.ping(new Ping(""));
+  }
+
+  /** Crashes the server while its code hangs, and then lets that code go on. */
+  private void crashWhileItHangs(Cluster cluster) throws InterruptedException {
+    stubborn.called.await();
+    cluster.servers().crash(0);
+    release();
+  }
+
+  private static Future<Optional<Pong>> send(Cluster cluster, String method) {
+    ClientEnd end = cluster.makeClerkEnds().ends().getFirst();
+    return fork(() -> end.call(method, new Ping("a"), Pong.class));
+  }
+
+  private static Cluster startWithKill(Runnable kill) {
+    return start(1, (_, _, _) -> new Replica(List.of(), kill));
   }
 
   @Test
   void savesOfACrashedServerAreLost() {
-    EchoService echo = new EchoService();
     Outcome.passes(() -> {
-      Cluster cluster = open(echo);
+      Cluster cluster = start(1, echo);
       Persister disk = echo.instance(0).disk;
       disk.save(new byte[] {1}, new byte[] {2});
       cluster.servers().crash(0);
@@ -50,25 +74,18 @@ class CrashTest {
 
   @Test
   void replyOfACrashedServerIsLost() {
-    Stubborn stubborn = new Stubborn();
     Outcome.passes(() -> {
-      Cluster cluster = open((_, _, _) -> replica(stubborn, () -> {}));
-      ClientEnd end = cluster.makeClerkEnds().ends().getFirst();
-      Future<Optional<Pong>> reply =
-          cluster.run().fork("caller", () -> end.call("Service.ping", new Ping("a"), Pong.class));
-      stubborn.called.await();
-      cluster.servers().crash(0);
-      stubborn.released.set(true);
+      Cluster cluster = start(1, (_, _, _) -> Replica.of(stubborn));
+      Future<Optional<Pong>> reply = send(cluster, "Stubborn.ping");
+      crashWhileItHangs(cluster);
       assertThat(reply.get()).isEmpty();
     });
   }
 
   @Test
   void callsOfACrashedServerReachNobody() {
-    EchoService echo = new EchoService();
     Outcome.passes(() -> {
-      Cluster cluster = new Cluster(2, RELIABLE, echo);
-      cluster.servers().startAll();
+      Cluster cluster = start(2, echo);
       ClientEnd ofFirstInstance = echo.instance(0).peers.get(1);
       assertThat(EchoService.answers(ofFirstInstance)).isTrue();
       cluster.servers().crash(0);
@@ -91,97 +108,64 @@ class CrashTest {
             interrupted.countDown();
           }
         };
-    ServerFactory factory =
-        (_, me, disk) -> {
-          Thread.ofVirtual().start(sleeper);
-          Thread.ofPlatform().daemon().start(sleeper);
-          Thread.ofVirtual().start(() -> Thread.ofVirtual().start(sleeper));
-          return replica(new EchoService.Instance(me, List.of(), disk), () -> {});
-        };
     Outcome.passes(() -> {
-      Cluster cluster = open(factory);
+      Cluster cluster =
+          startOne(() -> {
+            Thread.ofVirtual().start(sleeper);
+            Thread.ofPlatform().daemon().start(sleeper);
+            Thread.ofVirtual().start(() -> Thread.ofVirtual().start(sleeper));
+          });
       sleeping.await();
       cluster.servers().crash(0);
       assertThat(interrupted.await(10, SECONDS)).isTrue();
     });
   }
 
+  // A Raft also starts threads in start(), which the test calls.
   @Test
-  void warnsOfThreadsThatLiveOnAfterKill() {
-    Stubborn stubborn = new Stubborn();
-    ServerFactory factory =
-        (_, _, _) -> {
-          Thread.ofVirtual().name("ticker").start(() -> stubborn.ping(new Ping("")));
-          return replica(stubborn, () -> {});
-        };
-    Outcome outcome =
-        Outcome.of(() -> {
-          open(factory);
+  void warnsOfThreadsThatLiveOnAfterKillWhoeverHasCalledTheServer() {
+    Stubborn other = new Stubborn();
+    String output =
+        Outcome.passes(() -> {
+          Cluster cluster =
+              start(
+                  2,
+                  (_, me, _) -> {
+                    if (me == 0) {
+                      Thread.ofVirtual().name("ticker").start(this::hang);
+                    }
+                    return Replica.of();
+                  });
+          Thread.Builder sender = Thread.ofVirtual().name("sender");
+          call(cluster.servers(), 1, () -> sender.start(() -> other.ping(new Ping(""))));
           stubborn.called.await();
+          other.called.await();
         });
-    stubborn.released.set(true);
-    assertThat(outcome.failure()).isEmpty();
-    assertThat(outcome.output())
-        .containsPattern(
-            "warning: threads live on after kill\\(\\): server-0-0: ticker at Stubborn.java:\\d+");
-  }
-
-  // A Raft starts threads in start(), which the test calls.
-  @Test
-  void threadsThatATestsCallHasStartedAreTheServers() {
-    Stubborn stubborn = new Stubborn();
-    Outcome outcome =
-        Outcome.of(() -> {
-          Cluster cluster = open((_, _, _) -> replica(stubborn, () -> {}));
-          cluster
-              .servers()
-              .ask(
-                  0,
-                  () -> Thread.ofVirtual().name("sender").start(() -> stubborn.ping(new Ping(""))));
-          stubborn.called.await();
-        });
-    stubborn.released.set(true);
-    assertThat(outcome.failure()).isEmpty();
-    assertThat(outcome.output())
-        .containsPattern("warning: threads live on after kill\\(\\): server-0-0: sender at ");
+    other.released.set(true);
+    String warning = "warning: threads live on after kill\\(\\): ";
+    assertThat(output)
+        .containsPattern(warning + "server-0-0: ticker at Stubborn.java:\\d+")
+        .containsPattern(warning + "server-0-1: sender at Stubborn.java:\\d+");
   }
 
   @Test
   void whatACrashedServerAnswersDoesNotCount() {
     Outcome.passes(() -> {
-      Cluster cluster = open((_, _, _) -> replica(new Stubborn(), () -> {}));
-      assertThat(
-              cluster
-                  .servers()
-                  .ask(
-                      0,
-                      () -> {
-                        cluster.servers().crash(0);
-                        return "too late";
-                      }))
-          .isEmpty();
+      ServerGroup servers = start(1, echo).servers();
+      assertThat(servers.ask(0, returning(() -> servers.crash(0)))).isEmpty();
     });
   }
 
   @Test
   void exceptionOfACrashedServersThreadIsNobodysBusiness() {
-    CompletableFuture<Thread> ended = new CompletableFuture<>();
-    Stubborn stubborn = new Stubborn();
-    ServerFactory factory =
-        (_, _, _) -> {
-          Thread.ofVirtual()
-              .start(() -> {
-                stubborn.ping(new Ping(""));
-                ended.complete(Thread.currentThread());
-                throw new IllegalStateException("of a dead server");
-              });
-          return replica(stubborn, () -> {});
+    Runnable dying =
+        () -> {
+          hang();
+          ended.complete(Thread.currentThread());
+          throw new IllegalStateException("of a dead server");
         };
     Outcome.passes(() -> {
-      Cluster cluster = open(factory);
-      stubborn.called.await();
-      cluster.servers().crash(0);
-      stubborn.released.set(true);
+      crashWhileItHangs(startOne(() -> Thread.ofVirtual().start(dying)));
       ended.get(10, SECONDS).join();
     });
   }
@@ -198,19 +182,10 @@ class CrashTest {
 
   @Test
   void errorOfACrashedServersHandlerIsNobodysBusiness() {
-    CompletableFuture<Thread> ended = new CompletableFuture<>();
-    Stubborn stubborn = new Stubborn();
-    Dying handlers = new Dying(stubborn, ended);
-    ServerFactory factory =
-        (_, _, _) -> new ServerFactory.Replica(List.of(Service.of("Server", handlers)), () -> {});
     Outcome.passes(() -> {
-      Cluster cluster = open(factory);
-      ClientEnd end = cluster.makeClerkEnds().ends().getFirst();
-      Future<?> _ =
-          cluster.run().fork("client", () -> end.call("Server.fail", new Ping(""), Pong.class));
-      stubborn.called.await();
-      cluster.servers().crash(0);
-      stubborn.released.set(true);
+      Cluster cluster = start(1, (_, _, _) -> Replica.of(new Dying(stubborn, ended)));
+      Future<?> _ = send(cluster, "Dying.fail");
+      crashWhileItHangs(cluster);
       ended.get(10, SECONDS).join();
     });
   }
@@ -218,14 +193,12 @@ class CrashTest {
   @Tag("long")
   @Test
   void killThatHangsFailsTheTest() {
-    Stubborn stubborn = new Stubborn();
     Outcome outcome =
         Outcome.of(() -> {
-          Cluster cluster = open((_, _, _) -> replica(stubborn, () -> stubborn.ping(new Ping(""))));
           try {
-            cluster.servers().crash(0);
+            startWithKill(this::hang).servers().crash(0);
           } finally {
-            stubborn.released.set(true);
+            release();
           }
         });
     assertThat(outcome.message()).isEqualTo("kill() of server-0-0 did not return within 2 s");
@@ -233,15 +206,8 @@ class CrashTest {
 
   @Test
   void killThatThrowsAtTheEndOfATestIsAWarning() {
-    Runnable kill =
-        () -> {
-          throw new IllegalStateException("cannot die");
-        };
-    Outcome outcome =
-        Outcome.of(() ->
-            open((_, me, disk) -> replica(new EchoService.Instance(me, List.of(), disk), kill)));
-    assertThat(outcome.failure()).isEmpty();
-    assertThat(outcome.output())
+    Runnable kill = () -> raise(new IllegalStateException("cannot die"));
+    assertThat(Outcome.passes(() -> startWithKill(kill)))
         .contains("warning: kill() of server-0-0 failed: java.lang.IllegalStateException")
         .contains("cannot die");
   }
@@ -249,34 +215,23 @@ class CrashTest {
   @Test
   void startThatThrowsFailsTheTestWithWhatItThrew() {
     IllegalStateException thrown = new IllegalStateException("no such disk");
-    Outcome outcome =
-        Outcome.of(() ->
-            open((_, _, _) -> {
-              throw thrown;
-            }));
-    assertThat(outcome.failure()).containsSame(thrown);
+    assertThat(Outcome.of(() -> startOne(() -> raise(thrown))).failure()).containsSame(thrown);
   }
 
   @Test
   void startThatHangsDoesNotHangTheTest() {
-    Stubborn stubborn = new Stubborn();
-    ServerFactory factory =
-        (_, _, _) -> {
-          stubborn.ping(new Ping(""));
-          return replica(stubborn, () -> {});
+    Callable<String> client =
+        () -> {
+          stubborn.called.await();
+          throw new AssertionError("the test goes on");
         };
     Outcome outcome =
         Outcome.of(() -> {
-          Callable<String> client =
-              () -> {
-                stubborn.called.await();
-                throw new AssertionError("the test goes on");
-              };
-          Future<?> _ = TestRun.current().fork("client", client);
+          Future<?> _ = fork(client);
           try {
-            open(factory);
+            startOne(this::hang);
           } finally {
-            stubborn.released.set(true);
+            release();
           }
         });
     assertThat(outcome.message()).isEqualTo("the test goes on");

@@ -2,6 +2,7 @@ package labkit.cluster;
 
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.concurrent.CopyOnWriteArrayList;
@@ -53,20 +54,18 @@ final class EchoService implements ServerFactory {
   }
 
   static boolean answers(ClientEnd end) {
-    return end.call("Echo.echo", new Ping("hello"), Pong.class).isPresent();
+    return end.call("Echo.echo", new Ping("hello"), Pong.class)
+        .equals(Optional.of(new Pong("hello")));
   }
 
   /** Who reaches whom, such as {@code 0>1}; who reaches itself is left out. */
-  Set<String> reach(Cluster cluster) throws Exception {
-    List<Integer> running =
-        cluster.servers().all().stream().filter(cluster.servers()::isRunning).toList();
+  Set<String> reach(ServerGroup servers) throws Exception {
     List<Future<String>> answers = new ArrayList<>();
-    for (int from : running) {
-      for (int to : cluster.servers().all()) {
+    for (int from : servers.running()) {
+      for (int to : servers.all()) {
         if (to != from) {
           ClientEnd end = instance(from).peers.get(to);
-          answers.add(
-              cluster.run().fork("probe", () -> answers(end) ? from + ">" + to : "no answer"));
+          answers.add(Clusters.fork(() -> answers(end) ? from + ">" + to : "no answer"));
         }
       }
     }

@@ -25,18 +25,26 @@ public record Outcome(Optional<Throwable> failure, String output) {
     return of(RunSettings.LIMIT, body);
   }
 
-  /** Checks that a test passes. */
-  static void passes(TestRun.Body body) {
-    assertThat(of(body).failure()).isEmpty();
+  /** Checks that a test passes, and returns what it has printed. */
+  static String passes(TestRun.Body body) {
+    Outcome outcome = of(body);
+    assertThat(outcome.failure()).isEmpty();
+    return outcome.output;
   }
 
   static Outcome of(Duration limit, TestRun.Body body) {
+    // In a simulation always the same seed, so that it is always the same run.
+    long seed = Simulation.isAvailable() ? 1 : RunSettings.withAnySeed().seed();
+    return of(new RunSettings(seed, Set.of(), Traces.KEPT, ProcessMode.NONE, limit), body);
+  }
+
+  public static Outcome of(RunSettings settings, TestRun.Body body) {
     PrintStream console = System.out;
     ByteArrayOutputStream output = new ByteArrayOutputStream();
     System.setOut(new PrintStream(output, true, StandardCharsets.UTF_8));
     Optional<Throwable> failure = Optional.empty();
     try {
-      execute(limit, body);
+      execute(settings, body);
     } catch (Throwable thrown) {
       failure = Optional.of(thrown);
     } finally {
@@ -50,31 +58,25 @@ public record Outcome(Optional<Throwable> failure, String output) {
     return printed.replaceAll("(?m)^note: this machine stalled for .*\\R", "");
   }
 
-  private static void execute(Duration limit, TestRun.Body body) throws Throwable {
+  private static void execute(RunSettings settings, TestRun.Body body) throws Throwable {
+    TestRun.Body test = () -> TestRun.execute("a lab test", settings, body);
     if (Simulation.isAvailable()) {
-      InSimulation.execute(limit, body);
+      InSimulation.execute(settings.seed(), test);
     } else {
-      TestRun.execute("a lab test", settings(RunSettings.withAnySeed().seed(), limit), body);
+      test.run();
     }
   }
 
-  private static RunSettings settings(long seed, Duration limit) {
-    return new RunSettings(seed, Set.of(), Traces.KEPT, ProcessMode.NONE, limit);
-  }
-
-  /** In a JVM that can simulate: always with the same seed, so that it is always the same run. */
+  /** Loaded only in a JVM that can simulate. */
   private static final class InSimulation {
-
-    private static final long SEED = 1;
 
     static {
       Simulation.prepare(
           "raft.KitBrokenRaftTest", "rsm.KitBrokenRsmTest", "kvraft.KitBrokenKvTest");
     }
 
-    static void execute(Duration limit, TestRun.Body body) throws Throwable {
-      TestRun.Body run = () -> TestRun.execute("a lab test", settings(SEED, limit), body);
-      Throwable failure = Simulation.run(SEED, SimulationOptions.DEFAULT, run::run).failure();
+    static void execute(long seed, TestRun.Body test) throws Throwable {
+      Throwable failure = Simulation.run(seed, SimulationOptions.DEFAULT, test::run).failure();
       if (failure != null) {
         throw failure;
       }

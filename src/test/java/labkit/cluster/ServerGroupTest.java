@@ -1,12 +1,14 @@
 package labkit.cluster;
 
-import static labkit.cluster.Cluster.Net.RELIABLE;
+import static labkit.cluster.Clusters.events;
+import static labkit.cluster.Clusters.start;
 import static labkit.cluster.EchoService.waysWithin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.List;
 import java.util.Set;
+import labkit.events.Event;
 import org.junit.jupiter.api.Test;
 
 @LabTest
@@ -14,87 +16,93 @@ class ServerGroupTest {
 
   private final EchoService echo = new EchoService();
 
-  private Cluster open(int servers) {
-    Cluster cluster = new Cluster(servers, RELIABLE, echo);
-    cluster.servers().startAll();
-    return cluster;
+  private ServerGroup open(int servers) {
+    return start(servers, echo).servers();
   }
 
   @Test
   void startsConnected() throws Exception {
-    Cluster cluster = open(3);
-    assertThat(echo.reach(cluster)).isEqualTo(waysWithin(List.of(0, 1, 2)));
-    assertThat(cluster.servers().connected()).containsExactly(0, 1, 2);
+    ServerGroup servers = open(3);
+    assertThat(echo.reach(servers)).isEqualTo(waysWithin(List.of(0, 1, 2)));
+    assertThat(servers.connected()).containsExactly(0, 1, 2);
   }
 
   // Else the other one's replies were lost until that one restarted, too.
   @Test
   void aCutInOneDirectionHealsThoughItsServerIsDown() throws Exception {
-    Cluster cluster = open(2);
-    cluster.servers().cutOneWay(0, 1, true);
-    assertThat(echo.reach(cluster)).isEmpty();
+    ServerGroup servers = open(2);
+    servers.cutOneWay(0, 1, true);
+    assertThat(echo.reach(servers)).isEmpty();
 
-    cluster.servers().crash(0);
-    cluster.servers().cutOneWay(0, 1, false);
-    cluster.servers().start(0);
-    cluster.servers().connectAll();
-    assertThat(echo.reach(cluster)).isEqualTo(waysWithin(List.of(0, 1)));
+    servers.crash(0);
+    servers.cutOneWay(0, 1, false);
+    servers.start(0);
+    servers.connectAll();
+    assertThat(echo.reach(servers)).isEqualTo(waysWithin(List.of(0, 1)));
   }
 
   @Test
   void cutsBothDirectionsOfAServer() throws Exception {
-    Cluster cluster = open(3);
-    cluster.servers().disconnect(1);
-    assertThat(echo.reach(cluster)).isEqualTo(waysWithin(List.of(0, 2)));
-    assertThat(cluster.servers().isConnected(1)).isFalse();
-    assertThat(cluster.servers().isRunning(1)).isTrue();
+    ServerGroup servers = open(3);
+    servers.disconnect(1);
+    assertThat(echo.reach(servers)).isEqualTo(waysWithin(List.of(0, 2)));
+    assertThat(servers.isConnected(1)).isFalse();
+    assertThat(servers.isRunning(1)).isTrue();
   }
 
   @Test
   void connectsToTheConnectedServersOnly() throws Exception {
-    Cluster cluster = open(3);
-    cluster.servers().all().forEach(cluster.servers()::disconnect);
-    assertThat(echo.reach(cluster)).isEmpty();
-    cluster.servers().connect(0);
-    cluster.servers().connect(2);
-    assertThat(echo.reach(cluster)).isEqualTo(waysWithin(List.of(0, 2)));
-    cluster.servers().connectAll();
-    assertThat(echo.reach(cluster)).isEqualTo(waysWithin(List.of(0, 1, 2)));
+    ServerGroup servers = open(3);
+    servers.all().forEach(servers::disconnect);
+    assertThat(echo.reach(servers)).isEmpty();
+    servers.connect(0);
+    servers.connect(2);
+    assertThat(echo.reach(servers)).isEqualTo(waysWithin(List.of(0, 2)));
+    servers.connectAll();
+    assertThat(echo.reach(servers)).isEqualTo(waysWithin(List.of(0, 1, 2)));
   }
 
   @Test
   void partitionsLeaveTheSidesWhole() throws Exception {
-    Cluster cluster = open(5);
-    cluster.servers().partition(List.of(0, 3), List.of(1, 2, 4));
-    assertThat(echo.reach(cluster)).isEqualTo(waysWithin(List.of(0, 3), List.of(1, 2, 4)));
+    ServerGroup servers = open(5);
+    servers.partition(List.of(0, 3), List.of(1, 2, 4));
+    assertThat(echo.reach(servers)).isEqualTo(waysWithin(List.of(0, 3), List.of(1, 2, 4)));
 
     // A new partition heals what it does not cut.
-    cluster.servers().partition(List.of(0, 1), List.of(2, 3, 4));
-    assertThat(echo.reach(cluster)).isEqualTo(waysWithin(List.of(0, 1), List.of(2, 3, 4)));
+    servers.partition(List.of(0, 1), List.of(2, 3, 4));
+    assertThat(echo.reach(servers)).isEqualTo(waysWithin(List.of(0, 1), List.of(2, 3, 4)));
   }
 
   @Test
   void putsTheLeaderWithTheMinorityAsItsLast() throws Exception {
-    Cluster cluster = open(5);
-    ServerGroup.Sides sides = cluster.servers().partitionLeader(1);
+    ServerGroup servers = open(5);
+    ServerGroup.Sides sides = servers.partitionLeader(1);
     assertThat(sides).isEqualTo(new ServerGroup.Sides(List.of(0, 2, 3), List.of(4, 1)));
-    assertThat(echo.reach(cluster)).isEqualTo(waysWithin(sides.majority(), sides.minority()));
+    assertThat(echo.reach(servers)).isEqualTo(waysWithin(sides.majority(), sides.minority()));
+  }
+
+  @Test
+  void inAStarOnlyTheCenterReachesAnybody() throws Exception {
+    ServerGroup servers = open(4);
+    servers.star(1, List.of(0, 2));
+    assertThat(echo.reach(servers)).containsExactlyInAnyOrder("1>0", "0>1", "1>2", "2>1");
+    assertThat(events()).contains(new Event.Parted(List.of(List.of(0, 1, 2), List.of(3))));
   }
 
   @Test
   void startsAServerAgainWithNewEndsThatReachTheConnected() throws Exception {
-    Cluster cluster = open(3);
-    cluster.servers().crash(0);
-    assertThat(echo.reach(cluster)).isEqualTo(waysWithin(List.of(1, 2)));
-    assertThat(cluster.servers().connected()).containsExactly(1, 2);
-    cluster.servers().disconnect(2);
-    cluster.servers().start(0);
-    assertThat(echo.reach(cluster)).isEqualTo(waysWithin(List.of(0, 1)));
+    ServerGroup servers = open(3);
+    servers.crash(0);
+    assertThat(echo.reach(servers)).isEqualTo(waysWithin(List.of(1, 2)));
+    assertThat(servers.connected()).containsExactly(1, 2);
+    servers.disconnect(2);
+    servers.start(0);
+    assertThat(echo.reach(servers)).isEqualTo(waysWithin(List.of(0, 1)));
   }
 
   @Test
   void rejectsToStartOrConnectAServerInTheWrongState() {
-    ServerGroup servers = open(2).servers();
+    ServerGroup servers = open(2);
     assertThatThrownBy(() -> servers.start(1)).hasMessage("server-0-1 runs already");
     servers.crash(1);
     assertThatThrownBy(() -> servers.connect(1)).hasMessageContaining("server-0-1 does not run");
@@ -103,8 +111,7 @@ class ServerGroupTest {
 
   @Test
   void confinesAClerkToSomeServers() {
-    Cluster cluster = open(3);
-    ClerkConnections clerk = cluster.makeClerkEnds();
+    ClerkConnections clerk = start(3, echo).makeClerkEnds();
     assertThat(clerk.ends()).allMatch(EchoService::answers);
     clerk.confineTo(Set.of(1));
     assertThat(clerk.ends().stream().map(EchoService::answers)).containsExactly(false, true, false);
@@ -116,7 +123,7 @@ class ServerGroupTest {
 
   @Test
   void tellsTheLargestRaftStateAndSnapshot() {
-    ServerGroup servers = open(2).servers();
+    ServerGroup servers = open(2);
     echo.instance(0).disk.save(new byte[10], new byte[3]);
     echo.instance(1).disk.save(new byte[7], new byte[5]);
     assertThat(servers.raftStateSize()).isEqualTo(10);
@@ -125,9 +132,9 @@ class ServerGroupTest {
 
   @Test
   void partitionsAtRandomIntoTwoSides() throws Exception {
-    Cluster cluster = open(4);
-    cluster.servers().partitionAtRandom();
-    Set<String> reached = echo.reach(cluster);
+    ServerGroup servers = open(4);
+    servers.partitionAtRandom();
+    Set<String> reached = echo.reach(servers);
     // Whatever the sides are: reaching is symmetric and transitive.
     for (int a = 0; a < 4; a++) {
       for (int b = 0; b < 4; b++) {

@@ -1,17 +1,17 @@
 package labkit.cluster;
 
-import static labkit.cluster.Cluster.Net.RELIABLE;
+import static labkit.cluster.Clusters.call;
+import static labkit.cluster.Clusters.events;
+import static labkit.cluster.Clusters.requests;
+import static labkit.cluster.Clusters.start;
 import static labkit.cluster.EchoService.answers;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Future;
 import labkit.cluster.ServerFactory.Replica;
 import labkit.events.Event;
-import labkit.events.EventLog;
-import labkit.events.RecordedEvent;
 import labrpc.ClientEnd;
 import org.junit.jupiter.api.Test;
 
@@ -20,9 +20,7 @@ import org.junit.jupiter.api.Test;
 class ServerGroupsTest {
 
   private static Cluster open() {
-    Cluster cluster = new Cluster(1, RELIABLE, new EchoService());
-    cluster.servers().startAll();
-    return cluster;
+    return start(1, new EchoService());
   }
 
   private static EchoService addGroup(Cluster cluster, int group, int size) {
@@ -130,30 +128,15 @@ class ServerGroupsTest {
 
   @Test
   void eventsKnowTheGroupOfAServer() {
-    EventLog[] log = new EventLog[1];
-    Outcome.passes(() -> {
-      Cluster cluster = open();
-      log[0] = cluster.run().events();
-      EchoService echo = addGroup(cluster, 2, 3);
-      cluster
-          .group(2)
-          .ask(
-              1,
-              () -> {
-                echo.instance(1).disk.save(new byte[10], new byte[3]);
-                return true;
-              });
-      assertThat(answers(echo.instance(0).peers.get(2))).isTrue();
-      cluster.group(2).disconnect(0);
-      cluster.group(2).crash(1);
-      Future<Boolean> answer =
-          cluster
-              .run()
-              .fork("client", () -> answers(cluster.makeConnections(4).named("server-2-2")));
-      assertThat(answer.get()).isTrue();
-    });
-    List<Event> events = log[0].entries().stream().map(RecordedEvent::event).toList();
-    assertThat(events)
+    Cluster cluster = open();
+    EchoService echo = addGroup(cluster, 2, 3);
+    call(cluster.group(2), 1, () -> echo.instance(1).disk.save(new byte[10], new byte[3]));
+    assertThat(answers(echo.instance(0).peers.get(2))).isTrue();
+    cluster.group(2).disconnect(0);
+    cluster.group(2).crash(1);
+    assertThat(answers(cluster.makeConnections(4).named("server-2-2"))).isTrue();
+
+    assertThat(events())
         .containsSubsequence(
             new Event.Started(0),
             new Event.GroupAdded(2, 3),
@@ -163,9 +146,6 @@ class ServerGroupsTest {
             new Event.Saved(201, 10, 3, true),
             new Event.Parted(List.of(List.of(200), List.of(201, 202))),
             new Event.Crashed(201));
-    assertThat(events)
-        .filteredOn(event -> event instanceof Event.Sent)
-        .map(event -> ((Event.Sent) event).from() + ">" + ((Event.Sent) event).to())
-        .containsExactly("S200>202", "C4>202");
+    assertThat(requests()).containsExactly("S200>202", "C4>202");
   }
 }

@@ -1,13 +1,15 @@
 package labkit.cluster;
 
 import static labkit.cluster.Cluster.Net.RELIABLE;
+import static labkit.cluster.Clusters.PATIENCE;
+import static labkit.cluster.Clusters.events;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
+import labkit.cluster.ServerFactory.Program;
 import labkit.cluster.ServerFactory.Replica;
 import labkit.cluster.environment.CrashPoints.Moment;
 import labkit.cluster.environment.CrashPoints.Watch;
@@ -24,7 +26,6 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** What servers see of a file that one of them writes. */
 class ServersFolderTest {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
   private static final String TEXT = "one \ud83d\ude00 two \ud83d\ude00 three";
 
   enum Store {
@@ -67,53 +68,34 @@ class ServersFolderTest {
   }
 
   @Test
-  void aCrashLeavesTheFirstPieces() throws Throwable {
-    TestRun.execute(
-        "Crash",
-        RunSettings.withSeed(1),
-        () -> {
-          ServersFolder[] files = new ServersFolder[1];
-          Cluster cluster =
-              new Cluster(
-                  2,
-                  RELIABLE,
-                  (_, me, _) ->
-                      Replica.of()
-                          .running(
-                              me == 0
-                                  ? () -> files[0].write("a", TEXT)
-                                  : () -> files[0].read("a")));
-          files[0] = new ServersFolder(cluster.run());
-          Watch watch = cluster.run().crashPoints().watch(List.of(0), Moment.WRITTEN, 2);
-          cluster.servers().start(0);
-          assertThat(watch.await(PATIENCE, cluster.servers()::crash)).isTrue();
-          assertThat(TEXT).startsWith(files[0].read("a"));
-          assertThat(files[0].read("a")).isNotEmpty().isNotEqualTo(TEXT);
+  void aCrashLeavesTheFirstPieces() {
+    Outcome.passes(() -> {
+      ServersFolder files = new ServersFolder(TestRun.current());
+      List<Program> programs = List.of(() -> files.write("a", TEXT), () -> files.read("a"));
+      Cluster cluster =
+          new Cluster(2, RELIABLE, (_, me, _) -> Replica.of().running(programs.get(me)));
+      Watch watch = cluster.run().crashPoints().watch(List.of(0), Moment.WRITTEN, 2);
+      cluster.servers().start(0);
+      assertThat(watch.await(PATIENCE, cluster.servers()::crash)).isTrue();
+      assertThat(TEXT).startsWith(files.read("a"));
+      assertThat(files.read("a")).isNotEmpty().isNotEqualTo(TEXT);
 
-          cluster.servers().start(1);
-          assertThat(cluster.servers().awaitProgramEnd(PATIENCE)).isPresent();
-          assertThat(cluster.run().events().entries())
-              .anyMatch(entry ->
-                  entry
-                      .event()
-                      .equals(
-                          new Event.RuleBroken(
-                              "S1 reads a, of which S0 has written only a part", List.of(1, 0))));
-        });
+      cluster.servers().start(1);
+      assertThat(cluster.servers().awaitProgramEnd(PATIENCE)).isPresent();
+      String rule = "S1 reads a, of which S0 has written only a part";
+      assertThat(events()).contains(new Event.RuleBroken(rule, List.of(1, 0)));
+    });
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", ".", "..", "../a", "a/b", "a\\b", "/etc/passwd"})
-  void aNameThatLeavesTheFolderIsRefused(String name) throws Throwable {
-    TestRun.execute(
-        "Names",
-        RunSettings.withSeed(1),
-        () -> {
-          ServersFolder files = new ServersFolder(TestRun.current());
-          assertThatThrownBy(() -> files.write(name, "x"))
-              .isInstanceOf(IllegalArgumentException.class)
-              .hasMessageContaining("is no name of a file");
-          assertThatThrownBy(() -> files.read(name)).isInstanceOf(IllegalArgumentException.class);
-        });
+  void aNameThatLeavesTheFolderIsRefused(String name) {
+    Outcome.passes(() -> {
+      ServersFolder files = new ServersFolder(TestRun.current());
+      assertThatThrownBy(() -> files.write(name, "x"))
+          .isInstanceOf(IllegalArgumentException.class)
+          .hasMessageContaining("is no name of a file");
+      assertThatThrownBy(() -> files.read(name)).isInstanceOf(IllegalArgumentException.class);
+    });
   }
 }

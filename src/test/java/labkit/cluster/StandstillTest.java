@@ -1,10 +1,11 @@
 package labkit.cluster;
 
+import static labkit.cluster.Clusters.start;
+import static labkit.cluster.Clusters.startOne;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import fixtures.StandingStill;
 import java.time.Duration;
-import java.util.List;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicReference;
 import labkit.cluster.environment.RealTimeDeadlock;
@@ -15,11 +16,6 @@ import org.junit.jupiter.api.Test;
 class StandstillTest {
 
   private static final Duration UNTIL_THEY_WAIT = Duration.ofMillis(300);
-
-  /** What a server's constructor does. */
-  private interface Start {
-    void run();
-  }
 
   @Test
   void aCircleOfLocksOfVirtualThreadsIsADeadlock() {
@@ -77,7 +73,7 @@ class StandstillTest {
     long start = System.nanoTime();
     Outcome outcome =
         Outcome.of(() -> {
-          Cluster cluster = startServer(() -> StandingStill.circleOfLocks(Thread.ofVirtual()));
+          Cluster cluster = startOne(() -> StandingStill.circleOfLocks(Thread.ofVirtual()));
           while (true) { // a server whose service stands still can send heartbeats
             cluster.operations().call("Get").done("");
             Thread.sleep(100);
@@ -94,35 +90,22 @@ class StandstillTest {
 
   @Tag("long")
   @Test
-  void aTestThatOnlyWaitsIsNotEnded() throws Throwable {
-    Outcome.of(
-            () -> {
-              startServer(StandingStill::onlyWait);
-              Thread.sleep(Duration.ofSeconds(14));
-            })
-        .rethrow();
+  void aTestThatOnlyWaitsIsNotEnded() {
+    Outcome.passes(() -> {
+      startOne(StandingStill::onlyWait);
+      Thread.sleep(Duration.ofSeconds(14));
+    });
   }
 
   // ---- steps
 
-  private static Optional<RealTimeDeadlock> find(Start server) {
+  private static Optional<RealTimeDeadlock> find(Runnable server) {
     AtomicReference<Optional<RealTimeDeadlock>> found = new AtomicReference<>(Optional.empty());
     Outcome.of(() -> {
-      startServer(server);
+      startOne(server);
       Thread.sleep(UNTIL_THEY_WAIT);
       found.set(DeadlockWatch.find(TestRun.current()).stream().findFirst());
     });
     return found.get();
-  }
-
-  private static Cluster startServer(Start server) {
-    ServerFactory factory =
-        (_, _, _) -> {
-          server.run();
-          return new ServerFactory.Replica(List.of(), () -> {});
-        };
-    Cluster cluster = new Cluster(1, Cluster.Net.RELIABLE, factory);
-    cluster.servers().startAll();
-    return cluster;
   }
 }

@@ -1,5 +1,11 @@
 package labkit.cluster;
 
+import static labkit.cluster.Clusters.doing;
+import static labkit.cluster.Clusters.fork;
+import static labkit.cluster.Clusters.raise;
+import static labkit.cluster.Clusters.returning;
+import static labkit.cluster.Clusters.start;
+import static labkit.cluster.Clusters.startOne;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -14,39 +20,18 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Stream;
-import labrpc.Service;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Whatever happens first ends a test. A test that ended by its limit has another message. */
 class TestRunTest {
 
+  private static final Duration SECOND = Duration.ofSeconds(1);
+
   private static void hang() throws InterruptedException {
     new CountDownLatch(1).await();
-  }
-
-  @Test
-  void aSolutionsOwnDefaultHandlerHidesNothing() {
-    ServerFactory factory =
-        (_, me, disk) -> {
-          Thread.setDefaultUncaughtExceptionHandler((_, _) -> {});
-          return new ServerFactory.Replica(
-              List.of(Service.of("Echo", new EchoService.Instance(me, List.of(), disk))), () -> {});
-        };
-    Outcome outcome =
-        Outcome.of(() -> {
-          Cluster cluster = new Cluster(1, Cluster.Net.RELIABLE, factory);
-          cluster.servers().startAll();
-          Thread.ofVirtual()
-              .start(() -> {
-                throw new IllegalStateException("oops");
-              })
-              .join();
-          hang();
-        });
-    assertThat(outcome.message()).isEqualTo("oops");
   }
 
   private static void hangWhateverHappens() {
@@ -59,166 +44,144 @@ class TestRunTest {
     }
   }
 
+  /** Runs a test whose body hangs after this. */
+  private static Outcome hangingAfter(TestRun.Body body) {
+    return hangingAfter(RunSettings.LIMIT, body);
+  }
+
+  private static Outcome hangingAfter(Duration limit, TestRun.Body body) {
+    return Outcome.of(
+        limit,
+        () -> {
+          body.run();
+          hang();
+        });
+  }
+
+  /** The failure of a test that adds a line to each message. */
+  private static Throwable explained(TestRun.Body body) {
+    Outcome outcome =
+        Outcome.of(() -> {
+          TestRun.current().explainFailures(said -> "all is lost\n" + said);
+          body.run();
+        });
+    return outcome.failure().orElseThrow();
+  }
+
+  @Test
+  void aSolutionsOwnDefaultHandlerHidesNothing() {
+    Outcome outcome =
+        hangingAfter(() -> {
+          startOne(() -> Thread.setDefaultUncaughtExceptionHandler((_, _) -> {}));
+          Thread.ofVirtual().start(() -> raise(new IllegalStateException("oops"))).join();
+        });
+    assertThat(outcome.message()).isEqualTo("oops");
+  }
+
   @Test
   void passesWhenTheBodyReturns() {
-    assertThat(Outcome.of(() -> {}).failure()).isEmpty();
+    Outcome.passes(() -> {});
   }
 
   @Test
   void failsWithWhatTheBodyThrows() {
     AssertionError thrown = new AssertionError("expected 1 instead of 2");
-    Outcome outcome =
-        Outcome.of(() -> {
-          throw thrown;
-        });
-    assertThat(outcome.failure()).containsSame(thrown);
+    assertThat(Outcome.of(() -> raise(thrown)).failure()).containsSame(thrown);
   }
 
   @Test
   void whateverCheckFailsIsExplained() {
-    Outcome fatal =
-        Outcome.of(() -> {
-          TestRun.current().explainFailures(said -> "all is lost\n" + said);
-          CheckFailedError.fatal("Wrong error %s", "x");
-        });
-    assertThat(fatal.failure().orElseThrow())
+    assertThat(explained(() -> CheckFailedError.fatal("Wrong error %s", "x")))
         .isInstanceOf(CheckFailedError.class)
         .hasMessage("all is lost\nWrong error x");
 
     AssertionError thrown = new AssertionError("expected 1 instead of 2");
-    Outcome assertion =
-        Outcome.of(() -> {
-          TestRun.current().explainFailures(said -> "all is lost\n" + said);
-          throw thrown;
-        });
-    assertThat(assertion.failure().orElseThrow())
+    Throwable failure = explained(() -> raise(thrown));
+    assertThat(failure)
         .isInstanceOf(AssertionError.class)
         .hasMessage("all is lost\nexpected 1 instead of 2");
-    assertThat(assertion.failure().orElseThrow().getStackTrace()).isEqualTo(thrown.getStackTrace());
+    assertThat(failure.getStackTrace()).isEqualTo(thrown.getStackTrace());
   }
 
   @Test
   void anExceptionSpeaksForItself() {
     IllegalStateException thrown = new IllegalStateException("oops");
-    Outcome outcome =
-        Outcome.of(() -> {
-          TestRun.current().explainFailures(said -> "all is lost\n" + said);
-          throw thrown;
-        });
-    assertThat(outcome.failure()).containsSame(thrown);
+    assertThat(explained(() -> raise(thrown))).isSameAs(thrown);
   }
 
   @Test
   void fatalCheckInAForkedThreadEndsTheTestAlthoughTheBodyHangs() {
     Outcome outcome =
         Outcome.of(() -> {
-          Future<?> _ =
-              TestRun.current().fork("client", () -> CheckFailedError.fatal("Wrong error %s", "x"));
+          Future<?> _ = fork(() -> CheckFailedError.fatal("Wrong error %s", "x"));
           hangWhateverHappens();
         });
-    assertThat(outcome.failure().orElseThrow()).isInstanceOf(CheckFailedError.class);
+    assertThat(outcome.failure()).containsInstanceOf(CheckFailedError.class);
     assertThat(outcome.message()).isEqualTo("Wrong error x");
   }
 
   @Test
   void fatalEndsTheTestAlsoWhenItsThreadGoesOn() {
-    Outcome outcome =
-        Outcome.of(() -> {
-          TestRun.current().fatal("server %d apply out of order", 1);
-          hang();
-        });
-    assertThat(outcome.message()).isEqualTo("server 1 apply out of order");
+    Outcome outcome = hangingAfter(() -> TestRun.current().fatal("server %d is wrong", 1));
+    assertThat(outcome.message()).isEqualTo("server 1 is wrong");
   }
 
   @Test
   void uncaughtExceptionInAnyThreadEndsTheTestAtOnce() {
     IllegalStateException thrown = new IllegalStateException("a student's bug");
-    Runnable bug =
-        () -> {
-          throw thrown;
-        };
-    List<Thread.Builder> kinds =
-        List.of(
-            Thread.ofVirtual(),
-            Thread.ofPlatform(),
-            Thread.ofVirtual().inheritInheritableThreadLocals(false));
-    for (Thread.Builder kind : kinds) {
-      Outcome outcome =
-          Outcome.of(() -> {
-            kind.start(bug);
-            hang();
-          });
+    Thread.Builder withoutOwner = Thread.ofVirtual().inheritInheritableThreadLocals(false);
+    for (Thread.Builder kind : List.of(Thread.ofVirtual(), Thread.ofPlatform(), withoutOwner)) {
+      Outcome outcome = hangingAfter(() -> kind.start(() -> raise(thrown)));
       assertThat(outcome.failure()).containsSame(thrown);
+    }
+  }
+
+  private static final class Speechless extends IllegalStateException {
+    @Override
+    public String getMessage() {
+      throw new UnsupportedOperationException("no message");
     }
   }
 
   @Test
   void anExceptionThatDoesNotSayWhatItIsEndsTheTestAllTheSame() {
-    Outcome outcome =
-        Outcome.of(() -> {
-          Thread.ofVirtual()
-              .start(() -> {
-                throw new IllegalStateException() {
-                  @Override
-                  public String getMessage() {
-                    throw new UnsupportedOperationException("no message");
-                  }
-                };
-              });
-          hang();
-        });
-    assertThat(outcome.failure().orElseThrow()).hasToString(TestRunTest.class.getName() + "$1");
+    Outcome outcome = hangingAfter(() -> Thread.ofVirtual().start(() -> raise(new Speechless())));
+    assertThat(outcome.failure().orElseThrow()).hasToString(Speechless.class.getName());
   }
 
   @Test
   void whoeverInterruptsTheThreadsOfTheTestIsToldSo() {
     Outcome outcome =
-        Outcome.of(() -> {
-          Thread test = Thread.currentThread();
-          Thread.ofVirtual().start(test::interrupt);
-          hang();
-        });
+        hangingAfter(() -> Thread.startVirtualThread(Thread.currentThread()::interrupt));
     assertThat(outcome.message()).startsWith("a thread of the test was interrupted; ");
   }
 
   @Test
   void anInterruptThatAServersCodeLeavesBehindIsNotMeantForTheTest() {
     Outcome.passes(() -> {
-      Cluster cluster = new Cluster(1, Cluster.Net.RELIABLE, new EchoService());
-      cluster.servers().startAll();
-      cluster
-          .servers()
-          .callAsService(
-              0,
-              () -> {
-                Thread.currentThread().interrupt();
-                return true;
-              });
+      startOne(() -> {}).servers().callAsService(0, returning(Thread.currentThread()::interrupt));
       Thread.sleep(1);
     });
   }
 
   @Test
   void saysWhatThereIsToSayWhereverTheCodeUnderTestPrints() {
-    Outcome outcome =
-        Outcome.of(() -> {
-          Cluster cluster = new Cluster(1, Cluster.Net.RELIABLE, new EchoService());
-          System.setOut(null);
+    String output =
+        Outcome.passes(() -> {
+          Cluster cluster = startOne(() -> System.setOut(null));
           cluster.begin("Test");
           cluster.end();
         });
-    assertThat(outcome.failure()).isEmpty();
-    assertThat(outcome.output()).contains("Test (reliable network)...", "  ... Passed --");
+    assertThat(output).contains("Test (reliable network)...", "  ... Passed --");
   }
 
   @Test
   void fatalCheckThatAStudentsExecutorSwallowsEndsTheTest() {
     Outcome outcome =
-        Outcome.of(() -> {
+        hangingAfter(() -> {
           try (ExecutorService executor = Executors.newVirtualThreadPerTaskExecutor()) {
             Future<?> _ = executor.submit(() -> CheckFailedError.fatal("a Dec was executed"));
           }
-          hang();
         });
     assertThat(outcome.message()).isEqualTo("a Dec was executed");
   }
@@ -227,28 +190,9 @@ class TestRunTest {
   @Test
   void loopsThatNeverBlockCannotHoldUpTheVerdict() {
     AtomicBoolean released = new AtomicBoolean();
-    Runnable spin =
-        () -> {
-          while (!released.get()) {
-            Thread.onSpinWait();
-          }
-        };
-    ServerFactory factory =
-        (_, _, _) -> {
-          for (int i = 0; i < Runtime.getRuntime().availableProcessors(); i++) {
-            Thread.ofVirtual().name("busy ticker").start(spin);
-          }
-          return new ServerFactory.Replica(List.of(), () -> {});
-        };
     Outcome outcome;
     try {
-      outcome =
-          Outcome.of(
-              Duration.ofSeconds(1),
-              () -> {
-                new Cluster(3, Cluster.Net.RELIABLE, factory).servers().startAll();
-                hang();
-              });
+      outcome = hangingAfter(SECOND, () -> start(3, doing(() -> spinUntil(released::get))));
     } finally {
       released.set(true);
     }
@@ -256,11 +200,24 @@ class TestRunTest {
     assertThat(outcome.output()).contains("busy ticker");
   }
 
+  /** Starts more virtual threads than there are processors. They never block. */
+  private static List<Thread> spinUntil(BooleanSupplier isOver) {
+    Runnable spin =
+        () -> {
+          while (!isOver.getAsBoolean()) {
+            Thread.onSpinWait();
+          }
+        };
+    return Stream.generate(() -> Thread.ofVirtual().name("busy ticker").start(spin))
+        .limit(2L * Runtime.getRuntime().availableProcessors())
+        .toList();
+  }
+
   @Test
   void partDoesNotPassAfterTheTestHasFailed() {
     Outcome outcome =
         Outcome.of(() -> {
-          Cluster cluster = new Cluster(1, Cluster.Net.RELIABLE, new EchoService());
+          Cluster cluster = startOne(() -> {});
           cluster.begin("Test");
           TestRun.current().fatal("in another thread");
           cluster.end();
@@ -281,34 +238,23 @@ class TestRunTest {
   }
 
   @Test
-  void limitEndsATestThatHangsAndTellsWhere() {
-    Outcome outcome = Outcome.of(Duration.ofSeconds(1), TestRunTest::hangWhateverHappens);
-    assertThat(outcome.message()).startsWith("test took longer than 1 seconds");
-    assertThat(outcome.failure().orElseThrow().getStackTrace())
-        .extracting(StackTraceElement::getMethodName)
-        .contains("hangWhateverHappens");
-  }
-
-  @Test
-  void limitTellsWhereTheServersWait() {
+  void limitEndsATestThatHangsAndTellsWhereItAndTheServersWait() {
     CountDownLatch never = new CountDownLatch(1);
-    ServerFactory factory =
-        (_, me, disk) -> {
-          Thread.ofVirtual().name("raft-0-ticker").start(() -> Threads.awaitUninterruptibly(never));
-          return new ServerFactory.Replica(
-              List.of(Service.of("Echo", new EchoService.Instance(me, List.of(), disk))), () -> {});
-        };
+    Thread.Builder ticker = Thread.ofVirtual().name("raft-0-ticker");
     Outcome outcome =
         Outcome.of(
-            Duration.ofSeconds(1),
+            SECOND,
             () -> {
-              new Cluster(1, Cluster.Net.RELIABLE, factory).servers().startAll();
-              hang();
+              startOne(() -> ticker.start(() -> Threads.awaitUninterruptibly(never)));
+              hangWhateverHappens();
             });
     never.countDown();
     assertThat(outcome.message())
         .startsWith("test took longer than 1 seconds")
         .containsPattern("(?m)^  server-0-0: raft-0-ticker at Threads.java:\\d+");
+    assertThat(outcome.failure().orElseThrow().getStackTrace())
+        .extracting(StackTraceElement::getMethodName)
+        .contains("hangWhateverHappens");
   }
 
   @Test
@@ -326,7 +272,7 @@ class TestRunTest {
             }
             return "never";
           };
-      Future<?> _ = TestRun.current().fork("client", client);
+      Future<?> _ = fork(client);
       hangs.await();
     });
     assertThat(interrupted.await(10, TimeUnit.SECONDS)).isTrue();
@@ -334,9 +280,7 @@ class TestRunTest {
 
   @Test
   void forkReturnsWhatTheTaskReturns() {
-    AtomicLong result = new AtomicLong();
-    Outcome.of(() -> result.set(TestRun.current().fork("adder", () -> 40 + 2).get()));
-    assertThat(result).hasValue(42);
+    Outcome.passes(() -> assertThat(fork(() -> 40 + 2).get()).isEqualTo(42));
   }
 
   @Test
@@ -358,29 +302,14 @@ class TestRunTest {
   void failureAfterAStallSaysSo() {
     Outcome outcome =
         Outcome.of(() -> {
-          keepAllProcessorsBusyFor(Duration.ofMillis(1500));
+          long end = System.nanoTime() + Duration.ofMillis(1500).toNanos();
+          for (Thread thread : spinUntil(() -> System.nanoTime() >= end)) {
+            thread.join();
+          }
           throw new AssertionError("a consequence, perhaps");
         });
     // Depending on the computer, all threads were late, or only virtual ones.
     assertThat(outcome.output()).containsPattern("note: .* \\d{3,} ms");
-  }
-
-  /** With virtual threads that never block, so that others do not get a turn. */
-  private static void keepAllProcessorsBusyFor(Duration time) throws InterruptedException {
-    long end = System.nanoTime() + time.toNanos();
-    Runnable spin =
-        () -> {
-          while (System.nanoTime() < end) {
-            Thread.onSpinWait();
-          }
-        };
-    List<Thread> spinning =
-        Stream.generate(() -> Thread.ofVirtual().start(spin))
-            .limit(2L * Runtime.getRuntime().availableProcessors())
-            .toList();
-    for (Thread thread : spinning) {
-      thread.join();
-    }
   }
 
   @Test

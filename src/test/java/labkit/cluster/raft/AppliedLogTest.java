@@ -7,6 +7,7 @@ import labkit.cluster.IdleServers;
 import labkit.cluster.LabTest;
 import labkit.cluster.Outcome;
 import labkit.cluster.ThreadOwner;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -38,27 +39,6 @@ class AppliedLogTest {
     assertThat(log.commandsUpTo(2)).containsExactly("a", "b");
   }
 
-  @Test
-  void rejectsAGap() {
-    log.apply(owner(), 1, 1, "a");
-    assertThat(Outcome.of(() -> log.apply(owner(), 1, 3, "c")).message())
-        .isEqualTo("server 1 apply out of order, expected index 2, got 3");
-  }
-
-  @Test
-  void rejectsACommandAppliedTwice() {
-    log.apply(owner(), 1, 1, "a");
-    assertThat(Outcome.of(() -> log.apply(owner(), 1, 1, "a")).message())
-        .isEqualTo("server 1 apply out of order, expected index 2, got 1");
-  }
-
-  @Test
-  void rejectsAnotherCommandAtAnIndex() {
-    log.apply(owner(), 0, 1, "a");
-    assertThat(Outcome.of(() -> log.apply(owner(), 2, 1, "b")).message())
-        .isEqualTo("server 2 applied \"b\" at index 1, where server 0 applied \"a\"");
-  }
-
   /** Says of everything that it is equal to it. */
   private static final class EqualToAll {
 
@@ -78,51 +58,69 @@ class AppliedLogTest {
     }
   }
 
-  @Test
-  void rejectsAnObjectThatIsEqualToEverything() {
-    assertThat(Outcome.of(() -> log.apply(owner(), 0, 1, new EqualToAll())).message())
-        .isEqualTo(
-            "server 0 applied an object of class labkit.cluster.raft.AppliedLogTest$EqualToAll at index 1,"
-                + " but the test has started no such command");
-    log.apply(owner(), 0, 1, "a");
-    assertThat(Outcome.of(() -> log.apply(owner(), 1, 1, new EqualToAll())).message())
-        .isEqualTo(
-            "server 1 applied an object of class labkit.cluster.raft.AppliedLogTest$EqualToAll at index 1,"
-                + " where server 0 applied \"a\"");
+  /** The message of the failure if a server applies this. */
+  private String applying(int server, int index, @Nullable Object command) {
+    return Outcome.of(() -> log.apply(owner(), server, index, command)).message();
+  }
+
+  private String installing(int server, String command) {
+    return Outcome.of(() -> log.install(owner(), server, List.of(command))).message();
   }
 
   @Test
-  void rejectsWhatNobodyHasStarted() {
-    assertThat(Outcome.of(() -> log.apply(owner(), 0, 1, "other")).message())
-        .isEqualTo(
-            "server 0 applied \"other\" at index 1, but the test has started no such command");
-    assertThat(Outcome.of(() -> log.apply(owner(), 0, 1, null)).message())
-        .isEqualTo("server 0 applied null at index 1, but the test has started no such command");
+  void rejectsAGapAndACommandAppliedTwice() {
+    log.apply(owner(), 1, 1, "a");
+    assertThat(applying(1, 3, "c"))
+        .isEqualTo("server 1 apply out of order, expected index 2, got 3");
+    assertThat(applying(1, 1, "a"))
+        .isEqualTo("server 1 apply out of order, expected index 2, got 1");
   }
 
   @Test
-  void rejectsAnotherCommandAlsoAfterAllHaveRestarted() {
+  void rejectsAnotherCommandAtAnIndexAlsoAfterAllHaveRestarted() {
     log.apply(owner(), 0, 1, "a");
+    assertThat(applying(2, 1, "b"))
+        .isEqualTo("server 2 applied \"b\" at index 1, where server 0 applied \"a\"");
     log.restart(0);
     assertThat(log.count(1)).isZero();
-    assertThat(Outcome.of(() -> log.apply(owner(), 0, 1, "b")).message())
+    assertThat(applying(0, 1, "b"))
         .isEqualTo(
             "server 0 applied \"b\" at index 1, where server 0 had applied \"a\" before a restart");
   }
 
   @Test
-  void rejectsASnapshotThatTakesAServerBack() {
+  void rejectsAnObjectThatIsEqualToEverything() {
+    String applied = " applied an object of " + EqualToAll.class + " at index 1, ";
+    assertThat(applying(0, 1, new EqualToAll()))
+        .isEqualTo("server 0" + applied + "but the test has started no such command");
     log.apply(owner(), 0, 1, "a");
-    log.apply(owner(), 0, 2, "b");
-    assertThat(Outcome.of(() -> log.install(owner(), 0, List.of("a"))).message())
-        .isEqualTo("server 0 apply out of order, a snapshot took it back from index 2 to 1");
+    assertThat(applying(1, 1, new EqualToAll()))
+        .isEqualTo("server 1" + applied + "where server 0 applied \"a\"");
   }
 
   @Test
-  void rejectsASnapshotOfOtherCommands() {
+  void rejectsWhatNobodyHasStarted() {
+    String why = " at index 1, but the test has started no such command";
+    assertThat(applying(0, 1, "other")).isEqualTo("server 0 applied \"other\"" + why);
+    assertThat(applying(0, 1, null)).isEqualTo("server 0 applied null" + why);
+  }
+
+  @Test
+  void rejectsASnapshotThatTakesAServerBackOrHasOtherCommands() {
     log.apply(owner(), 0, 1, "a");
-    assertThat(Outcome.of(() -> log.install(owner(), 1, List.of("b"))).message())
+    log.apply(owner(), 0, 2, "b");
+    assertThat(installing(0, "a"))
+        .isEqualTo("server 0 apply out of order, a snapshot took it back from index 2 to 1");
+    assertThat(installing(1, "b"))
         .isEqualTo("server 1 applied \"b\" at index 1, where server 0 applied \"a\"");
+  }
+
+  @Test
+  void shortensLongCommandsInMessages() {
+    log.apply(owner(), 0, 1, LONG);
+    assertThat(applying(1, 1, "y"))
+        .isEqualTo(
+            "server 1 applied \"y\" at index 1, where server 0 applied \"%s...\"", "x".repeat(20));
   }
 
   @Test
@@ -141,15 +139,5 @@ class AppliedLogTest {
     log.apply(crashed, 0, 5, "whatever");
     log.install(crashed, 0, List.of("whatever"));
     assertThat(log.count(1)).isZero();
-  }
-
-  @Test
-  void shortensLongCommandsInMessages() {
-    log.apply(owner(), 0, 1, LONG);
-    assertThat(Outcome.of(() -> log.apply(owner(), 1, 1, "y")).message())
-        .isEqualTo(
-            "server 1 applied \"y\" at index 1, where server 0 applied \""
-                + "x".repeat(20)
-                + "...\"");
   }
 }

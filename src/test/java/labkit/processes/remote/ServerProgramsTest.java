@@ -2,22 +2,19 @@ package labkit.processes.remote;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.io.ByteArrayOutputStream;
-import java.io.PrintStream;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicInteger;
 import labkit.cluster.Cluster;
 import labkit.cluster.Cluster.Net;
+import labkit.cluster.Outcome;
 import labkit.cluster.ProcessMode;
 import labkit.cluster.ProcessMode.Which;
 import labkit.cluster.RunSettings;
 import labkit.cluster.RunSettings.Traces;
 import labkit.cluster.ServerFactory;
 import labkit.cluster.ServerFactory.Replica;
-import labkit.cluster.TestRun;
 import labkit.processes.NodePool;
 import labrpc.ClientEnd;
 import labrpc.json.Json;
@@ -49,38 +46,33 @@ class ServerProgramsTest {
     }
   }
 
-  private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
+  private final List<Started> answers = new ArrayList<>();
 
-  /** Saves a number, crashes the server, and asks it again. */
-  private List<Started> crash(ServerFactory servers) throws Throwable {
-    List<Started> answers = new ArrayList<>();
-    PrintStream before = System.out;
-    System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));
-    try {
-      TestRun.execute(
-          "own lab",
-          new RunSettings(1, Set.of(), Traces.KEPT, ProcessMode.of(Which.SERVERS)),
-          () -> {
-            Cluster cluster = new Cluster(1, Net.RELIABLE, servers);
-            cluster.servers().startAll();
-            ClientEnd end = cluster.makeClerkEnds().ends().getFirst();
-            answers.add(end.call("Server.save", new Start(7), Started.class).orElseThrow());
-            cluster.servers().crash(0);
-            cluster.servers().start(0);
-            answers.add(end.call("Server.ask", new Start(0), Started.class).orElseThrow());
-          });
-    } finally {
-      System.setOut(before);
-      NodePool.shared().prepare(0);
-    }
-    return answers;
+  /** Saves a number, crashes the server, and asks it again. Returns what the test has printed. */
+  private String crash(ServerFactory servers) {
+    RunSettings settings = new RunSettings(1, Set.of(), Traces.KEPT, ProcessMode.of(Which.SERVERS));
+    Outcome outcome =
+        Outcome.of(
+            settings,
+            () -> {
+              Cluster cluster = new Cluster(1, Net.RELIABLE, servers);
+              cluster.servers().startAll();
+              ClientEnd end = cluster.makeClerkEnds().ends().getFirst();
+              answers.add(end.call("Server.save", new Start(7), Started.class).orElseThrow());
+              cluster.servers().crash(0);
+              cluster.servers().start(0);
+              answers.add(end.call("Server.ask", new Start(0), Started.class).orElseThrow());
+            });
+    NodePool.shared().prepare(0);
+    assertThat(outcome.failure()).isEmpty();
+    return outcome.output();
   }
 
   @Test
-  void eachStartIsAProcess() throws Throwable {
+  void eachStartIsAProcess() {
     String text = "a text of the test";
 
-    List<Started> answers = crash((_, _, disk) -> Replica.of(new Server(disk, text)));
+    String printed = crash((_, _, disk) -> Replica.of(new Server(disk, text)));
 
     assertThat(answers).extracting(Started::number).containsExactly(7, 7);
     assertThat(answers).extracting(Started::text).containsOnly(text);
@@ -88,19 +80,19 @@ class ServerProgramsTest {
         .extracting(Started::process)
         .doesNotHaveDuplicates()
         .doesNotContain(ProcessHandle.current().pid());
-    assertThat(printed.toString(StandardCharsets.UTF_8)).doesNotContain("note:");
+    assertThat(printed).doesNotContain("note:");
   }
 
   @Test
-  void aFactoryThatUsesObjectsOfTheTestStaysWithThem() throws Throwable {
+  void aFactoryThatUsesObjectsOfTheTestStaysWithThem() {
     AtomicInteger starts = new AtomicInteger();
 
-    List<Started> answers =
+    String printed =
         crash((_, _, disk) -> Replica.of(new Server(disk, "start " + starts.incrementAndGet())));
 
     assertThat(answers).extracting(Started::text).containsExactly("start 1", "start 2");
     assertThat(answers).extracting(Started::process).containsOnly(ProcessHandle.current().pid());
-    assertThat(printed.toString(StandardCharsets.UTF_8))
+    assertThat(printed)
         .containsOnlyOnce("note: server-0-0 is no process, because its ServerFactory uses");
   }
 }

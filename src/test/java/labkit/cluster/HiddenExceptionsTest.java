@@ -8,7 +8,7 @@ import labrpc.Transport;
 import org.junit.jupiter.api.Test;
 
 /** An RPC that was never sent is reported, though the code under test hides the exception. */
-class WrongCallsTest {
+class HiddenExceptionsTest {
 
   private static final Transport NOBODY =
       new Transport() {
