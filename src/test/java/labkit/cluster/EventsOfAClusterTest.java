@@ -178,4 +178,10 @@ class EventsOfAClusterTest {
         .startsWith("first line");
     assertThat(events().getLast()).isEqualTo(new Event.Failed("first line"));
   }
+
+  @Test
+  void theTestItselfCanHaveOperations() {
+    passes((cluster, _) -> cluster.operations().call(Caller.TESTER, "query()").done("done"));
+    assertThat(events()).contains(new Event.Returned(0, Event.Answer.DONE, "done"));
+  }
 }
