@@ -1,10 +1,7 @@
 package labkit.cluster;
 
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import labkit.events.Event;
+import labkit.cluster.environment.OperationRecorder;
 import labkit.timeline.ShardStep;
 import shardkv.ShardConfig;
 import shardkv.ShardController;
@@ -19,27 +16,19 @@ public final class RecordedControllers {
   /** The clerks' operations are numbered from 0. */
   private static final int FIRST_OPERATION = 2_000_000;
 
-  private final TestRun run;
-  private final AtomicInteger operations = new AtomicInteger(FIRST_OPERATION);
+  private final OperationRecorder operations;
 
   public RecordedControllers(TestRun run) {
-    this.run = run;
+    operations = new OperationRecorder(run.events(), FIRST_OPERATION);
   }
 
   /** The same controller, whose calls are recorded as those of this client. */
   public ShardController record(ClientConnections client, ShardController controller) {
-    return new Recorded(client.client(), controller);
+    return new Recorded(operations, client.client(), controller);
   }
 
-  private final class Recorded implements ShardController {
-
-    private final int client;
-    private final ShardController controller;
-
-    private Recorded(int client, ShardController controller) {
-      this.client = client;
-      this.controller = controller;
-    }
+  private record Recorded(OperationRecorder operations, int client, ShardController controller)
+      implements ShardController {
 
     @Override
     public void initConfig(ShardConfig first) {
@@ -53,10 +42,10 @@ public final class RecordedControllers {
 
     @Override
     public ShardConfig query() {
-      return call(
-          "query()",
-          () -> CheckFailedError.answered(controller.query(), "query() of a controller"),
-          found -> "configuration " + found.num());
+      OperationRecorder.Running running = operations.call(client, "query()");
+      ShardConfig found = CheckFailedError.answered(controller.query(), "query() of a controller");
+      running.done("configuration " + found.num());
+      return found;
     }
 
     @Override
@@ -73,20 +62,9 @@ public final class RecordedControllers {
     }
 
     private void call(String what, Runnable call) {
-      call(what, () -> run(call), done -> done);
-    }
-
-    private static String run(Runnable call) {
+      OperationRecorder.Running running = operations.call(client, what);
       call.run();
-      return "done";
-    }
-
-    private <T> T call(String what, Supplier<T> call, Function<T, String> shown) {
-      int operation = operations.getAndIncrement();
-      run.events().add(new Event.Called(client, operation, "", what));
-      T result = call.get();
-      run.events().add(new Event.Returned(operation, Event.Answer.DONE, shown.apply(result)));
-      return result;
+      running.done("done");
     }
   }
 }

@@ -7,21 +7,25 @@ import labkit.events.Event;
 import labkit.events.EventLog;
 
 /**
- * Records the operations of a test whose clients have no numbers. Each running operation gets the
- * lowest free lane of the page.
+ * Records operations for the page and the reports. If clients have no numbers, each running
+ * operation gets the lowest free lane of the page.
  *
  * <p>Threading: any thread.
  */
 public final class OperationRecorder {
 
   private final EventLog events;
-  private final AtomicInteger next = new AtomicInteger();
+  private final AtomicInteger next;
 
   /** Guarded by this. */
   private final BitSet busy = new BitSet();
 
-  public OperationRecorder(EventLog events) {
+  /**
+   * @param first the number of the first operation; no other recorder of the test may reach it
+   */
+  public OperationRecorder(EventLog events, int first) {
     this.events = events;
+    next = new AtomicInteger(first);
   }
 
   /**
@@ -30,9 +34,7 @@ public final class OperationRecorder {
    * @param what the operation as the page shows it
    */
   public Running call(String what) {
-    Running running = new Running(this, next.getAndIncrement(), takeLane());
-    events.add(new Event.Called(running.lane, running.operation, "", what));
-    return running;
+    return call(takeLane(), what);
   }
 
   /** The same in the lane of a client that has no other operation now. */
