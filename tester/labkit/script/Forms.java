@@ -54,7 +54,7 @@ public record Forms(String lab, List<Syntax> all) {
     }
     for (Syntax syntax : all) {
       if (syntax.fits(words)) {
-        return syntax.maker().make(new Values(syntax.valuesOf(words), servers, groups));
+        return syntax.maker().make(new LineValues(syntax.valuesOf(words), servers, groups));
       }
     }
     for (Syntax syntax : Syntax.ALL) {

@@ -59,7 +59,7 @@ public record Syntax(String form, String example, Maker maker) {
   /** Makes the action from the values, in their order. */
   @FunctionalInterface
   interface Maker {
-    Action make(Values values) throws ScriptException;
+    Action make(LineValues values) throws ScriptException;
   }
 
   /**
@@ -164,7 +164,7 @@ public record Syntax(String form, String example, Maker maker) {
   public Action action() {
     try {
       return maker.make(
-          new Values(valuesOf(List.of(example.split(" "))), SERVERS_OF_EXAMPLES, GROUPS));
+          new LineValues(valuesOf(List.of(example.split(" "))), SERVERS_OF_EXAMPLES, GROUPS));
     } catch (ScriptException e) {
       throw new IllegalStateException(example, e);
     }

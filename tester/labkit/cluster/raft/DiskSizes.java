@@ -1,6 +1,7 @@
 package labkit.cluster.raft;
 
 import java.util.Locale;
+import java.util.function.IntFunction;
 import java.util.function.IntPredicate;
 import java.util.stream.Collectors;
 import labkit.cluster.ServerGroup;
@@ -48,15 +49,11 @@ public final class DiskSizes {
         server -> format("a snapshot of %,d bytes", servers.snapshotSize(server)));
   }
 
-  @FunctionalInterface
-  private interface Words {
-    String of(int server);
-  }
-
-  private static String lines(ServerGroup servers, IntPredicate isMeant, Words words) {
+  private static String lines(
+      ServerGroup servers, IntPredicate isMeant, IntFunction<String> words) {
     return servers.all().stream()
         .filter(isMeant::test)
-        .map(server -> "\nS" + servers.id(server) + " has " + words.of(server))
+        .map(server -> "\nS" + servers.id(server) + " has " + words.apply(server))
         .collect(Collectors.joining());
   }
 

@@ -1,13 +1,15 @@
 package labkit.cluster.raft;
 
-import java.util.Collection;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
+import java.util.function.ObjIntConsumer;
 import java.util.stream.Collectors;
 import labkit.cluster.RaftGroup;
+import labkit.cluster.ServerGroup;
 import labkit.events.ServerId;
 import labkit.script.Action;
 import labkit.script.Action.Campaign;
@@ -20,13 +22,18 @@ import labkit.script.Action.Partition;
 import labkit.script.Action.Pause;
 import labkit.script.Action.Restart;
 import labkit.script.Action.Resume;
+import raft.RaftState;
 
-/** Carries out what a script says of servers that each have a Raft, and of their network. */
+/** Carries out what a script says of servers that each have a Raft. */
 public final class ServerActions {
 
   private static final Optional<String> DONE = Optional.empty();
 
-  private final Map<Integer, GroupActions> groups = new TreeMap<>();
+  private final Map<Integer, RaftGroup> groups = new TreeMap<>();
+  private final NetworkActions network;
+
+  /** The sides of each group that is partitioned, with the numbers of the servers there. */
+  private final Map<Integer, List<List<Integer>>> partitions = new TreeMap<>();
 
   public ServerActions(RaftGroup target, NetworkActions network) {
     this(List.of(target), network);
@@ -34,59 +41,124 @@ public final class ServerActions {
 
   /** The same for several groups, each with a Raft of its own. */
   public ServerActions(List<? extends RaftGroup> targets, NetworkActions network) {
-    for (RaftGroup target : targets) {
-      groups.put(target.servers().number(), new GroupActions(target, network));
-    }
-  }
-
-  private GroupActions groupOf(int id) {
-    return Objects.requireNonNull(groups.get(ServerId.groupOf(id)), "a group of the script");
-  }
-
-  private static int number(int id) {
-    return ServerId.numberOf(id);
-  }
-
-  private static List<Integer> numbers(Collection<Integer> ids) {
-    return ids.stream().map(ServerId::numberOf).toList();
+    this.network = network;
+    targets.forEach(target -> groups.put(target.servers().number(), target));
   }
 
   /** Does what a line says; see {@link ScriptPlay.Performer}. */
   public Optional<String> perform(Action.OfServers action) throws InterruptedException {
     return switch (action) {
       case Action.Servers _ -> DONE;
-      case Partition(var sides) -> {
-        groupOf(sides.getFirst().getFirst())
-            .partition(sides.stream().map(ServerActions::numbers).toList());
-        yield DONE;
-      }
-      case Heal() -> {
-        groups.values().forEach(GroupActions::heal);
-        yield DONE;
-      }
-      case Crash(var some) ->
-          some.stream()
-              .flatMap(server -> groupOf(server).crash(number(server)).stream())
+      case Partition(var sides) -> partition(sides);
+      case Heal() -> heal();
+      case Crash(var ids) ->
+          ids.stream()
+              .flatMap(id -> ifItRuns(id, ServerGroup::crash).stream())
               .reduce((first, _) -> first);
-      case Restart(var some) -> {
-        some.stream()
-            .collect(Collectors.groupingBy(ServerId::groupOf, TreeMap::new, Collectors.toList()))
-            .forEach((_, ids) -> groupOf(ids.getFirst()).restart(numbers(ids)));
-        yield DONE;
-      }
-      case Pause(int server) -> groupOf(server).pause(number(server));
-      case Resume(int server) -> groupOf(server).resume(number(server));
-      case Campaign(int server) -> groupOf(server).elections.campaign(number(server));
-      case Elect(int server) -> groupOf(server).elections.elect(number(server));
-      case ExpectLeader(int server, boolean isOne) ->
-          groupOf(server).expectLeader(number(server), isOne);
-      case ExpectAgreement() -> {
-        groups.values().forEach(GroupActions::mend);
-        for (GroupActions group : groups.values()) {
-          group.agree();
-        }
-        yield DONE;
-      }
+      case Restart(var ids) -> restart(ids);
+      case Pause(int id) -> ifItRuns(id, ServerGroup::pause);
+      case Resume(int id) -> ifItRuns(id, ServerGroup::resume);
+      case Campaign(int id) -> election(id).campaign();
+      case Elect(int id) -> election(id).elect();
+      case ExpectLeader(int id, boolean isOne) ->
+          election(id).leads() == isOne ? DONE : Optional.of(leaders(groupOf(id)));
+      case ExpectAgreement() -> agree();
     };
+  }
+
+  private RaftGroup groupOf(int id) {
+    return Objects.requireNonNull(groups.get(ServerId.groupOf(id)), "a group of the script");
+  }
+
+  private static List<Integer> numbers(List<Integer> ids) {
+    return ids.stream().map(ServerId::numberOf).toList();
+  }
+
+  private Election election(int id) {
+    return new Election(groupOf(id), network, id);
+  }
+
+  private Optional<String> ifItRuns(int id, ObjIntConsumer<ServerGroup> action) {
+    ServerGroup servers = groupOf(id).servers();
+    if (!servers.isRunning(ServerId.numberOf(id))) {
+      return Optional.of("S%d does not run".formatted(id));
+    }
+    action.accept(servers, ServerId.numberOf(id));
+    return DONE;
+  }
+
+  private Optional<String> partition(List<List<Integer>> sides) {
+    ServerGroup servers = groupOf(sides.getFirst().getFirst()).servers();
+    partitions.put(servers.number(), sides.stream().map(ServerActions::numbers).toList());
+    cutSides(servers);
+    return DONE;
+  }
+
+  /** The sides of a group's partition; none if all its servers reach each other. */
+  private List<List<Integer>> sides(ServerGroup servers) {
+    return partitions.getOrDefault(servers.number(), List.of());
+  }
+
+  /** Cuts each side off from the rest. */
+  private void cutSides(ServerGroup servers) {
+    List<Integer> rest = new ArrayList<>(servers.all());
+    for (List<Integer> side : sides(servers)) {
+      rest.removeAll(side);
+      servers.partition(side, rest);
+    }
+  }
+
+  /** A partition of a script names all servers of its group. */
+  private List<Integer> sideOf(ServerGroup servers, int server) {
+    return sides(servers).stream()
+        .filter(it -> it.contains(server))
+        .findFirst()
+        .orElse(servers.all());
+  }
+
+  private Optional<String> heal() {
+    partitions.clear();
+    groups.values().forEach(group -> group.servers().connectAll());
+    return DONE;
+  }
+
+  private Optional<String> restart(List<Integer> ids) {
+    Map<Integer, List<Integer>> byGroup =
+        new TreeMap<>(ids.stream().collect(Collectors.groupingBy(ServerId::groupOf)));
+    for (List<Integer> ofGroup : byGroup.values()) {
+      ServerGroup servers = groupOf(ofGroup.getFirst()).servers();
+      numbers(ofGroup).forEach(servers::crash);
+      numbers(ofGroup).forEach(server -> servers.start(server, sideOf(servers, server)));
+      cutSides(servers);
+    }
+    return DONE;
+  }
+
+  /** All servers run and reach each other again, and agree on something new. */
+  private Optional<String> agree() throws InterruptedException {
+    partitions.clear();
+    for (RaftGroup group : groups.values()) {
+      ServerGroup servers = group.servers();
+      servers.all().forEach(servers::resume);
+      servers.all().stream().filter(server -> !servers.isRunning(server)).forEach(servers::start);
+      servers.connectAll();
+    }
+    for (RaftGroup group : groups.values()) {
+      group.agree();
+    }
+    return DONE;
+  }
+
+  /** Such as {@code S0 leads term 3}. */
+  private static String leaders(RaftGroup group) {
+    List<String> leaders = new ArrayList<>();
+    for (int server : group.servers().all()) {
+      int id = group.servers().id(server);
+      group
+          .state(server)
+          .filter(RaftState::isLeader)
+          .ifPresent(state -> leaders.add("S%d leads term %d".formatted(id, state.term())));
+    }
+    return leaders.isEmpty() ? "no server leads" : String.join(", ", leaders);
   }
 }

@@ -10,7 +10,7 @@ import java.util.regex.Pattern;
 import labkit.script.Action.Party;
 
 /** The values in a line of a script, which are read in their order. */
-final class Values {
+final class LineValues {
 
   private static final Pattern SERVER = Pattern.compile("S([0-9]{1,4})");
   private static final Pattern CLIENT = Pattern.compile("C([0-9])");
@@ -35,7 +35,7 @@ final class Values {
    * @param servers how many there are in group 0
    * @param groups how many others there are
    */
-  Values(List<String> words, int servers, int groups) {
+  LineValues(List<String> words, int servers, int groups) {
     this.words = words.iterator();
     this.servers = servers;
     this.groups = groups;

@@ -4,6 +4,7 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import labkit.cluster.RaftGroup;
+import labkit.events.ServerId;
 import raft.RaftState;
 
 /**
@@ -11,7 +12,7 @@ import raft.RaftState;
  * time passes for this server alone until it asks for votes. So the others notice nothing, and
  * terms stay small.
  */
-final class Elections {
+final class Election {
 
   private static final Optional<String> DONE = Optional.empty();
 
@@ -42,75 +43,76 @@ final class Elections {
   private static final int ELECTIONS_AMONG_OTHERS = 3;
 
   private final RaftGroup target;
-  private final RequestRules requests;
+  private final NetworkActions network;
+  private final int id;
+  private final int server;
 
-  Elections(RaftGroup target, RequestRules requests) {
+  /**
+   * @param id the {@link ServerId} of the chosen server
+   */
+  Election(RaftGroup target, NetworkActions network, int id) {
     this.target = target;
-    this.requests = requests;
+    this.network = network;
+    this.id = id;
+    server = ServerId.numberOf(id);
   }
 
-  boolean leads(int server) {
+  boolean leads() {
     return target.state(server).filter(RaftState::isLeader).isPresent();
   }
 
-  /** The number by which scripts and messages know a server. */
-  private int id(int server) {
-    return target.servers().id(server);
-  }
-
-  private int term(int server) {
+  private int term() {
     return target.state(server).map(RaftState::term).orElse(0);
   }
 
   /** Returns what is wrong if the server does not ask for votes. */
-  Optional<String> campaign(int server) throws InterruptedException {
+  Optional<String> campaign() throws InterruptedException {
     if (!target.servers().isRunning(server)) {
-      return Optional.of("S%d does not run".formatted(id(server)));
+      return Optional.of("S%d does not run".formatted(id));
     }
-    if (leads(server)) {
-      return Optional.of("S%d leads already".formatted(id(server)));
+    if (leads()) {
+      return Optional.of("S%d leads already".formatted(id));
     }
-    int term = term(server);
-    AtomicInteger asked = requests.countVoteRequestsOf(id(server), term);
+    int term = term();
+    AtomicInteger asked = network.countVoteRequestsOf(id, term);
     for (int step = 1; step <= MOST_STEPS; step++) {
       target.servers().hasten(server, STEP);
       Thread.sleep(step <= QUICK_STEPS ? STEP_TAKES : SLOW_STEP_TAKES);
       // The messages of some solutions do not tell what they are. And an election that was under
       // way may have made it the leader.
-      if (asked.get() > 0
-          || (step % STEPS_TO_TERM == 0 && (term(server) > term || leads(server)))) {
+      if (asked.get() > 0 || (step % STEPS_TO_TERM == 0 && (term() > term || leads()))) {
         return DONE;
       }
     }
     return Optional.of(
         "S%d begins no election, though it has heard of no leader for %d s of its time"
-            .formatted(id(server), STEP.multipliedBy(MOST_STEPS).toSeconds()));
+            .formatted(id, STEP.multipliedBy(MOST_STEPS).toSeconds()));
   }
 
   /** Returns what is wrong if the server does not become the leader. */
-  Optional<String> elect(int server) throws InterruptedException {
+  Optional<String> elect() throws InterruptedException {
     long limit = System.nanoTime() + LIMIT.toNanos();
     int elections = 0;
     try {
-      while (!leads(server)) {
+      while (!leads()) {
         if (System.nanoTime() > limit) {
           return Optional.of(
               "S%d does not lead after %d elections; its log is behind, or too few servers reach it"
-                  .formatted(id(server), elections));
+                  .formatted(id, elections));
         }
         if (elections == ELECTIONS_AMONG_OTHERS) {
-          requests.loseAllBut(id(server));
+          network.loseAllBut(id);
         }
-        Optional<String> problem = campaign(server);
-        if (problem.isPresent() && !leads(server)) {
+        Optional<String> problem = campaign();
+        if (problem.isPresent() && !leads()) {
           return problem;
         }
         elections++;
-        awaitVotes(server);
+        awaitVotes();
       }
       return DONE;
     } finally {
-      requests.loseNone();
+      network.loseNone();
     }
   }
 
@@ -118,16 +120,16 @@ final class Elections {
    * Returns as soon as the server leads, or has heard of a newer term. After a pre-vote, its own
    * election begins a newer term, too.
    */
-  private void awaitVotes(int server) throws InterruptedException {
-    int term = term(server);
-    AtomicInteger asked = requests.countVoteRequestsOf(id(server), term);
+  private void awaitVotes() throws InterruptedException {
+    int term = term();
+    AtomicInteger asked = network.countVoteRequestsOf(id, term);
     long limit = System.nanoTime() + votesTake();
-    while (System.nanoTime() < limit && !leads(server)) {
+    while (System.nanoTime() < limit && !leads()) {
       if (asked.get() > 0) {
-        term = term(server);
-        asked = requests.countVoteRequestsOf(id(server), term);
+        term = term();
+        asked = network.countVoteRequestsOf(id, term);
         limit = System.nanoTime() + votesTake();
-      } else if (term(server) > term) {
+      } else if (term() > term) {
         return;
       }
       Thread.sleep(POLL);
@@ -135,6 +137,6 @@ final class Elections {
   }
 
   private long votesTake() {
-    return VOTES_TAKE.plus(requests.roundTrip()).toNanos();
+    return VOTES_TAKE.plus(network.roundTrip()).toNanos();
   }
 }
