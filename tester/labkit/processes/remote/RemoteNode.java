@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -63,7 +64,7 @@ final class RemoteNode extends Connection implements ProcessControl {
   private final ThreadOwner owner;
   private final String name;
   private final NodeProcess process;
-  private final NodeErrors errors;
+  private final NodeReports reports;
   private final Thread reader;
   private final Node node = proxy(Node.class, 0);
 
@@ -72,9 +73,6 @@ final class RemoteNode extends Connection implements ProcessControl {
 
   /** The submits of the test that wait for an answer. */
   private final AtomicInteger submits = new AtomicInteger();
-
-  /** Completes when the process is ready, with the time of that. */
-  private final CompletableFuture<Long> readyNanos = new CompletableFuture<>();
 
   /** How many characters the process has printed. Used only by the thread that reads them. */
   private int printed;
@@ -90,9 +88,9 @@ final class RemoteNode extends Connection implements ProcessControl {
     this.owner = owner;
     this.name = name;
     this.process = process;
-    errors = new NodeErrors(owner, name, process, failures);
-    process.open(this::print, () -> errors.blame("does not read what it is sent"));
-    export(Reports.class, new NodeReports(process, errors, readyNanos));
+    reports = new NodeReports(owner, name, process, failures);
+    process.open(this::print, () -> reports.blame("does not read what it is sent"));
+    export(Reports.class, reports);
     owner.testRun().otherProcesses().add(this);
     reader = Thread.ofPlatform().daemon().name("reader of " + name).start(this::read);
   }
@@ -100,7 +98,7 @@ final class RemoteNode extends Connection implements ProcessControl {
   /** Waits until the process is ready to be told what to run. */
   void awaitReady() {
     try {
-      readyNanos.get(START_LIMIT.toNanos(), TimeUnit.NANOSECONDS);
+      reports.readyNanos.get(START_LIMIT.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException _) {
       throw CheckFailedError.fatal(
           "a process for %s was not there within %d s", name, START_LIMIT.toSeconds());
@@ -173,7 +171,7 @@ final class RemoteNode extends Connection implements ProcessControl {
       }
       return answer;
     } catch (BadFrameException e) {
-      errors.blame("sent " + e.getMessage());
+      reports.blame("sent " + e.getMessage());
     } catch (ProcessGoneException _) {
       // It answers as below.
     }
@@ -192,7 +190,7 @@ final class RemoteNode extends Connection implements ProcessControl {
 
   /** Also checks that all waiting submits return after kill(), before the process is ended. */
   private @Nullable Object askToStop(int object, Method kill) throws InterruptedException {
-    errors.expectEnd();
+    reports.expectEnd();
     Object answer = ask(object, kill);
     long begin = System.nanoTime();
     while (submits.get() > 0 && !hasHad(RETURN_LIMIT, begin)) {
@@ -207,19 +205,18 @@ final class RemoteNode extends Connection implements ProcessControl {
 
   @Override
   protected void isWrong(BadFrameException call) {
-    errors.blame("sent " + call.getMessage());
+    reports.blame("sent " + call.getMessage());
   }
 
   // ---- the process
 
   @Override
   public boolean hasHad(Duration time, long sinceNanos) {
-    Long ready = readyNanos.isCompletedExceptionally() ? null : readyNanos.getNow(null);
-    if (ready == null) {
+    if (reports.readyNanos.state() != Future.State.SUCCESS) {
       return false;
     }
     long now = System.nanoTime();
-    long elapsed = Math.min(now - ready, now - sinceNanos);
+    long elapsed = Math.min(now - reports.readyNanos.resultNow(), now - sinceNanos);
     return elapsed / crowding() >= time.toNanos();
   }
 
@@ -232,7 +229,7 @@ final class RemoteNode extends Connection implements ProcessControl {
 
   @Override
   public Optional<String> places(Duration limit) throws InterruptedException, TimeoutException {
-    if (!readyNanos.isDone()) {
+    if (!reports.readyNanos.isDone()) {
       return Optional.empty();
     }
     Duration extended = limit.multipliedBy((long) crowding());
@@ -256,7 +253,7 @@ final class RemoteNode extends Connection implements ProcessControl {
    */
   @Override
   public void end() {
-    errors.expectEnd();
+    reports.expectEnd();
     process.kill();
     boolean interrupted = Thread.interrupted();
     try {
@@ -287,14 +284,14 @@ final class RemoteNode extends Connection implements ProcessControl {
   private void read() {
     try {
       readAll(process.output());
-      errors.outputEnded();
+      reports.outputEnded();
     } catch (BadFrameException e) {
-      errors.blame("sent " + e.getMessage());
+      reports.blame("sent " + e.getMessage());
     } finally {
-      synchronized (errors) { // a fault is reported before its consequences
+      synchronized (reports) { // a fault is reported before its consequences
         close();
       }
-      readyNanos.completeExceptionally(new ProcessGoneException());
+      reports.readyNanos.completeExceptionally(new ProcessGoneException());
     }
   }
 }

@@ -1,21 +1,17 @@
 package labkit.processes.remote;
 
-import java.io.ByteArrayOutputStream;
-import java.io.IOException;
-import java.io.NotSerializableException;
-import java.io.ObjectOutputStream;
-import java.lang.invoke.SerializedLambda;
+import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.lang.reflect.Proxy;
 import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import kvsrv.DistributedLock;
 import kvsrv.VersionedStore;
 import labkit.cluster.ProcessMode;
 import labkit.cluster.ProcessMode.Which;
-import labkit.cluster.ServerFactory;
 import labkit.cluster.TestRun;
 import labkit.cluster.ThreadOwner;
 import labkit.cluster.clients.RecordedStore;
@@ -55,52 +51,13 @@ public final class ServerPrograms {
     return mode().which() == Which.NONE ? own : inProcesses(factory, OF_TEST_CLASS, count);
   }
 
-  /**
-   * The same for a factory that can be sent to the processes. It cannot if it uses an object that
-   * the test may use, too; then the servers stay here, unless the factory itself uses {@link
-   * #servers(Class, Object, int)}.
-   */
-  public static ServerFactory servers(ServerFactory own, int count) {
-    if (mode().which() == Which.NONE) {
-      return own;
-    }
-    ByteArrayOutputStream lambda = new ByteArrayOutputStream();
-    try (LambdaOutput out = new LambdaOutput(lambda)) {
-      out.writeObject(own);
-    } catch (IOException _) {
-      return own;
-    }
-    return inProcesses(ServerFactory.class, lambda.toByteArray(), count);
-  }
-
-  /** Writes a lambda that uses only numbers, texts and other lambdas of this kind. */
-  private static final class LambdaOutput extends ObjectOutputStream {
-
-    LambdaOutput(ByteArrayOutputStream out) throws IOException {
-      super(out);
-      enableReplaceObject(true);
-    }
-
-    @Override
-    protected Object replaceObject(Object used) throws NotSerializableException {
-      Class<?> type = used.getClass();
-      if (type == SerializedLambda.class
-          || type == Object[].class // what a lambda uses
-          || type.getPackageName().equals("java.lang")
-          || used instanceof Enum) {
-        return used;
-      }
-      throw new NotSerializableException(type.getName());
-    }
-  }
-
-  private static <F> F inProcesses(Class<F> factory, byte[] lambda, int count) {
+  static <F> F inProcesses(Class<F> factory, byte[] lambda, int count) {
     NodePool.shared().prepare(count + 1); // one for clients
-    return factory.cast(
-        Proxy.newProxyInstance(
-            factory.getClassLoader(),
-            new Class<?>[] {factory},
-            (_, method, arguments) -> start(factory, lambda, method, arguments)));
+    return proxy(factory, (_, method, arguments) -> start(factory, lambda, method, arguments));
+  }
+
+  private static <F> F proxy(Class<F> face, InvocationHandler handler) {
+    return face.cast(Proxy.newProxyInstance(face.getClassLoader(), new Class<?>[] {face}, handler));
   }
 
   /** Starts a server in a process, for the server instance of the calling thread. */
@@ -153,13 +110,8 @@ public final class ServerPrograms {
     }
     TestRun run = TestRun.current();
     AtomicInteger number = new AtomicInteger();
-    return factory.cast(
-        Proxy.newProxyInstance(
-            factory.getClassLoader(),
-            new Class<?>[] {factory},
-            (_, method, arguments) ->
-                method.invoke(
-                    startClients(run, "client-" + number.getAndIncrement(), factory), arguments)));
+    Supplier<F> next = () -> startClients(run, "client-" + number.getAndIncrement(), factory);
+    return proxy(factory, (_, method, arguments) -> method.invoke(next.get(), arguments));
   }
 
   /** The same for clients that always share a process. */

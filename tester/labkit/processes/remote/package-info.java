@@ -3,8 +3,8 @@
  * or nothing, its server has failed the test.
  *
  * <p>Read first {@link labkit.processes.remote.ServerPrograms}, which the clusters of the lab tests
- * call; {@link labkit.processes.remote.RemoteNode}, a process and the frames to and from it; {@link
- * labkit.processes.remote.RemoteServer} with {@link labkit.processes.remote.RemoteRaft}, a proxy.
+ * call; {@link labkit.processes.remote.RemoteNode}, a process and the calls to and from it; {@link
+ * labkit.processes.remote.NodeReports}, what it reports or does wrong.
  */
 @NullMarked
 package labkit.processes.remote;
