@@ -13,7 +13,7 @@ public final class DroppedEvents {
   private DroppedEvents() {}
 
   public static List<String> notes(EventLog log) {
-    return log.gaps().stream().map(gap -> note(gap, log.hasPinned())).toList();
+    return log.gaps().stream().map(gap -> note(gap, log.kept.hasPinned())).toList();
   }
 
   /** The dropped events of servers in one line; empty if there are none. */

@@ -1,26 +1,18 @@
 package labkit.events;
 
-import java.util.ArrayList;
-import java.util.Comparator;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.ConcurrentMap;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events of one test, during and after its run. Each server has a ring of its own that keeps
- * its latest events. The events of the test, its clients and the network have other rings, so a
- * flood of messages cannot push out what the test did.
+ * The events of one test, during and after its run. {@link KeptEvents} says which of them can be
+ * read afterwards.
  *
  * <p>Adding an event is cheap; interpreting the events is left to others.
  *
@@ -33,9 +25,7 @@ public final class EventLog {
 
   static final int CLIENTS_MESSAGES = -2;
 
-  private static final int MOST_ENTRIES = 60_000;
   private static final int MOST_WARNINGS = 50;
-  private static final long MOST_BYTES = 12_000_000;
 
   private static volatile @Nullable Supplier<EventListener> listeners;
 
@@ -58,8 +48,7 @@ public final class EventLog {
   private final @Nullable EventListener listener;
   private final AtomicLong next = new AtomicLong();
   private final AtomicLong moves = new AtomicLong();
-  private final ConcurrentMap<Integer, RingBuffer> rings = new ConcurrentHashMap<>();
-  private final KeptEvents pinned = new KeptEvents();
+  final KeptEvents kept = new KeptEvents();
   private final BestExplanation best = new BestExplanation();
   private final List<String> warnings = new CopyOnWriteArrayList<>();
   private final AtomicReference<WorkDone> work = new AtomicReference<>(WorkDone.NONE);
@@ -222,7 +211,7 @@ public final class EventLog {
 
   /** Whether any server has events; without them there is nothing to show. */
   public boolean hasServers() {
-    return rings.keySet().stream().anyMatch(ring -> ring >= 0);
+    return kept.hasServers();
   }
 
   public long nowNanos() {
@@ -261,10 +250,7 @@ public final class EventLog {
       soundAlarm(listener);
     }
     if (isKept()) {
-      ring(event.ring()).add(entry.kept());
-      if (listener != null) {
-        pinned.take(entry.number(), listener.latest(), rings.values());
-      }
+      kept.add(entry, listener == null ? List.of() : listener.latest());
     }
   }
 
@@ -275,22 +261,7 @@ public final class EventLog {
 
   /** All events that were not dropped, in the order in which they happened. */
   public List<RecordedEvent> entries() {
-    Map<Long, RecordedEvent> older = new HashMap<>();
-    Stream.concat(
-            pinned.entries().stream(),
-            listener == null ? Stream.empty() : listener.lasting().stream())
-        .filter(entry -> ring(entry.event().ring()).hasDropped(entry))
-        .forEach(entry -> older.put(entry.number(), entry));
-    List<RecordedEvent> all = new ArrayList<>(older.values());
-    rings.values().forEach(ring -> all.addAll(ring.entries()));
-    all.sort(Comparator.comparingLong(RecordedEvent::number));
-    return all;
-  }
-
-  /** Whether the events around what was wrong first were kept, though later ones were dropped. */
-  boolean hasPinned() {
-    return pinned.entries().stream()
-        .anyMatch(entry -> ring(entry.event().ring()).hasDropped(entry));
+    return kept.entries(listener == null ? List.of() : listener.lasting());
   }
 
   /**
@@ -301,21 +272,6 @@ public final class EventLog {
 
   /** What has been dropped from each ring. */
   public List<Gap> gaps() {
-    List<Gap> gaps = new ArrayList<>();
-    rings.forEach((lane, ring) -> {
-      long dropped = ring.dropped();
-      if (dropped > 0) {
-        gaps.add(new Gap(lane, dropped, ring.entries().getFirst().nanos()));
-      }
-    });
-    gaps.sort(Comparator.comparingInt(Gap::lane));
-    return gaps;
-  }
-
-  private RingBuffer ring(int number) {
-    RingBuffer ring = rings.get(number);
-    return ring != null
-        ? ring
-        : rings.computeIfAbsent(number, _ -> new RingBuffer(MOST_ENTRIES, MOST_BYTES));
+    return kept.gaps();
   }
 }

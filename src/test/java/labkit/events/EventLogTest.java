@@ -67,16 +67,19 @@ class EventLogTest {
 
   @Test
   void whatHappenedAroundTheFirstFindingIsKept() {
-    KeptEvents pinned = new KeptEvents();
-    RingBuffer ring = new RingBuffer(10_000, 1_000_000);
+    KeptEvents kept = new KeptEvents();
     Violation found =
         new Violation(7, 7, Violation.Certainty.SURE, "OneVote", "S0 votes twice", "", List.of(0));
-    for (int i = 0; i < 30_000; i++) {
-      ring.add(new RecordedEvent(i, i, new Event.Started(0), null));
-      pinned.take(i, i == 5000 ? List.of(found) : List.of(), List.of(ring));
+    for (int i = 0; i < 80_000; i++) {
+      kept.add(
+          new RecordedEvent(i, i, new Event.Started(0), null),
+          i == 5000 ? List.of(found) : List.of());
     }
-    assertThat(pinned.entries()).extracting(RecordedEvent::number).contains(3100L, 5000L, 9000L);
-    assertThat(ring.hasDropped(pinned.entries().getFirst())).isTrue();
+    assertThat(kept.entries(List.of()))
+        .extracting(RecordedEvent::number)
+        .contains(3100L, 5000L, 9000L)
+        .doesNotContain(9001L);
+    assertThat(kept.hasPinned()).isTrue();
   }
 
   @Test
