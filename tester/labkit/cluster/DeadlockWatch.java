@@ -83,7 +83,7 @@ final class DeadlockWatch implements AutoCloseable {
   }
 
   static List<RealTimeDeadlock> find(TestRun run) {
-    return RealTimeDeadlock.find(ServerThreads.of(run), run.openRpcs());
+    return RealTimeDeadlock.find(ServerThreads.of(run), run.time.openRpcs);
   }
 
   /** A deadlock at the end of a failed test, if two samples show it. */

@@ -16,13 +16,7 @@ final class ExtraFaults {
   private static final int LONGEST_FROM_CUT_TO_CUT_MS = 3_000;
   private static final int LONGEST_CUT_MS = 1_000;
 
-  private final ServerGroup servers;
-  private final Random random;
-
-  private ExtraFaults(ServerGroup servers, Random random) {
-    this.servers = servers;
-    this.random = random;
-  }
+  private ExtraFaults() {}
 
   private static Set<Fault> askedFor() {
     return Simulation.isRunning() ? Simulation.faults() : Set.of();
@@ -37,13 +31,12 @@ final class ExtraFaults {
     Set<Fault> faults = askedFor();
     network.duplicating(faults.contains(Fault.DUPLICATE));
     if (faults.contains(Fault.ONE_WAY) && servers.size() > 1) {
-      ExtraFaults extra = new ExtraFaults(servers, run.random());
-      run.fork("one-way cuts", extra::cutOneWay);
+      run.fork("one-way cuts", () -> cutOneWay(servers, run.random()));
     }
   }
 
   /** Never returns: its thread is dropped with the simulation. */
-  private Void cutOneWay() throws InterruptedException {
+  private static Void cutOneWay(ServerGroup servers, Random random) throws InterruptedException {
     while (true) {
       Thread.sleep(random.nextInt(LONGEST_FROM_CUT_TO_CUT_MS));
       int from = random.nextInt(servers.size());

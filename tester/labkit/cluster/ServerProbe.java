@@ -72,7 +72,7 @@ final class ServerProbe extends Probe {
   public void notSent(String method, Exception why) {
     ThreadOwner owner = ThreadOwner.currentOrLatestTest();
     if (owner != null && !owner.isGone()) {
-      owner.testRun().wrongCalls().add(method, why);
+      owner.testRun().hidden.notSent(method, why);
     }
   }
 

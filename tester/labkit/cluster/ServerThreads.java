@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,6 +31,26 @@ final class ServerThreads {
   private static final Duration POLL = Duration.ofMillis(5);
   private static final int MOST_LINES = 8;
   private static final int MOST_OF_SERVERS = 3;
+
+  /** The threads of the test, or of a server. */
+  private record OfOwner(String owner, List<Thread> threads) {
+
+    boolean handlesRequests() {
+      return threads.stream().anyMatch(it -> it.getName().startsWith(ServerInstance.HANDLER));
+    }
+
+    Set<String> places() {
+      return threads.stream().map(AllThreads::placeOf).collect(Collectors.toSet());
+    }
+
+    /** A line that also stands for this many other servers. */
+    String line(int others) {
+      return owner
+          + (others > 0 ? " and " + others + " like it" : "")
+          + ": "
+          + AllThreads.summary(threads);
+    }
+  }
 
   private ServerThreads() {}
 
@@ -59,7 +78,9 @@ final class ServerThreads {
       Thread.sleep(POLL);
       survivors = find(isServer);
     }
-    linePerServer(survivors).forEach(line -> run.warn("threads live on after kill(): " + line));
+    byOwner(survivors)
+        .limit(MOST_LINES)
+        .forEach(server -> run.warn("threads live on after kill(): " + server.line(0)));
   }
 
   /**
@@ -68,30 +89,32 @@ final class ServerThreads {
    * requests.
    */
   static List<String> describeWaiting(TestRun run) {
-    Map<Boolean, List<OwnedThread>> threads =
+    List<OwnedThread> all =
         of(run).stream()
-            .filter(found ->
-                !found.thread().getName().startsWith(StateSampler.NAME) || !found.at().isEmpty())
-            .collect(Collectors.partitioningBy(found -> found.owner() == run));
-    List<List<Map.Entry<String, List<Thread>>>> alike =
-        new ArrayList<>(
-            byOwner(threads.getOrDefault(false, List.of())).entrySet().stream()
-                .collect(
-                    Collectors.groupingBy(
-                        server -> places(server.getValue()),
-                        LinkedHashMap::new,
-                        Collectors.toList()))
-                .values());
+            .filter(
+                it -> !it.thread().getName().startsWith(StateSampler.NAME) || !it.at().isEmpty())
+            .toList();
+    List<OwnedThread> ofTest = all.stream().filter(it -> it.owner() == run).toList();
+    List<OwnedThread> ofServers = all.stream().filter(it -> it.owner() != run).toList();
+
+    Map<Set<String>, List<OfOwner>> byPlaces =
+        byOwner(ofServers)
+            .collect(
+                Collectors.groupingBy(OfOwner::places, LinkedHashMap::new, Collectors.toList()));
+    List<List<OfOwner>> alike = new ArrayList<>(byPlaces.values());
     if (alike.size() > MOST_OF_SERVERS) {
-      alike.sort(Comparator.comparing(servers -> !isBusy(servers.getFirst().getValue())));
+      alike.sort(Comparator.comparing(servers -> !servers.getFirst().handlesRequests()));
     }
-    List<String> lines = new ArrayList<>(linePerServer(threads.getOrDefault(true, List.of())));
-    alike.stream().limit(MOST_OF_SERVERS).map(ServerThreads::line).forEach(lines::add);
+    List<String> lines = new ArrayList<>();
+    byOwner(ofTest).forEach(test -> lines.add(test.line(0)));
+    alike.stream()
+        .limit(MOST_OF_SERVERS)
+        .forEach(servers -> lines.add(servers.getFirst().line(servers.size() - 1)));
     int others = alike.stream().skip(MOST_OF_SERVERS).mapToInt(List::size).sum();
     if (others > 0) {
       lines.add("... and " + Counted.of(others, "other server", "other servers"));
     }
-    endedReceivers(threads.getOrDefault(false, List.of())).ifPresent(lines::add);
+    endedReceivers(ofServers).ifPresent(lines::add);
     return lines;
   }
 
@@ -114,36 +137,12 @@ final class ServerThreads {
         : Optional.of("threads that received from Raft and have ended: " + ended);
   }
 
-  private static boolean isBusy(List<Thread> threads) {
-    return threads.stream().anyMatch(thread -> thread.getName().startsWith(ServerInstance.HANDLER));
-  }
-
-  private static Set<String> places(List<Thread> threads) {
-    return threads.stream().map(AllThreads::placeOf).collect(Collectors.toCollection(TreeSet::new));
-  }
-
-  private static String line(List<Map.Entry<String, List<Thread>>> servers) {
-    Map.Entry<String, List<Thread>> first = servers.getFirst();
-    return first.getKey()
-        + (servers.size() > 1 ? " and " + (servers.size() - 1) + " like it" : "")
-        + ": "
-        + AllThreads.summary(first.getValue());
-  }
-
-  private static List<String> linePerServer(List<OwnedThread> threads) {
-    return byOwner(threads).entrySet().stream()
-        .limit(MOST_LINES)
-        .map(server -> server.getKey() + ": " + AllThreads.summary(server.getValue()))
-        .toList();
-  }
-
-  private static TreeMap<String, List<Thread>> byOwner(List<OwnedThread> threads) {
-    return threads.stream()
-        .collect(
-            Collectors.groupingBy(
-                found -> found.owner().toString(),
-                TreeMap::new,
-                Collectors.mapping(OwnedThread::thread, Collectors.toList())));
+  private static Stream<OfOwner> byOwner(List<OwnedThread> threads) {
+    Map<String, List<Thread>> byName = new TreeMap<>();
+    for (OwnedThread found : threads) {
+      byName.computeIfAbsent(found.owner().toString(), _ -> new ArrayList<>()).add(found.thread());
+    }
+    return byName.entrySet().stream().map(its -> new OfOwner(its.getKey(), its.getValue()));
   }
 
   /** Where the test's own threads are in the user's code, each place once. */

@@ -14,27 +14,24 @@ import raft.RaftState;
  * <p>It runs on a thread of the server, because it may wait for the student's lock. The thread ends
  * with the server.
  */
-final class StateSampler implements Runnable {
+record StateSampler(ServerInstance instance, RaftPeer raft) implements Runnable {
 
   /** How its thread's name begins. */
   static final String NAME = "the kit's getState() of ";
 
   private static final Duration PERIOD = Duration.ofMillis(50);
 
-  private final ServerInstance instance;
-  private final RaftPeer raft;
-  private @Nullable RaftState last;
-
-  StateSampler(ServerInstance instance, RaftPeer raft) {
-    this.instance = instance;
-    this.raft = raft;
-  }
-
   @Override
   public void run() {
+    RaftState last = null;
     try {
       while (!instance.isGone()) {
-        sample();
+        RaftState state = ask();
+        if (state != null && !state.equals(last) && !instance.isGone()) {
+          last = state;
+          Event seen = new Event.Observed(instance.server(), state.term(), state.isLeader());
+          instance.testRun().events().add(seen);
+        }
         Thread.sleep(PERIOD);
       }
     } catch (InterruptedException _) {
@@ -43,20 +40,12 @@ final class StateSampler implements Runnable {
   }
 
   /** Ignores exceptions of getState(): the test calls it, too, and reports them. */
-  private void sample() {
+  private @Nullable RaftState ask() {
     UncaughtExceptions.install();
-    RaftState state;
     try {
-      state = raft.getState();
+      return raft.getState();
     } catch (RuntimeException _) {
-      return;
-    }
-    if (state != null && !state.equals(last) && !instance.isGone()) {
-      last = state;
-      instance
-          .testRun()
-          .events()
-          .add(new Event.Observed(instance.server(), state.term(), state.isLeader()));
+      return null;
     }
   }
 }

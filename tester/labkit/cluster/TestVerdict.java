@@ -65,7 +65,6 @@ final class TestVerdict {
       return null;
     } catch (ExecutionException e) {
       Optional<String> deadlock = time.deadlock();
-      deadlock.ifPresent(_ -> events.namesThreads());
       return e.getCause() instanceof CheckFailedError check && deadlock.isPresent()
           ? check.withMessage(check.getMessage() + "; " + deadlock.get())
           : e.getCause();

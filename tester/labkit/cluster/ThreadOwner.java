@@ -2,7 +2,7 @@ package labkit.cluster;
 
 import java.util.Objects;
 import java.util.function.Supplier;
-import labkit.cluster.environment.Owner;
+import labkit.cluster.environment.OwnedThread;
 import labkit.cluster.environment.ProcessControl;
 import labkit.events.Caller;
 import org.jspecify.annotations.Nullable;
@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A thread inherits its owner from the thread that starts it. So every thread that a server's
  * code starts has the right owner, and that code need not know of it.
  */
-public abstract sealed class ThreadOwner implements Owner permits TestRun, ServerInstance {
+public abstract sealed class ThreadOwner implements OwnedThread.Owner
+    permits TestRun, ServerInstance {
 
   /** The owner of the current thread. Also the key by which {@link ServerThreads} finds threads. */
   static final InheritableThreadLocal<@Nullable ThreadOwner> OWNER = new InheritableThreadLocal<>();

@@ -36,7 +36,7 @@ record UncaughtExceptions(Thread.@Nullable UncaughtExceptionHandler previous)
     } else if (!owner.isGone() && !(error instanceof NetworkClosedException)) {
       TestRun run = owner.testRun();
       if (!run.isDecided()) {
-        run.explainFailure();
+        run.time.explainFailure();
         TestOutput.print("note: uncaught in thread " + new OwnedThread(thread, owner).fullName());
         if (owner instanceof ServerInstance instance) {
           String exception = CodePosition.ofThrown(thread, RemoteThrowable.tame(error));

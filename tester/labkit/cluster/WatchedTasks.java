@@ -8,7 +8,7 @@ import java.util.function.BiFunction;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import labkit.cluster.SwallowedExceptions.Task;
+import labkit.cluster.HiddenExceptions.Task;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,25 +31,25 @@ public final class WatchedTasks {
   }
 
   private static Runnable watched(Runnable task, Task kind) {
-    Watch watch = Watch.ofCaller(kind);
-    return () -> watch.run(task);
+    Origin origin = Origin.ofCaller(kind);
+    return () -> origin.run(task);
   }
 
   public static <T> @Nullable Callable<T> watched(@Nullable Callable<T> task) {
-    Watch watch = Watch.ofCaller(Task.ONCE);
-    return task == null ? null : () -> watch.over(() -> task.call());
+    Origin origin = Origin.ofCaller(Task.ONCE);
+    return task == null ? null : () -> origin.call(() -> task.call());
   }
 
   /** A function that makes a future's value. */
   public static <T> @Nullable Supplier<T> watched(@Nullable Supplier<T> task) {
-    Watch watch = Watch.ofCaller(Task.ONCE);
-    return task == null ? null : () -> watch.over(() -> task.get());
+    Origin origin = Origin.ofCaller(Task.ONCE);
+    return task == null ? null : () -> origin.call(() -> task.get());
   }
 
   /** A function that makes one future's value from another's. */
   public static <T, R> @Nullable Function<T, R> watched(@Nullable Function<T, R> task) {
-    Watch watch = Watch.ofCaller(Task.ONCE);
-    return task == null ? null : value -> watch.over(() -> task.apply(value));
+    Origin origin = Origin.ofCaller(Task.ONCE);
+    return task == null ? null : value -> origin.call(() -> task.apply(value));
   }
 
   /**
@@ -57,20 +57,20 @@ public final class WatchedTasks {
    */
   public static <T, U, R> @Nullable BiFunction<T, U, R> watched(
       @Nullable BiFunction<T, U, R> task) {
-    Watch watch = Watch.ofCaller(Task.ONCE);
-    return task == null ? null : (value, other) -> watch.over(() -> task.apply(value, other));
+    Origin origin = Origin.ofCaller(Task.ONCE);
+    return task == null ? null : (value, other) -> origin.call(() -> task.apply(value, other));
   }
 
   /** An action on a future's value. */
   public static <T> @Nullable Consumer<T> watched(@Nullable Consumer<T> task) {
-    Watch watch = Watch.ofCaller(Task.ONCE);
-    return task == null ? null : value -> watch.run(() -> task.accept(value));
+    Origin origin = Origin.ofCaller(Task.ONCE);
+    return task == null ? null : value -> origin.run(() -> task.accept(value));
   }
 
   /** An action on two futures' values, or on the value or exception of one. */
   public static <T, U> @Nullable BiConsumer<T, U> watched(@Nullable BiConsumer<T, U> task) {
-    Watch watch = Watch.ofCaller(Task.ONCE);
-    return task == null ? null : (value, other) -> watch.run(() -> task.accept(value, other));
+    Origin origin = Origin.ofCaller(Task.ONCE);
+    return task == null ? null : (value, other) -> origin.run(() -> task.accept(value, other));
   }
 
   public static <T> @Nullable Collection<Callable<T>> watched(
@@ -117,7 +117,7 @@ public final class WatchedTasks {
 
   /** Records an exception of a task that the calling thread runs. */
   public static void thrown(Throwable thrown) {
-    Watch.ofCaller(Task.ONCE).saw(thrown);
+    Origin.ofCaller(Task.ONCE).saw(thrown);
   }
 
   private interface Body<T extends @Nullable Object, E extends Exception> {
@@ -125,14 +125,14 @@ public final class WatchedTasks {
   }
 
   /** Remembers the owner of a task, because a pool's thread may belong to another one. */
-  private record Watch(@Nullable ThreadOwner owner, Task kind) {
+  private record Origin(@Nullable ThreadOwner owner, Task kind) {
 
-    static Watch ofCaller(Task kind) {
-      return new Watch(ThreadOwner.currentOrLatestTest(), kind);
+    static Origin ofCaller(Task kind) {
+      return new Origin(ThreadOwner.currentOrLatestTest(), kind);
     }
 
     /** Runs a task, and passes on what it throws. */
-    <T extends @Nullable Object, E extends Exception> T over(Body<T, E> task) throws E {
+    <T extends @Nullable Object, E extends Exception> T call(Body<T, E> task) throws E {
       try {
         return task.run();
       } catch (Throwable thrown) {
@@ -142,7 +142,7 @@ public final class WatchedTasks {
     }
 
     void run(Runnable task) {
-      over(() -> {
+      call(() -> {
         task.run();
         return null;
       });
@@ -150,7 +150,7 @@ public final class WatchedTasks {
 
     void saw(Throwable thrown) {
       if (owner != null) {
-        owner.testRun().swallowed().add(thrown, kind, owner);
+        owner.testRun().hidden.taskThrew(thrown, kind, owner);
       }
     }
   }

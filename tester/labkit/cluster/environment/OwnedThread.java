@@ -7,6 +7,13 @@ import labkit.simulator.WaitGraph;
 /** A thread of a test or of one of its servers. */
 public record OwnedThread(Thread thread, Owner owner) implements WaitGraph.Node {
 
+  /** Whose a thread is: the test's, or that of one of its servers. Its text is its name. */
+  public interface Owner {
+
+    /** The number by which events know it. */
+    int server();
+  }
+
   boolean isTests() {
     return owner.server() == Caller.TESTER;
   }

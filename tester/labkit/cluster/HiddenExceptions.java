@@ -1,8 +1,11 @@
 package labkit.cluster;
 
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
@@ -11,17 +14,21 @@ import labkit.cluster.environment.OwnedThread;
 import labkit.events.CodePosition;
 import labkit.events.Event;
 import labkit.simulator.NotSimulatedException;
+import labkit.simulator.Simulation;
 import labrpc.NetworkClosedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The exceptions that ended tasks of executors and futures in a test. The JDK keeps such an
- * exception in the future, where nobody may look for it. So these exceptions only explain a
- * failure, and never make a test fail.
+ * The exceptions that the code under test may hide. They only explain a failure, and never make a
+ * test fail.
+ *
+ * <p>The JDK keeps the exception of a task in its future, where nobody may look for it. And a
+ * future or a catch block may hide that a call had no effect: an RPC that nobody can execute, one
+ * of an interrupted thread, or what a simulation does not support.
  *
  * <p>Threading: any thread.
  */
-final class SwallowedExceptions {
+final class HiddenExceptions {
 
   private static final int MOST_NOTES = 3;
 
@@ -40,7 +47,7 @@ final class SwallowedExceptions {
   /** Exceptions of the same class and place are counted together; texts and threads may differ. */
   private record Kind(Class<?> thrown, String place) {}
 
-  private record Counted(String first, int count) {
+  private record Note(String first, int count) {
 
     String line() {
       return "note: "
@@ -54,15 +61,20 @@ final class SwallowedExceptions {
   }
 
   // Guarded by this.
-  private final Map<Kind, Counted> kinds = new LinkedHashMap<>();
+  private final Map<Kind, Note> kinds = new LinkedHashMap<>();
+  private final Set<String> rpcs = new LinkedHashSet<>();
+
+  /** Such a call is wrong only if the caller does not know that it is interrupted. */
+  private final Set<String> interrupted = new LinkedHashSet<>();
 
   /** Notes what the calling thread has thrown in a task of an owner. */
-  void add(Throwable thrown, Task task, ThreadOwner owner) {
+  void taskThrew(Throwable thrown, Task task, ThreadOwner owner) {
     Throwable cause = unwrapped(RemoteThrowable.tame(thrown));
     String place = CodePosition.firstOf(cause);
     if (!owner.isGone() && !isUsual(cause) && !place.isEmpty()) {
       String thread = new OwnedThread(Thread.currentThread(), owner).fullName();
-      String text = "%s at %s in %s was %s".formatted(firstLine(cause), place, thread, task.fate);
+      String what = cause.toString().lines().findFirst().orElse("");
+      String text = "%s at %s in %s was %s".formatted(what, place, thread, task.fate);
       add(new Kind(cause.getClass(), place), text);
       if (task == Task.REPEATED && owner instanceof ServerInstance instance) {
         String exception = cause.getClass().getSimpleName() + " at " + place;
@@ -72,12 +84,41 @@ final class SwallowedExceptions {
   }
 
   private synchronized void add(Kind kind, String text) {
-    kinds.merge(kind, new Counted(text, 1), (old, _) -> new Counted(old.first, old.count + 1));
+    kinds.merge(kind, new Note(text, 1), (old, _) -> new Note(old.first, old.count + 1));
   }
 
-  /** A line for each kind, not more than a few. */
-  synchronized List<String> notes() {
-    return kinds.values().stream().limit(MOST_NOTES).map(Counted::line).toList();
+  /** An RPC was not executed. */
+  synchronized void notSent(String method, Exception why) {
+    Set<String> all = why instanceof InterruptedException ? interrupted : rpcs;
+    if (all.size() < MOST_NOTES) {
+      String place = CodePosition.firstOf(why);
+      all.add(
+          "an RPC was not executed: %s%s: %s"
+              .formatted(method, place.isEmpty() ? "" : " at " + place, why.getMessage()));
+    }
+  }
+
+  /**
+   * A few lines about tasks, and a few about calls that are not reported yet.
+   *
+   * @param failure null if the test has passed: then only calls that are surely wrong count
+   */
+  synchronized List<String> notes(@Nullable Throwable failure) {
+    List<String> notes = new ArrayList<>();
+    List<String> calls = new ArrayList<>(rpcs);
+    if (failure != null) {
+      kinds.values().stream().limit(MOST_NOTES).map(Note::line).forEach(notes::add);
+      calls.addAll(interrupted);
+    }
+    if (Simulation.isRunning()) {
+      calls.addAll(Simulation.refusals());
+    }
+    String reported = failure + " " + notes;
+    calls.stream()
+        .filter(call -> !reported.contains(call.substring(call.lastIndexOf(": ") + 2)))
+        .limit(MOST_NOTES)
+        .forEach(call -> notes.add("note: " + call));
+    return notes;
   }
 
   private static Throwable unwrapped(Throwable thrown) {
@@ -89,19 +130,12 @@ final class SwallowedExceptions {
     return cause;
   }
 
-  /**
-   * Whether the exception is usual when a server stops, or has ended the test already, or is
-   * reported by {@link WrongCalls}.
-   */
+  /** Whether it is usual when a server stops, has ended the test, or is a call without effect. */
   private static boolean isUsual(@Nullable Throwable thrown) {
     return thrown instanceof InterruptedException
         || thrown instanceof CancellationException
         || thrown instanceof NetworkClosedException
         || thrown instanceof CheckFailedError
         || thrown instanceof NotSimulatedException;
-  }
-
-  private static String firstLine(Throwable thrown) {
-    return thrown.toString().lines().findFirst().orElse("");
   }
 }
