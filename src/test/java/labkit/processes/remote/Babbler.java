@@ -37,8 +37,8 @@ final class Babbler {
           "1 saved([B)V state",
           "1 saved([B[B)V state snapshot",
           "1 appended([B)V more",
-          "2 send(Lraft/ApplyMsg;)Z {\"Command\":{\"command\":\"text\",\"index\":7}}",
-          "2 send(Lraft/ApplyMsg;)Z {\"Snapshot\":{\"snapshot\":\"AQ==\",\"term\":1,\"index\":7}}");
+          "2 take(Lraft/ApplyMsg;)V {\"Command\":{\"command\":\"text\",\"index\":7}}",
+          "2 take(Lraft/ApplyMsg;)V {\"Snapshot\":{\"snapshot\":\"AQ==\",\"term\":1,\"index\":7}}");
 
   private final Random random;
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
