@@ -68,8 +68,10 @@ public record FilesOnDisk(Path folder) implements FileStore {
 
   @Override
   public List<String> names() {
-    try (Stream<Path> files = unchecked(() -> Files.list(folder))) {
+    try (Stream<Path> files = Files.list(folder)) {
       return files.map(file -> file.getFileName().toString()).sorted().toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
     }
   }
 
