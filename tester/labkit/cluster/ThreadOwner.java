@@ -2,7 +2,8 @@ package labkit.cluster;
 
 import java.util.Objects;
 import java.util.function.Supplier;
-import labkit.cluster.environment.Owner;
+import labkit.cluster.environment.OwnedThread;
+import labkit.cluster.environment.ProcessControl;
 import labkit.events.Caller;
 import org.jspecify.annotations.Nullable;
 
@@ -12,7 +13,8 @@ import org.jspecify.annotations.Nullable;
  * <p>A thread inherits its owner from the thread that starts it. So every thread that a server's
  * code starts has the right owner, and that code need not know of it.
  */
-public abstract sealed class ThreadOwner implements Owner permits TestRun, ServerInstance {
+public abstract sealed class ThreadOwner implements OwnedThread.Owner
+    permits TestRun, ServerInstance {
 
   /** The owner of the current thread. Also the key by which {@link ServerThreads} finds threads. */
   static final InheritableThreadLocal<@Nullable ThreadOwner> OWNER = new InheritableThreadLocal<>();
@@ -64,6 +66,11 @@ public abstract sealed class ThreadOwner implements Owner permits TestRun, Serve
       threadStarts();
       body.run();
     };
+  }
+
+  /** Makes a thread of this owner, which inherits nothing from the calling thread. */
+  final Thread newThread(Thread.Builder kind, String name, Runnable body) {
+    return kind.name(name).inheritInheritableThreadLocals(false).unstarted(owned(body));
   }
 
   /** Called by each thread of this owner when it starts. */
