@@ -5,7 +5,6 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import labkit.events.Event;
-import labkit.events.RecordedEvent;
 import labkit.monitors.clients.AppliedOperations;
 import labkit.monitors.clients.ClerkRules;
 import labkit.monitors.clients.EarlyAnswers;
@@ -102,9 +101,10 @@ final class AllMonitors {
   private static final class OwnRules extends Monitor {
 
     @Override
-    public void event(RecordedEvent entry) {
-      if (entry.event() instanceof Event.RuleBroken(String headline, var servers)) {
-        wrong(new Evidence(headline, "", servers).lastsWhile(() -> true));
+    public void event(Event event) {
+      if (event instanceof Event.RuleBroken(String headline, var servers)) {
+        wrong(
+            Evidence.of("%s", headline).at(servers.toArray(Integer[]::new)).lastsWhile(() -> true));
       }
     }
   }

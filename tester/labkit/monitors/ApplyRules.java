@@ -9,11 +9,12 @@ import java.util.Set;
 import labkit.events.Counted;
 import labkit.events.Event;
 import labkit.events.Harm;
-import labkit.events.RecordedEvent;
 import labkit.monitors.clients.AppliedOperations;
+import labkit.monitors.facts.AnnouncedCommits;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
+import labkit.monitors.facts.SavedState;
 import labkit.monitors.facts.ServerFacts;
 
 /** What a server may commit and apply, and what its snapshot must cover. */
@@ -39,40 +40,36 @@ final class ApplyRules {
         return;
       }
       if (rpc.commit > from.justifiedByNow()
-          && !facts.committed.allows(rpc.commit, from.termAsLeader(rpc.commit))) {
-        wrong(
-            tooEarly(
-                from,
-                rpc.commit,
-                "S%d, leading term %d, commits entry %d too early"
-                    .formatted(from.id, rpc.term, rpc.commit)));
+          && !facts.committed.allows(rpc.commit, from.leads.termAt(rpc.commit))) {
+        String headline = "S%d, leading term %d, commits entry %d too early";
+        wrong(tooEarly(from, rpc.commit, headline.formatted(from.id, rpc.term, rpc.commit)));
       }
     }
 
     /** Names the rule that the leader has broken, if that is known. */
     private Evidence tooEarly(ServerFacts leader, int index, String headline) {
-      int term = leader.termAsLeader(index);
-      long others = leader.match.values().stream().filter(match -> match >= index).count();
+      int term = leader.leads.termAt(index);
+      int others = leader.leads.followersWith(index);
       long asked = leader.offered.values().stream().filter(end -> end >= index).count();
-      RaftExchange late = leader.lateAcknowledgement;
+      RaftExchange late = leader.leads.lateAcknowledgement;
       String said = headline;
-      if (others + 1 >= facts.majority() && term > 0 && term < leader.leadsTerm) {
+      if (others + 1 >= facts.majority() && term > 0 && term < leader.leads.term) {
         said =
             "S%d commits entry %d of term %d before one of its own term %d"
-                .formatted(leader.id, index, term, leader.leadsTerm);
+                .formatted(leader.id, index, term, leader.leads.term);
       } else if (late != null && late.end() >= index && others + 2 >= facts.majority()) {
         said =
             "S%d, leading term %d, counts an acknowledgement of term %d for entry %d"
-                .formatted(leader.id, leader.leadsTerm, late.term, index);
+                .formatted(leader.id, leader.leads.term, late.term, index);
       } else if (asked + 1 < facts.majority()) {
         said =
             "S%d, leading term %d, commits entry %d before it has sent it to a majority"
-                .formatted(leader.id, leader.leadsTerm, index);
+                .formatted(leader.id, leader.leads.term, index);
       }
       return headline(leader, said)
           .because(
               "%s acknowledged entry %d%s; it may commit entries up to %d",
-              Counted.of((int) others, "other server has", "other servers have"),
+              Counted.of(others, "other server has", "other servers have"),
               index,
               term < 0 ? "" : ", which is of term " + term,
               leader.justifiedByNow());
@@ -87,17 +84,15 @@ final class ApplyRules {
         return;
       }
       String headline = "S%d applies entry %d before it is committed".formatted(server.id, index);
-      boolean isLeader = server.leadsTerm > server.followed.newest().term();
+      AnnouncedCommits.Told told = server.followed.newest();
       wrong(
-          isLeader
+          server.leads.term > told.term()
               ? tooEarly(server, index, headline)
               : headline(server, headline)
                   .because(
                       "it has accepted entries up to %d from the leader of term %d, which has sent"
                           + " leaderCommit %d",
-                      server.followed.newest().upTo(),
-                      server.followed.newest().term(),
-                      server.followed.newest().commit()));
+                      told.upTo(), told.term(), told.commit()));
     }
 
     private boolean isJudged() {
@@ -132,17 +127,14 @@ final class ApplyRules {
     }
 
     @Override
-    public void event(RecordedEvent entry) {
-      if (entry.event() instanceof Event.SnapshotApplied(int id, int index) && id >= 0) {
-        ServerFacts server = facts.peer(id);
-        if (index < server.applied) {
+    public void event(Event event) {
+      if (event instanceof Event.SnapshotApplied(int id, int index) && id >= 0) {
+        int applied = facts.peer(id).applied;
+        if (index < applied) {
           wrong(
-              headline(
-                  server,
-                  "a snapshot takes the service of S%d back from %d to %d",
-                  id,
-                  server.applied,
-                  index));
+              Evidence.of(
+                      "a snapshot takes the service of S%d back from %d to %d", id, applied, index)
+                  .at(id));
         }
       }
     }
@@ -187,20 +179,17 @@ final class ApplyRules {
       if (first.id == second.id) {
         return about(second, "applies two commands at index %d", index);
       }
-      List<Integer> both = List.of(first.id, second.id);
+
       boolean isReplaced = first.log.hasReplaced(index);
       if (isReplaced != second.log.hasReplaced(index)
           && first.log.term(index) == second.log.term(index)) {
         int wrong = isReplaced ? first.id : second.id;
-        return new Evidence(
-            "S%d applies its old entry %d, which a leader has replaced".formatted(wrong, index),
-            "",
-            both);
+        return Evidence.of(
+                "S%d applies its old entry %d, which a leader has replaced", wrong, index)
+            .at(first.id, second.id);
       }
-      return new Evidence(
-          "S%d and S%d apply two commands at index %d".formatted(first.id, second.id, index),
-          "",
-          both);
+      return Evidence.of("%s and %s apply two commands at index %d", first, second, index)
+          .at(first.id, second.id);
     }
   }
 
@@ -215,8 +204,6 @@ final class ApplyRules {
    */
   static final class SnapshotsKept extends Monitor {
 
-    private final Map<Integer, Integer> savedBytes = new HashMap<>();
-
     /** By server: the state that it saved last. */
     private final Map<Integer, State> states = new HashMap<>();
 
@@ -227,15 +214,13 @@ final class ApplyRules {
      * @param lacksEntries whether it probably lacks entries that the state before it had, without a
      *     new snapshot
      */
-    private record State(int bytes, int end, boolean lacksEntries) {}
+    private record State(int end, boolean lacksEntries) {}
 
     /** By server: after which entries it has saved snapshots. */
     private final Map<Integer, Set<Integer>> taken = new HashMap<>();
 
     /** The servers that have saved a snapshot of which that is not certain. */
     private final Set<Integer> uncertain = new HashSet<>();
-
-    private final Map<Integer, Integer> foundBytes = new HashMap<>();
 
     private final AppliedOperations operations;
 
@@ -244,27 +229,22 @@ final class ApplyRules {
     }
 
     @Override
-    public void event(RecordedEvent entry) {
-      switch (entry.event()) {
-        case Event.Started(int server) -> foundBytes.put(server, 0);
-        case Event.Found(int server, int _, int snapshotBytes) ->
-            foundBytes.put(server, snapshotBytes);
-        case Event.Saved saved when saved.server() >= 0 -> saved(saved);
-        default -> {}
+    public void event(Event event) {
+      if (event instanceof Event.Saved saved && saved.server() >= 0) {
+        saved(facts.peer(saved.server()), saved);
       }
     }
 
-    private void saved(Event.Saved saved) {
-      Integer before = savedBytes.put(saved.server(), saved.snapshotBytes());
-      if (before != null && before > 0 && saved.snapshotBytes() == 0) {
+    private void saved(ServerFacts server, Event.Saved saved) {
+      int before = server.savedBefore.snapshotBytes();
+      if (before > 0 && saved.snapshotBytes() == 0) {
         wrong(
-            about(facts.peer(saved.server()), "saves its state without its snapshot")
+            about(server, "saves its state without its snapshot")
                 .because("the snapshot that it had saved before, of %d bytes, is lost", before));
       }
-      ServerFacts server = facts.peer(saved.server());
-      State last = states.getOrDefault(saved.server(), new State(0, 0, false));
-      boolean isShorter = saved.stateBytes() < last.bytes;
-      if (saved.isNewSnapshot() && last.lacksEntries && last.bytes == saved.stateBytes()) {
+      State last = states.getOrDefault(server.id, new State(0, false));
+      int lostBytes = server.savedBefore.stateBytes() - saved.stateBytes();
+      if (saved.isNewSnapshot() && last.lacksEntries && lostBytes == 0) {
         suspicious(
             about(
                     server,
@@ -274,29 +254,23 @@ final class ApplyRules {
                 .lastsWhile(() -> true));
       }
       // A new snapshot may have the same bytes as the last one; then only the log is shorter.
-      if (saved.isNewSnapshot() || (saved.snapshotBytes() > 0 && isShorter)) {
+      if (saved.isNewSnapshot() || (saved.snapshotBytes() > 0 && lostBytes > 0)) {
         int end = server.snapshot.index();
         if (end < 0) {
           uncertain.add(saved.server());
         }
         taken.computeIfAbsent(saved.server(), _ -> new HashSet<>()).add(end);
       }
-      boolean lacksEntries = !saved.isNewSnapshot() && mayLackEntries(server, saved, last);
-      states.put(
-          saved.server(), new State(saved.stateBytes(), server.snapshot.index(), lacksEntries));
-    }
-
-    /** A state also becomes shorter by another vote; and a log without entries has none to lose. */
-    private static boolean mayLackEntries(ServerFacts server, Event.Saved saved, State last) {
-      int had = Math.max(server.applied, server.log.last());
-      return last.bytes - saved.stateBytes() > ServerFacts.FEW_BYTES
-          && 0 <= last.end
-          && last.end < had;
+      // A state also becomes shorter by another vote; and a log without entries has none to lose.
+      boolean hadEntries = 0 <= last.end && last.end < Math.max(server.applied, server.log.last());
+      boolean lacksEntries =
+          !saved.isNewSnapshot() && lostBytes > SavedState.FEW_BYTES && hadEntries;
+      states.put(server.id, new State(server.snapshot.index(), lacksEntries));
     }
 
     @Override
     public void sent(RaftExchange rpc, ServerFacts from) {
-      int saved = savedBytes.getOrDefault(from.id, 0);
+      int saved = from.saved.snapshotBytes();
       if (rpc.isSnapshot() && rpc.bytes < saved) {
         suspicious(
             about(from, "sends only a part of its snapshot")
@@ -333,7 +307,7 @@ final class ApplyRules {
     public void applied(ServerFacts server, int index, LogCommand command) {
       if (server.applied == 0
           && index != 1
-          && foundBytes.getOrDefault(server.id, 0) == 0
+          && !server.hasFoundSnapshot()
           && !operations.storeNothingUpTo(index - 1)) { // else an empty snapshot is right
         wrong(about(server, "begins with entry %d, but has no snapshot", index));
       }

@@ -2,6 +2,7 @@ package labkit.monitors;
 
 import java.util.HashMap;
 import java.util.Map;
+import labkit.monitors.Streaks.Streak;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
@@ -24,7 +25,7 @@ final class BackingUpSuspicions {
 
     private static final int MANY = 21;
 
-    private record Refusals(int term, int before, int count, long sinceNanos) {}
+    private record Refused(int term, int before) {}
 
     /** The last request that a follower has accepted, and when the leader learned that. */
     private record Accepted(RaftExchange rpc, long nanos) {
@@ -39,12 +40,12 @@ final class BackingUpSuspicions {
       }
     }
 
-    private final Map<Link, Refusals> refusals = new HashMap<>();
+    private final Streaks<Refused> refusals = new Streaks<>();
     private final Map<Link, Accepted> accepted = new HashMap<>();
 
     @Override
     public void arrived(RaftExchange rpc, ServerFacts at) {
-      Link pair = new Link(rpc.from, rpc.to);
+      Link pair = rpc.link();
       if (rpc.isLeaders() && rpc.isTaken()) {
         accepted.put(pair, new Accepted(rpc, facts.nanos()));
       }
@@ -52,22 +53,17 @@ final class BackingUpSuspicions {
         return;
       }
       if (!rpc.isRefusedInItsTerm()) {
-        refusals.remove(pair);
+        refusals.end(pair);
         return;
       }
-      Refusals before = refusals.get(pair);
-      Refusals now =
-          before != null && before.term == rpc.term && before.before == rpc.before
-              ? new Refusals(rpc.term, rpc.before, before.count + 1, before.sinceNanos)
-              : new Refusals(rpc.term, rpc.before, 1, facts.nanos());
-      refusals.put(pair, now);
-      if (now.count == MANY) {
+      Streak<Refused> now = refusals.add(pair, new Refused(rpc.term, rpc.before), facts.nanos());
+      if (now.count() == MANY) {
         Evidence evidence =
             headline(facts.peer(rpc.to), sentence(rpc))
                 .because(
                     "S%d has refused them %d times since %.3f s, in term %d",
-                    rpc.to, now.count, now.sinceNanos / 1e9, rpc.term)
-                .since(now.sinceNanos);
+                    rpc.to, now.count(), now.sinceNanos() / 1e9, rpc.term)
+                .since(now.sinceNanos());
         Accepted last = accepted.get(pair);
         suspicious(last != null && last.rpc.term == rpc.term ? last.explains(evidence) : evidence);
       }
@@ -133,7 +129,7 @@ final class BackingUpSuspicions {
 
     @Override
     public void arrived(RaftExchange rpc, ServerFacts at) {
-      Link pair = new Link(rpc.from, rpc.to);
+      Link pair = rpc.link();
       if (!rpc.isAppend() || !rpc.isRefusedInItsTerm() || rpc.before <= 0) {
         steps.remove(pair);
         return;
@@ -148,7 +144,7 @@ final class BackingUpSuspicions {
 
     @Override
     public void sent(RaftExchange rpc, ServerFacts from) {
-      Link pair = new Link(from.id, rpc.to);
+      Link pair = rpc.link();
       Steps last = steps.get(pair);
       if (last == null || last.refusedNanos < 0 || !rpc.isLeaders()) {
         return;

@@ -7,7 +7,6 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import labkit.events.Caller;
 import labkit.events.Event;
-import labkit.events.RecordedEvent;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
@@ -55,7 +54,7 @@ final class CandidateSuspicions {
     }
 
     @Override
-    public void event(RecordedEvent entry) {
+    public void event(Event event) {
       if (facts.hasTimePassed()) {
         Map.copyOf(campaigns).forEach(this::look);
       }
@@ -77,7 +76,7 @@ final class CandidateSuspicions {
                 .because("for %.1f s, in term %d", LONG_NANOS / 1e9, now.term)
                 .since(now.sinceNanos)
                 .lastsWhile(
-                    () -> candidate.leadersTerm < now.term && candidate.leadsTerm < now.term));
+                    () -> candidate.leadersTerm < now.term && candidate.leads.term < now.term));
         campaigns.remove(id);
       }
     }
@@ -132,7 +131,7 @@ final class CandidateSuspicions {
       Won last = elections.get(at.id);
       if (rpc.isVoteInItsTerm()
           && rpc.term == at.termShown
-          && rpc.term > at.leadsTerm
+          && rpc.term > at.leads.term
           && (last == null || last.term < rpc.term)
           && at.votesWithItsOwn(rpc.term).size() >= facts.majority()) {
         int before = last != null && last.term == rpc.term - 1 ? last.before + 1 : 0;
@@ -154,8 +153,7 @@ final class CandidateSuspicions {
       Won last = elections.get(from.id);
       if (last == null || rpc.isLeaders()) {
         elections.remove(from.id);
-      } else if (rpc.isVote()
-          && !from.campaigns.contains(rpc.term)
+      } else if (from.beginsElection(rpc)
           && rpc.term == last.term + 1
           && last.before + 1 == SEVERAL
           && facts.nanos() - last.atNanos > A_WHILE) {
@@ -165,7 +163,7 @@ final class CandidateSuspicions {
                     "it has %s, with its own, and there are %d servers; it begins its next election",
                     VoteRules.LeadersVotes.shown(from.votesWithItsOwn(last.term)), facts.size())
                 .since(last.atNanos)
-                .lastsWhile(() -> from.leadersTerm < last.term && from.leadsTerm < last.term));
+                .lastsWhile(() -> from.leadersTerm < last.term && from.leads.term < last.term));
       }
     }
 
@@ -176,8 +174,8 @@ final class CandidateSuspicions {
     }
 
     @Override
-    public void event(RecordedEvent entry) {
-      switch (entry.event()) {
+    public void event(Event event) {
+      switch (event) {
         case Event.Observed(int server, int _, boolean isLeader) when isLeader ->
             elections.remove(server);
         case Event.Crashed(int server) -> elections.remove(server);
@@ -201,8 +199,8 @@ final class CandidateSuspicions {
     private final Map<Integer, Integer> terms = new HashMap<>();
 
     @Override
-    public void event(RecordedEvent entry) {
-      switch (entry.event()) {
+    public void event(Event event) {
+      switch (event) {
         case Event.Sent sent when sent.from().kind() == Caller.Kind.SERVER ->
             growths.remove(sent.from().number());
         case Event.Delivered(long _, int server) -> growths.remove(server);

@@ -68,8 +68,7 @@ public final class ClusterMonitors implements EventListener {
       first.take(entry);
       return;
     }
-    allGroups.happens(entry.nanos());
-    ofAllGroups.all().forEach(monitor -> monitor.event(entry));
+    ofAllGroups.take(entry);
     int group = groupOf(entry.event());
     MonitorRunner its = groups.get(group);
     if (group == ALL_GROUPS) {

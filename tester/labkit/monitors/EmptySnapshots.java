@@ -3,7 +3,6 @@ package labkit.monitors;
 import java.util.HashMap;
 import java.util.Map;
 import labkit.events.Event;
-import labkit.events.RecordedEvent;
 import labkit.monitors.clients.AppliedOperations;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
@@ -34,8 +33,8 @@ final class EmptySnapshots extends Monitor {
   }
 
   @Override
-  public void event(RecordedEvent entry) {
-    if (entry.event() instanceof Event.Saved saved) {
+  public void event(Event event) {
+    if (event instanceof Event.Saved saved) {
       if (saved.snapshotBytes() > 0) {
         ends.remove(saved.server());
       } else if (saved.snapshotCall() >= 0) {

@@ -7,7 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import labkit.events.Event;
 import labkit.events.Harm;
-import labkit.events.RecordedEvent;
+import labkit.monitors.Streaks.Streak;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.OpenCalls;
 import labkit.monitors.facts.RaftExchange;
@@ -48,14 +48,11 @@ final class LeaderSuspicions {
 
     @Override
     public void arrived(RaftExchange rpc, ServerFacts at) {
-      int index = at.replicated;
-      if (index > 0 && rpc.term == at.leadsTerm && at.termAsLeader(index) == at.leadsTerm) {
-        due.compute(
-            at.id,
-            (_, known) ->
-                known != null && known.term == at.leadsTerm
-                    ? known
-                    : new Due(at.leadsTerm, index, facts.nanos(), 0));
+      Due known = due.get(at.id);
+      if (rpc.term == at.leads.term
+          && at.leads.isOwnEntryReplicated()
+          && (known == null || known.term != rpc.term)) {
+        due.put(at.id, new Due(rpc.term, at.leads.replicated, facts.nanos(), 0));
       }
     }
 
@@ -117,9 +114,9 @@ final class LeaderSuspicions {
     private long partedNanos;
 
     @Override
-    public void event(RecordedEvent entry) {
-      calls.take(entry.event());
-      switch (entry.event()) {
+    public void event(Event event) {
+      calls.take(event, facts.treatments.contains(Event.Treatment.LONG_DELAYS));
+      switch (event) {
         case Event.Observed(int server, int _, boolean isLeader) when server >= 0 -> {
           if (isLeader) {
             lastSent.put(server, facts.nanos());
@@ -181,8 +178,8 @@ final class LeaderSuspicions {
     public void sent(RaftExchange rpc, ServerFacts from) {
       if (rpc.isLeaders()) {
         speaks(from.id);
-        requests.put(new Link(from.id, rpc.to), new Last(rpc, facts.nanos()));
-      } else if (rpc.isVote() && !from.campaigns.contains(rpc.term)) {
+        requests.put(rpc.link(), new Last(rpc, facts.nanos()));
+      } else if (from.beginsElection(rpc)) {
         lastSent.forEach((server, since) -> {
           if (server != from.id) {
             losesItsFollower(facts.peer(server), since, from);
@@ -211,15 +208,12 @@ final class LeaderSuspicions {
       }
       Last last = requests.get(new Link(leader.id, follower.id));
       if (last != null
-          && last.rpc.term == leader.leadsTerm
+          && last.rpc.term == leader.leads.term
           && last.rpc.hasArrived // else it may be cut off, or the leader waits for its answer
           && facts.nanos() - last.atNanos > SEVERAL_HEARTBEATS) {
+        String why = meanwhile(leader.id, consequence);
         suspicious(
-            about(
-                    leader,
-                    "leads and sends S%d nothing%s",
-                    follower.id,
-                    meanwhile(leader.id, consequence))
+            about(leader, "leads and sends S%d nothing%s", follower.id, why)
                 .because("for %.1f s", (facts.nanos() - last.atNanos) / 1e9)
                 .since(last.atNanos));
       }
@@ -236,15 +230,14 @@ final class LeaderSuspicions {
     private static final int MANY = 25;
     private static final long SHORT_NANOS = 1_000_000_000;
 
-    private record Row(int count, long sinceNanos, int commit) {}
-
-    private final Map<Link, Row> rows = new HashMap<>();
+    /** The messages in a row that tell the same commit index. */
+    private final Streaks<Integer> rows = new Streaks<>();
 
     /** A leader may go on at once when a follower has refused something. */
     @Override
     public void arrived(RaftExchange rpc, ServerFacts at) {
       if (rpc.isRefusedInItsTerm()) {
-        rows.remove(new Link(rpc.from, rpc.to));
+        rows.end(rpc.link());
       }
     }
 
@@ -253,23 +246,15 @@ final class LeaderSuspicions {
       if (!rpc.isAppend()) {
         return;
       }
-      Link way = new Link(from.id, rpc.to);
-      Row before = rows.get(way);
-      if (before == null
-          || rpc.entries() > 0
-          || rpc.commit != before.commit
-          || facts.nanos() - before.sinceNanos > SHORT_NANOS) {
-        rows.put(way, new Row(0, facts.nanos(), rpc.commit));
-        return;
-      }
-      Row now = new Row(before.count + 1, before.sinceNanos, before.commit);
-      rows.put(way, now);
-      if (now.count == MANY) {
+      rows.endIf(
+          rpc.link(), row -> rpc.entries() > 0 || facts.nanos() - row.sinceNanos() > SHORT_NANOS);
+      Streak<Integer> now = rows.add(rpc.link(), rpc.commit, facts.nanos());
+      if (now.count() == MANY + 1) {
         suspicious(
             about(from, "sends S%d far more than ten heartbeats a second", rpc.to)
-                .because("%d heartbeats in %.3f s", MANY, (facts.nanos() - now.sinceNanos) / 1e9)
+                .because("%d heartbeats in %.3f s", MANY, (facts.nanos() - now.sinceNanos()) / 1e9)
                 .harms(Harm.MESSAGES)
-                .since(now.sinceNanos));
+                .since(now.sinceNanos()));
       }
     }
   }

@@ -6,7 +6,6 @@ import java.util.Map;
 import java.util.Set;
 import labkit.events.Counted;
 import labkit.events.Event;
-import labkit.events.RecordedEvent;
 import labkit.monitors.facts.KnownLog;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
@@ -204,18 +203,13 @@ final class LogRules {
     public void sent(RaftExchange rpc, ServerFacts from) {
       if (rpc.rewrites >= 0) {
         wrong(
-            headline(from, "S%d, leading term %d, overwrites its own log", from.id, rpc.term)
+            ofLeader(from.id, rpc.term, "overwrites its own log")
                 .because(
                     "its entry %d is now of term %d, and was of another term before",
                     rpc.rewrites, rpc.termAt(rpc.rewrites)));
       } else if (rpc.exchanges >= 0) {
         wrong(
-            headline(
-                    from,
-                    "S%d, leading term %d, has two commands at index %d",
-                    from.id,
-                    rpc.term,
-                    rpc.exchanges)
+            ofLeader(from.id, rpc.term, "has two commands at index " + rpc.exchanges)
                 .because(
                     "it sends S%d another one than it has sent before, both as of term %d",
                     rpc.to, rpc.termAt(rpc.exchanges)));
@@ -223,19 +217,17 @@ final class LogRules {
     }
 
     @Override
-    public void event(RecordedEvent entry) {
-      if (entry.event() instanceof Event.Accepted(int server, int index, int term)) {
+    public void event(Event event) {
+      if (event instanceof Event.Accepted(int server, int index, int term)) {
         ServerTerm office = new ServerTerm(server, term);
         if (!accepted.computeIfAbsent(office, _ -> new HashSet<>()).add(index)) {
-          wrong(
-              headline(
-                  facts.peer(server),
-                  "S%d, leading term %d, gives index %d to two commands",
-                  server,
-                  term,
-                  index));
+          wrong(ofLeader(server, term, "gives index %d to two commands".formatted(index)));
         }
       }
+    }
+
+    private static Evidence ofLeader(int server, int term, String what) {
+      return Evidence.of("S%d, leading term %d, %s", server, term, what).at(server);
     }
   }
 

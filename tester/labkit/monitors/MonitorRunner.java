@@ -68,7 +68,7 @@ public final class MonitorRunner implements EventListener {
 
   @Override
   public void take(RecordedEvent entry) {
-    facts.happens(entry.nanos());
+    facts.happens(entry);
     switch (entry.event()) {
       case Event.Sent sent -> sent(sent);
       case Event.Delivered(long rpc, int _) -> delivered(rpc);
@@ -76,37 +76,26 @@ public final class MonitorRunner implements EventListener {
       case Event.Answered(long rpc, int _, MessageJson reply) -> answered(rpc, reply);
       case Event.Arrived(long rpc, Caller _) -> arrived(rpc);
       case Event.Lost(long rpc, Caller _, Event.Loss why) -> lost(rpc, why);
-      case Event.Started(int server) -> {
-        facts.starts(server);
-        facts.peer(server).started();
-      }
-      case Event.Found(int server, int stateBytes, int _) when server >= 0 ->
-          facts.peer(server).found(stateBytes);
-      case Event.Crashed(int server) -> stops(server);
-      case Event.Ended(int server) -> stops(server);
+      case Event.Started(int server) -> facts.starts(server);
+      case Event.Found found when found.server() >= 0 -> facts.peer(found.server()).found(found);
+      case Event.Crashed(int server) -> facts.stops(server);
+      case Event.Ended(int server) -> facts.stops(server);
       case Event.SnapshotMade(int _, int index, int bytes) -> facts.madeSnapshots.put(bytes, index);
       case Event.Saved saved when saved.server() >= 0 ->
           facts.peer(saved.server()).saved(saved, facts.madeSnapshots);
       case Event.Applied(int server, int index, Object command) -> applied(server, index, command);
-      case Event.NetworkSet(Event.Treatment how, boolean isOn) ->
-          facts.isDuplicating |= isOn && how == Event.Treatment.DUPLICATING;
+      case Event.NetworkSet(Event.Treatment how, boolean isOn) -> facts.treats(how, isOn);
       default -> {}
     }
     for (Monitor monitor : event) {
-      monitor.event(entry);
+      monitor.event(entry.event());
     }
     if (entry.event() instanceof Event.SnapshotApplied(int server, int index) && server >= 0) {
-      facts.peer(server).snapshot.installed(index);
-      facts.peer(server).reaches(index);
+      facts.peer(server).appliesSnapshot(index);
     }
     if (entry.event() instanceof Event.Accepted(int server, int _, int term)) {
-      FactsFromMessages.beginsToLead(facts.peer(server), term);
+      facts.peer(server).beginsToLead(term);
     }
-  }
-
-  private void stops(int server) {
-    facts.crashes(server);
-    facts.peer(server).crashed(facts.event());
   }
 
   @Override
@@ -248,9 +237,6 @@ public final class MonitorRunner implements EventListener {
     for (Monitor monitor : applied) {
       monitor.applied(known, index, read);
     }
-    if (known.applied == 0) {
-      known.snapshot.isFollowedBy(index);
-    }
-    known.reaches(index);
+    known.applies(index);
   }
 }

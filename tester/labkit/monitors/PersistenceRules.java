@@ -10,10 +10,10 @@ import java.util.Set;
 import labkit.events.Counted;
 import labkit.events.Event;
 import labkit.events.Harm;
-import labkit.events.RecordedEvent;
 import labkit.events.ServerId;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
+import labkit.monitors.facts.SavedState;
 import labkit.monitors.facts.ServerFacts;
 
 /** What a server must save before it speaks: its term, its vote and its log. */
@@ -41,9 +41,6 @@ final class PersistenceRules {
 
     private final Map<Integer, Untaken> untaken = new HashMap<>();
 
-    /** By server: the term that it saved last. */
-    private final Map<Integer, Integer> saved = new HashMap<>();
-
     @Override
     public void sent(RaftExchange rpc, ServerFacts from) {
       // A candidate has begun a new term, and only a candidate can become leader.
@@ -53,8 +50,8 @@ final class PersistenceRules {
     }
 
     @Override
-    public void event(RecordedEvent entry) {
-      switch (entry.event()) {
+    public void event(Event event) {
+      switch (event) {
         case Event.Saved save when save.server() >= 0 -> saved(facts.peer(save.server()));
         case Event.Observed(int server, int term, boolean _) when server >= 0 -> {
           ServerFacts known = facts.peer(server);
@@ -67,9 +64,8 @@ final class PersistenceRules {
     }
 
     private void saved(ServerFacts server) {
-      int now = server.savedTerm;
-      int before = saved.getOrDefault(server.id, -1);
-      saved.put(server.id, now);
+      int now = server.saved.term();
+      int before = server.savedBefore.term();
       boolean isTerm = before == server.termShown; // or it is something else with that name
       if (isTerm && now >= 0 && now < before) {
         wrong(
@@ -136,11 +132,6 @@ final class PersistenceRules {
 
     private record Vote(int candidate, int term, int voter) {}
 
-    /**
-     * Also over restarts: a vote may have been saved before a crash and be given when asked again.
-     */
-    private final Map<Vote, Integer> savesWhenAsked = new HashMap<>();
-
     /** Votes that were given, also before a restart: the same vote once more changes nothing. */
     private final Set<Vote> given = new HashSet<>();
 
@@ -148,9 +139,7 @@ final class PersistenceRules {
 
     @Override
     public void delivered(RaftExchange rpc, ServerFacts to) {
-      if (rpc.isVote()) {
-        savesWhenAsked.putIfAbsent(vote(rpc, to), to.saves);
-      } else if (rpc.isAppend() && rpc.entries() > 0) {
+      if (rpc.isAppend() && rpc.entries() > 0) {
         rpc.bringsNew |= to.isLongestKnown && rpc.end() > to.longest;
       }
     }
@@ -161,10 +150,6 @@ final class PersistenceRules {
       return about(server, format, values)
           .harms(Harm.DATA_IN_CRASH)
           .lastsWhile(() -> server.saves == saves);
-    }
-
-    private static Vote vote(RaftExchange rpc, ServerFacts voter) {
-      return new Vote(rpc.from, rpc.term, voter.id);
     }
 
     @Override
@@ -187,13 +172,14 @@ final class PersistenceRules {
 
     @Override
     public void answered(RaftExchange rpc, ServerFacts by) {
-      if (rpc.isGranted() && rpc.from != by.id && given.add(vote(rpc, by))) {
-        Integer saves = savesWhenAsked.get(vote(rpc, by));
-        if (saves != null && saves == by.saves) {
-          wrong(
-              unsaved(by, "votes in term %d and has not saved it", rpc.term)
-                  .because("it has saved nothing since S%d asked for the vote", rpc.from));
-        }
+      // A vote may have been saved before a crash, and be given when asked again.
+      if (rpc.isGranted()
+          && rpc.from != by.id
+          && given.add(new Vote(rpc.from, rpc.term, by.id))
+          && rpc.firstForVote.savesBefore == by.saves) {
+        wrong(
+            unsaved(by, "votes in term %d and has not saved it", rpc.term)
+                .because("it has saved nothing since S%d asked for the vote", rpc.from));
       }
       if (rpc.isAppend() && rpc.bringsNew && rpc.isTaken() && rpc.savesBefore == by.saves) {
         wrong(
@@ -256,78 +242,76 @@ final class PersistenceRules {
    */
   static final class SavedTermAndVote extends Monitor {
 
-    private record Ballot(int term, int vote) {}
-
-    private final Map<Integer, Ballot> savedLast = new HashMap<>();
     private boolean isTermKnown;
     private boolean isVoteKnown;
 
     @Override
     public void sent(RaftExchange rpc, ServerFacts from) {
-      if (!rpc.isVote() || from.savedTerm < 0) {
+      if (!rpc.isVote() || from.saved.term() < 0) {
         return;
       }
-      isTermKnown |= from.savedTerm == rpc.term;
+      isTermKnown |= from.saved.term() == rpc.term;
       isVoteKnown |=
-          from.savedTerm == rpc.term && from.savedVote == from.id && ServerId.numberOf(from.id) > 0;
-      if (isTermKnown && from.savedTerm < rpc.term) {
+          from.saved.term() == rpc.term
+              && from.saved.vote() == from.id
+              && ServerId.numberOf(from.id) > 0;
+      if (isTermKnown && from.saved.term() < rpc.term) {
         wrong(
             about(from, "asks for votes in term %d before it has saved it", rpc.term)
-                .because("the last term that it saved is %d", from.savedTerm)
+                .because("the last term that it saved is %d", from.saved.term())
                 .harms(Harm.DATA_IN_CRASH)
-                .lastsWhile(() -> from.savedTerm < rpc.term));
+                .lastsWhile(() -> from.saved.term() < rpc.term));
       }
     }
 
     @Override
-    public void event(RecordedEvent entry) {
-      if (entry.event() instanceof Event.Saved save && save.server() >= 0) {
+    public void event(Event event) {
+      if (event instanceof Event.Saved save && save.server() >= 0) {
         saved(facts.peer(save.server()));
       }
     }
 
     /** A vote stays saved until the term is over, whatever else is saved meanwhile. */
     private void saved(ServerFacts server) {
-      Ballot now = new Ballot(server.savedTerm, server.savedVote);
-      Ballot before = savedLast.put(server.id, now);
+      SavedState now = server.saved;
+      SavedState before = server.savedBefore;
       if (isVoteKnown
-          && before != null
-          && before.term == now.term
-          && before.vote >= 0
-          && now.vote == ServerFacts.NOBODY) {
+          && before.term() == now.term()
+          && before.vote() >= 0
+          && now.vote() == SavedState.NOBODY) {
         wrong(
-            about(server, "saves that it has not voted in term %d, though it has", now.term)
+            about(server, "saves that it has not voted in term %d, though it has", now.term())
                 .because(
                     "it had saved a vote for S%d, which must stay saved until the term is over",
-                    before.vote)
+                    before.vote())
                 .harms(Harm.DATA_IN_CRASH)
-                .lastsWhile(() -> server.savedTerm == now.term && server.savedVote < 0));
+                .lastsWhile(() -> server.saved.term() == now.term() && server.saved.vote() < 0));
       }
     }
 
     @Override
     public void answered(RaftExchange rpc, ServerFacts by) {
-      if (by.savedTerm < 0 || !isTermKnown) {
+      if (by.saved.term() < 0 || !isTermKnown) {
         return;
       }
       int told = rpc.isGranted() ? Math.max(rpc.term, rpc.replyTerm()) : rpc.replyTerm();
-      if (told > by.savedTerm) {
+      if (told > by.saved.term()) {
         wrong(
             about(by, "answers with term %d and has not saved it", told)
-                .because("the last term that it saved is %d", by.savedTerm)
+                .because("the last term that it saved is %d", by.saved.term())
                 .harms(Harm.DATA_IN_CRASH)
-                .lastsWhile(() -> by.savedTerm < told));
+                .lastsWhile(() -> by.saved.term() < told));
       } else if (isVoteKnown
           && rpc.isVoteInItsTerm()
-          && by.savedTerm == rpc.term
-          && by.savedVote != ServerFacts.UNKNOWN_VOTE
-          && by.savedVote != rpc.from) {
-        String saved = by.savedVote < 0 ? "no vote" : "a vote for S" + by.savedVote;
+          && by.saved.term() == rpc.term
+          && by.saved.vote() != SavedState.UNKNOWN_VOTE
+          && by.saved.vote() != rpc.from) {
+        String saved = by.saved.vote() < 0 ? "no vote" : "a vote for S" + by.saved.vote();
         wrong(
             about(by, "votes in term %d and has not saved it", rpc.term)
                 .because("it votes for S%d; the last that it saved is %s", rpc.from, saved)
                 .harms(Harm.DATA_IN_CRASH)
-                .lastsWhile(() -> by.savedTerm == rpc.term && by.savedVote != rpc.from));
+                .lastsWhile(() -> by.saved.term() == rpc.term && by.saved.vote() != rpc.from));
       }
     }
   }

@@ -1,14 +1,12 @@
 package labkit.monitors;
 
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
-import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.Harm;
-import labkit.events.RecordedEvent;
+import labkit.monitors.Streaks.Streak;
+import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
@@ -33,9 +31,6 @@ final class ReplicationSuspicions {
     private static final int SEVERAL = 60;
 
     private final Map<Integer, Steps> leaders = new HashMap<>();
-
-    /** The requests of clients that have not arrived yet. */
-    private final Set<Long> requests = new HashSet<>();
 
     /** The steps of a leader's last operations. */
     private static final class Steps {
@@ -83,18 +78,15 @@ final class ReplicationSuspicions {
     }
 
     @Override
-    public void event(RecordedEvent entry) {
-      switch (entry.event()) {
-        case Event.Sent sent when sent.from().kind() == Caller.Kind.CLIENT && sent.to() >= 0 ->
-            requests.add(sent.rpc());
-        case Event.Delivered(long rpc, int server) when requests.remove(rpc) -> {
-          if (leaders.containsKey(server)) {
+    public void event(Event event) {
+      switch (event) {
+        case Event.Delivered(long rpc, int server)
+            when leaders.containsKey(server)
+                && facts.request().filter(ClientExchange::isDeliveredInTime).isPresent() ->
             leaders.get(server).asked.put(rpc, facts.nanos());
-          }
-        }
         case Event.Answered answered when leaders.containsKey(answered.server()) ->
             leaders.get(answered.server()).asked.remove(answered.rpc());
-        case Event.Lost lost -> requests.remove(lost.rpc());
+
         case Event.Crashed(int server) -> leaders.remove(server);
         default -> {}
       }
@@ -127,11 +119,11 @@ final class ReplicationSuspicions {
     @Override
     public void arrived(RaftExchange rpc, ServerFacts at) {
       Steps steps = leaders.get(at.id);
-      int index = at.replicated;
+      int index = at.leads.replicated;
       if (steps != null
-          && rpc.term == at.leadsTerm
+          && rpc.term == at.leads.term
           && index > at.applied
-          && at.termAsLeader(index) == at.leadsTerm) {
+          && at.leads.isOwnEntryReplicated()) {
         steps.replicated.putIfAbsent(index, facts.nanos());
       }
     }
@@ -170,41 +162,36 @@ final class ReplicationSuspicions {
     private static final long LONG_NANOS = 1_000_000_000;
     private static final int SEVERAL = 5;
 
-    /** How many messages of a leader in a row have ended with the same entry. */
-    private record Messages(int term, int end, int count, long sinceNanos) {}
+    /** A message of a leader that ends with this entry. */
+    private record Message(int term, int end) {}
 
-    private final Map<Link, Messages> behind = new HashMap<>();
+    private final Streaks<Message> behind = new Streaks<>();
 
     @Override
     public void sent(RaftExchange rpc, ServerFacts from) {
-      Messages last = behind.get(new Link(from.id, rpc.to));
-      if (last != null && rpc.isLeaders() && (rpc.end() < 0 || rpc.end() > last.end)) {
-        behind.remove(new Link(from.id, rpc.to));
+      if (rpc.isLeaders()) {
+        behind.endIf(rpc.link(), last -> rpc.end() < 0 || rpc.end() > last.same().end);
       }
     }
 
     @Override
     public void arrived(RaftExchange rpc, ServerFacts at) {
-      Link pair = new Link(rpc.from, rpc.to);
       ServerFacts follower = facts.peer(rpc.to);
-      Messages last = behind.get(pair);
       if (!rpc.isAppend()
           || !rpc.isTaken()
           || rpc.end() < 0
           || Math.max(rpc.end(), follower.applied) >= rpc.commit
           || !facts.areIndicesKnown) {
-        behind.remove(pair);
-      } else if (last == null || last.term != rpc.term || last.end != rpc.end()) {
-        behind.put(pair, new Messages(rpc.term, rpc.end(), 1, facts.nanos()));
-      } else {
-        behind.put(pair, new Messages(last.term, last.end, last.count + 1, last.sinceNanos));
-        if (last.count >= SEVERAL && facts.nanos() - last.sinceNanos > LONG_NANOS) {
-          suspicious(
-              headline(at, sentence(rpc, follower))
-                  .because("S%d has committed entry %d", at.id, rpc.commit)
-                  .since(last.sinceNanos));
-          behind.remove(pair);
-        }
+        behind.end(rpc.link());
+        return;
+      }
+      Streak<Message> now = behind.add(rpc.link(), new Message(rpc.term, rpc.end()), facts.nanos());
+      if (now.count() > SEVERAL && facts.nanos() - now.sinceNanos() > LONG_NANOS) {
+        suspicious(
+            headline(at, sentence(rpc, follower))
+                .because("S%d has committed entry %d", at.id, rpc.commit)
+                .since(now.sinceNanos()));
+        behind.end(rpc.link());
       }
     }
 
@@ -266,27 +253,28 @@ final class ReplicationSuspicions {
         return;
       }
       itsOwn.headMap(server.applied, true).clear();
-      if (!itsOwn.isEmpty()
-          && server.isUp
-          && facts.nanos() - itsOwn.firstEntry().getValue() > LONG_NANOS) {
-        suspicious(
-            headline(
+      Map.Entry<Integer, Long> first = itsOwn.firstEntry();
+      if (first != null && server.isUp && facts.nanos() - first.getValue() > LONG_NANOS) {
+        Evidence evidence =
+            server.hasStoppedAfterOldMessage()
+                ? headline(server, stopped(server))
+                : about(
                     server,
-                    server.hasStoppedAfterOldMessage()
-                        ? stopped(server)
-                        : "S%d does not apply entry %d, though it knows that it is committed"
-                            .formatted(server.id, itsOwn.firstKey()))
+                    "does not apply entry %d, though it knows that it is committed",
+                    first.getKey());
+        suspicious(
+            evidence
                 .because(
                     "%.1f s later it has applied entries up to %d only",
-                    (facts.nanos() - itsOwn.firstEntry().getValue()) / 1e9, server.applied)
-                .since(itsOwn.firstEntry().getValue()));
+                    (facts.nanos() - first.getValue()) / 1e9, server.applied)
+                .since(first.getValue()));
         itsOwn.clear();
       }
     }
 
     @Override
-    public void event(RecordedEvent entry) {
-      if (entry.event() instanceof Event.Started(int server)) {
+    public void event(Event event) {
+      if (event instanceof Event.Started(int server)) {
         known.remove(server);
       }
     }

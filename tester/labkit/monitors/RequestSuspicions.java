@@ -10,11 +10,10 @@ import java.util.regex.Pattern;
 import labkit.events.Caller;
 import labkit.events.Counted;
 import labkit.events.Event;
-import labkit.events.RecordedEvent;
+import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
-import labkit.timeline.MessageFields;
 
 /** Suspicions about servers that do not answer clients, or refuse them. */
 final class RequestSuspicions {
@@ -58,8 +57,8 @@ final class RequestSuspicions {
     }
 
     @Override
-    public void event(RecordedEvent entry) {
-      switch (entry.event()) {
+    public void event(Event event) {
+      switch (event) {
         case Event.Called called ->
             submittedTo(called).ifPresent(server -> begins(called.operation(), server, "a submit"));
         case Event.Returned returned -> waiting.remove((long) returned.operation());
@@ -78,7 +77,7 @@ final class RequestSuspicions {
 
     private void begins(long number, int server, String what) {
       ServerFacts asked = facts.peer(server);
-      int leadsTerm = asked.leadsTerm == asked.termShown ? asked.leadsTerm : -1;
+      int leadsTerm = asked.isLeader() ? asked.leads.term : -1;
       waiting.put(
           number,
           new Waiting(
@@ -137,8 +136,6 @@ final class RequestSuspicions {
     /** By the number of a submit, or by the negated number of an RPC. */
     private final Map<Long, Asked> asked = new HashMap<>();
 
-    private final Set<Long> requests = new HashSet<>();
-
     /** By server: the refusals in its term. */
     private final Map<Integer, Refusals> refusals = new HashMap<>();
 
@@ -160,21 +157,19 @@ final class RequestSuspicions {
     }
 
     @Override
-    public void event(RecordedEvent entry) {
-      switch (entry.event()) {
+    public void event(Event event) {
+      switch (event) {
         case Event.Called called ->
             submittedTo(called).ifPresent(server -> begins(called.operation(), server));
         case Event.Returned returned ->
             ends(returned.operation(), returned.what().equals("wrong leader"), "submits");
-        case Event.Sent sent when sent.from().kind() == Caller.Kind.CLIENT ->
-            requests.add(sent.rpc());
-        case Event.Delivered(long rpc, int server) when requests.remove(rpc) ->
-            begins(-rpc, server);
-        case Event.Answered answered when asked.containsKey(-answered.rpc()) -> {
-          String error = MessageFields.of(answered.reply()).text("err").orElse("");
-          ends(-answered.rpc(), error.equals("ErrWrongLeader"), "clients");
-        }
-        case Event.Lost lost -> requests.remove(lost.rpc());
+        case Event.Delivered(long rpc, int server) ->
+            facts
+                .request()
+                .filter(ClientExchange::isDeliveredInTime)
+                .ifPresent(_ -> begins(-rpc, server));
+        case Event.Answered answered ->
+            facts.request().ifPresent(it -> ends(-answered.rpc(), it.isWrongLeader(), "clients"));
         case Event.Crashed(int server) -> {
           refusals.remove(server);
           asked.values().removeIf(request -> request.server == server);
@@ -200,15 +195,14 @@ final class RequestSuspicions {
     private void begins(long number, int server) {
       if (server >= 0 && leads(facts.peer(server))) {
         ServerFacts leader = facts.peer(server);
-        asked.put(number, new Asked(server, leader.leadsTerm, leader.applied));
+        asked.put(number, new Asked(server, leader.leads.term, leader.applied));
       }
     }
 
     private boolean leads(ServerFacts server) {
       return server.isUp
-          && server.leadsTerm >= 0
-          && server.leadsTerm == server.termShown
-          && server.leadsTerm >= heard.getOrDefault(server.id, 0);
+          && server.isLeader()
+          && server.leads.term >= heard.getOrDefault(server.id, 0);
     }
 
     private void ends(long number, boolean isRefused, String whom) {
@@ -217,7 +211,7 @@ final class RequestSuspicions {
         return;
       }
       ServerFacts leader = facts.peer(request.server);
-      if (!leads(leader) || leader.leadsTerm != request.term) {
+      if (!leads(leader) || leader.leads.term != request.term) {
         return;
       }
       Refusals before = refusals.get(leader.id);
@@ -235,7 +229,7 @@ final class RequestSuspicions {
                         + " since the request came",
                     now.count, now.sinceNanos / 1e9, now.term, now.applied)
                 .since(now.sinceNanos)
-                .lastsWhile(() -> leads(leader) && leader.leadsTerm == now.term));
+                .lastsWhile(() -> leads(leader) && leader.leads.term == now.term));
         refusals.remove(leader.id);
       }
     }

@@ -8,10 +8,10 @@ import java.util.regex.Pattern;
 import labkit.events.Counted;
 import labkit.events.Event;
 import labkit.events.Harm;
-import labkit.events.RecordedEvent;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
+import labkit.monitors.facts.SavedState;
 import labkit.monitors.facts.ServerFacts;
 
 /** Suspicions about a single server: its threads, and what it has after a restart. */
@@ -48,8 +48,8 @@ final class ServerSuspicions {
     }
 
     @Override
-    public void event(RecordedEvent entry) {
-      switch (entry.event()) {
+    public void event(Event event) {
+      switch (event) {
         case Event.Started(int server) -> told.remove(server);
         case Event.Threw(int server, String exception) when !OF_SERVICE.matcher(exception).find() ->
             look(facts.peer(server), exception);
@@ -81,7 +81,7 @@ final class ServerSuspicions {
      * indices are the number of servers, and votedFor if that is nobody.
      */
     private boolean isOfServers(int at, int length) {
-      return length == facts.size() && (at == length || at == ServerFacts.NOBODY);
+      return length == facts.size() && (at == length || at == SavedState.NOBODY);
     }
 
     private void looksBefore(ServerFacts server, int at, String exception) {
@@ -105,9 +105,7 @@ final class ServerSuspicions {
         when = ", after a restart";
         because =
             "it begins again with entry 1, and must go on with entry %d".formatted(covered + 1);
-      } else if (server.leadsTerm >= 0
-          && server.leadsTerm == server.termShown
-          && lacks(server, covered)) {
+      } else if (server.isLeader() && server.leads.followersWith(covered) + 1 < facts.size()) {
         when = ", as the leader of a server that lacks them";
       } else if (server.applied == 0 && server.isRestarted()) {
         when = ", after a restart";
@@ -115,11 +113,6 @@ final class ServerSuspicions {
       suspicious(
           about(server, "looks for entries that the snapshot up to %d covers%s", covered, when)
               .because("%s; %s", because, exception));
-    }
-
-    private boolean lacks(ServerFacts leader, int covered) {
-      return leader.match.size() + 1 < facts.size()
-          || leader.match.values().stream().anyMatch(last -> last < covered);
     }
 
     private void looksBeyond(ServerFacts server, int at, int length, String exception) {
@@ -209,10 +202,10 @@ final class ServerSuspicions {
     }
 
     @Override
-    public void event(RecordedEvent entry) {
-      if (entry.event() instanceof Event.Crashed(int id) && id >= 0) {
+    public void event(Event event) {
+      if (event instanceof Event.Crashed(int id) && id >= 0) {
         ServerFacts server = facts.peer(id);
-        boolean hasLed = server.leadsTerm >= 0; // it may have entries that it has sent to nobody
+        boolean hasLed = server.leads.term >= 0; // it may have entries that it has sent to nobody
         RaftExchange snapshot = installed.remove(id);
         int saved = server.snapshot.index();
         if (snapshot != null && saved >= 0 && snapshot.last > saved) {
@@ -302,7 +295,7 @@ final class ServerSuspicions {
     }
 
     @Override
-    public void event(RecordedEvent entry) {
+    public void event(Event event) {
       if (!facts.hasTimePassed()) {
         return;
       }
@@ -336,8 +329,8 @@ final class ServerSuspicions {
   static final class RepeatedTasks extends Monitor {
 
     @Override
-    public void event(RecordedEvent entry) {
-      if (entry.event() instanceof Event.TaskEnded(int id, String exception)) {
+    public void event(Event event) {
+      if (event instanceof Event.TaskEnded(int id, String exception)) {
         ServerFacts server = facts.peer(id);
         int starts = server.starts;
         suspicious(

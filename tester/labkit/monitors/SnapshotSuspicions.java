@@ -3,7 +3,6 @@ package labkit.monitors;
 import java.util.HashMap;
 import java.util.Map;
 import labkit.events.Event;
-import labkit.events.RecordedEvent;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
@@ -31,21 +30,21 @@ final class SnapshotSuspicions {
 
     @Override
     public void arrived(RaftExchange rpc, ServerFacts at) {
-      Link way = new Link(at.id, rpc.to);
+      Link way = rpc.link();
       Acknowledged last = snapshots.get(way);
       if (rpc.isSnapshot() && rpc.isTaken() && rpc.last > 0) {
         if (last == null || last.term != rpc.term || last.end != rpc.last) {
           snapshots.put(way, new Acknowledged(rpc.term, rpc.last, facts.nanos(), 0));
         }
       } else if (last != null && rpc.isAppend() && (!rpc.isTaken() || rpc.end() > last.end)) {
-        snapshots.remove(
-            way); // the follower goes on, or says that it lacks what the snapshot covers
+        // The follower goes on, or says that it lacks what the snapshot covers.
+        snapshots.remove(way);
       }
     }
 
     @Override
     public void sent(RaftExchange rpc, ServerFacts from) {
-      Link way = new Link(from.id, rpc.to);
+      Link way = rpc.link();
       Acknowledged last = snapshots.get(way);
       if (last == null || !rpc.isSnapshot() || rpc.term != last.term || rpc.last != last.end) {
         return;
@@ -58,10 +57,9 @@ final class SnapshotSuspicions {
         suspicious(
             about(
                     from,
-                    "sends S%d the snapshot up to %d again and again, though S%d has acknowledged it",
-                    rpc.to,
-                    last.end,
-                    rpc.to)
+                    "sends %s the snapshot up to %d again and again, though %1$s has acknowledged it",
+                    follower,
+                    last.end)
                 .because(
                     "%d times since the answer came; entry %d must follow: does the answer raise"
                         + " nextIndex?",
@@ -73,8 +71,8 @@ final class SnapshotSuspicions {
     }
 
     @Override
-    public void event(RecordedEvent entry) {
-      if (entry.event() instanceof Event.Crashed(int server)) {
+    public void event(Event event) {
+      if (event instanceof Event.Crashed(int server)) {
         snapshots.keySet().removeIf(way -> way.from() == server || way.to() == server);
       }
     }

@@ -3,12 +3,10 @@ package labkit.monitors;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import labkit.events.Event;
-import labkit.events.RecordedEvent;
 import labkit.monitors.facts.KnownLog;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
@@ -49,14 +47,9 @@ final class VoteRules {
       Vote before =
           votes.putIfAbsent(new ServerTerm(server.id, term), new Vote(candidate, server.starts));
       if (before != null && before.candidate != candidate) {
-        boolean isLost = before.starts != server.starts;
+        String when = before.starts != server.starts ? ", before and after a restart" : "";
         wrong(
-            about(
-                    server,
-                    isLost
-                        ? "votes twice in term %d, before and after a restart"
-                        : "votes twice in term %d",
-                    term)
+            about(server, "votes twice in term %d%s", term, when)
                 .because("first for S%d, and then for S%d", before.candidate, candidate));
       }
     }
@@ -125,8 +118,8 @@ final class VoteRules {
     private final Map<Integer, Claim> claims = new HashMap<>();
 
     @Override
-    public void event(RecordedEvent entry) {
-      switch (entry.event()) {
+    public void event(Event event) {
+      switch (event) {
         case Event.Observed(int server, int term, boolean isLeader) when server >= 0 -> {
           Claim before = claims.remove(server);
           if (isLeader) {
@@ -161,7 +154,7 @@ final class VoteRules {
     }
 
     private boolean isUnfounded(ServerFacts server, Claim claim) {
-      return server.leadsTerm != claim.term
+      return server.leads.term != claim.term
           && server.votesWithItsOwn(claim.term).size() < facts.majority();
     }
   }
@@ -184,7 +177,8 @@ final class VoteRules {
       Integer first = leaders.putIfAbsent(rpc.term, from.id);
       if (first != null && first != from.id) {
         wrong(
-            new Evidence("term %d has two leaders".formatted(rpc.term), "", List.of(first, from.id))
+            Evidence.of("term %d has two leaders", rpc.term)
+                .at(first, from.id)
                 .because("%s, %s", leader(facts.peer(first), rpc.term), leader(from, rpc.term)));
       }
     }
@@ -205,25 +199,12 @@ final class VoteRules {
    */
   static final class UpToDateVotes extends Monitor {
 
-    private record Question(int candidate, int term, int voter) {}
-
-    /** The event in which the first request for each vote came. */
-    private final Map<Question, Long> askedAt = new HashMap<>();
-
-    @Override
-    public void delivered(RaftExchange rpc, ServerFacts to) {
-      if (rpc.isVote()) {
-        askedAt.putIfAbsent(new Question(rpc.from, rpc.term, to.id), facts.event());
-      }
-    }
-
     @Override
     public void answered(RaftExchange rpc, ServerFacts by) {
       if (!rpc.isGranted() || rpc.last < 0 || rpc.lastTerm < 0) {
         return;
       }
-      Question question = new Question(rpc.from, rpc.term, by.id);
-      int own = lastKnownBefore(askedAt.getOrDefault(question, rpc.deliveredAt), by.log);
+      int own = lastKnownBefore(rpc.firstForVote.deliveredAt, by.log);
       int ownTerm = by.log.term(own);
       if (own > 0 && isBehind(rpc, own, ownTerm)) {
         wrong(

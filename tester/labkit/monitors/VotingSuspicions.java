@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import labkit.monitors.Streaks.Streak;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
@@ -117,12 +118,11 @@ final class VotingSuspicions {
     public void sent(RaftExchange rpc, ServerFacts from) {
       if (rpc.isLeaders()) {
         led.put(from.id, facts.nanos());
-      } else if (rpc.isVote()
-          && !from.campaigns.contains(rpc.term)
-          && from.leadsTerm == rpc.term - 1
+      } else if (from.beginsElection(rpc)
+          && from.leads.term == rpc.term - 1
           && from.termShown < rpc.term
           && facts.nanos() - led.getOrDefault(from.id, 0L) < A_MOMENT) {
-        suspicious(about(from, "leads term %d, and begins an election", from.leadsTerm));
+        suspicious(about(from, "leads term %d, and begins an election", from.leads.term));
       }
     }
   }
@@ -139,32 +139,26 @@ final class VotingSuspicions {
     private static final int SEVERAL = 10;
     private static final long LONG_NANOS = 1_500_000_000;
 
-    /** How many answers of a server in a later term a leader has got. */
-    private record Answers(int term, int count, long sinceNanos) {}
-
-    private final Map<Link, Answers> answers = new HashMap<>();
+    /** The answers of a server in a later term, by the term of the leader that has got them. */
+    private final Streaks<Integer> answers = new Streaks<>();
 
     @Override
     public void arrived(RaftExchange rpc, ServerFacts at) {
-      Link pair = new Link(at.id, rpc.to);
       ServerFacts follower = facts.peer(rpc.to);
-      Answers before = answers.get(pair);
       if (!rpc.isLeaders() || follower.termShown <= rpc.term) {
-        answers.remove(pair);
-      } else if (before == null || before.term != rpc.term) {
-        answers.put(pair, new Answers(rpc.term, 1, facts.nanos()));
-      } else {
-        answers.put(pair, new Answers(rpc.term, before.count + 1, before.sinceNanos));
-        if (before.count >= SEVERAL && facts.nanos() - before.sinceNanos > LONG_NANOS) {
-          suspicious(
-              about(at, "goes on leading term %d, though S%d is in a later one", rpc.term, rpc.to)
-                  .because(
-                      "S%d is in term %d, and has answered %d messages since then",
-                      rpc.to, follower.termShown, before.count)
-                  .since(before.sinceNanos)
-                  .lastsWhile(() -> at.termShown == rpc.term));
-          answers.remove(pair);
-        }
+        answers.end(rpc.link());
+        return;
+      }
+      Streak<Integer> now = answers.add(rpc.link(), rpc.term, facts.nanos());
+      if (now.count() > SEVERAL && facts.nanos() - now.sinceNanos() > LONG_NANOS) {
+        suspicious(
+            about(at, "goes on leading term %d, though S%d is in a later one", rpc.term, rpc.to)
+                .because(
+                    "S%d is in term %d, and has answered %d messages since then",
+                    rpc.to, follower.termShown, now.count() - 1)
+                .since(now.sinceNanos())
+                .lastsWhile(() -> at.termShown == rpc.term));
+        answers.end(rpc.link());
       }
     }
   }

@@ -60,6 +60,11 @@ public record RaftReply(
     return fields.isFalse(name) ? Result.NO : Result.UNKNOWN;
   }
 
+  /** Whether it has a readable voteGranted or success. */
+  public boolean tellsResult() {
+    return result != Result.UNKNOWN;
+  }
+
   public boolean isYes() {
     return result == Result.YES;
   }

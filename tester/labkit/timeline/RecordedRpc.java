@@ -15,7 +15,6 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RecordedRpc {
 
-  private final long number;
   private final RecordedEvent sentEntry;
   private final Event.Sent sent;
   private final RaftMessage request;
@@ -30,15 +29,26 @@ public final class RecordedRpc {
   private @Nullable RecordedEvent lost;
 
   RecordedRpc(RecordedEvent sentEntry, Event.Sent sent, long receiverKeptFromNanos) {
-    this.number = sent.rpc();
+
     this.sentEntry = sentEntry;
     this.sent = sent;
     this.request = RaftMessage.of(sent.method(), sent.request());
     this.receiverKeptFromNanos = receiverKeptFromNanos;
   }
 
+  /** The number of the RPC that an event after its request belongs to; -1 for any other event. */
+  public static long numberIn(Event event) {
+    return switch (event) {
+      case Event.Delivered delivered -> delivered.rpc();
+      case Event.Answered answered -> answered.rpc();
+      case Event.Arrived arrived -> arrived.rpc();
+      case Event.Lost lost -> lost.rpc();
+      default -> -1;
+    };
+  }
+
   public long number() {
-    return number;
+    return sent.rpc();
   }
 
   public Event.Sent sent() {

@@ -7,10 +7,8 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
-import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.EventLog;
-import labkit.events.MessageJson;
 import labkit.events.RecordedEvent;
 
 /**
@@ -49,21 +47,13 @@ public final class RecordedRpcs {
 
   private void take(RecordedEvent entry) {
     switch (entry.event()) {
-      case Event.Sent sent ->
-          rpcs.putIfAbsent(
-              sent.rpc(), new RecordedRpc(entry, sent, keptFromNanos.getOrDefault(sent.to(), 0L)));
-      case Event.CameAgain(Event.Sent copy) ->
-          copies.put(
-              copy.rpc(), new RecordedRpc(entry, copy, keptFromNanos.getOrDefault(copy.to(), 0L)));
-      case Event.Delivered(long rpc, int _) -> take(rpc, entry);
-      case Event.Answered(long rpc, int _, MessageJson _) -> take(rpc, entry);
-      case Event.Arrived(long rpc, Caller _) -> take(rpc, entry);
-      case Event.Lost(long rpc, Caller _, Event.Loss _) -> take(rpc, entry);
-      default -> {}
+      case Event.Sent sent -> rpcs.putIfAbsent(sent.rpc(), begin(entry, sent));
+      case Event.CameAgain(Event.Sent copy) -> copies.put(copy.rpc(), begin(entry, copy));
+      default -> get(RecordedRpc.numberIn(entry.event())).ifPresent(rpc -> rpc.take(entry));
     }
   }
 
-  private void take(long rpc, RecordedEvent entry) {
-    get(rpc).ifPresent(joined -> joined.take(entry));
+  private RecordedRpc begin(RecordedEvent entry, Event.Sent sent) {
+    return new RecordedRpc(entry, sent, keptFromNanos.getOrDefault(sent.to(), 0L));
   }
 }

@@ -2,6 +2,7 @@ package labkit.timeline;
 
 import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
+import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
 import labkit.events.Caller;
@@ -21,18 +22,12 @@ public record ShardStep(Kind kind, int shard, int group, int num) {
 
   /** The steps of a move, in their order. */
   public enum Kind {
-    FREEZE("freeze"),
-    INSTALL("install"),
-    DELETE("delete");
-
-    private final String label;
-
-    Kind(String label) {
-      this.label = label;
-    }
+    FREEZE,
+    INSTALL,
+    DELETE;
 
     public String label() {
-      return label;
+      return name().toLowerCase(Locale.ROOT);
     }
   }
 
@@ -90,8 +85,13 @@ public record ShardStep(Kind kind, int shard, int group, int num) {
     }
   }
 
+  /** What the group has answered; empty if it has not, or if that cannot be read. */
+  public static String outcome(MessageFields reply) {
+    return reply.text("outcome").orElse("");
+  }
+
   /** Whether the group has confirmed the step. */
   public static boolean isDone(MessageFields reply) {
-    return reply.text("outcome").orElse("").equals("OK");
+    return outcome(reply).equals("OK");
   }
 }

@@ -8,9 +8,7 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
-import labkit.events.Caller;
 import labkit.events.Event;
-import labkit.events.RecordedEvent;
 import labkit.monitors.facts.KvModelState;
 import labkit.monitors.facts.KvOperation;
 import labkit.monitors.facts.LogCommand;
@@ -61,12 +59,8 @@ public final class AppliedOperations extends Monitor {
   }
 
   @Override
-  public void event(RecordedEvent entry) {
-    if (!areOthersSent
-        && entry.event() instanceof Event.Sent sent
-        && sent.from().kind() == Caller.Kind.CLIENT) {
-      areOthersSent = KvOperation.of(sent).isEmpty();
-    }
+  public void event(Event event) {
+    facts.request().ifPresent(request -> areOthersSent |= request.operation.isEmpty());
   }
 
   /**

@@ -6,10 +6,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import labkit.events.Caller;
 import labkit.events.Counted;
 import labkit.events.Event;
-import labkit.events.RecordedEvent;
 import labkit.monitors.facts.KvOperation;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
@@ -58,8 +56,8 @@ public final class ClerkRules {
     }
 
     @Override
-    public void event(RecordedEvent entry) {
-      switch (entry.event()) {
+    public void event(Event event) {
+      switch (event) {
         case Event.Called called when !called.key().isEmpty() -> {
           times.merge(called.what(), 1, Integer::sum);
           sends.put(called.client(), 0);
@@ -67,8 +65,8 @@ public final class ClerkRules {
               called.operation(),
               new Call(called, facts.event(), stored.getOrDefault(called.key(), 0L)));
         }
-        case Event.Sent sent when sent.from().kind() == Caller.Kind.CLIENT ->
-            sends.merge(sent.from().number(), 1, Integer::sum);
+        case Event.Sent _ ->
+            facts.request().ifPresent(request -> sends.merge(request.client, 1, Integer::sum));
         case Event.Returned returned -> {
           Call call = calls.remove(returned.operation());
           if (call != null && call.called.what().startsWith("Put(")) {
@@ -89,7 +87,9 @@ public final class ClerkRules {
         case DONE -> {
           stored.merge(call.called.key(), KvOperation.versionIn(put) + 1, Math::max);
           if (!isExecuted && operations.knowsPuts()) {
-            wrong(of(call, "a Put that was never executed returned OK").because("%s", shown(call)));
+            wrong(
+                Evidence.of("a Put that was never executed returned OK")
+                    .because("%s", shown(call)));
           }
         }
         case REFUSED -> {
@@ -100,7 +100,7 @@ public final class ClerkRules {
         case MAYBE -> {
           if (sent == 1 && !facts.areRequestsPassedOn) {
             wrong(
-                of(call, "a Put that was sent only once returned ErrMaybe")
+                Evidence.of("a Put that was sent only once returned ErrMaybe")
                     .because("%s", shown(call)));
           }
         }
@@ -122,14 +122,11 @@ public final class ClerkRules {
                     + " snapshot, or the clerk must return ErrMaybe"
                 : ", so the clerk must return ErrMaybe";
       }
-      String because = found + due;
-      wrong(
+      Evidence evidence =
           numbers
               .changedAnswer(client)
-              .map(changed -> changed.because("%s", because))
-              .orElseGet(() ->
-                  of(call, "a Put that was executed returned %s".formatted(answer))
-                      .because("%s", because)));
+              .orElse(Evidence.of("a Put that was executed returned %s", answer));
+      wrong(evidence.because("%s%s", found, due));
     }
 
     private void judgeGet(Call call, Event.Returned returned) {
@@ -148,13 +145,7 @@ public final class ClerkRules {
             operations
                 .doubtSince(call.event, call.called.client(), call.called.what())
                 .map(doubt -> doubt.because("%s; %s", doubt.details(), found))
-                .orElseGet(() ->
-                    of(
-                            call,
-                            wasMade(call, returned)
-                                ? staleRead()
-                                : "a Get returned a wrong version")
-                        .because("%s", found)));
+                .orElseGet(() -> Evidence.of(wrongRead(call, returned)).because("%s", found)));
       }
     }
 
@@ -174,14 +165,13 @@ public final class ClerkRules {
       return times.containsKey(put);
     }
 
-    private String staleRead() {
+    private String wrongRead(Call call, Event.Returned returned) {
+      if (!wasMade(call, returned)) {
+        return "a Get returned a wrong version";
+      }
       return operations.hasPuts && !operations.hasGets
           ? "a Get that was not in the log returned a stale value"
           : "a Get returned a stale value";
-    }
-
-    private static Evidence of(Call call, String headline) {
-      return new Evidence(headline, shown(call), List.of());
     }
 
     private static String shown(Call call) {
@@ -240,8 +230,8 @@ public final class ClerkRules {
     }
 
     @Override
-    public void event(RecordedEvent entry) {
-      switch (entry.event()) {
+    public void event(Event event) {
+      switch (event) {
         case Event.Called called -> {
           Matcher call = CALL.matcher(called.what());
           if (call.matches()) {
@@ -271,11 +261,7 @@ public final class ClerkRules {
                 .because("submit(%s) returned %s", call.kind, answer));
       } else if (due.isEmpty()) {
         wrong(
-            headline(
-                    server,
-                    "a submit to S%d returns before S%d has applied its operation",
-                    server.id,
-                    server.id)
+            headline(server, "a submit to %s returns before %1$s has applied its operation", server)
                 .because(
                     "submit(%s) returned %s; the server has applied no %s since the call",
                     call.kind, answer, call.kind));

@@ -1,10 +1,7 @@
 package labkit.monitors.clients;
 
 import java.util.List;
-import java.util.function.BiConsumer;
-import labkit.events.Caller;
 import labkit.events.Event;
-import labkit.events.RecordedEvent;
 import labkit.monitors.facts.Monitor;
 import labkit.timeline.ShardStep;
 import org.jspecify.annotations.Nullable;
@@ -13,14 +10,6 @@ import org.jspecify.annotations.Nullable;
 final class ControllerRules {
 
   private ControllerRules() {}
-
-  private static void onMove(RecordedEvent entry, BiConsumer<Event.Sent, ShardStep> check) {
-    if (entry.event() instanceof Event.Sent sent && sent.from().kind() == Caller.Kind.CLIENT) {
-      ShardStep.of(sent)
-          .filter(step -> step.kind() != ShardStep.Kind.DELETE)
-          .ifPresent(step -> check.accept(sent, step));
-    }
-  }
 
   /**
    * If a controller stops, another one can complete only a change that was stored before. Lab 5A
@@ -44,31 +33,33 @@ final class ControllerRules {
     }
 
     @Override
-    public void event(RecordedEvent entry) {
-      onMove(
-          entry,
-          (sent, step) -> {
-            if (step.num() > newest) {
-              newest = step.num();
-              early =
-                  configs.isMissing(step.num())
-                      ? new Move(step.num(), sent.to(), entry.nanos())
-                      : null;
-            }
-          });
-      Move move = early;
-      if (move != null
-          && entry.event() instanceof Event.Called called
-          && called.what().equals(ShardStep.RECOVERY)
-          && !configs.hasReached(move.num)
-          && !unread.areThere()) { // the groups may know the change
+    public void event(Event event) {
+      switch (event) {
+        case Event.Sent sent ->
+            facts
+                .request()
+                .flatMap(request -> request.step)
+                .ifPresent(step -> asks(sent.to(), step));
+        case Event.Called called when early != null && called.what().equals(ShardStep.RECOVERY) ->
+            recovers(early);
+        default -> {}
+      }
+    }
+
+    private void asks(int server, ShardStep step) {
+      if (step.kind() != ShardStep.Kind.DELETE && step.num() > newest) {
+        newest = step.num();
+        early = configs.isMissing(newest) ? new Move(newest, server, facts.nanos()) : null;
+      }
+    }
+
+    private void recovers(Move move) {
+      if (!configs.hasReached(move.num) && !unread.areThere()) { // the groups may know the change
         early = null;
         suspicious(
-            new Evidence(
-                    "a controller moves shards before it has stored configuration %d"
-                        .formatted(move.num),
-                    "it has stopped, and no other controller can complete the change",
-                    List.of(move.server))
+            Evidence.of("a controller moves shards before it has stored configuration %d", move.num)
+                .because("it has stopped, and no other controller can complete the change")
+                .at(move.server)
                 .since(move.nanos)
                 .lastsWhile(() -> !configs.hasReached(move.num)));
       }
@@ -85,27 +76,30 @@ final class ControllerRules {
     }
 
     @Override
-    public void event(RecordedEvent entry) {
-      onMove(
-          entry,
-          (sent, step) -> {
-            List<Integer> groups =
-                configs.withNum(step.num()).stream()
-                    .map(config -> config.groupOf(step.shard()))
-                    .filter(group -> group != StoredConfigs.Config.UNKNOWN)
-                    .toList();
-            if (step.kind() == ShardStep.Kind.INSTALL
-                && !groups.isEmpty()
-                && !groups.contains(step.group())) {
-              wrong(
-                  new Evidence(
-                      "a controller moves shards for a configuration %d that is not the stored one"
-                          .formatted(step.num()),
-                      "it asks group %d to install shard %d, which the stored one gives to group %d"
-                          .formatted(step.group(), step.shard(), groups.getFirst()),
-                      List.of(sent.to())));
-            }
-          });
+    public void event(Event event) {
+      if (event instanceof Event.Sent sent) {
+        facts.request().flatMap(request -> request.step).ifPresent(step -> asks(sent.to(), step));
+      }
+    }
+
+    private void asks(int server, ShardStep step) {
+      List<Integer> groups =
+          configs.withNum(step.num()).stream()
+              .map(config -> config.groupOf(step.shard()))
+              .filter(group -> group != StoredConfigs.Config.UNKNOWN)
+              .toList();
+      if (step.kind() == ShardStep.Kind.INSTALL
+          && !groups.isEmpty()
+          && !groups.contains(step.group())) {
+        wrong(
+            Evidence.of(
+                    "a controller moves shards for a configuration %d that is not the stored one",
+                    step.num())
+                .because(
+                    "it asks group %d to install shard %d, which the stored one gives to group %d",
+                    step.group(), step.shard(), groups.getFirst())
+                .at(server));
+      }
     }
   }
 }

@@ -2,24 +2,17 @@ package labkit.monitors.clients;
 
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import labkit.events.Caller;
 import labkit.events.Event;
-import labkit.events.RecordedEvent;
-import labkit.monitors.facts.KvOperation;
+import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Monitor;
-import labkit.timeline.MessageFields;
 
 /**
  * A clerk returns what a server has answered to a request of this call. One that waits only for
  * some time, and takes whatever comes next, returns the late answer to an earlier request.
  */
 public final class EarlyAnswers extends Monitor {
-
-  /** After such a reply the clerk has to ask another server. */
-  private static final String WRONG_LEADER = "ErrWrongLeader";
 
   /** A call, and what has become of its requests. */
   private static final class Call {
@@ -36,7 +29,7 @@ public final class EarlyAnswers extends Monitor {
   private final Map<Integer, Call> calls = new HashMap<>();
 
   /** By request: the call during which it was sent. */
-  private final Map<Long, Call> requests = new HashMap<>();
+  private final Map<ClientExchange, Call> requests = new HashMap<>();
 
   /** The clients to which a reply has come that they did not need any more. */
   private final Set<Integer> withLateReply = new HashSet<>();
@@ -50,44 +43,41 @@ public final class EarlyAnswers extends Monitor {
   }
 
   @Override
-  public void event(RecordedEvent entry) {
-    switch (entry.event()) {
+  public void event(Event event) {
+    switch (event) {
       case Event.Called called when !called.key().isEmpty() -> {
         Call call = new Call(called);
         calls.put(called.client(), call);
         byOperation.put(called.operation(), call);
       }
-      case Event.Sent sent when sent.from().kind() == Caller.Kind.CLIENT -> {
-        Call call = calls.get(sent.from().number());
-        if (call != null && isOf(sent, call)) {
-          call.sends++;
-          requests.put(sent.rpc(), call);
-        }
-      }
-      case Event.Answered answered when requests.containsKey(answered.rpc()) -> {
-        if (MessageFields.of(answered.reply()).text("err").orElse("").equals(WRONG_LEADER)) {
-          requests.remove(answered.rpc());
-        }
-      }
-      case Event.Arrived(long rpc, Caller client) when requests.containsKey(rpc) -> {
-        Call call = requests.remove(rpc);
-        if (call.isAnswered || call != calls.get(client.number())) {
-          withLateReply.add(client.number());
-        }
-        call.isAnswered = true;
-      }
-      case Event.Lost lost -> requests.remove(lost.rpc());
+      case Event.Sent _ -> facts.request().ifPresent(this::sent);
+      case Event.Arrived _ -> facts.request().ifPresent(this::arrived);
+      case Event.Lost _ -> facts.request().ifPresent(requests::remove);
       case Event.Returned returned when byOperation.containsKey(returned.operation()) ->
           judge(byOperation.remove(returned.operation()), returned);
       default -> {}
     }
   }
 
-  /** Whether the request can be for this call: a clerk of Lab 5 also reads the configuration. */
-  private static boolean isOf(Event.Sent sent, Call call) {
-    return KvOperation.of(sent)
-        .filter(operation -> !operation.key().equals(call.called.key()))
-        .isEmpty();
+  private void sent(ClientExchange request) {
+    Call call = calls.get(request.client);
+    // A request with another key is not for this call: a clerk of Lab 5 also reads the
+    // configuration.
+    if (call != null
+        && request.operation.filter(it -> !it.key().equals(call.called.key())).isEmpty()) {
+      call.sends++;
+      requests.put(request, call);
+    }
+  }
+
+  private void arrived(ClientExchange request) {
+    Call call = requests.remove(request);
+    if (call != null && !request.isWrongLeader()) {
+      if (call.isAnswered || call != calls.get(request.client)) {
+        withLateReply.add(request.client);
+      }
+      call.isAnswered = true;
+    }
   }
 
   private void judge(Call call, Event.Returned returned) {
@@ -102,18 +92,15 @@ public final class EarlyAnswers extends Monitor {
     if (!isOfLateReply && (call.isAnswered || call.sends == 0)) {
       return;
     }
-    String what = call.called.what().startsWith("Put(") ? "Put" : "Get";
+    String headline =
+        isOfLateReply
+            ? "a clerk takes a late reply to an earlier request for that to its %s"
+            : "a %s returned before any server had answered it";
+    String how = call.isAnswered ? "though it was sent only once" : "without an answer";
     wrong(
-        new Evidence(
-            isOfLateReply
-                ? "a clerk takes a late reply to an earlier request for that to its " + what
-                : "a %s returned before any server had answered it".formatted(what),
-            "%s of client %d returned %s %s"
-                .formatted(
-                    call.called.what(),
-                    client,
-                    returned.what(),
-                    call.isAnswered ? "though it was sent only once" : "without an answer"),
-            List.of()));
+        Evidence.of(headline, call.called.what().startsWith("Put(") ? "Put" : "Get")
+            .because(
+                "%s of client %d returned %s %s",
+                call.called.what(), client, returned.what(), how));
   }
 }

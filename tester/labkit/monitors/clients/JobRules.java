@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import labkit.events.Caller;
 import labkit.events.Event;
-import labkit.events.RecordedEvent;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.ServerFacts;
 
@@ -63,14 +62,14 @@ public final class JobRules extends Monitor {
   private final Map<Integer, Long> replies = new HashMap<>();
 
   @Override
-  public void event(RecordedEvent entry) {
-    if (entry.event() instanceof Event.Called called && called.what().startsWith(MAP)) {
+  public void event(Event event) {
+    if (event instanceof Event.Called called && called.what().startsWith(MAP)) {
       maps(called.client(), called.operation(), called.what().substring(MAP.length()));
     }
     if (maps.isEmpty()) {
       return; // as in all other labs
     }
-    switch (entry.event()) {
+    switch (event) {
       case Event.Called called when called.what().startsWith(REDUCE) ->
           reduces(facts.peer(called.client()), called.what());
       case Event.Returned(int operation, Event.Answer answer, String _) ->

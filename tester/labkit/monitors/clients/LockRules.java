@@ -1,18 +1,14 @@
 package labkit.monitors.clients;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import labkit.events.Caller;
 import labkit.events.Event;
-import labkit.events.RecordedEvent;
-import labkit.monitors.facts.KvModelState;
+import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.KvOperation;
 import labkit.monitors.facts.Monitor;
-import labkit.timeline.MessageFields;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +28,9 @@ public final class LockRules extends Monitor {
 
   /** What a client calls, or has called last. */
   static final class Client {
+    /** The event in which it has first called a lock. */
+    private final long firstAt;
+
     boolean isAcquiring;
     private boolean isReported;
     String lock = "";
@@ -48,6 +47,10 @@ public final class LockRules extends Monitor {
 
     /** The last Put of its last {@code release()}. */
     @Nullable Put ofRelease;
+
+    private Client(long firstAt) {
+      this.firstAt = firstAt;
+    }
   }
 
   static final class Put {
@@ -88,13 +91,12 @@ public final class LockRules extends Monitor {
   /** By lock: what is wrong about how its holder got it, though nobody had it then. */
   private final Map<String, Evidence> doubts = new HashMap<>();
 
-  private final Map<Long, Event.Sent> requests = new HashMap<>();
   private final Map<String, Written> written = new HashMap<>();
   private final Map<String, Freed> freed = new HashMap<>();
 
   @Override
-  public void event(RecordedEvent entry) {
-    switch (entry.event()) {
+  public void event(Event event) {
+    switch (event) {
       case Event.Called called -> called(called);
       case Event.Returned returned -> {
         Integer number = callers.remove(returned.operation());
@@ -102,14 +104,11 @@ public final class LockRules extends Monitor {
           returned(client(number), number, returned);
         }
       }
-      case Event.Sent sent when isOfLock(sent) -> requests.put(sent.rpc(), sent);
-      case Event.Answered answered when requests.containsKey(answered.rpc()) -> {
-        Event.Sent request = requests.remove(answered.rpc());
-        String error = MessageFields.of(answered.reply()).text("err").orElse("");
-        if (error.equals(KvModelState.OK)) {
-          KvOperation.of(request).ifPresent(put -> executed(request.from().number(), put));
-        }
-      }
+      case Event.Answered _ ->
+          facts
+              .request()
+              .filter(this::isExecutedPutOfLock)
+              .ifPresent(request -> executed(request.client, request.operation.orElseThrow()));
       default -> {}
     }
     if (facts.hasTimePassed()) {
@@ -118,13 +117,15 @@ public final class LockRules extends Monitor {
   }
 
   private Client client(int number) {
-    return clients.computeIfAbsent(number, _ -> new Client());
+    return clients.computeIfAbsent(number, _ -> new Client(facts.event()));
   }
 
-  private boolean isOfLock(Event.Sent sent) {
-    return sent.from().kind() == Caller.Kind.CLIENT
-        && clients.containsKey(sent.from().number())
-        && sent.method().endsWith(".put");
+  private boolean isExecutedPutOfLock(ClientExchange request) {
+    Client client = clients.get(request.client);
+    return client != null
+        && client.firstAt < request.sentAt
+        && request.operation.filter(KvOperation::isPut).isPresent()
+        && request.isOk();
   }
 
   private void called(Event.Called called) {
@@ -137,12 +138,12 @@ public final class LockRules extends Monitor {
       client.sinceNanos = facts.nanos();
       client.last = null;
       client.read = "";
+      callers.put(called.operation(), called.client());
       if (!client.isAcquiring) {
         client.ofRelease = null;
-      }
-      callers.put(called.operation(), called.client());
-      if (!client.isAcquiring && holders.remove(client.lock, called.client())) {
-        doubts.remove(client.lock);
+        if (holders.remove(client.lock, called.client())) {
+          doubts.remove(client.lock);
+        }
       }
     } else if (clients.containsKey(called.client())) {
       Client client = client(called.client());
@@ -182,48 +183,37 @@ public final class LockRules extends Monitor {
   }
 
   private Evidence withoutPut(Put last, int number, String who) {
-    return new Evidence(
-        written.values().stream()
-            .filter(other -> other.isSameAs(last, number))
-            .findFirst()
-            .map(other ->
-                "clients %d and %d write the same value into a lock"
-                    .formatted(other.client, number))
-            .orElse("client %d takes a lock though its Put was not executed".formatted(number)),
-        "%s returned %s%s".formatted(last.what, shown(last), who),
-        List.of());
+    return written.values().stream()
+        .filter(other -> other.isSameAs(last, number))
+        .findFirst()
+        .map(other ->
+            Evidence.of("clients %d and %d write the same value into a lock", other.client, number))
+        .orElse(Evidence.of("client %d takes a lock though its Put was not executed", number))
+        .because(
+            "%s returned %s%s",
+            last.what, last.answer == Event.Answer.MAYBE ? "ErrMaybe" : "an error", who);
   }
 
   private Evidence twoHolders(Client client, int number, int other) {
     Freed guilty = freed.get(client.lock);
     Put last = client.last;
     if (guilty != null) {
-      return new Evidence(
-              "client %d gives back the lock of client %d".formatted(guilty.client, other),
-              "%s; then client %d got it, too".formatted(guilty.what, number),
-              List.of())
+      return Evidence.of("client %d gives back the lock of client %d", guilty.client, other)
+          .because("%s; then client %d got it, too", guilty.what, number)
           .since(guilty.nanos);
     }
     if (last == null) {
-      return new Evidence(
-          "client %d takes a lock without a Put".formatted(number),
-          "client %d has it, and the store cannot tell them apart".formatted(other),
-          List.of());
+      return Evidence.of("client %d takes a lock without a Put", number)
+          .because("client %d has it, and the store cannot tell them apart", other);
     }
     if (!last.isExecuted) {
       return withoutPut(last, number, "; client %d has the lock".formatted(other));
     }
-    return new Evidence(
-        (client.hasReadOf == other
-                ? "client %d has read that client %d has the lock, and takes it"
-                : "client %d takes a lock that client %d has")
-            .formatted(number, other),
-        "%s was executed".formatted(last.what),
-        List.of());
-  }
-
-  private static String shown(Put put) {
-    return put.answer == Event.Answer.MAYBE ? "ErrMaybe" : "an error";
+    String headline =
+        client.hasReadOf == other
+            ? "client %d has read that client %d has the lock, and takes it"
+            : "client %d takes a lock that client %d has";
+    return Evidence.of(headline, number, other).because("%s was executed", last.what);
   }
 
   private void executed(int number, KvOperation put) {
@@ -248,7 +238,7 @@ public final class LockRules extends Monitor {
         before != null
             && before.client != number
             && before.lock.equals(client.lock)
-            && Optional.of(before.client).equals(Optional.ofNullable(holders.get(client.lock)));
+            && Objects.equals(holders.get(client.lock), before.client);
     if (isOverHolder && !client.isAcquiring) {
       freed.put(client.lock, new Freed(number, put.shown(), facts.nanos()));
     }

@@ -4,113 +4,102 @@ import java.util.Optional;
 import labkit.monitors.clients.ShardFacts.Done;
 import labkit.monitors.clients.ShardFacts.Moment;
 import labkit.monitors.clients.ShardFacts.Stored;
+import labkit.monitors.facts.ClientExchange;
+import labkit.monitors.facts.Monitor.Evidence;
 
 /**
  * Explains why an operation does not find the newest Put of its key.
  *
- * @param since when the Put was lost
- * @param question what a student should look at; empty if the headline says it all
+ * @param request that of the operation, which was answered {@code at} that moment
+ * @param value what it has found; empty if it was a Put
  */
-record LostPut(String headline, Moment since, String question) {
-
-  private LostPut(String headline, Moment since) {
-    this(headline, since, "");
-  }
-
-  /**
-   * What an operation has found, which had arrived at the event {@code askedEvent}.
-   *
-   * @param value empty if it was a Put
-   */
-  record OldAnswer(
-      int shard,
-      int group,
-      long askedEvent,
-      Moment at,
-      String key,
-      Optional<String> value,
-      long version) {}
+record LostPut(
+    ShardFacts shard,
+    Stored newest,
+    ClientExchange request,
+    Moment at,
+    Optional<String> value,
+    long version) {
 
   /**
-   * Finds what has lost the Put.
+   * Finds what has lost the Put. The details, if there are any, say what a student should look at.
    *
    * @param restart the last restart of the group since the Put
    * @param unread may have moved the shard, too
    */
-  static LostPut of(
-      ShardFacts shard,
-      Stored newest,
-      OldAnswer found,
-      Optional<Moment> restart,
-      UnreadRequests unread) {
-    int number = found.shard;
-    int group = found.group;
-    if (!unread.areThere() && shard.freezeBefore(group, found.askedEvent).isPresent()) {
-      return new LostPut(
-          "group %d answers a Get after it has frozen the shard".formatted(group), found.at);
+  Evidence cause(Optional<Moment> restart, UnreadRequests unread) {
+    int number = shard.number;
+    int group = request.group();
+    String key = newest.put().key();
+    if (!unread.areThere() && shard.freezeBefore(group, request.deliveredAt()).isPresent()) {
+      return at.shows("group %d answers a Get after it has frozen the shard", group);
     }
-    Optional<Done> install = shard.installOf(found.key, found.value, found.version, newest.event());
-    Optional<Done> old = install.filter(shard::isOld);
-    if (old.isPresent()) {
-      return new LostPut(
-          "group %d installs shard %d for an old configuration"
-              .formatted(old.get().step().group(), number),
-          old.get().at());
+    Optional<Done> install = shard.installOf(key, value, version, newest.event());
+    Optional<Evidence> ofInstall = install.flatMap(this::ofInstall);
+    if (ofInstall.isPresent()) {
+      return ofInstall.get();
     }
-    Optional<Done> again = install.filter(shard::isRepeated);
-    Optional<Done> empty = again.flatMap(shard::emptyFreeze);
-    if (empty.isPresent()) {
-      return new LostPut(
-          "group %d gives shard %d away again after it has deleted the data"
-              .formatted(empty.get().step().group(), number),
-          empty.get().at());
-    }
-    if (again.isPresent()) {
-      return new LostPut(
-          "group %d installs shard %d twice, and loses newer values"
-              .formatted(again.get().step().group(), number),
-          again.get().at());
-    }
-    boolean isSameValue = found.value.filter(newest.put().value()::equals).isPresent();
-    Optional<String> repeated = unread.repeatedSince(group, newest.event(), found.key);
+    Optional<String> repeated = unread.repeatedSince(group, newest.event(), key);
     if (repeated.isPresent()) {
-      return new LostPut(
-          "group %d goes back to an old version of shard %d after %s has come again"
-              .formatted(group, number, repeated.get()),
-          found.at);
+      return at.shows(
+          "group %d goes back to an old version of shard %d after %s has come again",
+          group, number, repeated.get());
     }
     if (newest.group() != group && unread.areThere() && install.isEmpty()) {
-      return new LostPut(
-          "group %d serves shard %d without a Put that group %d has executed"
-              .formatted(group, number, newest.group()),
-          found.at,
-          "; was it executed after the data were copied, or is the shard still group %d's?"
-              .formatted(newest.group()));
+      return at.shows(
+              "group %d serves shard %d without a Put that group %d has executed",
+              group, number, newest.group())
+          .because(
+              "; was it executed after the data were copied, or is the shard still group %d's?",
+              newest.group());
     }
+    boolean isSameValue = value.filter(newest.put().value()::equals).isPresent();
     if (!isSameValue && newest.group() != group) {
-      return inMove(shard, newest, found, install);
+      return inMove(install);
     }
     // The Put need not be lost: the group may find it again, as a leader does that has restarted.
     String what =
         isSameValue
-            ? "group %d counts the versions of shard %d anew"
-            : "group %d goes back to an old version of shard %d";
-    return new LostPut(
-        what.formatted(group, number) + (restart.isPresent() ? " after a restart" : ""),
-        restart.orElse(found.at));
+            ? "group %d counts the versions of shard %d anew%s"
+            : "group %d goes back to an old version of shard %d%s";
+    return restart
+        .orElse(at)
+        .shows(what, group, number, restart.isPresent() ? " after a restart" : "");
   }
 
-  private static LostPut inMove(
-      ShardFacts shard, Stored newest, OldAnswer found, Optional<Done> install) {
-    if (install.filter(arrival -> shard.isAfterFreeze(newest, arrival)).isPresent()) {
-      return new LostPut(
-          "group %d executes a Put after it has frozen the shard".formatted(newest.group()),
-          found.at);
+  /** What is wrong with the install that has brought the old version; empty if nothing is. */
+  private Optional<Evidence> ofInstall(Done install) {
+    if (shard.isOld(install)) {
+      return Optional.of(of(install, "group %d installs shard %d for an old configuration"));
     }
-    return new LostPut(
-        "shard %d loses a Put on its way from group %d to group %d"
-            .formatted(found.shard, newest.group(), found.group),
-        install.map(Done::at).orElse(found.at),
-        install.isPresent() ? "; the move was without it: was it executed after the freeze?" : "");
+    if (!shard.isRepeated(install)) {
+      return Optional.empty();
+    }
+    return Optional.of(
+        shard
+            .emptyFreeze(install)
+            .map(empty ->
+                of(empty, "group %d gives shard %d away again after it has deleted the data"))
+            .orElse(of(install, "group %d installs shard %d twice, and loses newer values")));
+  }
+
+  private Evidence of(Done done, String ofGroupAndShard) {
+    return done.at().shows(ofGroupAndShard, done.step().group(), shard.number);
+  }
+
+  private Evidence inMove(Optional<Done> install) {
+    if (install.filter(arrival -> shard.isAfterFreeze(newest, arrival)).isPresent()) {
+      return at.shows("group %d executes a Put after it has frozen the shard", newest.group());
+    }
+    return install
+        .map(Done::at)
+        .orElse(at)
+        .shows(
+            "shard %d loses a Put on its way from group %d to group %d",
+            shard.number, newest.group(), request.group())
+        .because(
+            install.isPresent()
+                ? "; the move was without it: was it executed after the freeze?"
+                : "");
   }
 }

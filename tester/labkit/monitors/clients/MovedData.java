@@ -1,15 +1,12 @@
 package labkit.monitors.clients;
 
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.Harm;
-import labkit.events.RecordedEvent;
 import labkit.events.ServerId;
+import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Monitor;
-import labkit.timeline.MessageFields;
 import labkit.timeline.ShardStep;
 
 /**
@@ -38,7 +35,7 @@ final class MovedData extends Monitor {
 
   private final StoredConfigs configs;
   private final UnreadRequests unread;
-  private final Map<Long, ShardStep> requests = new HashMap<>();
+
   private final Map<Place, GivenAway> given = new HashMap<>();
   private final Map<Integer, Integer> snapshots = new HashMap<>();
 
@@ -62,32 +59,17 @@ final class MovedData extends Monitor {
   }
 
   @Override
-  public void event(RecordedEvent entry) {
+  public void event(Event event) {
     if (unread.areThere()) {
       return; // any of them may delete data, or bring others
     }
-    switch (entry.event()) {
-      case Event.Sent sent when sent.from().kind() == Caller.Kind.CLIENT ->
-          ShardStep.of(sent)
-              .ifPresent(step -> {
-                requests.put(sent.rpc(), step);
-                GivenAway data = given.get(new Place(step.group(), step.shard()));
-                if (data == null) {
-                  return;
-                }
-                if (step.kind() == ShardStep.Kind.DELETE) {
-                  data.isDeleteSent = true;
-                } else if (configs.isPublished(data.num)) {
-                  // A test looks whether the data are still there.
-                  checkDeleted(new Place(step.group(), step.shard()), data, 0);
-                }
-              });
-      case Event.Answered answered when requests.containsKey(answered.rpc()) -> {
-        ShardStep step = requests.remove(answered.rpc());
-        if (ShardStep.isDone(MessageFields.of(answered.reply()))) {
-          done(step, answered);
-        }
-      }
+    switch (event) {
+      case Event.Sent _ -> facts.request().flatMap(request -> request.step).ifPresent(this::asked);
+      case Event.Answered _ ->
+          facts
+              .request()
+              .filter(request -> ShardStep.isDone(request.replyFields()))
+              .ifPresent(request -> request.step.ifPresent(step -> done(step, request)));
       case Event.Applied(int server, int index, Object _) -> applied.put(server, index);
       case Event.Saved saved when saved.hasNewSnapshot() -> save(saved);
       default -> {}
@@ -97,13 +79,23 @@ final class MovedData extends Monitor {
     }
   }
 
-  private void done(ShardStep step, Event.Answered answered) {
+  private void asked(ShardStep step) {
+    Place place = new Place(step.group(), step.shard());
+    GivenAway data = given.get(place);
+    if (data != null && step.kind() == ShardStep.Kind.DELETE) {
+      data.isDeleteSent = true;
+    } else if (data != null && configs.isPublished(data.num)) {
+      checkDeleted(place, data, 0); // a test looks whether the data are still there
+    }
+  }
+
+  private void done(ShardStep step, ClientExchange request) {
     Place place = new Place(step.group(), step.shard());
     switch (step.kind()) {
       case FREEZE ->
           given.merge(
               place,
-              new GivenAway(step.num(), answered.reply().size()),
+              new GivenAway(step.num(), request.reply().size()),
               (before, now) -> now.num > before.num ? now : before);
       case INSTALL -> {
         given.remove(place);
@@ -116,7 +108,7 @@ final class MovedData extends Monitor {
       }
       case DELETE -> {
         GivenAway data = given.remove(place);
-        int index = applied.getOrDefault(answered.server(), 0);
+        int index = applied.getOrDefault(request.server, 0);
         if (data != null) {
           snapshots.forEach((server, bytes) -> {
             if (ServerId.groupOf(server) == step.group()) {
@@ -133,14 +125,15 @@ final class MovedData extends Monitor {
     if (data.newGroup >= 0 && !data.isDeleteSent && facts.nanos() - data.movedNanos > patience) {
       data.isDeleteSent = true; // say it once
       suspicious(
-          new Evidence(
-                  "nobody tells group %d to delete shard %d, which group %d has"
-                      .formatted(place.group, place.shard, data.newGroup),
+          Evidence.of(
+                  "nobody tells group %d to delete shard %d, which group %d has",
+                  place.group, place.shard, data.newGroup)
+              .because(
                   configs.isPublished(data.num)
                       ? "configuration %d is published: no controller will do it later"
-                          .formatted(data.num)
                       : "",
-                  List.of(ServerId.of(place.group, 0)))
+                  data.num)
+              .at(ServerId.of(place.group, 0))
               .harms(Harm.SPACE)
               .since(data.movedNanos));
     }
@@ -159,12 +152,12 @@ final class MovedData extends Monitor {
     // Half of the deleted data may have been replaced by new ones.
     if (rest != null && saved.snapshotBytes() > (before + rest.bytes) / 2) {
       suspicious(
-          new Evidence(
-                  "group %d has deleted shards, and still has their data"
-                      .formatted(ServerId.groupOf(server)),
-                  "the snapshot of S%d had %d bytes before, and has %d now"
-                      .formatted(server, before, saved.snapshotBytes()),
-                  List.of(server))
+          Evidence.of(
+                  "group %d has deleted shards, and still has their data", ServerId.groupOf(server))
+              .because(
+                  "the snapshot of S%d had %d bytes before, and has %d now",
+                  server, before, saved.snapshotBytes())
+              .at(server)
               .harms(Harm.SPACE));
     }
   }

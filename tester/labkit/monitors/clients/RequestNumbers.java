@@ -2,15 +2,13 @@ package labkit.monitors.clients;
 
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
-import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.Harm;
-import labkit.events.RecordedEvent;
+import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Monitor;
 import labkit.timeline.MessageFields;
 
@@ -26,16 +24,12 @@ public final class RequestNumbers extends Monitor {
   /** The fields of the lab's own requests. */
   private static final Set<String> OPERATION = Set.of("key", "value", "version");
 
-  private static final String WRONG_LEADER = "ErrWrongLeader";
-
   /**
    * So many clients must have sent something before it is clear that they number their requests.
    */
   private static final int SEVERAL = 4;
 
-  private record Request(int client, String content, String numbers) {}
-
-  private final Map<Long, Request> open = new HashMap<>();
+  private record Request(String content, String numbers) {}
 
   /** By client: its last request, and the errors in the answers to it. */
   private final Map<Integer, Request> last = new HashMap<>();
@@ -66,21 +60,16 @@ public final class RequestNumbers extends Monitor {
   }
 
   @Override
-  public void event(RecordedEvent entry) {
-    switch (entry.event()) {
-      case Event.Sent sent when sent.from().kind() == Caller.Kind.CLIENT && sent.to() >= 0 ->
-          sent(sent);
-      case Event.Answered answered when open.containsKey(answered.rpc()) ->
-          answered(
-              open.remove(answered.rpc()),
-              answered.server(),
-              MessageFields.of(answered.reply()).text("err").orElse(""));
+  public void event(Event event) {
+    switch (event) {
+      case Event.Sent sent when sent.to() >= 0 -> facts.request().ifPresent(this::sent);
+      case Event.Answered _ -> facts.request().ifPresent(this::answered);
       default -> {}
     }
   }
 
-  private void sent(Event.Sent sent) {
-    MessageFields fields = MessageFields.of(sent.request());
+  private void sent(ClientExchange request) {
+    MessageFields fields = MessageFields.of(request.sent.request());
     String numbers =
         fields
             .names()
@@ -90,10 +79,9 @@ public final class RequestNumbers extends Monitor {
     if (numbers.isEmpty()) {
       return;
     }
-    int client = sent.from().number();
-    Request request = new Request(client, sent.request().text(), numbers);
-    open.put(sent.rpc(), request);
-    if (!request.equals(last.put(client, request))) {
+    int client = request.client;
+    Request now = new Request(request.sent.request().text(), numbers);
+    if (!now.equals(last.put(client, now))) {
       answers.remove(client);
       changed.remove(client);
     }
@@ -108,35 +96,36 @@ public final class RequestNumbers extends Monitor {
       return;
     }
     Map<String, Integer> clients = new HashMap<>();
-    first.forEach((client, numbers) ->
-        Optional.ofNullable(clients.putIfAbsent(numbers, client))
-            .filter(_ -> !isSameReported)
-            .ifPresent(other -> {
-              isSameReported = true;
-              suspicious(
-                  new Evidence(
-                          "clients %d and %d have the same number".formatted(other, client),
-                          "both have begun with a request of %s".formatted(numbers),
-                          List.of())
-                      .harms(Harm.DATA));
-            }));
+    first.forEach((client, numbers) -> {
+      Integer other = clients.putIfAbsent(numbers, client);
+      if (other != null && !isSameReported) {
+        isSameReported = true;
+        suspicious(
+            Evidence.of("clients %d and %d have the same number", other, client)
+                .because("both have begun with a request of %s", numbers)
+                .harms(Harm.DATA));
+      }
+    });
   }
 
-  private void answered(Request request, int server, String error) {
-    if (error.isEmpty()
-        || error.equals(WRONG_LEADER)
-        || !request.equals(last.get(request.client))) {
+  private void answered(ClientExchange request) {
+    Request awaited = last.get(request.client);
+    String error = request.error();
+    if (awaited == null
+        || error.isEmpty()
+        || request.isWrongLeader()
+        || !awaited.content.equals(request.sent.request().text())) {
       return;
     }
     String before = answers.putIfAbsent(request.client, error);
     if (before != null && !before.equals(error)) {
       Evidence evidence =
           about(
-                  facts.peer(server),
+                  facts.peer(request.server),
                   "answers a repeated request with %s, whose answer was %s",
                   error,
                   before)
-              .because("client %d has sent it again: %s", request.client, request.numbers)
+              .because("client %d has sent it again: %s", request.client, awaited.numbers)
               .harms(Harm.DATA);
       changed.put(request.client, evidence);
       suspicious(evidence);

@@ -55,6 +55,10 @@ final class RunningServers {
         .map(Leader::server);
   }
 
+  boolean isLeader(int server, long nanos) {
+    return leaderOf(ServerId.groupOf(server), nanos).equals(Optional.of(server));
+  }
+
   /** The groups that have a leader, beside group 0. */
   List<Integer> ledGroups(long nanos) {
     return leaders.keySet().stream()

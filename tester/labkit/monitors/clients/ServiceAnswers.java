@@ -6,12 +6,11 @@ import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
-import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.Harm;
-import labkit.events.MessageJson;
-import labkit.events.RecordedEvent;
+import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.KvModelState;
 import labkit.monitors.facts.KvOperation;
 import labkit.monitors.facts.LogCommand;
@@ -30,21 +29,13 @@ import labkit.timeline.MessageFields;
  */
 public final class ServiceAnswers extends Monitor {
 
-  private static final String WRONG_LEADER = "ErrWrongLeader";
-
-  private record Request(KvOperation operation, int client) {}
-
-  private record Asked(KvOperation operation, int client, int server, long event, int starts) {}
+  /** A Get or Put that has come to a server in an event. */
+  private record Asked(KvOperation operation, int client, int server, long event) {}
 
   /** An operation that a server has applied, and its result if the server had read no snapshot. */
-  private record Applied(long event, int index, int starts, String alone) {}
-
-  /** The store that a server would have if it had read no snapshot since its start. */
-  private record Alone(int starts, KvModelState store) {}
+  private record Applied(long event, int index, String alone) {}
 
   private final AppliedOperations operations;
-  private final Map<Long, Request> sent = new HashMap<>();
-  private final Map<Long, Asked> asked = new HashMap<>();
 
   /** By Put: how many of its requests may have brought it into the log. */
   private final Map<KvOperation, Integer> tries = new HashMap<>();
@@ -52,7 +43,8 @@ public final class ServiceAnswers extends Monitor {
   /** By server that has read a snapshot: the keys of which it has given right answers since. */
   private final Map<Integer, Set<String>> rightSinceSnapshot = new HashMap<>();
 
-  private final Map<Integer, Alone> stores = new HashMap<>();
+  /** By server: the store that it would have if it had read no snapshot since its start. */
+  private final Map<Integer, KvModelState> stores = new HashMap<>();
 
   /** What servers have answered to Puts before any server had applied an operation. */
   private final Map<Asked, String> early = new LinkedHashMap<>();
@@ -60,6 +52,7 @@ public final class ServiceAnswers extends Monitor {
   /** By server: the last entry of the snapshot that it has read. */
   private final Map<Integer, Integer> snapshotEnds = new HashMap<>();
 
+  /** By server: what it has applied since its start. */
   private final Map<Integer, Map<KvOperation, List<Applied>>> applied = new HashMap<>();
 
   public ServiceAnswers(AppliedOperations operations) {
@@ -74,19 +67,11 @@ public final class ServiceAnswers extends Monitor {
   @Override
   public void applied(ServerFacts server, int index, LogCommand command) {
     for (KvOperation operation : command.operations()) {
-      KvModelState store =
-          stores.compute(
-                  server.id,
-                  (_, known) ->
-                      known != null && known.starts == server.starts
-                          ? known
-                          : new Alone(server.starts, new KvModelState()))
-              .store;
-      String alone = store.execute(operation);
+      String alone = stores.computeIfAbsent(server.id, _ -> new KvModelState()).execute(operation);
       applied
           .computeIfAbsent(server.id, _ -> new HashMap<>())
           .computeIfAbsent(operation, _ -> new ArrayList<>(1))
-          .add(new Applied(facts.event(), index, server.starts, alone));
+          .add(new Applied(facts.event(), index, alone));
     }
     if (operations.hasPuts || operations.hasGets) {
       early.forEach(this::reportUnapplied);
@@ -95,22 +80,22 @@ public final class ServiceAnswers extends Monitor {
   }
 
   @Override
-  public void event(RecordedEvent entry) {
-    switch (entry.event()) {
-      case Event.Sent request when request.from().kind() == Caller.Kind.CLIENT ->
-          KvOperation.of(request)
-              .ifPresent(operation ->
-                  sent.put(request.rpc(), new Request(operation, request.from().number())));
-      case Event.Delivered(long rpc, int server) when sent.containsKey(rpc) && server >= 0 ->
-          asked.computeIfAbsent(rpc, _ -> ask(sent.get(rpc), server));
-      case Event.Answered(long rpc, int _, MessageJson reply) when asked.containsKey(rpc) -> {
-        sent.remove(rpc);
-        judge(asked.remove(rpc), MessageFields.of(reply));
+  public void event(Event event) {
+    switch (event) {
+      case Event.Delivered _ ->
+          facts
+              .request()
+              .flatMap(ServiceAnswers::asked)
+              .map(Asked::operation)
+              .filter(KvOperation::isPut)
+              .ifPresent(put -> tries.merge(put, 1, Integer::sum));
+      case Event.Answered _ ->
+          facts.request().ifPresent(rpc -> asked(rpc).ifPresent(request -> judge(request, rpc)));
+      case Event.Started(int server) -> {
+        rightSinceSnapshot.remove(server);
+        stores.remove(server);
+        applied.remove(server);
       }
-      case Event.Arrived(long rpc, Caller _) -> sent.remove(rpc);
-      case Event.Lost(long rpc, Caller _, Event.Loss _) when !asked.containsKey(rpc) ->
-          sent.remove(rpc);
-      case Event.Started(int server) -> rightSinceSnapshot.remove(server);
       case Event.Found found when found.snapshotBytes() > 0 ->
           readsSnapshot(found.server(), facts.peer(found.server()).snapshot.index());
       case Event.SnapshotApplied(int server, int index) -> readsSnapshot(server, index);
@@ -123,26 +108,24 @@ public final class ServiceAnswers extends Monitor {
     snapshotEnds.put(server, end);
   }
 
-  private Asked ask(Request request, int server) {
-    if (request.operation.isPut()) {
-      tries.merge(request.operation, 1, Integer::sum);
-    }
-    return new Asked(
-        request.operation, request.client, server, facts.event(), facts.peer(server).starts);
+  private static Optional<Asked> asked(ClientExchange rpc) {
+    return rpc.operation
+        .filter(_ -> rpc.isDeliveredInTime() && rpc.server >= 0)
+        .map(operation -> new Asked(operation, rpc.client, rpc.server, rpc.deliveredAt()));
   }
 
-  private void judge(Asked request, MessageFields reply) {
+  private void judge(Asked request, ClientExchange rpc) {
     ServerFacts server = facts.peer(request.server);
-    String error = reply.text("err").orElse("");
+    String error = rpc.error();
     KvOperation operation = request.operation;
-    if (error.equals(WRONG_LEADER) && server.leadsTerm < 0) { // so it has nothing in its log
+    if (rpc.isWrongLeader() && server.leads.term < 0) { // so it has nothing in its log
       tries.computeIfPresent(operation, (_, count) -> count - 1);
     }
     if (!server.isUp
         || facts.areRequestsPassedOn
-        || server.starts != request.starts
+        || server.startedAt > request.event
         || error.isEmpty()
-        || error.equals(WRONG_LEADER)) {
+        || rpc.isWrongLeader()) {
       return;
     }
     if (!(operation.isPut() ? operations.hasPuts : operations.hasGets)) {
@@ -151,10 +134,17 @@ public final class ServiceAnswers extends Monitor {
       }
       return;
     }
-    String said =
-        error.equals(KvModelState.OK) && !operation.isPut()
+    MessageFields reply = rpc.replyFields();
+    compare(
+        request,
+        rpc.isOk() && !operation.isPut()
             ? KvModelState.found(reply.text("value").orElse(""), reply.text("version").orElse(""))
-            : error;
+            : error);
+  }
+
+  /** Compares what the server has said with what the log gives. */
+  private void compare(Asked request, String said) {
+    KvOperation operation = request.operation;
     List<Applied> places = places(request);
     List<String> due =
         places.stream().map(at -> operations.resultAt(at.index).orElse("")).distinct().toList();
@@ -175,7 +165,7 @@ public final class ServiceAnswers extends Monitor {
           lacksSnapshot
               || (operation.isPut() && !said.equals(KvModelState.ERR_VERSION))
               || (isRefused && !facts.isDuplicating && tries.getOrDefault(operation, 0) == 1),
-          about(server, "answers a %s %s", name(operation), how)
+          about(facts.peer(request.server), "answers a %s %s", name(operation), how)
               .because(
                   "it answered %s with %s; the log gives %s",
                   operation.shown(), said, String.join(", or ", due)));
@@ -258,14 +248,8 @@ public final class ServiceAnswers extends Monitor {
   private List<Applied> places(Asked request) {
     List<Applied> all =
         applied.getOrDefault(request.server, Map.of()).getOrDefault(request.operation, List.of());
-    List<Applied> places = new ArrayList<>();
-    for (Applied at : all.reversed()) {
-      boolean isInTime = request.operation.isPut() || at.event >= request.event;
-      if (at.starts != request.starts || !isInTime) {
-        break;
-      }
-      places.add(at);
-    }
-    return places;
+    return all.reversed().stream()
+        .takeWhile(at -> request.operation.isPut() || at.event >= request.event)
+        .toList();
   }
 }

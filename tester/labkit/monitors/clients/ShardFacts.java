@@ -9,6 +9,7 @@ import java.util.TreeMap;
 import java.util.stream.Stream;
 import labkit.events.Event;
 import labkit.monitors.facts.KvOperation;
+import labkit.monitors.facts.Monitor.Evidence;
 import labkit.timeline.ShardStep;
 
 /** What the requests to all groups have told about one shard. */
@@ -18,7 +19,13 @@ final class ShardFacts {
   static final long NEVER = -1;
 
   /** A moment of the run, at a server. */
-  record Moment(int server, long event, long nanos) {}
+  record Moment(int server, long event, long nanos) {
+
+    /** Evidence of what went wrong then and there. */
+    Evidence shows(String format, Object... values) {
+      return Evidence.of(format, values).at(server).since(nanos);
+    }
+  }
 
   /** A step of a move that a group was asked for, or has confirmed with a reply of this size. */
   record Done(ShardStep step, Event.Sent request, Moment at, int replyBytes) {
@@ -29,6 +36,8 @@ final class ShardFacts {
 
   /** A Put that a group has confirmed. */
   record Stored(KvOperation put, int group, long event) {}
+
+  final int number;
 
   /** The steps that groups have confirmed. */
   final List<Done> steps = new ArrayList<>();
@@ -59,6 +68,10 @@ final class ShardFacts {
 
   /** Whether its server had executed nothing since its start. */
   boolean isRefusedByIdle;
+
+  ShardFacts(int number) {
+    this.number = number;
+  }
 
   /** A controller has sent a request for this step. */
   void isAsked(ShardStep step, int controller) {

@@ -8,11 +8,15 @@ import labkit.monitors.facts.Monitor;
 /** The monitors that see the requests to all groups of Lab 5. */
 public final class ShardMonitors {
 
+  private final ClusterFacts facts;
   private final ShardMoves moves;
   private final MoveEvents events = new MoveEvents();
+
+  /** If two can find the same fault, the one with the better explanation comes first. */
   private final List<Monitor> all;
 
   public ShardMonitors(ClusterFacts facts) {
+    this.facts = facts;
     StoredConfigs configs = new StoredConfigs();
     UnreadRequests unread = new UnreadRequests();
     moves = new ShardMoves(configs, unread);
@@ -25,14 +29,14 @@ public final class ShardMonitors {
             new EarlyAnswers(),
             new ShardAnswers(),
             moves,
-            new MovedData(configs, unread),
-            events);
+            new MovedData(configs, unread));
     all.forEach(monitor -> monitor.facts = facts);
   }
 
-  /** If two can find the same fault, the one with the better explanation comes first. */
-  public List<Monitor> all() {
-    return all;
+  public void take(RecordedEvent entry) {
+    facts.happens(entry);
+    all.forEach(monitor -> monitor.event(entry.event()));
+    events.take(entry, facts.request());
   }
 
   /** The events of the moves, however old they are. */

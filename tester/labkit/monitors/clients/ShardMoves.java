@@ -2,18 +2,16 @@ package labkit.monitors.clients;
 
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import labkit.events.Caller;
+import java.util.function.BiConsumer;
 import labkit.events.Event;
-import labkit.events.RecordedEvent;
 import labkit.events.ServerId;
 import labkit.monitors.clients.ShardFacts.Done;
 import labkit.monitors.clients.ShardFacts.Moment;
 import labkit.monitors.clients.ShardFacts.Stored;
-import labkit.monitors.facts.KvModelState;
+import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.KvOperation;
 import labkit.monitors.facts.Monitor;
 import labkit.timeline.MessageFields;
@@ -31,7 +29,6 @@ import shardkv.ShardConfig;
 final class ShardMoves extends Monitor {
 
   private static final String WRONG_GROUP = "ErrWrongGroup";
-  private static final String WRONG_LEADER = "ErrWrongLeader";
 
   /** No test of the course leaves a shard without a controller for so long. */
   private static final long LONGEST_REFUSAL = 10_000_000_000L;
@@ -39,20 +36,8 @@ final class ShardMoves extends Monitor {
   /** A move takes less. */
   private static final long LONG_REFUSAL = 2_000_000_000L;
 
-  /** A request to a server about a shard: a Get, a Put, or a step of a move. */
-  private record Request(
-      int shard, Event.Sent sent, Optional<KvOperation> operation, Optional<ShardStep> step) {
-    int group() {
-      return ServerId.groupOf(sent.to());
-    }
-  }
-
-  /** A request that has arrived. */
-  private record Asked(Request request, long event) {}
-
   private final Map<Integer, ShardFacts> shards = new HashMap<>();
-  private final Map<Long, Request> sent = new HashMap<>();
-  private final Map<Long, Asked> asked = new HashMap<>();
+
   private final Map<Integer, Moment> restarts = new HashMap<>();
   private final Set<Integer> reported = new HashSet<>();
 
@@ -68,28 +53,11 @@ final class ShardMoves extends Monitor {
   }
 
   @Override
-  public void event(RecordedEvent entry) {
-    switch (entry.event()) {
-      case Event.Sent request when request.from().kind() == Caller.Kind.CLIENT ->
-          read(request).ifPresent(it -> send(request.rpc(), it));
-      case Event.Delivered(long rpc, int _) when sent.containsKey(rpc) -> {
-        Request request = sent.get(rpc);
-        asked.put(rpc, new Asked(request, facts.event()));
-        request
-            .step
-            .filter(step -> step.kind() == ShardStep.Kind.INSTALL)
-            .ifPresent(step -> {
-              Done install = done(request, step, 0);
-              ShardFacts shard = shard(step.shard());
-              report(step.shard(), MoveFault.ofInstall(shard, install));
-              shard.installs.add(install);
-            });
-      }
-      case Event.Answered answered when asked.containsKey(answered.rpc()) -> {
-        sent.remove(answered.rpc());
-        MessageFields reply = MessageFields.of(answered.reply());
-        judge(asked.remove(answered.rpc()), reply, answered.reply().size());
-      }
+  public void event(Event event) {
+    switch (event) {
+      case Event.Sent _ -> onRequest(this::sent);
+      case Event.Delivered _ -> onRequest(this::delivered);
+      case Event.Answered _ -> onRequest(this::answered);
       case Event.Started(int server) -> {
         restarts.put(ServerId.groupOf(server), now(server));
         idle.add(server);
@@ -101,12 +69,11 @@ final class ShardMoves extends Monitor {
 
   /** Why clients get no answer for a key since some time; empty if they do, or if nobody knows. */
   Optional<String> whyUnserved(String key) {
-    int number = ShardConfig.shardOf(key);
-    return Optional.ofNullable(shards.get(number))
+    return Optional.ofNullable(shards.get(ShardConfig.shardOf(key)))
         .filter(_ -> !unread.areThere())
         .filter(shard -> !key.isEmpty() && shard.refusedNanos != ShardFacts.NEVER)
         .filter(shard -> facts.nanos() - shard.refusedNanos > LONG_REFUSAL)
-        .map(shard -> UnservedShard.headline(number, shard, shard.refusedBy, configs));
+        .map(shard -> UnservedShard.headline(shard, shard.refusedBy, configs));
   }
 
   /** The group that has the shard of a key, as far as its moves and its answers tell. */
@@ -119,8 +86,18 @@ final class ShardMoves extends Monitor {
                 .or(() -> Optional.of(shard.servedBy).filter(group -> group > 0)));
   }
 
-  private ShardFacts shard(int number) {
-    return shards.computeIfAbsent(number, _ -> new ShardFacts());
+  /** Handles the current request if it is about a shard: a Get, a Put, or a step of a move. */
+  private void onRequest(BiConsumer<ClientExchange, ShardFacts> handler) {
+    facts
+        .request()
+        .filter(request -> request.group() > 0) // not the store of the configuration
+        .ifPresent(request ->
+            request
+                .step
+                .map(ShardStep::shard)
+                .or(() -> request.operation.map(operation -> ShardConfig.shardOf(operation.key())))
+                .ifPresent(number ->
+                    handler.accept(request, shards.computeIfAbsent(number, ShardFacts::new))));
   }
 
   /** The last restart of a group's server. */
@@ -132,151 +109,141 @@ final class ShardMoves extends Monitor {
     return new Moment(server, facts.event(), facts.nanos());
   }
 
-  private Done done(Request request, ShardStep step, int replyBytes) {
-    return new Done(step, request.sent, now(request.sent.to()), replyBytes);
+  private Done done(ClientExchange request, ShardStep step) {
+    return new Done(step, request.sent, now(request.server), request.reply().size());
   }
 
-  private static Optional<Request> read(Event.Sent sent) {
-    if (ServerId.groupOf(sent.to()) <= 0) {
-      return Optional.empty(); // the store of the configuration
-    }
-    Optional<ShardStep> step = ShardStep.of(sent);
-    return step.isPresent()
-        ? step.map(it -> new Request(it.shard(), sent, Optional.empty(), step))
-        : KvOperation.of(sent)
-            .map(it -> new Request(ShardConfig.shardOf(it.key()), sent, Optional.of(it), step));
-  }
-
-  private void send(long rpc, Request request) {
-    sent.put(rpc, request);
-    ShardFacts shard = shard(request.shard);
-    request.step.ifPresent(step -> shard.isAsked(step, request.sent.from().number()));
+  private void sent(ClientExchange request, ShardFacts shard) {
+    request.step.ifPresent(step -> shard.isAsked(step, request.client));
     if (request.operation.isPresent() && !unread.areThere() && shard.isElsewhere(request.group())) {
-      refuse(shard, request); // it may also get no answer at all
+      refuse(request, shard); // it may also get no answer at all
     }
   }
 
-  private void judge(Asked it, MessageFields reply, int size) {
-    Request request = it.request;
-    ShardFacts shard = shard(request.shard);
-    if (request.step.isPresent()) {
-      Done done = done(request, request.step.get(), size);
-      switch (reply.text("outcome").orElse("")) {
-        case "OK" -> {
-          if (done.step().kind() == ShardStep.Kind.DELETE) {
-            report(request.shard, MoveFault.ofDelete(shard, done));
-          }
-          shard.steps.add(done);
-        }
-        case "Moved" ->
-            report(request.shard, MoveFault.ofMoved(shard, done, restart(request.group())));
-        case "Old" -> checkOld(shard, done);
-        default -> {}
-      }
-      return;
-    }
-    String error = reply.text("err").orElse("");
-    if (error.equals(WRONG_GROUP)) {
-      report(request.shard, MoveFault.ofWrongGroup(shard, request.group(), it.event));
-      refuse(shard, request);
-    }
-    if (error.isEmpty() || error.equals(WRONG_GROUP) || error.equals(WRONG_LEADER)) {
-      return;
-    }
-    shard.refusedNanos = ShardFacts.NEVER;
-    KvOperation operation = request.operation.orElseThrow();
-    boolean isOk = error.equals(KvModelState.OK);
-    if (operation.isPut() && isOk) {
-      checkFrozen(it, shard, operation);
-    }
-    checkOneGroup(it, shard, operation);
-    if (operation.isPut() && isOk) {
-      checkLoss(it, shard, operation, Optional.empty(), operation.version());
-      shard.newest.put(operation.key(), new Stored(operation, request.group(), facts.event()));
-    } else if (!operation.isPut()) {
-      long version = isOk ? reply.number("version") : 0;
-      checkLoss(it, shard, operation, reply.text("value").or(() -> Optional.of("")), version);
-    }
-    shard.servedBy = request.group();
-    shard.servedAt = facts.event();
-    shard.servedSince = it.event;
+  private void delivered(ClientExchange request, ShardFacts shard) {
+    request
+        .step
+        .filter(step -> step.kind() == ShardStep.Kind.INSTALL)
+        .ifPresent(step -> {
+          Done install = done(request, step);
+          reportStep(shard, MoveFaults.ofInstall(shard, install));
+          shard.installs.add(install);
+        });
+  }
+
+  private void answered(ClientExchange request, ShardFacts shard) {
+    request.step.ifPresent(step -> judgeStep(request, shard, done(request, step)));
+    request.operation.ifPresent(operation -> judgeOperation(request, shard, operation));
   }
 
   /** Reports what was wrong with a shard first. What follows is a consequence. */
-  private void report(int shard, Moment since, String headline, String details) {
-    if (reported.add(shard)) {
-      wrong(new Evidence(headline, details, List.of(since.server())).since(since.nanos()));
+  private void report(ShardFacts shard, Evidence evidence) {
+    if (reported.add(shard.number)) {
+      wrong(evidence);
+    }
+  }
+
+  // ---- Steps of moves
+
+  private void judgeStep(ClientExchange request, ShardFacts shard, Done done) {
+    switch (ShardStep.outcome(request.replyFields())) {
+      case "OK" -> {
+        if (done.step().kind() == ShardStep.Kind.DELETE) {
+          reportStep(shard, MoveFaults.ofDelete(shard, done));
+        }
+        shard.steps.add(done);
+      }
+      case "Moved" -> reportStep(shard, MoveFaults.ofMoved(shard, done, restart(request.group())));
+      case "Old" -> checkOld(shard, done);
+      default -> {}
     }
   }
 
   /** Steps are wrong only together with others: an unread request may have been one of these. */
-  private void report(int shard, Optional<MoveFault> fault) {
-    fault
-        .filter(_ -> !unread.areThere())
-        .ifPresent(it -> report(shard, it.since(), it.headline(), it.details()));
+  private void reportStep(ShardFacts shard, Optional<Evidence> fault) {
+    fault.filter(_ -> !unread.areThere()).ifPresent(evidence -> report(shard, evidence));
   }
 
   /** A group obeys the newest change that it has seen, also if it is asked again. */
   private void checkOld(ShardFacts shard, Done refused) {
     ShardStep step = refused.step();
     if (shard.newestAsked.getOrDefault(step.group(), 0) == step.num() && !unread.areThere()) {
+      String what = step.kind().label() + " shard " + step.shard();
       suspicious(
-          new Evidence(
-              "group %d refuses to %s shard %d%s"
-                  .formatted(
-                      step.group(),
-                      step.kind().label(),
-                      step.shard(),
-                      shard.isRepeated(refused) ? " again" : ""),
-              "it says Old to configuration %d, and has seen no newer one".formatted(step.num()),
-              List.of(refused.at().server())));
-    }
-  }
-
-  /** Nobody has to wait for long for a shard that moves. */
-  private void refuse(ShardFacts shard, Request request) {
-    shard.refusedBy = request.group();
-    shard.isRefusedByIdle = idle.contains(request.sent.to());
-    if (shard.refusedNanos == ShardFacts.NEVER) {
-      shard.refusedNanos = facts.nanos();
-    } else if (facts.nanos() - shard.refusedNanos > LONGEST_REFUSAL
-        && reported.add(request.shard)) {
-      Optional<Done> last = shard.lastMove();
-      int server = last.map(Done::at).map(Moment::server).orElse(request.sent.to());
-      suspicious(
-          (unread.areThere()
-                  ? UnservedShard.ofAnswers(request.shard, request.sent.to())
-                  : new Evidence(
-                      UnservedShard.headline(request.shard, shard, request.group(), configs),
-                      UnservedShard.details(request.shard, shard, request.group(), configs),
-                      List.of(server)))
-              .since(shard.refusedNanos)
-              .lastsWhile(() -> shard.refusedNanos != ShardFacts.NEVER));
+          refused
+              .at()
+              .shows(
+                  "group %d refuses to %s%s",
+                  step.group(), what, shard.isRepeated(refused) ? " again" : "")
+              .because("it says Old to configuration %d, and has seen no newer one", step.num()));
     }
   }
 
   // ---- Gets and Puts
 
+  private void judgeOperation(ClientExchange request, ShardFacts shard, KvOperation operation) {
+    if (request.error().equals(WRONG_GROUP)) {
+      reportStep(shard, MoveFaults.ofWrongGroup(shard, request.group(), request.deliveredAt()));
+      refuse(request, shard);
+      return;
+    }
+    if (request.error().isEmpty() || request.isWrongLeader()) {
+      return;
+    }
+    shard.refusedNanos = ShardFacts.NEVER;
+    boolean isExecutedPut = operation.isPut() && request.isOk();
+    if (isExecutedPut) {
+      checkFrozen(request, shard, operation);
+    }
+    checkOneGroup(request, shard, operation);
+    if (isExecutedPut) {
+      checkLoss(request, shard, operation, Optional.empty(), operation.version());
+      shard.newest.put(operation.key(), new Stored(operation, request.group(), facts.event()));
+    } else if (!operation.isPut()) {
+      MessageFields reply = request.replyFields();
+      long version = request.isOk() ? reply.number("version") : 0;
+      checkLoss(request, shard, operation, reply.text("value").or(() -> Optional.of("")), version);
+    }
+    shard.servedBy = request.group();
+    shard.servedAt = facts.event();
+    shard.servedSince = request.deliveredAt();
+  }
+
+  /** Nobody has to wait for long for a shard that moves. */
+  private void refuse(ClientExchange request, ShardFacts shard) {
+    shard.refusedBy = request.group();
+    shard.isRefusedByIdle = idle.contains(request.server);
+    if (shard.refusedNanos == ShardFacts.NEVER) {
+      shard.refusedNanos = facts.nanos();
+    } else if (facts.nanos() - shard.refusedNanos > LONGEST_REFUSAL && reported.add(shard.number)) {
+      Evidence why =
+          unread.areThere()
+              ? UnservedShard.ofAnswers(shard.number, request.server)
+              : UnservedShard.of(shard, request.server, configs);
+      suspicious(
+          why.since(shard.refusedNanos).lastsWhile(() -> shard.refusedNanos != ShardFacts.NEVER));
+    }
+  }
+
   /** A group that has given a shard away executes no Put until it gets the shard back. */
-  private void checkFrozen(Asked it, ShardFacts shard, KvOperation put) {
-    int group = it.request.group();
-    shard
-        .freezeBefore(group, it.event)
-        .filter(_ -> !unread.areThere())
-        .ifPresent(freeze ->
-            report(
-                it.request.shard,
-                now(it.request.sent.to()),
-                "group %d executes a Put after it has frozen the shard".formatted(group),
-                "it answered %s with OK; shard %d was frozen for configuration %d"
-                    .formatted(put.shown(), it.request.shard, freeze.step().num())));
+  private void checkFrozen(ClientExchange request, ShardFacts shard, KvOperation put) {
+    Optional<Done> freeze = shard.freezeBefore(request.group(), request.deliveredAt());
+    if (freeze.isPresent() && !unread.areThere()) {
+      report(
+          shard,
+          now(request.server)
+              .shows("group %d executes a Put after it has frozen the shard", request.group())
+              .because(
+                  "it answered %s with OK; shard %d was frozen for configuration %d",
+                  put.shown(), shard.number, freeze.get().step().num()));
+    }
   }
 
   /** A shard has another group only after the old one has frozen it. */
-  private void checkOneGroup(Asked it, ShardFacts shard, KvOperation operation) {
-    int group = it.request.group();
+  private void checkOneGroup(ClientExchange request, ShardFacts shard, KvOperation operation) {
+    int group = request.group();
     int before = shard.servedBy;
-    if (before < 0 || before == group || it.event < shard.servedAt) {
+    if (before < 0 || before == group || request.deliveredAt() < shard.servedAt) {
       return;
     }
     boolean hasMoved =
@@ -284,15 +251,15 @@ final class ShardMoves extends Monitor {
             ? unread.mayHaveMoved(group, shard.servedSince)
             : shard.steps.stream().anyMatch(done -> done.is(ShardStep.Kind.FREEZE, before));
     if (!hasMoved) {
-      report(
-          it.request.shard,
-          now(it.request.sent.to()),
-          "groups %d and %d both serve shard %d".formatted(before, group, it.request.shard),
+      String how =
           unread.areThere()
               ? "group %d answered %s; no controller has asked it since group %d served the shard"
-                  .formatted(group, operation.shown(), before)
-              : "group %d answered %s, and group %d has never frozen the shard"
-                  .formatted(group, operation.shown(), before));
+              : "group %d answered %s, and group %d has never frozen the shard";
+      report(
+          shard,
+          now(request.server)
+              .shows("groups %d and %d both serve shard %d", before, group, shard.number)
+              .because(how, group, operation.shown(), before));
     }
   }
 
@@ -301,37 +268,30 @@ final class ShardMoves extends Monitor {
    * that was executed tells the version that it has found, and not the value.
    */
   private void checkLoss(
-      Asked it, ShardFacts shard, KvOperation operation, Optional<String> value, long version) {
+      ClientExchange request,
+      ShardFacts shard,
+      KvOperation operation,
+      Optional<String> value,
+      long version) {
     Stored newest = shard.newest.get(operation.key());
-    if (newest == null || newest.event() > it.event || version > newest.put().version()) {
+    if (newest == null
+        || newest.event() > request.deliveredAt()
+        || version > newest.put().version()) {
       return;
     }
-    int group = it.request.group();
-    LostPut lost =
-        LostPut.of(
-            shard,
-            newest,
-            new LostPut.OldAnswer(
-                it.request.shard,
-                group,
-                it.event,
-                now(it.request.sent.to()),
-                operation.key(),
-                value,
-                version),
-            restart(group).filter(at -> at.event() > newest.event()),
-            unread);
+    int group = request.group();
+    Evidence cause =
+        new LostPut(shard, newest, request, now(request.server), value, version)
+            .cause(restart(group).filter(at -> at.event() > newest.event()), unread);
     report(
-        it.request.shard,
-        lost.since(),
-        lost.headline(),
-        "%s at group %d found version %d; group %d had executed %s%s"
-            .formatted(
-                operation.shown(),
-                group,
-                version,
-                newest.group(),
-                newest.put().shown(),
-                lost.question()));
+        shard,
+        cause.because(
+            "%s at group %d found version %d; group %d had executed %s%s",
+            operation.shown(),
+            group,
+            version,
+            newest.group(),
+            newest.put().shown(),
+            cause.details()));
   }
 }

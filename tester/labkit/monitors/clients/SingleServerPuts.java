@@ -5,10 +5,8 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import labkit.events.Caller;
 import labkit.events.Event;
-import labkit.events.RecordedEvent;
-import labkit.monitors.facts.KvModelState;
+import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.KvOperation;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.ServerFacts;
@@ -24,17 +22,12 @@ public final class SingleServerPuts extends Monitor {
   private record Version(String key, long version) {}
 
   private final AppliedOperations operations;
-  private final Map<Long, KvOperation> requests = new HashMap<>();
-  private final Map<Version, Executed> executed = new HashMap<>();
 
-  /** By request: the event in which it came. */
-  private final Map<Long, Long> cameAt = new HashMap<>();
+  private final Map<Version, Executed> executed = new HashMap<>();
 
   private record Executed(KvOperation put, long answeredAt) {}
 
   private record Value(String key, String value) {}
-
-  private final Map<Long, KvOperation> gets = new HashMap<>();
 
   /** By key and value: the versions that Puts of it have named. */
   private final Map<Value, Set<Long>> versions = new HashMap<>();
@@ -48,41 +41,42 @@ public final class SingleServerPuts extends Monitor {
   }
 
   @Override
-  public void event(RecordedEvent entry) {
+  public void event(Event event) {
     if (operations.hasLog()) {
       return;
     }
-    switch (entry.event()) {
+    switch (event) {
       case Event.Called call when !call.key().isEmpty() -> called.add(call.what());
-      case Event.Sent sent when sent.from().kind() == Caller.Kind.CLIENT ->
-          KvOperation.of(sent).ifPresent(operation -> isSent(sent.rpc(), operation));
-      case Event.Delivered(long rpc, int _) when requests.containsKey(rpc) ->
-          cameAt.put(rpc, facts.event());
-      case Event.Answered answered when requests.containsKey(answered.rpc()) -> {
-        KvOperation put = requests.remove(answered.rpc());
-        String error = MessageFields.of(answered.reply()).text("err").orElse("");
-        if (error.equals(KvModelState.OK)) {
-          executed(facts.peer(answered.server()), put, cameAt.getOrDefault(answered.rpc(), -1L));
-        }
-      }
-      case Event.Answered answered when gets.containsKey(answered.rpc()) ->
-          found(
-              facts.peer(answered.server()),
-              gets.remove(answered.rpc()),
-              MessageFields.of(answered.reply()));
+      case Event.Sent _ ->
+          facts
+              .request()
+              .flatMap(it -> it.operation)
+              .filter(this::isCalledPut)
+              .ifPresent(this::isSent);
+      case Event.Answered _ ->
+          facts.request().filter(ClientExchange::isOk).ifPresent(this::answered);
       default -> {}
     }
   }
 
-  private void isSent(long rpc, KvOperation operation) {
-    if (!operation.isPut()) {
-      gets.put(rpc, operation);
-    } else if (called.contains(operation.shown())) {
-      requests.put(rpc, operation);
-      versions
-          .computeIfAbsent(new Value(operation.key(), operation.value()), _ -> new TreeSet<>())
-          .add(operation.version());
-    }
+  private boolean isCalledPut(KvOperation operation) {
+    return operation.isPut() && called.contains(operation.shown());
+  }
+
+  private void isSent(KvOperation put) {
+    versions
+        .computeIfAbsent(new Value(put.key(), put.value()), _ -> new TreeSet<>())
+        .add(put.version());
+  }
+
+  private void answered(ClientExchange request) {
+    request.operation.ifPresent(operation -> {
+      if (!operation.isPut()) {
+        found(facts.peer(request.server), operation, request.replyFields());
+      } else if (isCalledPut(operation)) {
+        executed(facts.peer(request.server), operation, request.deliveredAt());
+      }
+    });
   }
 
   /** Compares what a Get has found with the Puts of that value: one of them has stored it. */
@@ -93,10 +87,8 @@ public final class SingleServerPuts extends Monitor {
             .text("value")
             .map(value -> versions.getOrDefault(new Value(get.key(), value), Set.of()))
             .orElse(Set.of());
-    if (version >= 0
-        && reply.text("err").orElse("").equals(KvModelState.OK)
-        && !puts.isEmpty()
-        && !puts.contains(version - 1)) {
+    if (version >= 0 && !puts.isEmpty() && !puts.contains(version - 1)) {
+
       long put = puts.iterator().next();
       Evidence evidence =
           puts.size() > 1

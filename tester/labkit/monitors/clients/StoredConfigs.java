@@ -9,11 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
-import labkit.events.Caller;
 import labkit.events.Event;
-import labkit.events.RecordedEvent;
-import labkit.events.ServerId;
-import labkit.monitors.facts.KvModelState;
+import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.KvOperation;
 import labkit.monitors.facts.Monitor;
 import labkit.timeline.MessageFields;
@@ -53,7 +50,6 @@ final class StoredConfigs extends Monitor {
    */
   private record Value(long version, int num, int oldest) {}
 
-  private final Map<Long, KvOperation> requests = new HashMap<>();
   private final Map<String, Value> newest = new HashMap<>();
   private final Set<Config> stored = new HashSet<>();
 
@@ -114,32 +110,26 @@ final class StoredConfigs extends Monitor {
   }
 
   @Override
-  public void event(RecordedEvent entry) {
-    switch (entry.event()) {
-      case Event.Sent request
-          when request.from().kind() == Caller.Kind.CLIENT && ServerId.groupOf(request.to()) == 0 ->
-          KvOperation.of(request)
-              .ifPresent(operation -> {
-                requests.put(request.rpc(), operation);
-                if (operation.isPut()) {
-                  Optional<Config> config = newestIn(operation.value());
-                  config.ifPresent(it -> sent.add(it.num));
-                  areOthersStored |= config.isEmpty();
-                }
-              });
-      case Event.Answered answered when requests.containsKey(answered.rpc()) -> {
-        KvOperation operation = requests.remove(answered.rpc());
-        MessageFields reply = MessageFields.of(answered.reply());
-        if (!operation.isPut()) {
-          reply
-              .text("value")
-              .filter(value -> newestIn(value).isPresent())
-              .ifPresent(value -> found(operation.key(), valueOf(value, reply.number("version"))));
-        } else if (reply.text("err").orElse("").equals(KvModelState.OK)) {
-          newestIn(operation.value()).ifPresent(config -> put(operation, config));
-        }
-      }
-      default -> {}
+  public void event(Event event) {
+    facts
+        .request()
+        .filter(request -> request.group() == 0)
+        .ifPresent(request -> request.operation.ifPresent(it -> take(event, request, it)));
+  }
+
+  private void take(Event event, ClientExchange request, KvOperation operation) {
+    if (event instanceof Event.Sent && operation.isPut()) {
+      Optional<Config> config = newestIn(operation.value());
+      config.ifPresent(it -> sent.add(it.num));
+      areOthersStored |= config.isEmpty();
+    } else if (event instanceof Event.Answered && !operation.isPut()) {
+      MessageFields reply = request.replyFields();
+      reply
+          .text("value")
+          .filter(value -> newestIn(value).isPresent())
+          .ifPresent(value -> found(operation.key(), valueOf(value, reply.number("version"))));
+    } else if (event instanceof Event.Answered && request.isOk()) {
+      newestIn(operation.value()).ifPresent(config -> put(operation, config));
     }
   }
 
@@ -164,11 +154,11 @@ final class StoredConfigs extends Monitor {
       newest.put(put.key(), valueOf(put.value(), version));
       if (before != null && wasPublished && config.num < before.num) {
         wrong(
-            new Evidence(
-                "a controller replaces configuration %d by the older configuration %d"
-                    .formatted(before.num, config.num),
-                "the key is %s".formatted(KvOperation.quoted(put.key())),
-                List.of(0)));
+            Evidence.of(
+                    "a controller replaces configuration %d by the older configuration %d",
+                    before.num, config.num)
+                .because("the key is %s", KvOperation.quoted(put.key()))
+                .at(0));
       }
     }
   }

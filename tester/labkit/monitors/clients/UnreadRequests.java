@@ -7,7 +7,6 @@ import java.util.Optional;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.MessageJson;
-import labkit.events.RecordedEvent;
 import labkit.events.ServerId;
 import labkit.monitors.facts.Monitor;
 import labkit.timeline.MessageFields;
@@ -74,8 +73,8 @@ final class UnreadRequests extends Monitor {
   }
 
   @Override
-  public void event(RecordedEvent entry) {
-    switch (entry.event()) {
+  public void event(Event event) {
+    switch (event) {
       case Event.Called called -> keys.put(called.client(), called.key());
       case Event.Sent sent when ShardStep.isUnread(sent) && !isOperation(sent) -> {
         areThere = true;
@@ -87,8 +86,11 @@ final class UnreadRequests extends Monitor {
         // The reply may bring shards to the group that asks.
         sent.from().server().ifPresent(it -> lastSent.put(ServerId.groupOf(it), facts.event()));
       }
-      case Event.Sent sent when sent.from().kind() == Caller.Kind.CLIENT ->
-          ShardStep.of(sent).ifPresent(step -> lastSent.put(step.group(), facts.event()));
+      case Event.Sent _ ->
+          facts
+              .request()
+              .flatMap(request -> request.step)
+              .ifPresent(step -> lastSent.put(step.group(), facts.event()));
       case Event.Delivered(long rpc, int _) when open.containsKey(rpc) -> {
         Request came = open.remove(rpc);
         arrived.merge(

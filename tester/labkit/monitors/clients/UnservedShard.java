@@ -1,6 +1,5 @@
 package labkit.monitors.clients;
 
-import java.util.List;
 import java.util.Optional;
 import labkit.events.ServerId;
 import labkit.monitors.clients.ShardFacts.Done;
@@ -10,39 +9,45 @@ import labkit.timeline.ShardStep;
 /** Explains why clients get no answer for the keys of a shard. */
 final class UnservedShard {
 
+  /** A headline with these words says already who refuses the shard. */
+  private static final String FROZEN = " has frozen";
+
   private UnservedShard() {}
 
   /** What was done wrong, as far as the store of the configurations tells it. */
-  static String headline(int number, ShardFacts shard, int asked, StoredConfigs configs) {
-    return ofControllers(number, shard, configs).orElseGet(() -> whoRefuses(number, shard, asked));
+  static String headline(ShardFacts shard, int asked, StoredConfigs configs) {
+    return ofControllers(shard, configs).orElseGet(() -> whoRefuses(shard, asked));
   }
 
-  /** What the headline does not say. */
-  static String details(int number, ShardFacts shard, int asked, StoredConfigs configs) {
+  /**
+   * The same with what the headline does not say, if clients have asked a server in vain for long.
+   */
+  static Evidence of(ShardFacts shard, int server, StoredConfigs configs) {
+    int asked = ServerId.groupOf(server);
     Optional<ShardStep> last = shard.lastMove().map(Done::step);
-    String why =
-        last.flatMap(move -> MoveFault.otherOwner(shard, move)).isPresent()
-            ? MoveFault.OLD_CONFIGURATION + " "
-            : "";
-    Optional<String> headline = ofControllers(number, shard, configs);
-    boolean isTold = headline.filter(text -> text.contains(" has frozen")).isPresent();
-    String who = headline.isPresent() && !isTold ? whoRefuses(number, shard, asked) + "; " : "";
-    return why + who + "for 10 s no client has got an answer for its keys";
+    boolean isOfOtherOwner = last.flatMap(move -> MoveFaults.otherOwner(shard, move)).isPresent();
+    Optional<String> fault = ofControllers(shard, configs);
+    String refusal = whoRefuses(shard, asked);
+    return Evidence.of(fault.orElse(refusal))
+        .because(
+            "%s%sfor 10 s no client has got an answer for its keys",
+            isOfOtherOwner ? MoveFaults.OLD_CONFIGURATION + " " : "",
+            fault.filter(text -> !text.contains(FROZEN)).isPresent() ? refusal + "; " : "")
+        .at(shard.lastMove().map(move -> move.at().server()).orElse(server));
   }
 
   /** The same if nobody knows how the shard has moved. */
   static Evidence ofAnswers(int number, int server) {
-    return new Evidence(
-        "no group that clients ask serves shard %d".formatted(number),
-        "for 10 s no client has got an answer for its keys; group %d said ErrWrongGroup last"
-            .formatted(ServerId.groupOf(server)),
-        List.of(server));
+    return Evidence.of("no group that clients ask serves shard %d", number)
+        .because(
+            "for 10 s no client has got an answer for its keys; group %d said ErrWrongGroup last",
+            ServerId.groupOf(server))
+        .at(server);
   }
 
-  private static Optional<String> ofControllers(
-      int number, ShardFacts shard, StoredConfigs configs) {
+  private static Optional<String> ofControllers(ShardFacts shard, StoredConfigs configs) {
     Optional<ShardStep> last = shard.lastMove().map(Done::step);
-    return last.flatMap(move -> MoveFault.otherOwner(shard, move))
+    return last.flatMap(move -> MoveFaults.otherOwner(shard, move))
         .or(() -> shard.firstFreeze().flatMap(freeze -> ofFrozen(freeze, shard, configs)))
         .or(() ->
             last.filter(move -> configs.isUnfinished(move.num()))
@@ -51,7 +56,7 @@ final class UnservedShard {
             configs
                 .published()
                 .filter(config -> last.filter(move -> !hasMoved(move, config)).isPresent())
-                .map(config -> published(config.num(), number)));
+                .map(config -> published(config.num(), shard.number)));
   }
 
   /** Why a shard stays frozen: later changes may have frozen it again. */
@@ -66,8 +71,8 @@ final class UnservedShard {
             && configs.publishedNanos(num) > first.at().nanos();
     return Optional.of(
         isLeftOut
-            ? "no controller asks a group to install shard %d, which group %d has frozen"
-                .formatted(freeze.shard(), freeze.group())
+            ? "no controller asks a group to install shard %d, which group %d%s"
+                .formatted(freeze.shard(), freeze.group(), FROZEN)
             : published(num, freeze.shard()));
   }
 
@@ -87,8 +92,9 @@ final class UnservedShard {
   }
 
   /** Which group is asked, and which has the shard. */
-  private static String whoRefuses(int number, ShardFacts shard, int asked) {
+  private static String whoRefuses(ShardFacts shard, int asked) {
     Optional<ShardStep> last = shard.lastMove().map(Done::step);
+    int number = shard.number;
     if (last.isEmpty()) {
       return "group %d refuses shard %d, which has never moved".formatted(asked, number);
     }

@@ -1,6 +1,5 @@
 package labkit.monitors.clients;
 
-import java.util.List;
 import java.util.Optional;
 import labkit.events.Event;
 import labkit.monitors.clients.LockRules.Client;
@@ -65,7 +64,7 @@ final class UntakenLock {
   }
 
   private static Optional<Evidence> evidence(String headline, String details) {
-    return Optional.of(new Evidence(headline, details, List.of()));
+    return Optional.of(Evidence.of("%s", headline).because("%s", details));
   }
 
   private static String answered(@Nullable Put ofRelease) {

@@ -1,5 +1,6 @@
 package labkit.monitors.clients;
 
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -14,8 +15,9 @@ import java.util.stream.Collectors;
 import labkit.events.Event;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
-import labkit.events.ServerId;
-import labkit.monitors.clients.AskedServers.Request;
+import labkit.monitors.facts.ClientExchange;
+import labkit.timeline.MessageFields;
+import labkit.timeline.ShardStep;
 
 /**
  * Says which client waits, for what, and who could have answered: for a test that ends because of
@@ -41,7 +43,10 @@ public final class WaitingCalls {
   /** The calls that have not returned, by operation, in the order in which they began. */
   private final Map<Integer, Call> calls = new LinkedHashMap<>();
 
-  private final AskedServers asked = new AskedServers();
+  /** By client and server: the last request. */
+  private final Map<Integer, Map<Integer, ClientExchange>> asked = new HashMap<>();
+
+  private final ClientExchange.Joiner requests = new ClientExchange.Joiner();
   private final RunningServers servers = new RunningServers();
   private final ShardMoves shards;
   private long nanos;
@@ -55,15 +60,18 @@ public final class WaitingCalls {
 
   public void take(RecordedEvent entry) {
     nanos = Math.max(nanos, entry.nanos());
+    Optional<ClientExchange> request = requests.take(entry.event(), entry.number(), entry.nanos());
     switch (entry.event()) {
       case Event.Called called ->
           calls.put(
               called.operation(),
               new Call(called.client(), called.key(), called.what(), entry.nanos()));
       case Event.Returned returned -> calls.remove(returned.operation());
+      case Event.Sent _ ->
+          request.ifPresent(
+              it -> asked.computeIfAbsent(it.client, _ -> new TreeMap<>()).put(it.server, it));
       default -> {}
     }
-    asked.take(entry.event(), entry.nanos());
     servers.take(entry.event(), entry.nanos());
   }
 
@@ -98,20 +106,26 @@ public final class WaitingCalls {
     Matcher direct = TO_SERVER.matcher(call.what);
     if (direct.find()) {
       int server = Integer.parseInt(direct.group(1));
-      boolean isLeader = servers.leaderOf(ServerId.groupOf(server), nanos).orElse(-1) == server;
-      return "S%d %s".formatted(server, isLeader ? "leads now" : "does not lead");
+
+      return "S%d %s"
+          .formatted(server, servers.isLeader(server, nanos) ? "leads now" : "does not lead");
     }
-    List<Request> all =
-        asked.of(call.client).stream().filter(request -> request.sentNanos >= call.nanos).toList();
-    Optional<Request> open =
+    List<ClientExchange> all =
+        asked.getOrDefault(call.client, Map.of()).values().stream()
+            .filter(request -> request.sentNanos >= call.nanos)
+            .toList();
+    Optional<ClientExchange> open =
         all.stream()
-            .filter(request -> request.isOpen() && nanos - request.sentNanos > LONG_NANOS)
+            .filter(request ->
+                !request.isAnswered()
+                    && request.loss().isEmpty()
+                    && nanos - request.sentNanos > LONG_NANOS)
             .findFirst();
     if (open.isPresent()) {
       return "%s has not answered its %s since %s"
-          .formatted(leads(open.get().server), open.get().method, at(open.get().sentNanos));
+          .formatted(leads(open.get().server), open.get().sent.method(), at(open.get().sentNanos));
     }
-    List<Request> recent =
+    List<ClientExchange> recent =
         all.stream().filter(request -> nanos - request.sentNanos < SILENCE_NANOS).toList();
     if (all.isEmpty()) {
       return "it has sent no request" + though(call);
@@ -119,9 +133,9 @@ public final class WaitingCalls {
     if (recent.isEmpty()) {
       return "it asks no server any more%s%s".formatted(since(all), though(call));
     }
-    boolean isOnlyStore = recent.stream().allMatch(request -> group(request) == 0);
+    boolean isOnlyStore = recent.stream().allMatch(request -> request.group() == 0);
     if (isOnlyStore && servers.areSeveralGroups()) {
-      List<Request> ofGroups = all.stream().filter(request -> group(request) != 0).toList();
+      List<ClientExchange> ofGroups = all.stream().filter(request -> request.group() != 0).toList();
       return "it reads the configuration, and asks no group%s%s%s"
           .formatted(ofGroups.isEmpty() ? "" : " any more", since(ofGroups), though(call));
     }
@@ -130,11 +144,7 @@ public final class WaitingCalls {
         : answers(recent);
   }
 
-  private static int group(Request request) {
-    return ServerId.groupOf(request.server);
-  }
-
-  private static String since(List<Request> requests) {
+  private static String since(List<ClientExchange> requests) {
     return requests.stream()
         .map(request -> request.sentNanos)
         .max(Long::compare)
@@ -147,8 +157,8 @@ public final class WaitingCalls {
   }
 
   private String leads(int server) {
-    boolean isLeader = servers.leaderOf(ServerId.groupOf(server), nanos).orElse(-1) == server;
-    return "S%d%s".formatted(server, isLeader ? ", which leads," : "");
+
+    return "S%d%s".formatted(server, servers.isLeader(server, nanos) ? ", which leads," : "");
   }
 
   /** Who could answer the call. */
@@ -166,19 +176,20 @@ public final class WaitingCalls {
   }
 
   /** What the servers say that it still asks. */
-  private String answers(List<Request> recent) {
-    boolean areOfGroups = recent.stream().anyMatch(request -> group(request) > 0);
-    Map<Integer, List<Request>> byGroup =
+  private String answers(List<ClientExchange> recent) {
+    boolean areOfGroups = recent.stream().anyMatch(request -> request.group() > 0);
+    Map<Integer, List<ClientExchange>> byGroup =
         recent.stream()
-            .filter(request -> !areOfGroups || group(request) != 0) // the store answers
-            .collect(Collectors.groupingBy(WaitingCalls::group, TreeMap::new, Collectors.toList()));
+            .filter(request -> !areOfGroups || request.group() != 0) // the store answers
+            .collect(
+                Collectors.groupingBy(ClientExchange::group, TreeMap::new, Collectors.toList()));
     return byGroup.values().stream().map(this::answersOf).collect(Collectors.joining("; "));
   }
 
-  private String answersOf(List<Request> group) {
+  private String answersOf(List<ClientExchange> group) {
     List<String> answers = group.stream().map(this::answer).distinct().toList();
     if (group.size() > 1 && answers.size() == 1) {
-      int number = group(group.getFirst());
+      int number = group.getFirst().group();
       return "each server%s %s"
           .formatted(number > 0 ? " of group " + number : " that it asks", answers.getFirst());
     }
@@ -190,16 +201,20 @@ public final class WaitingCalls {
         .collect(Collectors.joining(", "));
   }
 
-  private String answer(Request request) {
-    if (request.isUnreachable()) {
+  private String answer(ClientExchange request) {
+    if (request
+        .loss()
+        .filter(why -> why == Event.Loss.UNREACHABLE || why == Event.Loss.CUT)
+        .isPresent()) {
       return servers.whyUnreachable(request.server);
     }
-    if (!request.isAnswered()) {
+    if (!request.isAnswered() || request.loss().isPresent()) {
       return "has not answered its last request";
     }
-    String said = request.answer();
+    MessageFields reply = MessageFields.of(request.reply().kept());
+    String said = reply.text("err").orElseGet(() -> ShardStep.outcome(reply));
     return said.isEmpty() || said.equals("OK")
         ? "answers, and it asks again"
-        : "answers " + said + " to " + request.method;
+        : "answers " + said + " to " + request.sent.method();
   }
 }

@@ -2,10 +2,15 @@ package labkit.monitors.facts;
 
 import java.util.Collection;
 import java.util.Collections;
+import java.util.EnumSet;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
 import java.util.TreeMap;
+import labkit.events.Event;
+import labkit.events.RecordedEvent;
 import labkit.events.ServerId;
 import labkit.events.Violation;
 import labkit.events.Violation.Certainty;
@@ -23,6 +28,8 @@ public final class ClusterFacts {
 
   private final TreeMap<Integer, ServerFacts> servers = new TreeMap<>();
   private final FoundViolations found = new FoundViolations(this);
+  private final ClientExchange.Joiner requests = new ClientExchange.Joiner();
+  private Optional<ClientExchange> request = Optional.empty();
 
   /** Time and number of the current event. */
   private long nanos;
@@ -70,6 +77,9 @@ public final class ClusterFacts {
   /** Whether the network has begun to deliver some requests twice. */
   public boolean isDuplicating;
 
+  /** How the network treats messages now. */
+  public final Set<Event.Treatment> treatments = EnumSet.noneOf(Event.Treatment.class);
+
   public long nanos() {
     return nanos;
   }
@@ -94,7 +104,21 @@ public final class ClusterFacts {
     return hasTimePassed;
   }
 
-  public void happens(long atNanos) {
+  /**
+   * The client's request that the current event sends, delivers, answers or ends, with all that is
+   * known of it now; empty for other events.
+   */
+  public Optional<ClientExchange> request() {
+    return request;
+  }
+
+  /** Makes an event the current one. */
+  public void happens(RecordedEvent entry) {
+    happens(entry.nanos());
+    request = requests.take(entry.event(), event, nanos);
+  }
+
+  void happens(long atNanos) {
     long before = steadyNanos / LOOKS_PERIOD;
     steadyNanos += Math.clamp(atNanos - nanos, 0, MOST_BETWEEN_EVENTS);
     hasTimePassed = steadyNanos / LOOKS_PERIOD > before;
@@ -130,13 +154,24 @@ public final class ClusterFacts {
     }
   }
 
-  /** A server is about to crash, or to start: see {@link labkit.events.Harm#DATA_IN_CRASH}. */
-  public void crashes(int server) {
+  /** A server crashes or ends: see {@link labkit.events.Harm#DATA_IN_CRASH}. */
+  public void stops(int server) {
     found.crashes(server);
+    peer(server).crashed(event);
   }
 
   public void starts(int server) {
     found.starts(server);
+    peer(server).started(event, nanos);
+  }
+
+  public void treats(Event.Treatment how, boolean isOn) {
+    isDuplicating |= isOn && how == Event.Treatment.DUPLICATING;
+    if (isOn) {
+      treatments.add(how);
+    } else {
+      treatments.remove(how);
+    }
   }
 
   /** What the current event has shown. */

@@ -21,7 +21,7 @@ public final class CommittedEntries {
 
   /** The leader has committed its log up to an index. */
   void add(ServerFacts leader, int upTo) {
-    int last = Math.min(upTo, leader.ledLog.length - 1);
+    int last = Math.min(upTo, leader.leads.limit() - 1);
     if (last >= terms.length) {
       terms = Arrays.copyOf(terms, 2 * last);
       committedIn = Arrays.copyOf(committedIn, 2 * last);
@@ -29,10 +29,10 @@ public final class CommittedEntries {
     }
     Committer committer = new Committer(leader, leader.starts);
     for (int i = last; i > 0 && terms[i] == 0; i--) {
-      int known = leader.termAsLeader(i);
+      int known = leader.leads.termAt(i);
       if (known > 0) {
         terms[i] = known;
-        committedIn[i] = leader.leadsTerm;
+        committedIn[i] = leader.leads.term;
         committers[i] = committer;
       }
     }

@@ -1,9 +1,8 @@
 package labkit.monitors.facts;
 
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.HashSet;
 import java.util.Set;
+import labkit.monitors.facts.Monitor.ServerTerm;
 
 /** Learns from the messages of Raft what is true of their senders and receivers. */
 public final class FactsFromMessages {
@@ -19,49 +18,16 @@ public final class FactsFromMessages {
 
   /** Learns a leader's log from its message. Called before the monitors see the message. */
   public void leads(RaftExchange rpc, ServerFacts leader) {
-    beginsToLead(leader, rpc.term);
+    leader.beginsToLead(rpc.term);
     if (rpc.before >= 0 && !hasSeenIndices) {
       hasSeenIndices = true;
       facts.areIndicesKnown = rpc.before == 0; // they begin with 1 as in the paper
     }
-    if (rpc.term == leader.leadsTerm && rpc.tellsLog()) {
+    if (rpc.term == leader.leads.term && rpc.tellsLog()) {
       for (int i = rpc.before; i <= rpc.end(); i++) {
-        tellsEntry(rpc, leader, i);
+        leader.leads.tellsEntry(rpc, i);
       }
     }
-  }
-
-  /** A server leads a term, perhaps since earlier. */
-  public static void beginsToLead(ServerFacts leader, int term) {
-    if (term > leader.leadsTerm) {
-      leader.leadsTerm = term;
-      leader.match.clear();
-      leader.replicated = 0;
-      leader.lateAcknowledgement = null;
-      leader.ledLog = new int[64];
-      leader.ledCommands = new int[64];
-    }
-  }
-
-  private static void tellsEntry(RaftExchange rpc, ServerFacts leader, int index) {
-    int term = rpc.termAt(index);
-    if (term < 0) {
-      return;
-    }
-    if (index >= leader.ledLog.length) {
-      leader.ledLog = Arrays.copyOf(leader.ledLog, 2 * index);
-      leader.ledCommands = Arrays.copyOf(leader.ledCommands, 2 * index);
-    }
-    int before = leader.termAsLeader(index);
-    int command = rpc.commandAt(index);
-    int commandBefore = leader.ledCommands[index];
-    if (before >= 0 && before != term) {
-      rpc.rewrites = rpc.rewrites < 0 ? index : rpc.rewrites;
-    } else if (command != 0 && commandBefore != 0 && command != commandBefore) {
-      rpc.exchanges = rpc.exchanges < 0 ? index : rpc.exchanges;
-    }
-    leader.ledLog[index] = term + 1;
-    leader.ledCommands[index] = command == 0 ? commandBefore : command;
   }
 
   public void sent(RaftExchange rpc, ServerFacts sender) {
@@ -69,7 +35,7 @@ public final class FactsFromMessages {
     sender.mayHaveSavedMore = false;
     if (rpc.isVote()) {
       sender.campaigns.add(rpc.term);
-      boolean isOfNow = rpc.term > sender.longestOfTerm && sender.leadsTerm < rpc.term;
+      boolean isOfNow = rpc.term > sender.longestOfTerm && sender.leads.term < rpc.term;
       if (rpc.last >= 0 && isOfNow) {
         sender.longest = rpc.last;
         sender.isLongestKnown = true;
@@ -87,7 +53,7 @@ public final class FactsFromMessages {
     if (rpc.isSnapshot()) {
       sender.snapshot.sent(rpc.last);
     }
-    if (rpc.term == sender.leadsTerm && rpc.commit > 0) {
+    if (rpc.term == sender.leads.term && rpc.commit > 0) {
       facts.committed.add(sender, Math.min(rpc.commit, sender.justifiedByNow()));
     }
   }
@@ -99,6 +65,10 @@ public final class FactsFromMessages {
     rpc.termToldBefore = receiver.termAnswered;
     rpc.savesBefore = receiver.saves;
     receiver.savesWhenHeard.putIfAbsent(rpc.term, receiver.saves);
+    if (rpc.isVote()) {
+      rpc.firstForVote =
+          receiver.voteRequests.computeIfAbsent(new ServerTerm(rpc.from, rpc.term), _ -> rpc);
+    }
     if (rpc.tellsLog() && rpc.from != receiver.id) {
       comparesOwn(rpc, receiver);
     }
@@ -236,16 +206,15 @@ public final class FactsFromMessages {
         sender.lateVote = new ServerFacts.LateVote(rpc.to, rpc.term, sender.termShown);
       }
     }
-    if (rpc.isLeaders() && rpc.term != sender.leadsTerm && rpc.isTaken()) {
-      sender.lateAcknowledgement = rpc;
+    if (rpc.isLeaders() && rpc.term != sender.leads.term && rpc.isTaken()) {
+      sender.leads.lateAcknowledgement = rpc;
     } else if (rpc.isLeaders() && rpc.isTaken() && rpc.end() < 0) {
       sender.justified = Integer.MAX_VALUE; // unknown: allow any commit
     } else if (rpc.to != sender.id // which counts anyway
         && rpc.isLeaders()
         && (rpc.isTaken() || rpc.isRefusedInItsTerm())) {
       int matched = Math.max(rpc.isTaken() ? rpc.end() : 0, lastEqual(rpc, sender));
-      if (matched > sender.match.getOrDefault(rpc.to, 0)) {
-        sender.match.put(rpc.to, matched);
+      if (sender.leads.matches(rpc.to, matched)) {
         commits(sender);
       }
     }
@@ -260,7 +229,7 @@ public final class FactsFromMessages {
     int index = Math.min(rpc.mostTold(), follower.log.last());
     while (index > 0
         && (follower.log.term(index) <= 0
-            || follower.log.term(index) != leader.termAsLeader(index))) {
+            || follower.log.term(index) != leader.leads.termAt(index))) {
       index--;
     }
     return index;
@@ -271,23 +240,15 @@ public final class FactsFromMessages {
    * number of servers half suffice: each majority of votes has one of them.
    */
   private void commits(ServerFacts leader) {
-    leader.replicated = Math.max(leader.replicated, lastWith(facts.majority(), leader));
-    int index = lastWith(Math.max(2, (facts.size() + 1) / 2), leader);
-    int term = leader.termAsLeader(index);
-    if (index > 0 && term == leader.leadsTerm) {
+    Leadership leads = leader.leads;
+    leads.replicated = Math.max(leads.replicated, leads.lastWith(facts.majority()));
+    int index = leads.lastWith(Math.max(2, (facts.size() + 1) / 2));
+    int term = leader.leads.termAt(index);
+    if (index > 0 && term == leader.leads.term) {
       facts.committed.add(leader, index);
     }
-    if (index > leader.justified && (term == leader.leadsTerm || term < 0)) {
+    if (index > leader.justified && (term == leader.leads.term || term < 0)) {
       leader.justified = index;
     }
-  }
-
-  /** The last entry that so many servers have, counting the leader; 0 if there is none. */
-  private static int lastWith(int servers, ServerFacts leader) {
-    return leader.match.values().stream()
-        .sorted(Comparator.reverseOrder())
-        .skip(servers - 2L)
-        .findFirst()
-        .orElse(0);
   }
 }

@@ -12,7 +12,7 @@ public final class KvModelState {
   /** The answer to a Put with the wrong version. */
   public static final String ERR_VERSION = "ErrVersion";
 
-  static final String ERR_NO_KEY = "ErrNoKey";
+  public static final String ERR_NO_KEY = "ErrNoKey";
   public static final String OK = "OK";
 
   private record Versioned(String value, long version) {}

@@ -3,8 +3,8 @@ package labkit.monitors.facts;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
+import labkit.events.Event;
 import labkit.events.Harm;
-import labkit.events.RecordedEvent;
 import labkit.events.Violation.Certainty;
 import org.jspecify.annotations.Nullable;
 
@@ -45,9 +45,9 @@ public abstract class Monitor {
 
   /**
    * Any event, including those above. The facts are already updated, except after SnapshotApplied
-   * and Accepted.
+   * and Accepted. If it belongs to the request of a client, {@link ClusterFacts#request} has that.
    */
-  public void event(RecordedEvent entry) {}
+  public void event(Event event) {}
 
   /**
    * Whether it takes the log of this group for all that clients have done. Then it reports nothing
@@ -83,8 +83,15 @@ public abstract class Monitor {
       @Nullable Harm harm,
       @Nullable BooleanSupplier condition) {
 
-    public Evidence(String headline, String details, List<Integer> servers) {
-      this(headline, details, servers, -1, null, null);
+    /** Evidence that has only a headline so far. */
+    public static Evidence of(String format, @Nullable Object... values) {
+      String headline = String.format(Locale.ROOT, format, values);
+      return new Evidence(headline, "", List.of(), -1, null, null);
+    }
+
+    /** The same with the servers that it is about. */
+    public Evidence at(Integer... ids) {
+      return new Evidence(headline, details, List.of(ids), sinceNanos, harm, condition);
     }
 
     public Evidence because(String format, @Nullable Object... values) {
@@ -122,6 +129,6 @@ public abstract class Monitor {
   /** Evidence about one server, with the whole headline. */
   protected static Evidence headline(
       ServerFacts server, String format, @Nullable Object... values) {
-    return new Evidence(String.format(Locale.ROOT, format, values), "", List.of(server.id));
+    return Evidence.of(format, values).at(server.id);
   }
 }

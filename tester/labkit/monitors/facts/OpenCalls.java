@@ -37,10 +37,10 @@ public final class OpenCalls {
 
   private final Map<Integer, Calls> calls = new HashMap<>();
 
-  /** Whether calls to servers that cannot be reached take seconds. */
-  private boolean isDelayed;
-
-  public void take(Event event) {
+  /**
+   * @param isDelayed whether calls to servers that cannot be reached take seconds
+   */
+  public void take(Event event, boolean isDelayed) {
     switch (event) {
       case Event.Crashed(int server) -> calls.remove(server);
       case Event.Ended(int server) -> calls.remove(server);
@@ -54,9 +54,7 @@ public final class OpenCalls {
           calls.computeIfPresent(caller.number(), (_, known) -> known.untilNext());
         }
       }
-      case Event.NetworkSet(Event.Treatment how, boolean isOn)
-          when how == Event.Treatment.LONG_DELAYS ->
-          isDelayed = isOn;
+
       default -> {}
     }
   }

@@ -2,6 +2,7 @@ package labkit.monitors.facts;
 
 import labkit.events.Event;
 import labkit.events.MessageJson;
+import labkit.monitors.facts.Monitor.Link;
 import labkit.timeline.MessageFields;
 import labkit.timeline.RaftMessage;
 import labkit.timeline.RaftReply;
@@ -15,6 +16,14 @@ public final class RaftExchange extends RaftMessage {
 
   /** A message that brings no more than a few numbers is shorter. */
   private static final int BYTES_WITHOUT_ENTRIES = 200;
+
+  private static final RaftReply NO_REPLY =
+      new RaftReply(
+          Kind.OTHER,
+          MessageFields.UNKNOWN,
+          RaftReply.Result.UNKNOWN,
+          MessageFields.UNKNOWN,
+          MessageJson.NONE);
 
   public final int from;
   public final int to;
@@ -31,7 +40,8 @@ public final class RaftExchange extends RaftMessage {
   /** How often the sender had started when it sent the request. */
   public int senderStarts = NOBODY;
 
-  private @Nullable RaftReply reply;
+  /** Until it is answered, a reply that tells nothing. */
+  private RaftReply reply = NO_REPLY;
 
   // ---- What is known since its delivery. deliveredAt is the event's number; -1 if not yet.
 
@@ -47,6 +57,9 @@ public final class RaftExchange extends RaftMessage {
 
   /** How many messages of leaders the receiver had got, including this one. */
   public int leadersMessages;
+
+  /** Of a request for a vote: the first one for the same vote that the receiver has got. */
+  public RaftExchange firstForVote = this;
 
   /** Why the receiver must refuse it; null if there is no known reason. */
   public @Nullable String mustRefuse;
@@ -80,6 +93,10 @@ public final class RaftExchange extends RaftMessage {
     isWithoutLog = isHeartbeat() && before < 0 && tellsOnlyTermAndLeader(sent.request());
   }
 
+  public Link link() {
+    return new Link(from, to);
+  }
+
   private static boolean tellsOnlyTermAndLeader(MessageJson request) {
     MessageFields fields = MessageFields.of(request);
     return fields.names().count() <= 2 && fields.names().allMatch(it -> fields.number(it) >= 0);
@@ -109,7 +126,7 @@ public final class RaftExchange extends RaftMessage {
   }
 
   public boolean isGranted() {
-    return reply != null && isVote() && reply.isYes();
+    return isVote() && reply.isYes();
   }
 
   /** Whether the vote counts for the request's term. With a later term in the reply it does not. */
@@ -119,38 +136,38 @@ public final class RaftExchange extends RaftMessage {
 
   /** Whether the receiver accepted the leader's entries or snapshot. */
   public boolean isTaken() {
-    return reply != null
+    return isAnswered
         && replyTerm() <= term
         && ((isSnapshot() && !reply.isNo()) || (isAppend() && reply.isYes()));
   }
 
   /** Whether the receiver has acknowledged fewer entries than the message had. */
   boolean isTakenPartly() {
-    return reply != null && reply.result() == RaftReply.Result.PARTLY;
+    return reply.result() == RaftReply.Result.PARTLY;
   }
 
   /** Whether the reply has a readable voteGranted or success. */
   public boolean tellsResult() {
-    return reply != null && reply.result() != RaftReply.Result.UNKNOWN;
+    return reply.tellsResult();
   }
 
   /** Whether the entries were refused for another reason than an outdated term. */
   public boolean isRefusedInItsTerm() {
-    return reply != null && isAppend() && reply.isNo() && replyTerm() <= term;
+    return isAppend() && reply.isNo() && replyTerm() <= term;
   }
 
   /** Whether it changed nothing, because the receiver was in a later term. */
   boolean isRefusedAsOutdated() {
-    return reply != null && isAppend() && reply.isNo() && replyTerm() > term;
+    return isAppend() && reply.isNo() && replyTerm() > term;
   }
 
   /** The term in the reply; -1 if it has none. */
   public int replyTerm() {
-    return reply == null ? MessageFields.UNKNOWN : reply.term();
+    return reply.term();
   }
 
   /** An upper limit for the last index that the reply tells of the receiver's log; -1 if none. */
   int mostTold() {
-    return reply == null ? MessageFields.UNKNOWN : reply.mostTold();
+    return reply.mostTold();
   }
 }

@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import labkit.events.Event;
 import labkit.events.ServerId;
-import labkit.timeline.MessageFields;
+import labkit.monitors.facts.Monitor.ServerTerm;
 import labkit.timeline.SavedSnapshot;
 import org.jspecify.annotations.Nullable;
 
@@ -18,14 +18,6 @@ import org.jspecify.annotations.Nullable;
  * the lock, so its contents were true at some time since the delivery of the request.
  */
 public final class ServerFacts {
-
-  /** The vote in a saved state for nobody, and one that cannot be read. */
-  public static final int NOBODY = -1;
-
-  public static final int UNKNOWN_VOTE = -2;
-
-  /** By so much a state may become shorter if only its term and vote change. */
-  public static final int FEW_BYTES = 8;
 
   /** Its {@link ServerId}. */
   public final int id;
@@ -36,7 +28,12 @@ public final class ServerFacts {
   public int starts;
 
   public boolean isUp;
+
+  /** The events of its last start and its last crash, and the time of that start. */
+  public long startedAt = -1;
+
   public long crashedAt = -1;
+  public long startedNanos;
 
   /** The first event of a leader's entries that it has accepted since its start; -1 if none. */
   public long acceptedAt = -1;
@@ -54,6 +51,9 @@ public final class ServerFacts {
 
   /** By term: the servers whose votes have reached it. */
   final Map<Integer, Set<Integer>> votes = new HashMap<>();
+
+  /** By candidate and term: the first request for its vote, also before a restart. */
+  final Map<ServerTerm, RaftExchange> voteRequests = new HashMap<>();
 
   /** The last vote that arrived too late for its election; null if none did. */
   public @Nullable LateVote lateVote;
@@ -82,15 +82,15 @@ public final class ServerFacts {
   /** Whether its last crash may have cost it entries that it had acknowledged. */
   private boolean mayHaveLostEntries;
 
-  /** The size of the state that it found at its start, and that it has saved since; 0 if none. */
+  /** The sizes of the state and of the snapshot that it found at its start; 0 if none. */
   private int foundBytes;
 
-  private int savedBytes;
+  private int foundSnapshotBytes;
 
-  /** The term and vote that it saved last. */
-  public int savedTerm = MessageFields.UNKNOWN;
+  /** What it has saved last, and what before that. */
+  public SavedState saved = SavedState.NONE;
 
-  public int savedVote = UNKNOWN_VOTE;
+  public SavedState savedBefore = SavedState.NONE;
 
   /** By term: the number of saves when it first heard of the term since its start. */
   public final Map<Integer, Integer> savesWhenHeard = new HashMap<>();
@@ -154,26 +154,11 @@ public final class ServerFacts {
 
   // ---- As a leader
 
-  /** The last term that it has led since its start; -1 if none. */
-  public int leadsTerm = -1;
-
-  /** By index: one more than the term of an entry that it has sent in that term; 0 if unknown. */
-  int[] ledLog = {};
-
-  /** By index: {@link labkit.timeline.RaftMessage#commandAt} of the same entries. */
-  int[] ledCommands = {};
+  /** The last term that it has led since its start. */
+  public Leadership leads = new Leadership(-1);
 
   /** By follower: the last entry that it has sent to it since its start. */
   public final Map<Integer, Integer> offered = new HashMap<>();
-
-  /** matchIndex by follower. */
-  public final Map<Integer, Integer> match = new HashMap<>();
-
-  /** The last entry that a majority has, counting this leader; 0 if that is not known. */
-  public int replicated;
-
-  /** The last request of an earlier term of its own that was acknowledged in this one. */
-  public @Nullable RaftExchange lateAcknowledgement;
 
   /** A vote of an earlier term that arrived in a later one. */
   public record LateVote(int voter, int term, int cameIn) {}
@@ -182,8 +167,10 @@ public final class ServerFacts {
     this.id = id;
   }
 
-  public void started() {
+  void started(long event, long nanos) {
     starts++;
+    startedAt = event;
+    startedNanos = nanos;
     isUp = true;
     termBeforeStart = termShown;
     termAnswered = 0;
@@ -193,20 +180,18 @@ public final class ServerFacts {
     justified = Math.max(justified, covered); // may have saved that snapshot
     savesWhenHeard.clear();
     foundBytes = 0;
-    savedBytes = 0;
+    foundSnapshotBytes = 0;
     pending.clear();
     followed.forget();
     applied = 0;
     reached = snapshot.index();
     snapshot.started();
     acceptedAt = -1;
-    leadsTerm = -1;
+    leads = new Leadership(-1);
     offered.clear();
-    match.clear();
-    replicated = 0;
   }
 
-  public void crashed(long event) {
+  void crashed(long event) {
     justified = justifiedByNow(); // it may have taken and saved what it did not answer
     mayHaveLostEntries = saves == savesWhenUnsaved;
     isUp = false;
@@ -227,9 +212,13 @@ public final class ServerFacts {
     return inDoubtBefore >= 0 && inDoubtFrom == applied && log.last() > applied;
   }
 
-  /** It finds a state of this size on its disk. */
-  public void found(int stateBytes) {
-    foundBytes = stateBytes;
+  public void found(Event.Found found) {
+    foundBytes = found.stateBytes();
+    foundSnapshotBytes = found.snapshotBytes();
+  }
+
+  public boolean hasFoundSnapshot() {
+    return foundSnapshotBytes != 0;
   }
 
   /**
@@ -237,7 +226,8 @@ public final class ServerFacts {
    * it had acknowledged, and has saved a state since that is no smaller.
    */
   public boolean hasKeptItsLog() {
-    return !mayHaveLostEntries && foundBytes > 0 && savedBytes + FEW_BYTES >= foundBytes;
+    int savedBytes = saves > savesBeforeStart ? saved.stateBytes() : 0;
+    return !mayHaveLostEntries && foundBytes > 0 && savedBytes + SavedState.FEW_BYTES >= foundBytes;
   }
 
   /** The highest index that a snapshot on its disk can cover, its own or a leader's. */
@@ -256,15 +246,37 @@ public final class ServerFacts {
     return all;
   }
 
-  /**
-   * The term of an entry that it has sent in its current term as leader; -1 if it has not sent it.
-   */
-  public int termAsLeader(int index) {
-    return index >= 0 && index < ledLog.length ? ledLog[index] - 1 : KnownLog.UNKNOWN;
+  /** Whether a request that it sends is the first of an election. */
+  public boolean beginsElection(RaftExchange rpc) {
+    return rpc.isVote() && !campaigns.contains(rpc.term);
+  }
+
+  /** It leads a term, perhaps since earlier. */
+  public void beginsToLead(int term) {
+    if (term > leads.term) {
+      leads = new Leadership(term);
+    }
+  }
+
+  /** Whether it has led the last term that its messages show. */
+  public boolean isLeader() {
+    return leads.term == termShown;
+  }
+
+  public void applies(int index) {
+    if (applied == 0) {
+      snapshot.isFollowedBy(index);
+    }
+    reaches(index);
+  }
+
+  public void appliesSnapshot(int end) {
+    snapshot.installed(end);
+    reaches(end);
   }
 
   /** The server has applied everything up to {@code index}. */
-  public void reaches(int index) {
+  void reaches(int index) {
     applied = index;
     reached = index;
     appliedEver = Math.max(appliedEver, index);
@@ -272,28 +284,13 @@ public final class ServerFacts {
   }
 
   /**
-   * It saves its state. Term and vote are known only if that is JSON that begins with them.
-   *
    * @param made see {@link SavedSnapshot#saved}
    */
-  public void saved(Event.Saved saved, Map<Integer, Integer> made) {
+  public void saved(Event.Saved event, Map<Integer, Integer> made) {
     saves++;
-    savedBytes = saved.stateBytes();
-    snapshot.saved(saved, reached, made);
-    MessageFields fields = MessageFields.of(saved.written());
-    int currentTerm = fields.number("currentterm");
-    savedTerm = currentTerm < 0 ? fields.number("term") : currentTerm;
-    int votedFor = vote(fields, "votedfor");
-    savedVote = votedFor == UNKNOWN_VOTE ? vote(fields, "vote") : votedFor;
-  }
-
-  /** The server that has the vote. Servers know each other by their numbers in the group. */
-  private int vote(MessageFields fields, String name) {
-    if (fields.text(name).orElse("").equals("-1")) {
-      return NOBODY;
-    }
-    int number = fields.number(name);
-    return number < 0 ? UNKNOWN_VOTE : ServerId.of(ServerId.groupOf(id), number);
+    savedBefore = saved;
+    saved = SavedState.of(event);
+    snapshot.saved(event, reached, made);
   }
 
   /** The end of the last snapshot that a leader has sent it and that it had to install; or 0. */

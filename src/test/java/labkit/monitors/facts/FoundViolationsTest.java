@@ -23,7 +23,7 @@ class FoundViolationsTest {
   void startServers() {
     rule.facts = facts;
     for (int server = 0; server < 3; server++) {
-      facts.peer(server).started();
+      facts.starts(server);
     }
   }
 
@@ -79,10 +79,8 @@ class FoundViolationsTest {
   }
 
   private void crashAndStart(int server) {
-    facts.crashes(server);
-    facts.peer(server).crashed(facts.event());
+    facts.stops(server);
     facts.starts(server);
-    facts.peer(server).started();
   }
 
   @Test
