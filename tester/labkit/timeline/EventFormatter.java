@@ -70,21 +70,18 @@ public final class EventFormatter {
     };
   }
 
+  /** What happened, without what the state of the server tells. */
+  public String of(Event event) {
+    return of(event, Optional.empty());
+  }
+
   /**
    * What happened, without time and lane.
    *
    * @param after the state of the server after the event; empty if the event is none of a server
    */
   public String of(Event event, Optional<ServerState> after) {
-    return switch (event) {
-      case Event.Found found -> found(found, after);
-      case Event.Saved saved -> saved(saved, after);
-      default -> of(event);
-    };
-  }
 
-  /** The same without what the state of the server tells. */
-  public String of(Event event) {
     return switch (event) {
       case Event.Called called -> "call op" + called.operation() + " " + OneLine.of(called.what());
       case Event.Returned returned ->
@@ -107,13 +104,13 @@ public final class EventFormatter {
               .formatted(group, servers, ServerId.of(group, 0));
       case Event.GroupRemoved(int group) -> "group " + group + " has left for good";
       case Event.Started _ -> "started";
-      case Event.Found found -> found(found, Optional.empty());
+      case Event.Found found -> found(found, after);
       case Event.Accepted(int _, int index, int term) ->
           "start: index " + index + " in term " + term;
       case Event.Crashed _ -> "crashed";
       case Event.Ended _ -> "its program has ended";
       case Event.RuleBroken(String headline, List<Integer> _) -> "wrong: " + OneLine.of(headline);
-      case Event.Saved saved -> saved(saved, Optional.empty());
+      case Event.Saved saved -> saved(saved, after);
       case Event.Applied(int _, int index, Object command) -> applied(index, command);
       case Event.SnapshotMade(int _, int index, int bytes) ->
           String.format(

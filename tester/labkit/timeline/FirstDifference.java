@@ -20,22 +20,14 @@ public record FirstDifference(long atMicros, String here, String there) {
     EventFormatter otherWords = new EventFormatter(other);
     List<RecordedEvent> entries = first.entries();
     List<RecordedEvent> others = other.entries();
-    int most = Math.max(entries.size(), others.size());
-    for (int i = 0; i < most; i++) {
-      Optional<RecordedEvent> one = at(entries, i);
-      Optional<RecordedEvent> two = at(others, i);
-      Optional<String> here = one.map(entry -> line(words, entry));
-      Optional<String> there = two.map(entry -> line(otherWords, entry));
+    for (int i = 0; i < Math.max(entries.size(), others.size()); i++) {
+      String here = line(words, entries, i);
+      String there = line(otherWords, others, i);
       if (!here.equals(there)) {
-        there =
-            one.flatMap(entry -> fate(other, entry.event()))
-                .or(() -> two.map(entry -> line(otherWords, entry)));
-        long micros =
-            Math.min(
-                one.map(RecordedEvent::micros).orElse(Long.MAX_VALUE),
-                two.map(RecordedEvent::micros).orElse(Long.MAX_VALUE));
-        return Optional.of(
-            new FirstDifference(micros, here.orElse(NOTHING), there.orElse(NOTHING)));
+        String instead =
+            i < entries.size() ? fate(other, entries.get(i).event()).orElse(there) : there;
+        long micros = Math.min(micros(entries, i), micros(others, i));
+        return Optional.of(new FirstDifference(micros, here, instead));
       }
     }
     return Optional.empty();
@@ -46,26 +38,26 @@ public record FirstDifference(long atMicros, String here, String there) {
     if (!(event instanceof Event.Lost(long number, Caller _, Event.Loss _))) {
       return Optional.empty();
     }
-    return other
-        .rpcs()
-        .get(number)
-        .flatMap(rpc ->
-            rpc.arrived()
-                .map(entry ->
-                    LogLine.time(entry.nanos()).strip()
-                        + " #"
-                        + number
-                        + " is answered: "
-                        + rpc.outcome()));
+    Optional<RecordedRpc> rpc = other.rpcs().get(number);
+    return rpc.flatMap(RecordedRpc::arrived)
+        .map(entry -> time(entry) + " #" + number + " is answered: " + rpc.get().outcome());
   }
 
-  private static Optional<RecordedEvent> at(List<RecordedEvent> entries, int place) {
-    return place < entries.size() ? Optional.of(entries.get(place)) : Optional.empty();
+  private static long micros(List<RecordedEvent> entries, int place) {
+    return place < entries.size() ? entries.get(place).micros() : Long.MAX_VALUE;
   }
 
-  private static String line(EventFormatter words, RecordedEvent entry) {
-    return LogLine.time(entry.nanos()).strip()
+  private static String line(EventFormatter words, List<RecordedEvent> entries, int place) {
+    if (place >= entries.size()) {
+      return NOTHING;
+    }
+    Event event = entries.get(place).event();
+    return time(entries.get(place))
         + " "
-        + OneLine.of(words.lane(entry.event()) + " " + words.of(entry.event()), TEXT_CHARACTERS);
+        + OneLine.of(words.lane(event) + " " + words.of(event), TEXT_CHARACTERS);
+  }
+
+  private static String time(RecordedEvent entry) {
+    return LogLine.time(entry.nanos()).strip();
   }
 }

@@ -67,12 +67,12 @@ final class KnownLogTerms {
   String runs(int first, int end, int most) {
     List<String> shown = new ArrayList<>();
     int last = end;
-    while (last >= Math.max(1, first) && shown.size() < most) {
-      int begin = Math.max(runs.floorKey(last), Math.max(1, first));
+    while (last >= first && shown.size() < most) {
+      int begin = Math.max(runs.floorKey(last), first);
       String term = of(last) == NOT_KNOWN ? "?" : String.valueOf(of(last));
       shown.addFirst((begin == last ? "" : begin + "-") + last + " t" + term);
       last = begin - 1;
     }
-    return (last >= Math.max(1, first) ? "… " : "") + String.join(", ", shown);
+    return (last >= first ? "… " : "") + String.join(", ", shown);
   }
 }

@@ -3,7 +3,10 @@ package labkit.timeline;
 import static labkit.timeline.MessageFields.UNKNOWN;
 
 import java.util.Map;
+import java.util.TreeMap;
+import labkit.events.Caller;
 import labkit.events.Event;
+import labkit.events.RecordedEvent;
 
 /**
  * The state of one server, updated event by event. It is derived from what the server itself sends
@@ -15,7 +18,10 @@ import labkit.events.Event;
 final class ServerStateBuilder {
 
   private final int me;
-  private final ServerRole first;
+  private final ServerRole firstRole;
+
+  /** See {@link SavedSnapshot#saved}. */
+  private final Map<Integer, Integer> made;
 
   /** Whether there was an event: if not, it has not started or the log has dropped its start. */
   private boolean isKnown;
@@ -29,6 +35,12 @@ final class ServerStateBuilder {
 
   private int entriesTerm = UNKNOWN;
 
+  /** When it last started: replies to requests from before that are ignored. */
+  private long startedNanos;
+
+  /** The number of the event in which it last saved its state. */
+  private long savedAt = -1;
+
   private SavedSnapshot snapshot = new SavedSnapshot();
 
   /** Whether the log has dropped events, which may have been saves. */
@@ -37,6 +49,7 @@ final class ServerStateBuilder {
   /** The first entry that it has acknowledged since its last save. */
   private int firstUnsaved = Integer.MAX_VALUE;
 
+  private final KnownLogTerms log = new KnownLogTerms();
   private int last = UNKNOWN;
   private int commit = UNKNOWN;
 
@@ -50,16 +63,16 @@ final class ServerStateBuilder {
 
   private int appliedBefore = UNKNOWN;
 
-  private boolean isCutOff;
+  /** As a leader: the last index known to be replicated, by follower (matchIndex). */
+  final Map<Integer, Integer> matches = new TreeMap<>();
 
-  /**
-   * A server of which nothing is known yet.
-   *
-   * @param first its role when it starts
-   */
-  ServerStateBuilder(int me, ServerRole first) {
+  boolean isCutOff;
+
+  /** A server of which nothing is known yet, and that has this role when it starts. */
+  ServerStateBuilder(int me, ServerRole firstRole, Map<Integer, Integer> made) {
     this.me = me;
-    this.first = first;
+    this.firstRole = firstRole;
+    this.made = made;
   }
 
   ServerState state() {
@@ -79,9 +92,14 @@ final class ServerStateBuilder {
         snapshot.bytes());
   }
 
-  /** The first entry that is certainly in its log; unknown if none is. */
-  int firstInLog() {
-    return snapshot.mostCovered() < 0 ? UNKNOWN : snapshot.mostCovered() + 1;
+  /** See {@link ServerStates#log}. */
+  String log(int mostRuns) {
+    if (last < 0 || snapshot.mostCovered() < 0) {
+      return "";
+    }
+    String runs = log.runs(snapshot.mostCovered() + 1, last, mostRuns);
+    boolean isPart = snapshot.index() < 0 && !runs.isEmpty() && !runs.startsWith("…");
+    return isPart ? "… " + runs : runs;
   }
 
   /**
@@ -92,17 +110,50 @@ final class ServerStateBuilder {
     isKnown &= role != ServerRole.DOWN;
   }
 
-  /** Any event except a start or crash. If it is the first, the log has dropped the start. */
-  void seen() {
-    if (!isKnown) {
+  void take(RecordedEvent entry, RecordedRpcs rpcs) {
+    if (!isKnown) { // if this is no start, the log has dropped it
       isKnown = true;
-      role = first;
+      role = firstRole;
+    }
+    switch (entry.event()) {
+      case Event.Started _ -> started(entry.nanos());
+      case Event.Crashed _, Event.Ended _ -> role = ServerRole.DOWN;
+      case Event.Sent sent -> rpcs.get(sent.rpc()).ifPresent(rpc -> sent(rpc.request()));
+      case Event.Delivered(long rpc, int _) ->
+          rpcs.get(rpc)
+              .map(RecordedRpc::request)
+              .filter(RaftMessage::isSnapshot)
+              .ifPresent(request -> snapshot.offered(request.last));
+      case Event.CameAgain(Event.Sent copy) ->
+          rpcs.get(copy.rpc())
+              .map(RecordedRpc::request)
+              .filter(RaftMessage::isSnapshot)
+              .ifPresent(request -> snapshot.arrivesLate(request.last));
+      case Event.Answered event ->
+          rpcs.get(event.rpc()).ifPresent(rpc -> answered(rpc, rpc.reply(event)));
+      case Event.Arrived(long rpc, Caller _) -> rpcs.get(rpc).ifPresent(this::arrived);
+      case Event.Accepted(int _, int index, int itsTerm) -> log.put(index, itsTerm);
+      case Event.Observed event when role != ServerRole.DOWN -> observed(event);
+      case Event.SnapshotMade(int _, int index, int bytes) -> made.put(bytes, index);
+      case Event.Saved event -> saved(event, entry.number());
+      case Event.Applied(int _, int index, Object _) -> {
+        if (isNew) {
+          snapshot.isFollowedBy(index);
+        }
+        applied(index);
+      }
+      case Event.SnapshotApplied(int _, int index) -> {
+        snapshot.installed(index);
+        applied(index);
+      }
+      default -> {}
     }
   }
 
-  void started() {
-    isKnown = true;
-    role = first;
+  private void started(long nanos) {
+    startedNanos = nanos;
+    matches.clear();
+    role = firstRole;
     followedTerm = UNKNOWN;
     forgetUnsaved();
     commit = snapshot.index();
@@ -127,19 +178,20 @@ final class ServerStateBuilder {
     firstUnsaved = Integer.MAX_VALUE;
   }
 
-  void crashed() {
-    isKnown = true;
-    role = ServerRole.DOWN;
-  }
-
-  void setCutOff(boolean isCutOff) {
-    this.isCutOff = isCutOff;
-  }
-
-  void sent(RaftMessage message) {
-    if (role == ServerRole.DOWN || !message.tellsTerm() || message.term < term) {
-      return;
+  private void sent(RaftMessage message) {
+    ServerState before = state();
+    if (role != ServerRole.DOWN && message.tellsTerm() && message.term >= term) {
+      sentInItsTerm(message);
     }
+    if (!state().isSameRoleAs(before)) {
+      matches.clear();
+    }
+    if (role == ServerRole.LEADER) {
+      log.holds(message);
+    }
+  }
+
+  private void sentInItsTerm(RaftMessage message) {
     adopt(message.term);
     if (message.isLeaders()) {
       role = ServerRole.LEADER;
@@ -157,8 +209,39 @@ final class ServerStateBuilder {
     }
   }
 
+  private void arrived(RecordedRpc rpc) {
+    RaftMessage request = rpc.request();
+    if (!request.isVote() && rpc.isAgreed() && request.term == term && request.end() >= 0) {
+      matches.merge(rpc.sent().to(), request.end(), Math::max);
+    }
+  }
+
+  private void answered(RecordedRpc rpc, RaftReply reply) {
+    if (rpc.delivered().filter(it -> it.nanos() < startedNanos).isPresent()) {
+      return;
+    }
+    RaftMessage request = rpc.request();
+    int firstNew = Math.max(last, request.before) + 1;
+    replied(rpc.sent().from().server().orElse(UNKNOWN), request, reply);
+    if (last >= firstNew && rpc.delivered().filter(it -> it.number() > savedAt).isPresent()) {
+      firstUnsaved = Math.min(firstUnsaved, firstNew);
+    }
+    if (reply.isYes()) {
+      log.holds(request);
+    } else if (reply.isNo() && reply.term() == request.term && mayHaveLostEntryBefore(request)) {
+      last = request.before - 1;
+    }
+  }
+
+  /** If it refuses what follows an entry that it has had, it has lost that entry. */
+  private boolean mayHaveLostEntryBefore(RaftMessage request) {
+    return log.has(request.before, request.termBefore)
+        && last >= request.before
+        && request.before > Math.max(0, commit);
+  }
+
   /** It answers a request from a server, or from a client if {@code from} is unknown. */
-  void answered(int from, RaftMessage message, RaftReply reply) {
+  private void replied(int from, RaftMessage message, RaftReply reply) {
     if (role == ServerRole.DOWN || !(message.isVote() || message.isLeaders())) {
       return;
     }
@@ -186,10 +269,7 @@ final class ServerStateBuilder {
   }
 
   /** Takes over what {@code getState} returned. It does not tell candidates from followers. */
-  void observed(Event.Observed event) {
-    if (role == ServerRole.DOWN) {
-      return;
-    }
+  private void observed(Event.Observed event) {
     boolean isCandidate = role == ServerRole.CANDIDATE && term == event.term();
     if (term != event.term()) {
       term = event.term();
@@ -202,27 +282,8 @@ final class ServerStateBuilder {
     }
   }
 
-  /** A leader's snapshot arrives. */
-  void offered(RaftMessage message) {
-    snapshot.offered(message.last);
-  }
-
-  /** The same in a copy of an earlier request. */
-  void offeredLate(RaftMessage message) {
-    snapshot.arrivesLate(message.last);
-  }
-
-  /** It has acknowledged the entries from this one on, and saved nothing since they came. */
-  void hasNotSaved(int first) {
-    if (last >= first) {
-      firstUnsaved = Math.min(firstUnsaved, first);
-    }
-  }
-
-  /**
-   * @param made see {@link SavedSnapshot#saved}
-   */
-  void saved(Event.Saved event, Map<Integer, Integer> made) {
+  private void saved(Event.Saved event, long number) {
+    savedAt = number;
     firstUnsaved = Integer.MAX_VALUE;
     snapshot.saved(event, applied, made);
     if (snapshot.index() > 0) {
@@ -230,26 +291,9 @@ final class ServerStateBuilder {
     }
   }
 
-  /** It refuses what follows an entry that it has had: it has lost that entry. */
-  void hasLost(int index) {
-    if (last >= index && index > Math.max(0, commit)) {
-      last = index - 1;
-    }
-  }
-
-  void applied(int index) {
-    if (isNew) {
-      snapshot.isFollowedBy(index);
-    }
+  private void applied(int index) {
     isNew = false;
     applied = index;
-    reached(index);
-  }
-
-  void snapshotApplied(int index) {
-    isNew = false;
-    applied = index;
-    snapshot.installed(index);
     reached(index);
   }
 

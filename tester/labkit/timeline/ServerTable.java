@@ -4,7 +4,6 @@ import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.stream.Collectors;
 import labkit.events.DroppedEvents;
 import labkit.events.ServerId;
@@ -29,6 +28,9 @@ import labkit.events.ServerId;
  */
 public final class ServerTable {
 
+  private static final List<String> HEADINGS =
+      List.of("server", "role", "term", "votedFor", "snapshot", "log", "commit", "applied", "");
+
   private static final int LOG_WIDTH = 9;
   private static final int SERVER_WIDTH = 6;
   private static final int ROLE_WIDTH = 9;
@@ -42,6 +44,19 @@ public final class ServerTable {
     static Row of(int server, ServerState state) {
       return new Row("S" + server, state.role().label(), state);
     }
+
+    List<String> cells() {
+      return List.of(
+          who,
+          role,
+          number("", state.term()),
+          number("S", state.votedFor()),
+          state.snapshot() == 0 ? "none" : number("to ", state.snapshot()),
+          log(state),
+          number("", state.commit()),
+          number("", state.applied()),
+          remark(state));
+    }
   }
 
   private ServerTable() {}
@@ -51,8 +66,7 @@ public final class ServerTable {
     ServerStates servers = new ServerStates(timeline);
     timeline.untilFailure().forEach(servers::take);
     List<Integer> shown = servers.remaining();
-    Set<Integer> withoutLog = timeline.groupsWithoutLog();
-    return shown.stream().allMatch(server -> withoutLog.contains(ServerId.groupOf(server)))
+    return shown.stream().noneMatch(servers::haveLog)
         ? ofPlainServers(servers, shown)
         : ofReplicas(timeline, servers, shown);
   }
@@ -75,46 +89,26 @@ public final class ServerTable {
   private static List<String> ofReplicas(
       Timeline timeline, ServerStates servers, List<Integer> shown) {
     List<Row> rows = rows(servers, shown);
-    List<ServerState> states = rows.stream().map(Row::state).toList();
-    boolean areSnapshotsShown = states.stream().anyMatch(state -> state.snapshot() != 0);
-    List<String> logs = states.stream().map(ServerTable::log).toList();
-    int logWidth = logs.stream().map(String::length).reduce(LOG_WIDTH, Math::max);
-    int whoWidth = rows.stream().map(row -> row.who.length()).reduce(SERVER_WIDTH, Math::max);
-    int roleWidth = rows.stream().map(row -> row.role.length()).reduce(ROLE_WIDTH, Math::max);
+    List<List<String>> cells = new ArrayList<>(List.of(HEADINGS));
+    rows.forEach(row -> cells.add(row.cells()));
+    boolean areSnapshotsShown = rows.stream().anyMatch(row -> row.state.snapshot() != 0);
     String format =
-        "%-" + whoWidth + "s  %-" + roleWidth + "s  %4s  %-8s  %s%-" + logWidth + "s  %6s  %7s  %s";
+        column(cells, "server", SERVER_WIDTH)
+            + column(cells, "role", ROLE_WIDTH)
+            + "%4s  %-8s  "
+            + (areSnapshotsShown ? "%-8s  " : "%.0s")
+            + column(cells, "log", LOG_WIDTH)
+            + "%6s  %7s  %s";
     List<String> lines = new ArrayList<>();
-    lines.add(
-        format
-            .formatted(
-                "server",
-                "role",
-                "term",
-                "votedFor",
-                areSnapshotsShown ? "snapshot  " : "",
-                "log",
-                "commit",
-                "applied",
-                "")
-            .stripTrailing());
-    for (int i = 0; i < rows.size(); i++) {
-      ServerState state = states.get(i);
-      lines.add(
-          format
-              .formatted(
-                  rows.get(i).who,
-                  rows.get(i).role,
-                  number("", state.term()),
-                  number("S", state.votedFor()),
-                  areSnapshotsShown ? "%-8s  ".formatted(snapshot(state)) : "",
-                  logs.get(i),
-                  number("", state.commit()),
-                  number("", state.applied()),
-                  remark(state))
-              .stripTrailing());
-    }
+    cells.forEach(row -> lines.add(format.formatted(row.toArray()).stripTrailing()));
     DroppedEvents.ofServers(timeline.recording().log()).ifPresent(lines::add);
     return lines;
+  }
+
+  /** The format of a column that is as wide as its widest cell. */
+  private static String column(List<List<String>> cells, String heading, int least) {
+    int at = HEADINGS.indexOf(heading);
+    return "%-" + cells.stream().map(row -> row.get(at).length()).reduce(least, Math::max) + "s  ";
   }
 
   private static List<Row> rows(ServerStates servers, List<Integer> shown) {
@@ -162,10 +156,6 @@ public final class ServerTable {
       remarks.add("was told that " + state.told() + " is committed");
     }
     return String.join(", ", remarks);
-  }
-
-  private static String snapshot(ServerState state) {
-    return state.snapshot() == 0 ? "none" : number("to ", state.snapshot());
   }
 
   private static String log(ServerState state) {

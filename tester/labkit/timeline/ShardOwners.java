@@ -2,15 +2,17 @@ package labkit.timeline;
 
 import java.util.ArrayList;
 import java.util.Collections;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import labkit.events.Event;
 import labkit.events.EventLog;
 import labkit.events.RecordedEvent;
+import labkit.timeline.ShardStep.Kind;
 
 /**
  * Which groups have served each shard of Lab 5, as far as their answers to the steps of the moves
@@ -19,6 +21,9 @@ import labkit.events.RecordedEvent;
 public final class ShardOwners {
 
   private static final int FIRST_GROUP = 1;
+
+  /** A move takes less. */
+  private static final long LONG_MICROS = 1_000_000;
 
   /**
    * Who has the shard from some time on.
@@ -35,22 +40,25 @@ public final class ShardOwners {
   /** What is known of one shard. */
   public record Shard(List<Phase> phases, List<Done> steps) {}
 
-  private enum Role {
-    SERVES,
-    HAS_FROZEN,
-    HAS_DELETED
+  /** A request for a step. */
+  private record Asked(ShardStep step, RecordedRpc rpc) {
+
+    /** What the group has answered; empty if it has not. */
+    Optional<String> outcome() {
+      return rpc.replyPayload().flatMap(reply -> MessageFields.of(reply).text("outcome"));
+    }
+
+    boolean isInstall() {
+      return step.kind() == Kind.INSTALL;
+    }
   }
 
-  /** What the newest change has done to a shard at a group. */
-  private record Change(int num, Role role) {}
-
-  /** A step with the time of its answer. */
-  private record Answer(RecordedEvent entry, ShardStep step, RecordedRpc rpc) {}
+  private final List<Asked> asked = new ArrayList<>();
 
   private final SortedMap<Integer, Shard> shards = new TreeMap<>();
 
-  /** By shard and group. */
-  private final Map<Integer, SortedMap<Integer, Change>> changes = new TreeMap<>();
+  /** By shard and group: the step of the newest change. */
+  private final Map<Integer, SortedMap<Integer, ShardStep>> changes = new TreeMap<>();
 
   private ShardOwners() {}
 
@@ -61,10 +69,12 @@ public final class ShardOwners {
    */
   public static SortedMap<Integer, Shard> of(Timeline timeline, int count) {
     ShardOwners owners = new ShardOwners();
-    Map<Long, Answer> answers = answers(timeline);
+    for (RecordedRpc rpc : timeline.rpcs().all()) {
+      ShardStep.of(rpc.sent()).ifPresent(step -> owners.asked.add(new Asked(step, rpc)));
+    }
+    Map<Long, Asked> answers = owners.confirmed();
     boolean areAllRead = UnreadMessages.ofMoves(timeline).isEmpty();
-    if (!areAllRead
-        && answers.values().stream().noneMatch(it -> it.step.kind() == ShardStep.Kind.INSTALL)) {
+    if (!areAllRead && answers.values().stream().noneMatch(Asked::isInstall)) {
       return Collections.emptySortedMap(); // the groups get their shards in another way
     }
     IntStream.range(0, answers.isEmpty() ? 0 : count).forEach(owners::shard);
@@ -77,39 +87,55 @@ public final class ShardOwners {
         case Event.GroupAdded(int group, int _) -> owners.begin(entry, group, isComplete);
         case Event.GroupRemoved(int group) -> owners.end(entry, group);
         case Event.Answered _ when answers.containsKey(entry.number()) ->
-            owners.take(answers.get(entry.number()));
+            owners.take(entry, answers.get(entry.number()));
         default -> {}
       }
     }
     if (areAllRead) {
-      MissingSteps missing = MissingSteps.of(timeline);
-      owners.shards.replaceAll(
-          (number, shard) -> new Shard(missing.addTo(number, shard.phases), shard.steps));
+      owners.shards.keySet().forEach(shard -> owners.addMissingSteps(shard, timeline.endMicros()));
     }
     return Collections.unmodifiableSortedMap(owners.shards);
   }
 
-  /** By the number of the event. */
-  private static Map<Long, Answer> answers(Timeline timeline) {
-    Map<Long, Answer> answers = new HashMap<>();
-    for (RecordedRpc rpc : timeline.rpcs().all()) {
-      rpc.replyPayload()
-          .map(MessageFields::of)
-          .filter(ShardStep::isDone)
-          .flatMap(_ -> ShardStep.of(rpc.sent()))
-          .ifPresent(step -> {
-            RecordedEvent entry = rpc.answered().orElseThrow();
-            answers.put(entry.number(), new Answer(entry, step, rpc));
-          });
+  /** The steps that groups have confirmed, by the number of the event of the answer. */
+  private Map<Long, Asked> confirmed() {
+    return asked.stream()
+        .filter(it ->
+            it.rpc.replyPayload().map(MessageFields::of).filter(ShardStep::isDone).isPresent())
+        .collect(Collectors.toMap(it -> it.rpc.answered().orElseThrow().number(), it -> it));
+  }
+
+  /** Finds the step for which a shard waits that no group serves for long. */
+  private void addMissingSteps(int shard, long endMicros) {
+    List<Phase> phases = shard(shard).phases;
+    for (int i = 0; i < phases.size(); i++) {
+      Phase phase = phases.get(i);
+      long untilMicros = i + 1 < phases.size() ? phases.get(i + 1).atMicros : endMicros;
+      if (phase.serving.isEmpty() && untilMicros - phase.atMicros >= LONG_MICROS) {
+        String missing = missing(shard, phase.atMicros, untilMicros);
+        phases.set(i, new Phase(phase.atMicros, phase.serving, phase.frozen, missing));
+      }
     }
-    return answers;
+  }
+
+  private String missing(int shard, long fromMicros, long untilMicros) {
+    return asked.reversed().stream()
+        .filter(it -> it.isInstall() && it.step.shard() == shard)
+        .filter(it -> fromMicros <= it.rpc.sentMicros() && it.rpc.sentMicros() < untilMicros)
+        .findFirst()
+        .map(last ->
+            "group %d %s to install"
+                .formatted(
+                    last.step.group(),
+                    last.outcome().map("answers "::concat).orElse("does not answer")))
+        .orElse("nobody asks a group to install it");
   }
 
   private Shard shard(int number) {
     return shards.computeIfAbsent(number, _ -> new Shard(new ArrayList<>(), new ArrayList<>()));
   }
 
-  private SortedMap<Integer, Change> changesOf(int shard) {
+  private SortedMap<Integer, ShardStep> changesOf(int shard) {
     return changes.computeIfAbsent(shard, _ -> new TreeMap<>());
   }
 
@@ -118,7 +144,7 @@ public final class ShardOwners {
     for (int shard : shards.keySet()) {
       changesOf(shard).remove(group);
       if (group == FIRST_GROUP && isKnown) {
-        changesOf(shard).put(group, new Change(1, Role.SERVES));
+        changesOf(shard).put(group, new ShardStep(Kind.INSTALL, shard, group, 1));
       }
       note(entry, shard);
     }
@@ -131,42 +157,33 @@ public final class ShardOwners {
     }
   }
 
-  private void take(Answer answer) {
+  private void take(RecordedEvent entry, Asked answer) {
     ShardStep step = answer.step;
-    SortedMap<Integer, Change> ofGroups = changesOf(step.shard());
-    Change before = ofGroups.getOrDefault(step.group(), new Change(0, Role.HAS_DELETED));
+    SortedMap<Integer, ShardStep> ofGroups = changesOf(step.shard());
+    ShardStep before =
+        ofGroups.getOrDefault(
+            step.group(), new ShardStep(Kind.DELETE, step.shard(), step.group(), 0));
     boolean isAgain =
-        step.kind() == ShardStep.Kind.DELETE
-            ? before.role != Role.HAS_FROZEN
-            : step.num() <= before.num;
+        step.kind() == Kind.DELETE ? before.kind() != Kind.FREEZE : step.num() <= before.num();
     if (!isAgain) {
-      Role role =
-          switch (step.kind()) {
-            case FREEZE -> Role.HAS_FROZEN;
-            case INSTALL -> Role.SERVES;
-            case DELETE -> Role.HAS_DELETED;
-          };
-      ofGroups.put(step.group(), new Change(step.num(), role));
-      note(answer.entry, step.shard());
+      ofGroups.put(step.group(), step);
+      note(entry, step.shard());
     }
-    shard(step.shard())
-        .steps
-        .add(
-            new Done(
-                answer.entry.micros(),
-                "%s at group %d for configuration %d%s, by %s"
-                    .formatted(
-                        step.kind().label(),
-                        step.group(),
-                        step.num(),
-                        isAgain ? " again" : "",
-                        answer.rpc.sent().from())));
+    String what =
+        "%s at group %d for configuration %d%s, by %s"
+            .formatted(
+                step.kind().label(),
+                step.group(),
+                step.num(),
+                isAgain ? " again" : "",
+                answer.rpc.sent().from());
+    shard(step.shard()).steps.add(new Done(entry.micros(), what));
   }
 
   private void note(RecordedEvent entry, int shard) {
     List<Phase> phases = shard(shard).phases;
-    List<Integer> serving = with(shard, Role.SERVES);
-    List<Integer> frozen = serving.isEmpty() ? with(shard, Role.HAS_FROZEN) : List.of();
+    List<Integer> serving = with(shard, Kind.INSTALL);
+    List<Integer> frozen = serving.isEmpty() ? with(shard, Kind.FREEZE) : List.of();
     boolean isNews =
         phases.isEmpty()
             ? !serving.isEmpty() || !frozen.isEmpty()
@@ -176,10 +193,11 @@ public final class ShardOwners {
     }
   }
 
-  private List<Integer> with(int shard, Role role) {
-    return changesOf(shard).entrySet().stream()
-        .filter(entry -> entry.getValue().role == role)
-        .map(Map.Entry::getKey)
+  /** The groups whose last step for a shard was of this kind. */
+  private List<Integer> with(int shard, Kind kind) {
+    return changesOf(shard).values().stream()
+        .filter(step -> step.kind() == kind)
+        .map(ShardStep::group)
         .toList();
   }
 }

@@ -3,8 +3,8 @@ package labkit.timeline;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
-import java.util.TreeSet;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import labkit.events.Caller;
 import labkit.events.Event;
 
@@ -29,14 +29,11 @@ public final class UnreadMessages {
   /** The same about the requests that move shards in Lab 5. */
   static Optional<String> ofMoves(Timeline timeline) {
     String methods =
-        timeline.rpcs().all().stream()
-            .map(RecordedRpc::sent)
-            .filter(ShardStep::isUnread)
-            .filter(sent -> !MessageFields.of(sent.request()).has("key")) // a Get or a Put
-            .map(Event.Sent::method)
-            .distinct()
-            .limit(MOST_NAMED)
-            .collect(Collectors.joining(", "));
+        methods(
+            timeline.rpcs().all().stream()
+                .map(RecordedRpc::sent)
+                .filter(ShardStep::isUnread)
+                .filter(sent -> !MessageFields.of(sent.request()).has("key"))); // a Get or a Put
     return methods.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -54,14 +51,10 @@ public final class UnreadMessages {
         rpcs.stream()
             .filter(rpc -> !rpc.request().tellsTerm() && !rpc.request().isPreVote())
             .toList();
-    boolean isAnyLeadersRead = rpcs.size() > unread.size() + votes(rpcs);
+    boolean isAnyLeadersRead =
+        rpcs.stream().anyMatch(rpc -> rpc.request().isLeaders() && rpc.request().tellsTerm());
     if (unread.size() >= SEVERAL && !isAnyLeadersRead) {
-      String methods =
-          unread.stream()
-              .map(rpc -> rpc.sent().method())
-              .distinct()
-              .limit(MOST_NAMED)
-              .collect(Collectors.joining(", "));
+      String methods = methods(unread.stream().map(RecordedRpc::sent));
       return Optional.of(
           "the kit cannot read the messages of %s, so it checks few rules; the paper's names help:"
                   .formatted(methods)
@@ -76,38 +69,32 @@ public final class UnreadMessages {
                 + " in AppendEntries and its replies");
   }
 
-  private static long votes(List<RecordedRpc> rpcs) {
-    return rpcs.stream()
-        .map(RecordedRpc::request)
-        .filter(request -> request.isPreVote() || (request.isVote() && request.tellsTerm()))
-        .count();
+  private static String methods(Stream<Event.Sent> requests) {
+    return requests
+        .map(Event.Sent::method)
+        .distinct()
+        .limit(MOST_NAMED)
+        .collect(Collectors.joining(", "));
   }
 
   /** What the messages with entries lack. Without entries there may be no log yet. */
   private static List<String> missing(List<RecordedRpc> rpcs) {
-    TreeSet<String> found = new TreeSet<>();
+
     List<RecordedRpc> appends =
         rpcs.stream()
             .filter(rpc -> rpc.request().isAppend() && rpc.request().tellsTerm())
             .filter(rpc -> rpc.request().entries() > 0)
             .toList();
-    for (RecordedRpc rpc : appends) {
-      RaftMessage request = rpc.request();
-      if (request.before >= 0) {
-        found.add("prevLogIndex");
-      }
-      if (request.tellsTermsOfEntries()) {
-        found.add("entries[].term");
-      }
-      if (rpc.reply().filter(reply -> reply.result() != RaftReply.Result.UNKNOWN).isPresent()) {
-        found.add("success");
-      }
-    }
     List<String> missing = new ArrayList<>();
-    if (appends.size() >= SEVERAL) {
-      missing.addAll(List.of("prevLogIndex", "entries[].term", "success"));
-      missing.removeAll(found);
+    if (appends.stream().noneMatch(rpc -> rpc.request().before >= 0)) {
+      missing.add("prevLogIndex");
     }
-    return missing;
+    if (appends.stream().noneMatch(rpc -> rpc.request().tellsTermsOfEntries())) {
+      missing.add("entries[].term");
+    }
+    if (appends.stream().flatMap(rpc -> rpc.reply().stream()).noneMatch(RaftReply::tellsResult)) {
+      missing.add("success");
+    }
+    return appends.size() >= SEVERAL ? missing : List.of();
   }
 }
