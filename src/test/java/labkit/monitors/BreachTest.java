@@ -4,9 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import correct.CorrectVariants;
 import java.nio.file.Path;
-import java.util.Arrays;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.ExecutionException;
@@ -14,6 +12,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
+import mistakes.Catalogue;
 import mistakes.EditedReference;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -21,7 +20,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** Of each property there is a mistake that breaks it, and that is what is said first. */
 @Tag("long")
@@ -38,7 +37,7 @@ class BreachTest {
   @BeforeAll
   static void startHunts() {
     hunts =
-        Arrays.stream(Breach.values())
+        Breach.all().stream()
             .collect(
                 Collectors.toMap(breach -> breach, breach -> HUNTERS.submit(() -> run(breach))));
   }
@@ -49,26 +48,18 @@ class BreachTest {
   }
 
   private static List<String> run(Breach breach) {
-    String name = "breach-" + breach.name().toLowerCase(Locale.ROOT).replace('_', '-');
-    Path classes = EditedReference.compile(name, breach.changes());
-    Breach.Hunt hunt = breach.hunt();
+    Path classes = EditedReference.compile("breach-" + breach.name(), breach.changes());
+    String mode = breach.target().startsWith("torture") ? "strict" : "explain";
     return EditedReference.sweep(
-        classes,
-        hunt.target(),
-        hunt.tests(),
-        hunt.faults(),
-        hunt.firstSeed(),
-        hunt.lastSeed(),
-        "-monitors",
-        hunt.target().startsWith("torture") ? "strict" : "explain");
+        classes, breach.target(), breach.tests(), "", 1, breach.lastSeed(), "-monitors", mode);
   }
 
   @ParameterizedTest
-  @EnumSource
+  @MethodSource("labkit.monitors.Breach#all")
   void isSaidFirst(Breach breach) throws InterruptedException, ExecutionException {
     Future<List<String>> hunt = Objects.requireNonNull(hunts.get(breach));
-    String word = breach.isSuspicion() ? "suspicious: " : "first wrong: ";
-    assertThat(String.join("\n", hunt.get())).containsPattern(word + breach.says());
+
+    assertThat(String.join("\n", hunt.get())).containsPattern(breach.says());
   }
 
   /** Nobody crashes: no check can notice what was not saved. */
@@ -105,8 +96,9 @@ class BreachTest {
   }
 
   private static List<String> runBasicAgree(String... flags) {
-    Breach breach = Breach.ENTRIES_SAVED_AFTER_THE_ANSWER;
-    Path classes = EditedReference.compile("breach-strict", breach.changes());
+    Path classes =
+        EditedReference.compile(
+            "breach-strict", Catalogue.mistake("entries-not-persisted").changes());
     return EditedReference.sweep(classes, "raft1", "TestBasicAgree3B", "", 1, 1, flags);
   }
 }
