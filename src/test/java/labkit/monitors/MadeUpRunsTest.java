@@ -8,9 +8,17 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Optional;
 import java.util.stream.Stream;
+import labkit.timeline.EventFormatter;
 import labkit.timeline.MadeUpRun;
+import labkit.timeline.Script;
+import labkit.timeline.ServerStates;
 import labkit.timeline.ServerTable;
+import labkit.timeline.ShardOwners;
+import labkit.timeline.Timeline;
+import labkit.timeline.UnreadMessages;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -18,7 +26,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  * What is said of runs that were made up. People type a title and the steps of {@link MadeUpRun};
  * {@code make scenarios} writes the indented lines anew. They tell what is wrong, at {@code ?} or
  * at the end, and at {@code S1?} what is known of S1: its role, term, vote, log, and how much of
- * that is committed and applied.
+ * that is committed and applied. {@link #answer} has further questions.
  */
 class MadeUpRunsTest {
 
@@ -52,21 +60,14 @@ class MadeUpRunsTest {
     List<String> typed = known.text.lines().filter(it -> !it.startsWith(" ")).toList();
     for (String line : typed) {
       now.add(line);
-      switch (line) {
-        case "?" -> now.addAll(wrong(run));
-        case "S0?", "S1?", "S2?" ->
-            ServerTable.of(run.script().timeline()).stream()
-                .filter(row -> row.startsWith(line.substring(0, 2)))
-                .forEach(row -> now.add("    " + row));
-        default -> {
-          if (!line.startsWith("#")) {
-            run.step(line);
-          }
-        }
+      if (line.endsWith("?")) {
+        answer(line, run.script()).forEach(row -> now.add("    " + row));
+      } else if (!line.startsWith("#")) {
+        run.step(line);
       }
     }
     if (typed.stream().noneMatch(line -> line.endsWith("?"))) {
-      now.addAll(wrong(run));
+      wrong(run.script()).forEach(row -> now.add("    " + row));
     }
     String text = String.join("\n", now);
     if (System.getenv("SCENARIOS") != null) {
@@ -76,15 +77,58 @@ class MadeUpRunsTest {
     }
   }
 
-  private static List<String> wrong(MadeUpRun run) {
-    MonitorRunner monitors = new MonitorRunner(MonitorRunner.Pace.STEADY);
-    run.script().recording().log().entries().forEach(monitors::take);
+  private static List<String> answer(String question, Script script) {
+    Timeline timeline = script.timeline();
+    return switch (question) {
+      case "?" -> wrong(script);
+      case "S0?", "S1?", "S2?" ->
+          ServerTable.of(timeline).stream()
+              .filter(row -> row.startsWith(question.substring(0, 2)))
+              .toList();
+      case "the log of S0?" -> List.of(states(timeline).log(0, 6));
+      case "the last event of S0?" ->
+          List.of(
+              new EventFormatter(timeline)
+                  .of(timeline.entries().getLast().event(), Optional.of(script.state(0))));
+      case "who waits?" -> List.of(monitors(script).whoWaits().orElse("nobody"));
+      case "what is unread?" -> List.of(UnreadMessages.of(timeline).orElse("nothing"));
+      case "shard 0?" -> shard(ShardOwners.of(timeline, 2).get(0));
+      case "shard 1?" -> shard(ShardOwners.of(timeline, 2).get(1));
+      default -> throw new IllegalArgumentException("no answer to " + question);
+    };
+  }
+
+  private static ServerStates states(Timeline timeline) {
+    ServerStates states = new ServerStates(timeline);
+    timeline.entries().forEach(states::take);
+    return states;
+  }
+
+  private static ClusterMonitors monitors(Script script) {
+    return script.shownTo(new ClusterMonitors(MonitorRunner.Pace.STEADY));
+  }
+
+  private static List<String> wrong(Script script) {
     List<String> found =
-        monitors.violations().stream()
+        monitors(script).violations().stream()
             .map(it ->
-                "    %.3f s %s%s"
+                "%.3f s %s%s"
                     .formatted(it.sinceNanos() / 1e9, it.isSure() ? "" : "suspicious: ", it.text()))
             .toList();
-    return found.isEmpty() ? List.of("    nothing is wrong") : found;
+    return found.isEmpty() ? List.of("nothing is wrong") : found;
+  }
+
+  private static List<String> shard(ShardOwners.@Nullable Shard shard) {
+    if (shard == null) {
+      return List.of("nothing is known");
+    }
+    return Stream.concat(
+            shard.phases().stream()
+                .map(it ->
+                    "served by %s, frozen by %s %s"
+                        .formatted(it.serving(), it.frozen(), it.missing())
+                        .strip()),
+            shard.steps().stream().map(ShardOwners.Done::what))
+        .toList();
   }
 }

@@ -1,5 +1,6 @@
 package labkit.timeline;
 
+import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -12,9 +13,11 @@ import java.util.regex.Pattern;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.MessageJson;
+import labkit.events.ServerId;
 
 /**
- * A run of three servers that is written as text, a line for each step.
+ * A run that is written as text, with a line or a semicolon between steps. S0, S1 and S2 run from
+ * the beginning.
  *
  * <pre>
  * S0 asks S1 t1 3: granted             for its vote; the log of S0 ends with entry 3 of term 1
@@ -22,26 +25,37 @@ import labkit.events.MessageJson;
  * S0 sends S1 t2 snapshot 3 t1: ok     a snapshot up to entry 3, which is of term 1
  * S0 sends S1 Raft.beat {'n':1}: {}    a message of its own
  * C1 sends S0 KvServer.get {}: {}      a client does
+ * C1 sends S0 put x a 0: ErrVersion    key, value and version
+ * C1 sends S0 get x: OK a 1            value and version
+ * C9 sends S100 freeze 2: Old          or install or delete: shard 0, for configuration 2
+ * C9 moves S100 S200 2                 all three steps, which are confirmed
  * S1 saves; S1 crashes; S1 starts; S1 applies 3 x; S1 applies 1-3; S1 leads t2; S1 follows t2
  * S1 saves a snapshot up to 3; S1 applies a snapshot up to 3; S1 throws ...; S1 fails ...
  * S1 saves 51 bytes; S1 saves 51 bytes and a snapshot; S1 saves an empty snapshot up to 3
- * at 1.5; wait 0.1; partition S0 | S1 S2; script elect S1; C1 calls submit(7) to S1
+ * S1 saves the same snapshot up to 3; S1 saves a snapshot of 90 bytes; S1 saves {'currentTerm':3,
+ * S1 makes a snapshot of 90 bytes up to 3; S1 applies 1 put x a 0, get y
+ * at 1.5; wait 0.1; partition S0 | S1 S2; script elect S1; the test goes on
+ * C1 calls submit(7) to S1; C1 returns OK       from its innermost call
+ * group 1 begins; group 1 leaves                S100, S101 and S102
  * 30 times every 0.1 s: S0 sends S1 t1 {50-i}+0: refused; S0 leads t1
  * </pre>
  *
  * <p>After a message comes its answer. The server saves before it answers, except if it says {@code
  * unsaved ok}. The answer arrives, except if it is {@code ok unheard}. A message may also be {@code
- * delivered} only, or {@code lost}. What happens later to one that begins with {@code late} is
- * written as {@code late: ok} or {@code late arrives}.
+ * delivered} only, {@code lost} or {@code unreachable}. What happens later to one that begins with
+ * {@code late} is written as {@code late: ok} or {@code late arrives}.
  */
 public final class MadeUpRun {
 
   private static final Pattern TIMES = Pattern.compile("(\\d+) times(?: every ([\\d.]+) s)?: (.*)");
   private static final Pattern ROUND = Pattern.compile("\\{(\\d+)([+-])i\\}");
   private static final Pattern MESSAGE =
-      Pattern.compile("(late )?([SC])(\\d) (asks|sends|sends again) S(\\d) (.*?)(?:: (.*))?");
+      Pattern.compile("(late )?([SC])(\\d+) (asks|sends|sends again) S(-?\\d+) (.*?)(?:: (.*))?");
   private static final Pattern SAVED =
-      Pattern.compile("(?:(\\d+) bytes(?: and )?)?((a|an empty) snapshot(?: up to (\\d+))?)?");
+      Pattern.compile(
+          "(?:(\\d+) bytes(?: and )?)?"
+              + "(?:(a|an empty|the same) snapshot(?: of (\\d+) bytes)?(?: up to (\\d+))?)?");
+  private static final Pattern KEY = Pattern.compile("(?:Put|Get)\\(\"(.*?)\".*");
   private static final String SNAPSHOT_UP_TO = "a snapshot up to ";
 
   private record Request(long rpc, Caller from, int to, String method, int term) {}
@@ -50,6 +64,9 @@ public final class MadeUpRun {
 
   /** What each server has saved last: it finds that when it starts again. */
   private final Map<Integer, Event.Saved> saves = new HashMap<>();
+
+  /** The calls that have not returned. */
+  private final List<Event.Called> calls = new ArrayList<>();
 
   private final Set<Long> delivered = new HashSet<>();
   private long rpcs;
@@ -67,11 +84,11 @@ public final class MadeUpRun {
     String[] words = line.split(" ", 2);
     if (times.matches()) {
       for (int i = 0; i < number(times, 1); i++) {
-        for (String each : times.group(3).split("; ", -1)) {
-          step(withRound(each, i));
-        }
+        step(withRound(times.group(3), i));
         script.pause(times.group(2) == null ? 0 : Double.parseDouble(times.group(2)));
       }
+    } else if (line.contains("; ")) {
+      Arrays.stream(line.split("; ", -1)).forEach(this::step);
     } else if (message.matches()) {
       send(message);
     } else {
@@ -82,6 +99,8 @@ public final class MadeUpRun {
         case "wait" -> script.pause(Double.parseDouble(words[1]));
         case "script" -> script.add(new Event.ScriptLine(1, words[1]));
         case "partition" -> script.parted(sides(words[1]));
+        case "group" -> group(words[1].split(" ", 2));
+        case "the" -> script.add(new Event.Step(line, Event.StepResult.NONE));
         default -> does(number(words[0]), words[1].split(" ", 2));
       }
     }
@@ -98,6 +117,18 @@ public final class MadeUpRun {
     return Arrays.stream(text.split(" \\| ", -1))
         .map(side -> Arrays.stream(side.split(" ", -1)).map(MadeUpRun::number).toList())
         .toList();
+  }
+
+  private void group(String[] words) {
+    int group = Integer.parseInt(words[0]);
+    if (words[1].equals("leaves")) {
+      script.add(new Event.GroupRemoved(group));
+      return;
+    }
+    script.add(new Event.GroupAdded(group, 3));
+    for (int server = 0; server < 3; server++) {
+      script.add(new Event.Started(ServerId.of(group, server)));
+    }
   }
 
   private void does(int server, String[] words) {
@@ -117,26 +148,63 @@ public final class MadeUpRun {
       case "follows" -> script.add(new Event.Observed(server, number(what), false));
       case "throws" -> script.add(new Event.Threw(server, what));
       case "fails" -> script.add(new Event.TaskEnded(server, what));
-      case "calls" -> script.add(new Event.Called(server, 1, "", what));
+      case "makes" -> {
+        MatchResult made = saved(what);
+        script.add(new Event.SnapshotMade(server, number(made, 4), number(made, 3)));
+      }
+      case "calls" -> {
+        Matcher key = KEY.matcher(what);
+        script.call(server, key.matches() ? key.group(1) : "", what);
+        calls.add(new Event.Called(server, script.lastOperation(), "", what));
+      }
+      case "returns" -> returns(server, what);
+      case "moves" -> {
+        String[] move = what.split(" ", -1);
+        for (String step :
+            List.of(move[0] + " freeze", move[1] + " install", move[0] + " delete")) {
+          step("C%d sends %s %s: OK".formatted(server, step, move[2]));
+        }
+      }
       default -> throw new IllegalArgumentException("what does S" + server + " do? " + words[0]);
     }
   }
 
-  private void save(int server, String what) {
+  private void returns(int client, String what) {
+    Event.Called call =
+        calls.reversed().stream().filter(it -> it.client() == client).findFirst().orElseThrow();
+    calls.remove(call);
+    Event.Answer answer = what.startsWith("Err") ? Event.Answer.REFUSED : Event.Answer.DONE;
+    script.add(
+        new Event.Returned(
+            call.operation(), what.equals("ErrMaybe") ? Event.Answer.MAYBE : answer, what));
+  }
+
+  private static MatchResult saved(String what) {
     Matcher how = SAVED.matcher(what);
     if (!how.matches()) {
-      throw new IllegalArgumentException("what does S" + server + " save? " + what);
+      throw new IllegalArgumentException("what is saved? " + what);
     }
+    return how;
+  }
+
+  private void save(int server, String what) {
+    boolean isJson = what.startsWith("{");
+    MatchResult how = saved(isJson ? "" : what);
     Event.Saved before = saves.getOrDefault(server, new Event.Saved(server, 10, 0, false));
-    boolean isNew = "a".equals(how.group(3));
+    int snapshotBytes =
+        switch (how.group(2)) {
+          case "a" -> how.group(3) == null ? 50 : number(how, 3);
+          case "an empty" -> 0;
+          case null, default -> before.snapshotBytes();
+        };
     var saved =
         new Event.Saved(
             server,
             how.group(1) == null ? before.stateBytes() : number(how, 1),
-            how.group(2) == null ? before.snapshotBytes() : isNew ? 50 : 0,
-            isNew,
+            snapshotBytes,
+            "a".equals(how.group(2)),
             how.group(4) == null ? Event.Saved.NO_SNAPSHOT_CALL : number(how, 4),
-            MessageJson.NONE);
+            isJson ? Script.json(what) : MessageJson.NONE);
     saves.put(server, saved);
     script.add(saved);
   }
@@ -149,7 +217,9 @@ public final class MadeUpRun {
     String[] words = what.split(" ", 2);
     String[] range = words[0].split("-", 2);
     for (int i = Integer.parseInt(range[0]); i <= Integer.parseInt(range[range.length - 1]); i++) {
-      script.add(new Event.Applied(server, i, words.length > 1 ? words[1] : "x" + i));
+      script.add(
+          new Event.Applied(
+              server, i, words.length > 1 ? MadeUpMessages.command(words[1]) : "x" + i));
     }
   }
 
@@ -162,32 +232,17 @@ public final class MadeUpRun {
     int to = number(message, 5);
     String[] words = message.group(6).split(" ", -1);
     int term = words[0].matches("t\\d+") ? number(words[0]) : 1;
-    String method;
-    String json;
     if (message.group(4).equals("asks")) {
       save(from, "");
-      method = "Raft.requestVote";
-      json =
-          "{'term':%d,'candidateId':%d,'lastLogIndex':%s,'lastLogTerm':%d}"
-              .formatted(term, from, words[1], words.length > 2 ? number(words[2]) : 1);
-    } else if (!words[0].matches("t\\d+")) {
-      method = words[0];
-      json = message.group(6).substring(method.length() + 1);
-    } else if (words[1].equals("snapshot")) {
-      method = "Raft.installSnapshot";
-      json =
-          "{'term':%d,'lastIncludedIndex':%s,'lastIncludedTerm':%d}"
-              .formatted(term, words[2], number(words[3]));
-    } else {
-      method = "Raft.appendEntries";
-      String[] entries = words[1].split("\\+", 2);
-      int commit = words.length > 2 ? Integer.parseInt(words[3]) : 0;
-      json =
-          Script.appendEntries(
-              from, term, Integer.parseInt(entries[0]), Integer.parseInt(entries[1]), commit);
     }
+    String[] methodAndJson =
+        (message.group(4).equals("asks")
+                ? MadeUpMessages.requestVote(from, term, words)
+                : MadeUpMessages.request(from, to, words))
+            .split(" ", 2);
+    String method = methodAndJson[0];
     Caller caller = message.group(2).equals("C") ? Caller.client(from) : Caller.server(from);
-    var sent = new Event.Sent(++rpcs, caller, to, method, Script.json(json));
+    var sent = new Event.Sent(++rpcs, caller, to, method, Script.json(methodAndJson[1]));
     script.add(message.group(4).endsWith("again") ? new Event.CameAgain(sent) : sent);
     Request request = new Request(rpcs, caller, to, method, term);
     late = message.group(1) == null ? late : request;
@@ -197,8 +252,9 @@ public final class MadeUpRun {
   }
 
   private void answer(Request request, String answer) {
-    if (answer.equals("lost")) {
-      script.add(new Event.Lost(request.rpc, request.from, Event.Loss.REQUEST_LOST));
+    if (answer.equals("lost") || answer.equals("unreachable")) {
+      Event.Loss why = answer.equals("lost") ? Event.Loss.REQUEST_LOST : Event.Loss.UNREACHABLE;
+      script.add(new Event.Lost(request.rpc, request.from, why));
       return;
     }
     if (delivered.add(request.rpc)) {
@@ -211,23 +267,11 @@ public final class MadeUpRun {
       save(request.to, "");
     }
     String reply = answer.replaceAll("^unsaved | unheard$", "");
-    script.add(new Event.Answered(request.rpc, request.to, Script.json(json(request, reply))));
+    String json = MadeUpMessages.reply(request.method, request.term, reply);
+    script.add(new Event.Answered(request.rpc, request.to, Script.json(json)));
     if (!answer.endsWith(" unheard")) {
       script.add(new Event.Arrived(request.rpc, request.from));
     }
-  }
-
-  /** "ok", "granted", or "refused" with or without a term; anything else is JSON itself. */
-  private static String json(Request request, String reply) {
-    if (reply.startsWith("{")) {
-      return reply;
-    }
-    String[] words = reply.split(" ", 2);
-    return "{'term':%d,'%s':%b}"
-        .formatted(
-            words.length > 1 ? number(words[1]) : request.term,
-            request.method.endsWith("requestVote") ? "voteGranted" : "success",
-            !words[0].equals("refused"));
   }
 
   private static int number(MatchResult result, int group) {
@@ -235,7 +279,7 @@ public final class MadeUpRun {
   }
 
   /** That of S1 or t1. */
-  private static int number(String name) {
+  static int number(String name) {
     return Integer.parseInt(name.substring(1));
   }
 }

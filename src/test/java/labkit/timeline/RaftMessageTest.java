@@ -27,27 +27,6 @@ class RaftMessageTest {
         .isEqualTo("appendEntries t7 heartbeat commit 11");
   }
 
-  @Test
-  void theOtherRequestsOfThePaperHaveTheirOwnWords() {
-    assertThat(
-            what(
-                "Raft.requestVote", "{'term':3,'candidateId':1,'lastLogIndex':12,'lastLogTerm':2}"))
-        .isEqualTo("requestVote t3 last 12 (t2)");
-    assertThat(
-            what(
-                "Raft.installSnapshot", "{'term':7,'leaderId':1,'lastIncludedIndex':40,'data':''}"))
-        .isEqualTo("installSnapshot t7 up to 40");
-  }
-
-  @Test
-  void namesCountWithoutCaseAndUnderscores() {
-    assertThat(
-            what(
-                "RAFT.Append_Entries",
-                "{'Term':'7','prev_log_index':2,'Entries':[1],'leader_commit':1.0}"))
-        .isEqualTo("Append_Entries t7 [3] commit 1");
-  }
-
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -65,6 +44,19 @@ class RaftMessageTest {
           Raft.requestVote | {"term":7,"lastLogIndex":2,"isPreVote":true}     | requestVote:PreVote t7 last 2
           Raft.requestVote | {"term":7,"lastLogIndex":2,"type":"PRE_VOTE"}    | requestVote:PreVote t7 last 2
           Raft.requestVote | {"term":7,"lastLogIndex":2,"preVote":false}      | requestVote t7 last 2
+          # The other requests of the paper have their own words.
+          Raft.requestVote | {"term":3,"candidateId":1,"lastLogIndex":12,"lastLogTerm":2} | requestVote t3 last 12 (t2)
+          Raft.installSnapshot | {"term":7,"leaderId":1,"lastIncludedIndex":40,"data":""} | installSnapshot t7 up to 40
+          # Names count without case and underscores.
+          RAFT.Append_Entries | {"Term":"7","prev_log_index":2,"Entries":[1],"leader_commit":1.0} | Append_Entries t7 [3] commit 1
+          # A message without a term is shown as it is.
+          Raft.appendEntries | {"epoch":4}          | appendEntries {"epoch":4}
+          Raft.requestVote   | {"term":99999999999} | requestVote {"term":99999999999}
+          Raft.preVote       | {"epoch":4}          | preVote {"epoch":4}
+          # Requests of clients tell key and value.
+          KvServer.get | {"key":"x"}                           | get "x"
+          KvServer.put | {"key":"x","value":"abc","version":3} | put "x"="abc" version 3
+          Counter.add  | {"by":4}                              | add {"by":4}
           """)
   void aRequestIsKnownByItsMethodOrByItsFields(String method, String request, String words) {
     assertThat(what(method, request)).isEqualTo(words);
@@ -86,22 +78,10 @@ class RaftMessageTest {
   }
 
   @Test
-  void aMessageWithoutATermIsShownAsItIs() {
-    assertThat(what("Raft.appendEntries", "{'epoch':4}")).isEqualTo("appendEntries {\"epoch\":4}");
-    assertThat(what("Raft.requestVote", "{'term':99999999999}"))
-        .isEqualTo("requestVote {\"term\":99999999999}");
-    assertThat(what("Raft.preVote", "{'epoch':4}")).isEqualTo("preVote {\"epoch\":4}");
+  void whatIsLongIsCut() {
     assertThat(what("Raft.timeoutNow", "{'text':'" + "x".repeat(100) + "'}")).hasSize(11 + 60);
-  }
-
-  @Test
-  void clientsRequestsTellKeyAndValue() {
-    assertThat(what("KvServer.get", "{'key':'x'}")).isEqualTo("get \"x\"");
-    assertThat(what("KvServer.put", "{'key':'x','value':'abc','version':3}"))
-        .isEqualTo("put \"x\"=\"abc\" version 3");
     assertThat(what("KvServer.put", "{'key':'a\\nb','value':'" + "v".repeat(100) + "'}"))
         .isEqualTo("put \"a\\nb\"=\"" + "v".repeat(39) + "…\"");
-    assertThat(what("Counter.add", "{'by':4}")).isEqualTo("add {\"by\":4}");
   }
 
   @ParameterizedTest

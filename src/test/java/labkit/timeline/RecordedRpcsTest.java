@@ -26,25 +26,14 @@ class RecordedRpcsTest {
 
   @Test
   void whatBecameOfARequestIsSaid() {
-    assertThat(only(new Script().appendEntries(0, 1, 7, 0, 0, 0)).outcome())
+    assertThat(only(script.appendEntries(0, 1, 7, 0, 0, 0)).outcome())
         .isEqualTo("still on its way");
-    assertThat(
-            only(new Script().appendEntries(0, 1, 7, 0, 0, 0).add(new Event.Delivered(1, 1)))
-                .outcome())
-        .isEqualTo("no answer yet");
-    assertThat(only(new Script().appendEntries(0, 1, 7, 0, 0, 0).accept(1, 7)).outcome())
-        .isEqualTo("ok t7, still on its way");
-    assertThat(
-            only(new Script()
-                    .appendEntries(0, 1, 7, 0, 0, 0)
-                    .accept(1, 7)
-                    .lose(0, Event.Loss.REPLY_LOST))
-                .outcome())
+    assertThat(only(script.deliver(1)).outcome()).isEqualTo("no answer yet");
+    assertThat(only(script.accept(1, 7)).outcome()).isEqualTo("ok t7, still on its way");
+    assertThat(only(script.lose(0, Event.Loss.REPLY_LOST)).outcome())
         .isEqualTo("lost: the reply (ok t7)");
-    assertThat(
-            only(new Script().appendEntries(0, 1, 7, 0, 0, 0).lose(0, Event.Loss.UNREACHABLE))
-                .outcome())
-        .isEqualTo("lost: not reachable");
+    Script other = new Script().appendEntries(0, 1, 7, 0, 0, 0).lose(0, Event.Loss.UNREACHABLE);
+    assertThat(only(other).outcome()).isEqualTo("lost: not reachable");
   }
 
   @Test

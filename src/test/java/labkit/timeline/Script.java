@@ -2,12 +2,15 @@ package labkit.timeline;
 
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import labkit.events.Caller;
 import labkit.events.Event;
+import labkit.events.EventListener;
 import labkit.events.EventLog;
 import labkit.events.MessageJson;
+import labkit.events.RecordedEvent;
 import labkit.events.RecordedRun;
 
 /**
@@ -22,6 +25,7 @@ public final class Script {
   private long lastRpc;
   private int lastOperation;
   private final EventLog log;
+  private final List<RecordedEvent> whole = new ArrayList<>();
 
   public Script() {
     log = new EventLog(() -> now);
@@ -45,6 +49,12 @@ public final class Script {
     return new RecordedRun("TestSomething", 17, log);
   }
 
+  /** Gives a listener all events so far, also what a log does not keep of them. */
+  public <L extends EventListener> L shownTo(L listener) {
+    whole.forEach(listener::take);
+    return listener;
+  }
+
   public Timeline timeline() {
     return Timeline.of(recording());
   }
@@ -60,6 +70,7 @@ public final class Script {
   @CanIgnoreReturnValue
   public Script add(Event event) {
     log.add(event);
+    whole.add(new RecordedEvent(whole.size(), now, event, null));
     now += STEP_NANOS;
     return this;
   }
