@@ -4,6 +4,7 @@ import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
 import labkit.events.Event;
 import labkit.monitors.clients.AppliedOperations;
 import labkit.monitors.clients.ClerkRules;
@@ -14,6 +15,7 @@ import labkit.monitors.clients.RequestNumbers;
 import labkit.monitors.clients.ServiceAnswers;
 import labkit.monitors.clients.SingleServerPuts;
 import labkit.monitors.facts.ClusterFacts;
+import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.Monitor;
 
 /** Creates all monitors and finds those that override a method. */
@@ -44,9 +46,9 @@ final class AllMonitors {
                 new PersistenceRules.SavedTermAndVote(),
                 new ApplyRules.AppliedInOrder(),
                 new ApplyRules.StateMachineSafety(),
-                new ApplyRules.SnapshotsKept(operations),
+                new SnapshotRules.SnapshotsKept(operations),
                 operations, // before the monitors that use it
-                new EmptySnapshots(operations),
+                new SnapshotRules.EmptySnapshots(operations),
                 new SingleServerPuts(operations),
                 new ServiceAnswers(operations),
                 new EarlyAnswers(),
@@ -67,7 +69,7 @@ final class AllMonitors {
               new LeaderSuspicions.CommitsInTime(),
               new ReplicationSuspicions.CommittedNotApplied(),
               new ReplicationSuspicions.LeftBehind(),
-              new SnapshotSuspicions.AcknowledgedSnapshots(),
+              new BackingUpSuspicions.AcknowledgedSnapshots(),
               new ReplicationSuspicions.DelayedEntries(),
               new BackingUpSuspicions.OneEntryAHeartbeat(),
               new ElectionSuspicions.EndlessElections(),
@@ -88,13 +90,13 @@ final class AllMonitors {
   }
 
   /** Calling only these saves time: most monitors need only a few kinds of events. */
-  static Monitor[] thatOverride(String method, List<Monitor> monitors) {
+  static List<Monitor> thatOverride(String method, List<Monitor> monitors) {
     return monitors.stream()
         .filter(monitor ->
             Arrays.stream(monitor.getClass().getDeclaredMethods())
                 .map(Method::getName)
                 .anyMatch(method::equals))
-        .toArray(Monitor[]::new);
+        .collect(Collectors.toCollection(ArrayList::new));
   }
 
   /** The rules of a lab that its own tests check. */
@@ -103,8 +105,9 @@ final class AllMonitors {
     @Override
     public void event(Event event) {
       if (event instanceof Event.RuleBroken(String headline, var servers)) {
-        wrong(
-            Evidence.of("%s", headline).at(servers.toArray(Integer[]::new)).lastsWhile(() -> true));
+        wrong(Evidence.of("%s", headline))
+            .at(servers.toArray(Integer[]::new))
+            .lastsWhile(() -> true);
       }
     }
   }

@@ -1,23 +1,17 @@
 package labkit.monitors;
 
 import java.util.ArrayList;
-import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
-import java.util.Set;
 import labkit.events.Counted;
 import labkit.events.Event;
-import labkit.events.Harm;
-import labkit.monitors.clients.AppliedOperations;
 import labkit.monitors.facts.AnnouncedCommits;
+import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
-import labkit.monitors.facts.SavedState;
 import labkit.monitors.facts.ServerFacts;
 
-/** What a server may commit and apply, and what its snapshot must cover. */
+/** What a server may commit and apply. */
 final class ApplyRules {
 
   private ApplyRules() {}
@@ -41,8 +35,9 @@ final class ApplyRules {
       }
       if (rpc.commit > from.justifiedByNow()
           && !facts.committed.allows(rpc.commit, from.leads.termAt(rpc.commit))) {
-        String headline = "S%d, leading term %d, commits entry %d too early";
-        wrong(tooEarly(from, rpc.commit, headline.formatted(from.id, rpc.term, rpc.commit)));
+        String headline =
+            "%s, leading term %d, commits entry %d too early".formatted(from, rpc.term, rpc.commit);
+        wrong(tooEarly(from, rpc.commit, headline));
       }
     }
 
@@ -116,13 +111,12 @@ final class ApplyRules {
     public void applied(ServerFacts server, int index, LogCommand command) {
       boolean isFirst = server.applied == 0;
       if (isFirst && index > server.reachedEver() + 1) {
-        wrong(
-            about(server, "begins with entry %d and skips others", index)
-                .because(
-                    "before, it had applied entries up to %d, and it has got no snapshot of later ones",
-                    server.appliedEver));
+        wrong(server, "begins with entry %d and skips others", index)
+            .because(
+                "before, it had applied entries up to %d, and it has got no snapshot of later ones",
+                server.appliedEver);
       } else if (!isFirst && index != server.applied + 1) {
-        wrong(about(server, "applies entry %d after %d", index, server.applied));
+        wrong(server, "applies entry %d after %d", index, server.applied);
       }
     }
 
@@ -132,9 +126,9 @@ final class ApplyRules {
         int applied = facts.peer(id).applied;
         if (index < applied) {
           wrong(
-              Evidence.of(
-                      "a snapshot takes the service of S%d back from %d to %d", id, applied, index)
-                  .at(id));
+                  Evidence.of(
+                      "a snapshot takes the service of S%d back from %d to %d", id, applied, index))
+              .at(id);
         }
       }
     }
@@ -166,11 +160,10 @@ final class ApplyRules {
       if (known.command.isReadable()
           && command.isReadable()
           && !known.command.text().equals(command.text())) {
-        Evidence evidence = differing(facts.peer(known.server), server, index);
-        wrong(
-            evidence.because(
+        wrong(differing(facts.peer(known.server), server, index))
+            .because(
                 "S%d applied %s, and then S%d applied %s",
-                known.server, known.command.shown(), server.id, command.shown()));
+                known.server, known.command.shown(), server.id, command.shown());
       }
     }
 
@@ -190,127 +183,6 @@ final class ApplyRules {
       }
       return Evidence.of("%s and %s apply two commands at index %d", first, second, index)
           .at(first.id, second.id);
-    }
-  }
-
-  /**
-   * Once a server has saved a snapshot, it saves one with each later state (§7: the log that the
-   * snapshot covers is gone). A server that starts without a snapshot begins with the first entry.
-   *
-   * <p>Suspicions: the log is shortened before the snapshot is saved, or a snapshot is said to end
-   * before the last entry that the service had executed. These judge only servers of which it is
-   * certain what each snapshot covers: not those whose services take snapshots beside their work.
-   * Does not catch an older snapshot that replaces a newer one.
-   */
-  static final class SnapshotsKept extends Monitor {
-
-    /** By server: the state that it saved last. */
-    private final Map<Integer, State> states = new HashMap<>();
-
-    /**
-     * A saved state.
-     *
-     * @param end the last entry that the snapshot covered which was saved by then
-     * @param lacksEntries whether it probably lacks entries that the state before it had, without a
-     *     new snapshot
-     */
-    private record State(int end, boolean lacksEntries) {}
-
-    /** By server: after which entries it has saved snapshots. */
-    private final Map<Integer, Set<Integer>> taken = new HashMap<>();
-
-    /** The servers that have saved a snapshot of which that is not certain. */
-    private final Set<Integer> uncertain = new HashSet<>();
-
-    private final AppliedOperations operations;
-
-    SnapshotsKept(AppliedOperations operations) {
-      this.operations = operations;
-    }
-
-    @Override
-    public void event(Event event) {
-      if (event instanceof Event.Saved saved && saved.server() >= 0) {
-        saved(facts.peer(saved.server()), saved);
-      }
-    }
-
-    private void saved(ServerFacts server, Event.Saved saved) {
-      int before = server.savedBefore.snapshotBytes();
-      if (before > 0 && saved.snapshotBytes() == 0) {
-        wrong(
-            about(server, "saves its state without its snapshot")
-                .because("the snapshot that it had saved before, of %d bytes, is lost", before));
-      }
-      State last = states.getOrDefault(server.id, new State(0, false));
-      int lostBytes = server.savedBefore.stateBytes() - saved.stateBytes();
-      if (saved.isNewSnapshot() && last.lacksEntries && lostBytes == 0) {
-        suspicious(
-            about(
-                    server,
-                    "saves its shortened log first, and then the snapshot that covers the rest")
-                .because("a crash between the two saves loses the entries that are in neither")
-                .harms(Harm.DATA_IN_CRASH)
-                .lastsWhile(() -> true));
-      }
-      // A new snapshot may have the same bytes as the last one; then only the log is shorter.
-      if (saved.isNewSnapshot() || (saved.snapshotBytes() > 0 && lostBytes > 0)) {
-        int end = server.snapshot.index();
-        if (end < 0) {
-          uncertain.add(saved.server());
-        }
-        taken.computeIfAbsent(saved.server(), _ -> new HashSet<>()).add(end);
-      }
-      // A state also becomes shorter by another vote; and a log without entries has none to lose.
-      boolean hadEntries = 0 <= last.end && last.end < Math.max(server.applied, server.log.last());
-      boolean lacksEntries =
-          !saved.isNewSnapshot() && lostBytes > SavedState.FEW_BYTES && hadEntries;
-      states.put(server.id, new State(server.snapshot.index(), lacksEntries));
-    }
-
-    @Override
-    public void sent(RaftExchange rpc, ServerFacts from) {
-      int saved = from.saved.snapshotBytes();
-      if (rpc.isSnapshot() && rpc.bytes < saved) {
-        suspicious(
-            about(from, "sends only a part of its snapshot")
-                .because("%,d of %,d bytes, and says that this is all", rpc.bytes, saved)
-                .harms(Harm.DATA));
-      }
-      if (!rpc.isSnapshot() || uncertain.contains(from.id)) {
-        return;
-      }
-      Set<Integer> ends = taken.getOrDefault(from.id, Set.of());
-      int newest = ends.stream().mapToInt(end -> end).max().orElse(Integer.MAX_VALUE);
-      if (rpc.last > newest) {
-        suspicious(
-            about(
-                    from,
-                    "sends its snapshot as ending with entry %d, though it ends with entry %d",
-                    rpc.last,
-                    newest)
-                .because("S%d never gets the entries between them", rpc.to)
-                .harms(Harm.DATA));
-      }
-      if (!ends.contains(rpc.last) && ends.contains(rpc.last + 1)) {
-        suspicious(
-            about(
-                    from,
-                    "has taken a snapshot after entry %d, and sends it as ending with entry %d",
-                    rpc.last + 1,
-                    rpc.last)
-                .harms(Harm.DATA));
-      }
-    }
-
-    @Override
-    public void applied(ServerFacts server, int index, LogCommand command) {
-      if (server.applied == 0
-          && index != 1
-          && !server.hasFoundSnapshot()
-          && !operations.storeNothingUpTo(index - 1)) { // else an empty snapshot is right
-        wrong(about(server, "begins with entry %d, but has no snapshot", index));
-      }
     }
   }
 }

@@ -2,7 +2,9 @@ package labkit.monitors;
 
 import java.util.HashMap;
 import java.util.Map;
+import labkit.events.Event;
 import labkit.monitors.Streaks.Streak;
+import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
@@ -28,44 +30,46 @@ final class BackingUpSuspicions {
     private record Refused(int term, int before) {}
 
     /** The last request that a follower has accepted, and when the leader learned that. */
-    private record Accepted(RaftExchange rpc, long nanos) {
-
-      /** What the leader believes goes back to this. */
-      Evidence explains(Evidence evidence) {
-        return evidence
-            .because(
-                "%s; the last that S%d has accepted was an %s up to %d, at %.3f s",
-                evidence.details(), rpc.to, rpc.kind.paperName, rpc.end(), nanos / 1e9)
-            .since(nanos);
-      }
-    }
+    private record Accepted(RaftExchange rpc, long nanos) {}
 
     private final Streaks<Refused> refusals = new Streaks<>();
     private final Map<Link, Accepted> accepted = new HashMap<>();
 
     @Override
     public void arrived(RaftExchange rpc, ServerFacts at) {
-      Link pair = rpc.link();
+
       if (rpc.isLeaders() && rpc.isTaken()) {
-        accepted.put(pair, new Accepted(rpc, facts.nanos()));
+        accepted.put(rpc.link(), new Accepted(rpc, facts.nanos()));
       }
       if (!rpc.isAppend()) {
         return;
       }
       if (!rpc.isRefusedInItsTerm()) {
-        refusals.end(pair);
+        refusals.end(rpc.link());
         return;
       }
-      Streak<Refused> now = refusals.add(pair, new Refused(rpc.term, rpc.before), facts.nanos());
+      Streak<Refused> now =
+          refusals.add(rpc.link(), new Refused(rpc.term, rpc.before), facts.nanos());
       if (now.count() == MANY) {
         Evidence evidence =
-            headline(facts.peer(rpc.to), sentence(rpc))
+            suspicious(headline(facts.peer(rpc.to), sentence(rpc)))
                 .because(
                     "S%d has refused them %d times since %.3f s, in term %d",
                     rpc.to, now.count(), now.sinceNanos() / 1e9, rpc.term)
                 .since(now.sinceNanos());
-        Accepted last = accepted.get(pair);
-        suspicious(last != null && last.rpc.term == rpc.term ? last.explains(evidence) : evidence);
+        Accepted last = accepted.get(rpc.link());
+        if (last != null
+            && last.rpc.term == rpc.term) { // what the leader believes goes back to this
+          evidence
+              .since(last.nanos)
+              .because(
+                  "%s; the last that S%d has accepted was an %s up to %d, at %.3f s",
+                  evidence.details(),
+                  rpc.to,
+                  last.rpc.kind.paperName,
+                  last.rpc.end(),
+                  last.nanos / 1e9);
+        }
       }
     }
 
@@ -129,14 +133,14 @@ final class BackingUpSuspicions {
 
     @Override
     public void arrived(RaftExchange rpc, ServerFacts at) {
-      Link pair = rpc.link();
+
       if (!rpc.isAppend() || !rpc.isRefusedInItsTerm() || rpc.before <= 0) {
-        steps.remove(pair);
+        steps.remove(rpc.link());
         return;
       }
-      Steps last = steps.get(pair);
+      Steps last = steps.get(rpc.link());
       steps.put(
-          pair,
+          rpc.link(),
           last != null && last.refused.term == rpc.term
               ? new Steps(rpc, facts.nanos(), last.count, last.sinceNanos)
               : new Steps(rpc, facts.nanos(), 0, facts.nanos()));
@@ -144,8 +148,8 @@ final class BackingUpSuspicions {
 
     @Override
     public void sent(RaftExchange rpc, ServerFacts from) {
-      Link pair = rpc.link();
-      Steps last = steps.get(pair);
+
+      Steps last = steps.get(rpc.link());
       if (last == null || last.refusedNanos < 0 || !rpc.isLeaders()) {
         return;
       }
@@ -154,18 +158,82 @@ final class BackingUpSuspicions {
               && rpc.before == last.refused.before - 1
               && facts.nanos() - last.refusedNanos > LONG_NANOS;
       if (!isSlowStep) {
-        steps.remove(pair);
+        steps.remove(rpc.link());
         return;
       }
-      steps.put(pair, new Steps(last.refused, -1, last.count + 1, last.sinceNanos));
+      steps.put(rpc.link(), new Steps(last.refused, -1, last.count + 1, last.sinceNanos));
       if (last.count + 1 == MANY) {
+        suspicious(from, "goes back by only one entry with each heartbeat to S%d", rpc.to)
+            .because(
+                "S%d has refused what follows entries %d to %d since %.3f s; the next attempt always"
+                    + " waited for a heartbeat",
+                rpc.to, rpc.before + MANY, rpc.before + 1, last.sinceNanos / 1e9)
+            .since(last.sinceNanos);
+      }
+    }
+  }
+
+  /**
+   * A suspicion: a leader sends a snapshot again and again though the follower has acknowledged it.
+   * The entries that follow it must come next (§7), so the answer must raise nextIndex (Figure 2).
+   *
+   * <p>Does not count requests that were sent before the first answer came.
+   */
+  static final class AcknowledgedSnapshots extends Monitor {
+
+    private static final int SEVERAL = 5;
+    private static final long LONG_NANOS = 1_000_000_000;
+
+    /** The last snapshot that a follower has acknowledged, and how often it was sent since. */
+    private record Acknowledged(int term, int end, long atNanos, int again) {}
+
+    private final Map<Link, Acknowledged> snapshots = new HashMap<>();
+
+    @Override
+    public void arrived(RaftExchange rpc, ServerFacts at) {
+      Link way = rpc.link();
+      Acknowledged last = snapshots.get(way);
+      if (rpc.isSnapshot() && rpc.isTaken() && rpc.last > 0) {
+        if (last == null || last.term != rpc.term || last.end != rpc.last) {
+          snapshots.put(way, new Acknowledged(rpc.term, rpc.last, facts.nanos(), 0));
+        }
+      } else if (last != null && rpc.isAppend() && (!rpc.isTaken() || rpc.end() > last.end)) {
+        // The follower goes on, or says that it lacks what the snapshot covers.
+        snapshots.remove(way);
+      }
+    }
+
+    @Override
+    public void sent(RaftExchange rpc, ServerFacts from) {
+      Link way = rpc.link();
+      Acknowledged last = snapshots.get(way);
+      if (last == null || !rpc.isSnapshot() || rpc.term != last.term || rpc.last != last.end) {
+        return;
+      }
+      int again = last.again + 1;
+      snapshots.put(way, new Acknowledged(last.term, last.end, last.atNanos, again));
+      boolean isMoreToSend = from.log.last() > last.end;
+      if (again >= SEVERAL && isMoreToSend && facts.nanos() - last.atNanos > LONG_NANOS) {
+        ServerFacts follower = facts.peer(rpc.to);
         suspicious(
-            about(from, "goes back by only one entry with each heartbeat to S%d", rpc.to)
-                .because(
-                    "S%d has refused what follows entries %d to %d since %.3f s; the next attempt always"
-                        + " waited for a heartbeat",
-                    rpc.to, rpc.before + MANY, rpc.before + 1, last.sinceNanos / 1e9)
-                .since(last.sinceNanos));
+                from,
+                "sends %s the snapshot up to %d again and again, though %1$s has acknowledged it",
+                follower,
+                last.end)
+            .because(
+                "%d times since the answer came; entry %d must follow: does the answer raise"
+                    + " nextIndex?",
+                again, last.end + 1)
+            .since(last.atNanos)
+            .lastsWhile(() -> follower.applied <= last.end);
+        snapshots.remove(way);
+      }
+    }
+
+    @Override
+    public void event(Event event) {
+      if (event instanceof Event.Crashed(int server)) {
+        snapshots.keySet().removeIf(way -> way.from() == server || way.to() == server);
       }
     }
   }

@@ -71,12 +71,10 @@ final class CandidateSuspicions {
           && now.asked.size() == 1
           && facts.size() > 2
           && facts.nanos() - now.sinceNanos > LONG_NANOS) {
-        suspicious(
-            about(candidate, "has asked only %s for a vote in its election", names(now.asked))
-                .because("for %.1f s, in term %d", LONG_NANOS / 1e9, now.term)
-                .since(now.sinceNanos)
-                .lastsWhile(
-                    () -> candidate.leadersTerm < now.term && candidate.leads.term < now.term));
+        suspicious(candidate, "has asked only %s for a vote in its election", names(now.asked))
+            .because("for %.1f s, in term %d", LONG_NANOS / 1e9, now.term)
+            .since(now.sinceNanos)
+            .lastsWhile(() -> candidate.leadersTerm < now.term && candidate.leads.term < now.term);
         campaigns.remove(id);
       }
     }
@@ -98,11 +96,10 @@ final class CandidateSuspicions {
           candidate.id,
           new Campaign(rpc.term, new HashSet<>(Set.of(rpc.to)), unfinished, facts.nanos()));
       if (unfinished == MANY) {
-        suspicious(
-            about(candidate, "does not ask all servers for their votes")
-                .because(
-                    "in term %d it asked only %s before it began its next election",
-                    last.term, names(last.asked)));
+        suspicious(candidate, "does not ask all servers for their votes")
+            .because(
+                "in term %d it asked only %s before it began its next election",
+                last.term, names(last.asked));
       }
     }
   }
@@ -157,13 +154,12 @@ final class CandidateSuspicions {
           && rpc.term == last.term + 1
           && last.before + 1 == SEVERAL
           && facts.nanos() - last.atNanos > A_WHILE) {
-        suspicious(
-            about(from, "has a majority of votes in term %d, and does not lead", last.term)
-                .because(
-                    "it has %s, with its own, and there are %d servers; it begins its next election",
-                    VoteRules.LeadersVotes.shown(from.votesWithItsOwn(last.term)), facts.size())
-                .since(last.atNanos)
-                .lastsWhile(() -> from.leadersTerm < last.term && from.leads.term < last.term));
+        suspicious(from, "has a majority of votes in term %d, and does not lead", last.term)
+            .because(
+                "it has %s, with its own, and there are %d servers; it begins its next election",
+                VoteRules.LeadersVotes.shown(from.votesWithItsOwn(last.term)), facts.size())
+            .since(last.atNanos)
+            .lastsWhile(() -> from.leadersTerm < last.term && from.leads.term < last.term);
       }
     }
 
@@ -220,11 +216,10 @@ final class CandidateSuspicions {
       Growth now = new Growth(before.count + 1, before.sinceNanos);
       growths.put(server.id, now);
       if (now.count == SEVERAL && facts.size() > 1) {
-        suspicious(
-            about(server, "begins elections and asks nobody for a vote")
-                .because("its term is %d now, and it sends no message", term)
-                .since(now.sinceNanos)
-                .lastsWhile(() -> growths.containsKey(server.id)));
+        suspicious(server, "begins elections and asks nobody for a vote")
+            .because("its term is %d now, and it sends no message", term)
+            .since(now.sinceNanos)
+            .lastsWhile(() -> growths.containsKey(server.id));
       }
     }
   }
@@ -258,9 +253,8 @@ final class CandidateSuspicions {
       if (rpc.isVote()
           && refusals.contains(refusal)
           && askedAgain.merge(refusal, 1, Integer::sum) == MANY) {
-        suspicious(
-            about(from, "begins one election after the other in term %d", rpc.term)
-                .because("S%d had refused its vote, and was asked again %d times", rpc.to, MANY));
+        suspicious(from, "begins one election after the other in term %d", rpc.term)
+            .because("S%d had refused its vote, and was asked again %d times", rpc.to, MANY);
       }
     }
   }

@@ -40,7 +40,6 @@ final class LeaderSuspicions {
      * it.
      */
     private record Due(int term, int index, long sinceNanos, int messages) {
-
       Due andAMessage() {
         return new Due(term, index, sinceNanos, messages + 1);
       }
@@ -68,10 +67,9 @@ final class LeaderSuspicions {
       }
       due.put(from.id, first.andAMessage());
       if (first.messages >= SEVERAL_MESSAGES && facts.nanos() - first.sinceNanos > LONG_NANOS) {
-        suspicious(
-            about(from, sentence(from, first), first.index)
-                .because("its messages say leaderCommit %d", rpc.commit)
-                .since(first.sinceNanos));
+        suspicious(from, sentence(from, first), first.index)
+            .because("its messages say leaderCommit %d", rpc.commit)
+            .since(first.sinceNanos);
         due.remove(from.id);
       }
     }
@@ -158,11 +156,10 @@ final class LeaderSuspicions {
     }
 
     private void isSilent(int server, long sinceNanos, String consequence) {
-      suspicious(
-          about(facts.peer(server), "leads and sends nothing%s", meanwhile(server, consequence))
-              .because("for %.1f s", (facts.nanos() - sinceNanos) / 1e9)
-              .since(sinceNanos)
-              .lastsWhile(() -> silent.contains(server)));
+      suspicious(facts.peer(server), "leads and sends nothing%s", meanwhile(server, consequence))
+          .because("for %.1f s", (facts.nanos() - sinceNanos) / 1e9)
+          .since(sinceNanos)
+          .lastsWhile(() -> silent.contains(server));
       lastSent.replace(server, facts.nanos());
       silent.add(server);
     }
@@ -212,10 +209,9 @@ final class LeaderSuspicions {
           && last.rpc.hasArrived // else it may be cut off, or the leader waits for its answer
           && facts.nanos() - last.atNanos > SEVERAL_HEARTBEATS) {
         String why = meanwhile(leader.id, consequence);
-        suspicious(
-            about(leader, "leads and sends S%d nothing%s", follower.id, why)
-                .because("for %.1f s", (facts.nanos() - last.atNanos) / 1e9)
-                .since(last.atNanos));
+        suspicious(leader, "leads and sends S%d nothing%s", follower.id, why)
+            .because("for %.1f s", (facts.nanos() - last.atNanos) / 1e9)
+            .since(last.atNanos);
       }
     }
   }
@@ -250,11 +246,10 @@ final class LeaderSuspicions {
           rpc.link(), row -> rpc.entries() > 0 || facts.nanos() - row.sinceNanos() > SHORT_NANOS);
       Streak<Integer> now = rows.add(rpc.link(), rpc.commit, facts.nanos());
       if (now.count() == MANY + 1) {
-        suspicious(
-            about(from, "sends S%d far more than ten heartbeats a second", rpc.to)
-                .because("%d heartbeats in %.3f s", MANY, (facts.nanos() - now.sinceNanos()) / 1e9)
-                .harms(Harm.MESSAGES)
-                .since(now.sinceNanos()));
+        suspicious(from, "sends S%d far more than ten heartbeats a second", rpc.to)
+            .because("%d heartbeats in %.3f s", MANY, (facts.nanos() - now.sinceNanos()) / 1e9)
+            .harms(Harm.MESSAGES)
+            .since(now.sinceNanos());
       }
     }
   }

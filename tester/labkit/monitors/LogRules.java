@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import labkit.events.Counted;
 import labkit.events.Event;
+import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KnownLog;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
@@ -34,12 +35,11 @@ final class LogRules {
     public void sent(RaftExchange rpc, ServerFacts from) {
       boolean isOfNow = rpc.term >= from.termShown && rpc.term > from.leadersTerm;
       if (rpc.isVote() && isOfNow && from.isLongestKnown && rpc.last > from.longest) {
-        wrong(
-            about(from, "claims entries that no leader has sent it")
-                .because(
-                    "it asks for votes in term %d and says that its log ends with entry %d; leaders have sent"
-                        + " it no more than %d",
-                    rpc.term, rpc.last, from.longest));
+        wrong(from, "claims entries that no leader has sent it")
+            .because(
+                "it asks for votes in term %d and says that its log ends with entry %d; leaders have sent"
+                    + " it no more than %d",
+                rpc.term, rpc.last, from.longest);
       }
     }
 
@@ -67,11 +67,10 @@ final class LogRules {
           && rpc.isAppend()
           && rpc.isTaken()
           && by.leadersMessages == rpc.leadersMessages) {
-        wrong(
-            about(by, "takes entries that do not match its log")
-                .because(
-                    "S%d, leading term %d, has sent entries that follow entry %d of term %d, but %s",
-                    rpc.from, rpc.term, rpc.before, rpc.termBefore, rpc.mustRefuse));
+        wrong(by, "takes entries that do not match its log")
+            .because(
+                "S%d, leading term %d, has sent entries that follow entry %d of term %d, but %s",
+                rpc.from, rpc.term, rpc.before, rpc.termBefore, rpc.mustRefuse);
       }
     }
   }
@@ -163,10 +162,10 @@ final class LogRules {
                   other,
                   otherTerm)
               : about(server, "has lost entry %d, which %s", index, whyItIsDue(server, index));
-      wrong(
-          evidence.because(
+      wrong(evidence)
+          .because(
               "it had acknowledged an entry of term %d from the leader of term %d; %s",
-              server.log.term(index), server.log.leadersTerm(index), now));
+              server.log.term(index), server.log.leadersTerm(index), now);
     }
 
     private static String whyItIsDue(ServerFacts server, int index) {
@@ -202,17 +201,15 @@ final class LogRules {
     @Override
     public void sent(RaftExchange rpc, ServerFacts from) {
       if (rpc.rewrites >= 0) {
-        wrong(
-            ofLeader(from.id, rpc.term, "overwrites its own log")
-                .because(
-                    "its entry %d is now of term %d, and was of another term before",
-                    rpc.rewrites, rpc.termAt(rpc.rewrites)));
+        wrong(ofLeader(from.id, rpc.term, "overwrites its own log"))
+            .because(
+                "its entry %d is now of term %d, and was of another term before",
+                rpc.rewrites, rpc.termAt(rpc.rewrites));
       } else if (rpc.exchanges >= 0) {
-        wrong(
-            ofLeader(from.id, rpc.term, "has two commands at index " + rpc.exchanges)
-                .because(
-                    "it sends S%d another one than it has sent before, both as of term %d",
-                    rpc.to, rpc.termAt(rpc.exchanges)));
+        wrong(ofLeader(from.id, rpc.term, "has two commands at index " + rpc.exchanges))
+            .because(
+                "it sends S%d another one than it has sent before, both as of term %d",
+                rpc.to, rpc.termAt(rpc.exchanges));
       }
     }
 
@@ -248,11 +245,10 @@ final class LogRules {
             && committed > 0
             && committed != term
             && rpc.term > facts.committed.committedIn(i)) {
-          wrong(
-              howLost(rpc, from, i)
-                  .because(
-                      "its entry there is of term %d; the one of term %d was committed in term %d",
-                      term, committed, facts.committed.committedIn(i)));
+          wrong(howLost(rpc, from, i))
+              .because(
+                  "its entry there is of term %d; the one of term %d was committed in term %d",
+                  term, committed, facts.committed.committedIn(i));
           break;
         }
       }

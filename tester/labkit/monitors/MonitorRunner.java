@@ -3,6 +3,7 @@ package labkit.monitors;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.EventListener;
@@ -36,13 +37,13 @@ public final class MonitorRunner implements EventListener {
   private final Map<Long, RaftExchange> unreadRequests = new HashMap<>();
 
   // The monitors that want to see each kind of event.
-  private final Monitor[] sent;
-  private final Monitor[] unread;
-  private final Monitor[] delivered;
-  private final Monitor[] answered;
-  private final Monitor[] arrived;
-  private final Monitor[] applied;
-  private final Monitor[] event;
+  private final List<Monitor> sent;
+  private final List<Monitor> unread;
+  private final List<Monitor> delivered;
+  private final List<Monitor> answered;
+  private final List<Monitor> arrived;
+  private final List<Monitor> applied;
+  private final List<Monitor> event;
 
   public MonitorRunner(Pace pace) {
     List<Monitor> all = AllMonitors.of(facts, pace);
@@ -63,7 +64,8 @@ public final class MonitorRunner implements EventListener {
 
   /** There are other groups, too. */
   void isNotAlone() {
-    facts.isOnlyGroup = false;
+    Stream.of(sent, unread, delivered, answered, arrived, applied, event)
+        .forEach(monitors -> monitors.removeIf(Monitor::needsOnlyGroup));
   }
 
   @Override
@@ -87,9 +89,7 @@ public final class MonitorRunner implements EventListener {
       case Event.NetworkSet(Event.Treatment how, boolean isOn) -> facts.treats(how, isOn);
       default -> {}
     }
-    for (Monitor monitor : event) {
-      monitor.event(entry.event());
-    }
+    event.forEach(monitor -> monitor.event(entry.event()));
     if (entry.event() instanceof Event.SnapshotApplied(int server, int index) && server >= 0) {
       facts.peer(server).appliesSnapshot(index);
     }
@@ -122,9 +122,7 @@ public final class MonitorRunner implements EventListener {
     if (rpc.isLeaders()) {
       messages.leads(rpc, sender);
     }
-    for (Monitor monitor : this.sent) {
-      monitor.sent(rpc, sender);
-    }
+    this.sent.forEach(monitor -> monitor.sent(rpc, sender));
     messages.sent(rpc, sender);
   }
 
@@ -152,9 +150,7 @@ public final class MonitorRunner implements EventListener {
   }
 
   private void tellUnread(RaftExchange rpc) {
-    for (Monitor monitor : unread) {
-      monitor.unread(facts.peer(rpc.from), facts.peer(rpc.to));
-    }
+    unread.forEach(monitor -> monitor.unread(facts.peer(rpc.from), facts.peer(rpc.to)));
   }
 
   /** The network delivers a copy of a request. No reply to it reaches the sender. */
@@ -180,9 +176,7 @@ public final class MonitorRunner implements EventListener {
     }
     ServerFacts receiver = facts.peer(rpc.to);
     messages.comes(rpc, receiver);
-    for (Monitor monitor : delivered) {
-      monitor.delivered(rpc, receiver);
-    }
+    delivered.forEach(monitor -> monitor.delivered(rpc, receiver));
     messages.delivered(rpc, receiver);
   }
 
@@ -200,9 +194,7 @@ public final class MonitorRunner implements EventListener {
       return;
     }
     rpc.answer(reply);
-    for (Monitor monitor : answered) {
-      monitor.answered(rpc, receiver);
-    }
+    answered.forEach(monitor -> monitor.answered(rpc, receiver));
     messages.answered(rpc, receiver);
   }
 
@@ -214,9 +206,7 @@ public final class MonitorRunner implements EventListener {
     ServerFacts sender = facts.peer(rpc.from);
     if (sender.isUp && rpc.senderStarts == sender.starts) {
       messages.arrived(rpc, sender);
-      for (Monitor monitor : arrived) {
-        monitor.arrived(rpc, sender);
-      }
+      arrived.forEach(monitor -> monitor.arrived(rpc, sender));
     }
   }
 
@@ -234,9 +224,7 @@ public final class MonitorRunner implements EventListener {
     }
     ServerFacts known = facts.peer(server);
     LogCommand read = commands.read(command);
-    for (Monitor monitor : applied) {
-      monitor.applied(known, index, read);
-    }
+    applied.forEach(monitor -> monitor.applied(known, index, read));
     known.applies(index);
   }
 }

@@ -11,6 +11,7 @@ import labkit.events.Counted;
 import labkit.events.Event;
 import labkit.events.Harm;
 import labkit.events.ServerId;
+import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.SavedState;
@@ -68,9 +69,8 @@ final class PersistenceRules {
       int before = server.savedBefore.term();
       boolean isTerm = before == server.termShown; // or it is something else with that name
       if (isTerm && now >= 0 && now < before) {
-        wrong(
-            about(server, "goes back from term %d to term %d", before, now)
-                .because("it has saved the lower term"));
+        wrong(server, "goes back from term %d to term %d", before, now)
+            .because("it has saved the lower term");
       }
     }
 
@@ -84,9 +84,8 @@ final class PersistenceRules {
       if (by.isRestarted() && term < by.termBeforeStart) {
         forgotten(by, "it answers with term " + term);
       } else if (term < rpc.termToldBefore) {
-        wrong(
-            about(by, "goes back from term %d to term %d", rpc.termToldBefore, term)
-                .because("it answers S%d's %s with term %d", rpc.from, rpc.kind.paperName, term));
+        wrong(by, "goes back from term %d to term %d", rpc.termToldBefore, term)
+            .because("it answers S%d's %s with term %d", rpc.from, rpc.kind.paperName, term);
       } else {
         takesLaterTerm(rpc, by);
       }
@@ -97,9 +96,8 @@ final class PersistenceRules {
       Untaken open = untaken.get(by.id);
       if (open != null && open.starts == by.starts && term < open.term) {
         if (rpc.deliveredAt > open.answeredAt) {
-          wrong(
-              about(by, "does not take the later term %d", open.term)
-                  .because("it answers S%d's %s with term %d", rpc.from, rpc.kind.paperName, term));
+          wrong(by, "does not take the later term %d", open.term)
+              .because("it answers S%d's %s with term %d", rpc.from, rpc.kind.paperName, term);
         }
       } else if (term < rpc.term && (rpc.isLeaders() || rpc.isGranted())) {
         untaken.put(by.id, new Untaken(rpc.term, by.starts, facts.event()));
@@ -107,10 +105,9 @@ final class PersistenceRules {
     }
 
     private void forgotten(ServerFacts server, String what) {
-      wrong(
-          about(server, "has forgotten its term over a restart")
-              .because("before the restart it was in term %d; now %s", server.termBeforeStart, what)
-              .harms(Harm.DATA_OVER_RESTART));
+      wrong(server, "has forgotten its term over a restart")
+          .because("before the restart it was in term %d; now %s", server.termBeforeStart, what)
+          .harms(Harm.DATA_OVER_RESTART);
     }
   }
 
@@ -145,9 +142,9 @@ final class PersistenceRules {
     }
 
     /** It does harm only if the server crashes before its next save. */
-    private static Evidence unsaved(ServerFacts server, String format, Object... values) {
+    private Evidence unsaved(ServerFacts server, String format, Object... values) {
       int saves = server.saves;
-      return about(server, format, values)
+      return wrong(server, format, values)
           .harms(Harm.DATA_IN_CRASH)
           .lastsWhile(() -> server.saves == saves);
     }
@@ -159,14 +156,13 @@ final class PersistenceRules {
       }
       int campaigns = from.campaigns.size() + (from.campaigns.contains(rpc.term) ? 0 : 1);
       if (from.saves - from.savesBeforeStart < campaigns) {
-        wrong(
-            unsaved(from, "asks for votes in term %d before it has saved it", rpc.term)
-                .because(
-                    "since its start it has begun %s and saved its state %s",
-                    Counted.of(campaigns, "election", "elections"),
-                    from.saves == from.savesBeforeStart
-                        ? "never"
-                        : Counted.times(from.saves - from.savesBeforeStart)));
+        unsaved(from, "asks for votes in term %d before it has saved it", rpc.term)
+            .because(
+                "since its start it has begun %s and saved its state %s",
+                Counted.of(campaigns, "election", "elections"),
+                from.saves == from.savesBeforeStart
+                    ? "never"
+                    : Counted.times(from.saves - from.savesBeforeStart));
       }
     }
 
@@ -177,15 +173,12 @@ final class PersistenceRules {
           && rpc.from != by.id
           && given.add(new Vote(rpc.from, rpc.term, by.id))
           && rpc.firstForVote.savesBefore == by.saves) {
-        wrong(
-            unsaved(by, "votes in term %d and has not saved it", rpc.term)
-                .because("it has saved nothing since S%d asked for the vote", rpc.from));
+        unsaved(by, "votes in term %d and has not saved it", rpc.term)
+            .because("it has saved nothing since S%d asked for the vote", rpc.from);
       }
       if (rpc.isAppend() && rpc.bringsNew && rpc.isTaken() && rpc.savesBefore == by.saves) {
-        wrong(
-            unsaved(by, "acknowledges entries that it has not saved")
-                .because(
-                    "it has saved nothing since S%d's entries up to %d came", rpc.from, rpc.end()));
+        unsaved(by, "acknowledges entries that it has not saved")
+            .because("it has saved nothing since S%d's entries up to %d came", rpc.from, rpc.end());
       }
       answersWithNewTerm(rpc, by);
       judge(by);
@@ -220,11 +213,10 @@ final class PersistenceRules {
             suspect.starts != server.starts || server.campaigns.contains(suspect.term);
         boolean isSure = facts.nanos() - suspect.nanos > NANOS_UNTIL_SURE;
         if (!isCleared && isSure) {
-          wrong(
-              unsaved(server, "answers with term %d and has not saved it", suspect.term)
-                  .because(
-                      "when it answered, at %.6f s, it had saved nothing since it heard of that term",
-                      suspect.nanos / 1e9));
+          unsaved(server, "answers with term %d and has not saved it", suspect.term)
+              .because(
+                  "when it answered, at %.6f s, it had saved nothing since it heard of that term",
+                  suspect.nanos / 1e9);
         }
         if (isCleared || isSure) {
           all.remove();
@@ -256,11 +248,10 @@ final class PersistenceRules {
               && from.saved.vote() == from.id
               && ServerId.numberOf(from.id) > 0;
       if (isTermKnown && from.saved.term() < rpc.term) {
-        wrong(
-            about(from, "asks for votes in term %d before it has saved it", rpc.term)
-                .because("the last term that it saved is %d", from.saved.term())
-                .harms(Harm.DATA_IN_CRASH)
-                .lastsWhile(() -> from.saved.term() < rpc.term));
+        wrong(from, "asks for votes in term %d before it has saved it", rpc.term)
+            .because("the last term that it saved is %d", from.saved.term())
+            .harms(Harm.DATA_IN_CRASH)
+            .lastsWhile(() -> from.saved.term() < rpc.term);
       }
     }
 
@@ -279,13 +270,12 @@ final class PersistenceRules {
           && before.term() == now.term()
           && before.vote() >= 0
           && now.vote() == SavedState.NOBODY) {
-        wrong(
-            about(server, "saves that it has not voted in term %d, though it has", now.term())
-                .because(
-                    "it had saved a vote for S%d, which must stay saved until the term is over",
-                    before.vote())
-                .harms(Harm.DATA_IN_CRASH)
-                .lastsWhile(() -> server.saved.term() == now.term() && server.saved.vote() < 0));
+        wrong(server, "saves that it has not voted in term %d, though it has", now.term())
+            .because(
+                "it had saved a vote for S%d, which must stay saved until the term is over",
+                before.vote())
+            .harms(Harm.DATA_IN_CRASH)
+            .lastsWhile(() -> server.saved.term() == now.term() && server.saved.vote() < 0);
       }
     }
 
@@ -296,22 +286,20 @@ final class PersistenceRules {
       }
       int told = rpc.isGranted() ? Math.max(rpc.term, rpc.replyTerm()) : rpc.replyTerm();
       if (told > by.saved.term()) {
-        wrong(
-            about(by, "answers with term %d and has not saved it", told)
-                .because("the last term that it saved is %d", by.saved.term())
-                .harms(Harm.DATA_IN_CRASH)
-                .lastsWhile(() -> by.saved.term() < told));
+        wrong(by, "answers with term %d and has not saved it", told)
+            .because("the last term that it saved is %d", by.saved.term())
+            .harms(Harm.DATA_IN_CRASH)
+            .lastsWhile(() -> by.saved.term() < told);
       } else if (isVoteKnown
           && rpc.isVoteInItsTerm()
           && by.saved.term() == rpc.term
           && by.saved.vote() != SavedState.UNKNOWN_VOTE
           && by.saved.vote() != rpc.from) {
         String saved = by.saved.vote() < 0 ? "no vote" : "a vote for S" + by.saved.vote();
-        wrong(
-            about(by, "votes in term %d and has not saved it", rpc.term)
-                .because("it votes for S%d; the last that it saved is %s", rpc.from, saved)
-                .harms(Harm.DATA_IN_CRASH)
-                .lastsWhile(() -> by.saved.term() == rpc.term && by.saved.vote() != rpc.from));
+        wrong(by, "votes in term %d and has not saved it", rpc.term)
+            .because("it votes for S%d; the last that it saved is %s", rpc.from, saved)
+            .harms(Harm.DATA_IN_CRASH)
+            .lastsWhile(() -> by.saved.term() == rpc.term && by.saved.vote() != rpc.from);
       }
     }
   }

@@ -7,6 +7,7 @@ import labkit.events.Event;
 import labkit.events.Harm;
 import labkit.monitors.Streaks.Streak;
 import labkit.monitors.facts.ClientExchange;
+import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
@@ -86,7 +87,6 @@ final class ReplicationSuspicions {
             leaders.get(server).asked.put(rpc, facts.nanos());
         case Event.Answered answered when leaders.containsKey(answered.server()) ->
             leaders.get(answered.server()).asked.remove(answered.rpc());
-
         case Event.Crashed(int server) -> leaders.remove(server);
         default -> {}
       }
@@ -107,11 +107,10 @@ final class ReplicationSuspicions {
         long delay = steps.sending.add(facts.nanos() - steps.asked.lastEntry().getValue());
         steps.asked.clear();
         if (delay > 0) {
-          suspicious(
-              about(from, "sends new entries %d ms after their requests came", delay)
-                  .because(
-                      "in a third of %d operations or more: does it wait for a heartbeat?", SEVERAL)
-                  .harms(Harm.TIME));
+          suspicious(from, "sends new entries %d ms after their requests came", delay)
+              .because(
+                  "in a third of %d operations or more: does it wait for a heartbeat?", SEVERAL)
+              .harms(Harm.TIME);
         }
       }
     }
@@ -141,11 +140,10 @@ final class ReplicationSuspicions {
       }
       long delay = steps.applying.add(facts.nanos() - since);
       if (delay > 0) {
-        suspicious(
-            about(server, "applies entries %d ms after a majority has them", delay)
-                .because(
-                    "in a third of %d operations or more: does anything wake its applier?", SEVERAL)
-                .harms(Harm.TIME));
+        suspicious(server, "applies entries %d ms after a majority has them", delay)
+            .because(
+                "in a third of %d operations or more: does anything wake its applier?", SEVERAL)
+            .harms(Harm.TIME);
       }
     }
   }
@@ -187,10 +185,9 @@ final class ReplicationSuspicions {
       }
       Streak<Message> now = behind.add(rpc.link(), new Message(rpc.term, rpc.end()), facts.nanos());
       if (now.count() > SEVERAL && facts.nanos() - now.sinceNanos() > LONG_NANOS) {
-        suspicious(
-            headline(at, sentence(rpc, follower))
-                .because("S%d has committed entry %d", at.id, rpc.commit)
-                .since(now.sinceNanos()));
+        suspicious(headline(at, sentence(rpc, follower)))
+            .because("S%d has committed entry %d", at.id, rpc.commit)
+            .since(now.sinceNanos());
         behind.end(rpc.link());
       }
     }
@@ -262,12 +259,11 @@ final class ReplicationSuspicions {
                     server,
                     "does not apply entry %d, though it knows that it is committed",
                     first.getKey());
-        suspicious(
-            evidence
-                .because(
-                    "%.1f s later it has applied entries up to %d only",
-                    (facts.nanos() - first.getValue()) / 1e9, server.applied)
-                .since(first.getValue()));
+        suspicious(evidence)
+            .because(
+                "%.1f s later it has applied entries up to %d only",
+                (facts.nanos() - first.getValue()) / 1e9, server.applied)
+            .since(first.getValue());
         itsOwn.clear();
       }
     }

@@ -50,7 +50,6 @@ final class RequestSuspicions {
      */
     private record Waiting(
         int server, String what, int leadsTerm, int last, int applied, long sinceNanos) {
-
       Waiting from(long nanos) {
         return new Waiting(server, what, leadsTerm, last, applied, nanos);
       }
@@ -91,17 +90,16 @@ final class RequestSuspicions {
         if (facts.steadyNanos() - request.sinceNanos <= LONG_NANOS) {
           return request;
         }
-        suspicious(
-            about(server, sentence(server, request), request.what)
-                .because(
-                    server.applied > request.applied
-                        ? "%s, the last %d s ago: has it executed the operation, and woken the handler"
-                            + " that waits?"
-                        : "its whole log, %s, was applied %d s ago",
-                    Counted.entries(server.applied),
-                    LONG_NANOS / 1_000_000_000)
-                .since(facts.nanosAt(request.sinceNanos))
-                .lastsWhile(() -> waiting.containsKey(number)));
+        suspicious(server, sentence(server, request), request.what)
+            .because(
+                server.applied > request.applied
+                    ? "%s, the last %d s ago: has it executed the operation, and woken the handler"
+                        + " that waits?"
+                    : "its whole log, %s, was applied %d s ago",
+                Counted.entries(server.applied),
+                LONG_NANOS / 1_000_000_000)
+            .since(facts.nanosAt(request.sinceNanos))
+            .lastsWhile(() -> waiting.containsKey(number));
       }
       return request.from(facts.steadyNanos());
     }
@@ -150,7 +148,6 @@ final class RequestSuspicions {
      */
     private record Refusals(
         int term, int count, int applied, long sinceNanos, Set<Integer> followers) {
-
       Refusals and(boolean hasApplied) {
         return new Refusals(term, count + 1, applied + (hasApplied ? 1 : 0), sinceNanos, followers);
       }
@@ -222,14 +219,13 @@ final class RequestSuspicions {
               .and(leader.applied > request.applied);
       refusals.put(leader.id, now);
       if (now.count >= SEVERAL && now.followers.size() + 1 >= facts.majority()) {
-        suspicious(
-            about(leader, "tells %s that it is not the leader, though it is", whom)
-                .because(
-                    "%d times since %.3f s, in term %d; in %d cases it had applied something"
-                        + " since the request came",
-                    now.count, now.sinceNanos / 1e9, now.term, now.applied)
-                .since(now.sinceNanos)
-                .lastsWhile(() -> leads(leader) && leader.leads.term == now.term));
+        suspicious(leader, "tells %s that it is not the leader, though it is", whom)
+            .because(
+                "%d times since %.3f s, in term %d; in %d cases it had applied something"
+                    + " since the request came",
+                now.count, now.sinceNanos / 1e9, now.term, now.applied)
+            .since(now.sinceNanos)
+            .lastsWhile(() -> leads(leader) && leader.leads.term == now.term);
         refusals.remove(leader.id);
       }
     }

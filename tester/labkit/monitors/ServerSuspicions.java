@@ -110,9 +110,8 @@ final class ServerSuspicions {
       } else if (server.applied == 0 && server.isRestarted()) {
         when = ", after a restart";
       }
-      suspicious(
-          about(server, "looks for entries that the snapshot up to %d covers%s", covered, when)
-              .because("%s; %s", because, exception));
+      suspicious(server, "looks for entries that the snapshot up to %d covers%s", covered, when)
+          .because("%s; %s", because, exception);
     }
 
     private void looksBeyond(ServerFacts server, int at, int length, String exception) {
@@ -129,21 +128,19 @@ final class ServerSuspicions {
       int most = length == UNKNOWN ? at : length;
       if (last.commit > end && mayEndThere) {
         suspicious(
-            about(
-                    server,
-                    "looks for entry %d, which its leader has committed, though its own log ends with %d",
-                    last.commit,
-                    end)
-                .because("%s", exception));
+                server,
+                "looks for entry %d, which its leader has committed, though its own log ends with %d",
+                last.commit,
+                end)
+            .because("%s", exception);
       } else if (last.isTaken()
           && server.log.last() >= last.end()
           && most < server.log.last() - covered) {
         suspicious(
-            about(
-                    server,
-                    "has acknowledged entries up to %d, and its log is shorter",
-                    server.log.last())
-                .because("%s", exception));
+                server,
+                "has acknowledged entries up to %d, and its log is shorter",
+                server.log.last())
+            .because("%s", exception);
       }
     }
 
@@ -151,12 +148,10 @@ final class ServerSuspicions {
       RaftExchange last = told.get(server.id);
       if (last != null && Math.min(last.commit, last.end()) < server.applied) {
         suspicious(
-            about(
-                    server,
-                    "has applied %d, and takes an older commit index from a message",
-                    server.applied)
-                .because(
-                    "leaderCommit %d, entries up to %d; %s", last.commit, last.end(), exception));
+                server,
+                "has applied %d, and takes an older commit index from a message",
+                server.applied)
+            .because("leaderCommit %d, entries up to %d; %s", last.commit, last.end(), exception);
       }
     }
   }
@@ -210,16 +205,15 @@ final class ServerSuspicions {
         int saved = server.snapshot.index();
         if (snapshot != null && saved >= 0 && snapshot.last > saved) {
           suspicious(
-              about(
-                      server,
-                      "has crashed and lost the snapshot up to %d that S%d had sent it",
-                      snapshot.last,
-                      snapshot.from)
-                  .because(
-                      "it had answered S%d before it saved that snapshot; the one that it has saved"
-                          + " covers entries up to %d",
-                      snapshot.from, saved)
-                  .harms(Harm.DATA_OVER_RESTART));
+                  server,
+                  "has crashed and lost the snapshot up to %d that S%d had sent it",
+                  snapshot.last,
+                  snapshot.from)
+              .because(
+                  "it had answered S%d before it saved that snapshot; the one that it has saved"
+                      + " covers entries up to %d",
+                  snapshot.from, saved)
+              .harms(Harm.DATA_OVER_RESTART);
         }
         int covered = server.snapshot.mostCovered();
         int last = covered < 0 ? Integer.MAX_VALUE : Math.max(covered, longest.getOrDefault(id, 0));
@@ -242,13 +236,12 @@ final class ServerSuspicions {
           && before.leadersMessages == from.leadersMessages
           && rpc.last > before.last) {
         suspicious(
-            about(
-                    from,
-                    "went down with %s and came back with %d",
-                    Counted.entries(before.last),
-                    rpc.last)
-                .because("no leader has sent it entries since its restart")
-                .harms(Harm.DATA_OVER_RESTART));
+                from,
+                "went down with %s and came back with %d",
+                Counted.entries(before.last),
+                rpc.last)
+            .because("no leader has sent it entries since its restart")
+            .harms(Harm.DATA_OVER_RESTART);
       }
       longest.put(from.id, rpc.last);
     }
@@ -261,12 +254,11 @@ final class ServerSuspicions {
           && before.snapshot > 0
           && index <= before.snapshot) {
         suspicious(
-            about(
-                    server,
-                    "has taken a snapshot after entry %d, and applies entry %d again after a restart",
-                    before.snapshot,
-                    index)
-                .harms(Harm.DATA_OVER_RESTART));
+                server,
+                "has taken a snapshot after entry %d, and applies entry %d again after a restart",
+                before.snapshot,
+                index)
+            .harms(Harm.DATA_OVER_RESTART);
       }
     }
   }
@@ -307,13 +299,12 @@ final class ServerSuspicions {
         RaftExchange rpc = oldest.getKey();
         if (facts.steadyNanos() - oldest.getValue() > LONG_NANOS) {
           long waiting = open.keySet().stream().filter(other -> other.to == rpc.to).count();
-          suspicious(
-              about(facts.peer(rpc.to), "does not answer other servers")
-                  .because(
-                      "its handler for the %s of S%d of term %d has not returned for %.1f s;"
-                          + " %d requests wait",
-                      rpc.kind.paperName, rpc.from, rpc.term, LONG_NANOS / 1e9, waiting)
-                  .since(facts.nanosAt(oldest.getValue())));
+          suspicious(facts.peer(rpc.to), "does not answer other servers")
+              .because(
+                  "its handler for the %s of S%d of term %d has not returned for %.1f s;"
+                      + " %d requests wait",
+                  rpc.kind.paperName, rpc.from, rpc.term, LONG_NANOS / 1e9, waiting)
+              .since(facts.nanosAt(oldest.getValue()));
           open.keySet().removeIf(other -> other.to == rpc.to);
         }
       }
@@ -333,9 +324,8 @@ final class ServerSuspicions {
       if (event instanceof Event.TaskEnded(int id, String exception)) {
         ServerFacts server = facts.peer(id);
         int starts = server.starts;
-        suspicious(
-            headline(server, "a task that %s repeats has ended with %s", server, exception)
-                .lastsWhile(() -> server.starts == starts));
+        suspicious(headline(server, "a task that %s repeats has ended with %s", server, exception))
+            .lastsWhile(() -> server.starts == starts);
       }
     }
   }

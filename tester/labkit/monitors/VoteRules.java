@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import labkit.events.Event;
+import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KnownLog;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
@@ -48,9 +49,8 @@ final class VoteRules {
           votes.putIfAbsent(new ServerTerm(server.id, term), new Vote(candidate, server.starts));
       if (before != null && before.candidate != candidate) {
         String when = before.starts != server.starts ? ", before and after a restart" : "";
-        wrong(
-            about(server, "votes twice in term %d%s", term, when)
-                .because("first for S%d, and then for S%d", before.candidate, candidate));
+        wrong(server, "votes twice in term %d%s", term, when)
+            .because("first for S%d, and then for S%d", before.candidate, candidate);
       }
     }
   }
@@ -73,11 +73,9 @@ final class VoteRules {
       }
       Set<Integer> votes = from.votesWithItsOwn(rpc.term);
       if (facts.areVotesTold && votes.size() < facts.majority()) {
-        wrong(
-            about(from, "leads term %d %s", rpc.term, how(from, rpc.term))
-                .because(
-                    "in this term it has only %s; there are %d servers",
-                    shown(votes), facts.size()));
+        wrong(from, "leads term %d %s", rpc.term, how(from, rpc.term))
+            .because(
+                "in this term it has only %s; there are %d servers", shown(votes), facts.size());
       }
     }
 
@@ -141,15 +139,14 @@ final class VoteRules {
           || !isUnfounded(server, claim)) {
         return claim;
       }
-      wrong(
-          about(server, "says that it leads term %d, though nobody has elected it", claim.term)
-              .because(
-                  "getState() returns isLeader = true, but in this term it has only %s, and it sends"
-                      + " no AppendEntries",
-                  LeadersVotes.shown(server.votesWithItsOwn(claim.term)))
-              .since(claim.sinceNanos)
-              .lastsWhile(() ->
-                  claims.containsKey(server.id) && isUnfounded(server, claims.get(server.id))));
+      wrong(server, "says that it leads term %d, though nobody has elected it", claim.term)
+          .because(
+              "getState() returns isLeader = true, but in this term it has only %s, and it sends"
+                  + " no AppendEntries",
+              LeadersVotes.shown(server.votesWithItsOwn(claim.term)))
+          .since(claim.sinceNanos)
+          .lastsWhile(
+              () -> claims.containsKey(server.id) && isUnfounded(server, claims.get(server.id)));
       return new Claim(claim.term, claim.sinceNanos, true);
     }
 
@@ -176,10 +173,9 @@ final class VoteRules {
       }
       Integer first = leaders.putIfAbsent(rpc.term, from.id);
       if (first != null && first != from.id) {
-        wrong(
-            Evidence.of("term %d has two leaders", rpc.term)
-                .at(first, from.id)
-                .because("%s, %s", leader(facts.peer(first), rpc.term), leader(from, rpc.term)));
+        wrong(Evidence.of("term %d has two leaders", rpc.term))
+            .at(first, from.id)
+            .because("%s, %s", leader(facts.peer(first), rpc.term), leader(from, rpc.term));
       }
     }
 
@@ -207,12 +203,11 @@ final class VoteRules {
       int own = lastKnownBefore(rpc.firstForVote.deliveredAt, by.log);
       int ownTerm = by.log.term(own);
       if (own > 0 && isBehind(rpc, own, ownTerm)) {
-        wrong(
-            about(by, "votes for S%d%s", rpc.from, how(rpc, by, own))
-                .because(
-                    "in term %d; the log of S%d ends with entry %d of term %d, that of S%d has entry %d"
-                        + " of term %d",
-                    rpc.term, rpc.from, rpc.last, rpc.lastTerm, by.id, own, ownTerm));
+        wrong(by, "votes for S%d%s", rpc.from, how(rpc, by, own))
+            .because(
+                "in term %d; the log of S%d ends with entry %d of term %d, that of S%d has entry %d"
+                    + " of term %d",
+                rpc.term, rpc.from, rpc.last, rpc.lastTerm, by.id, own, ownTerm);
       }
     }
 

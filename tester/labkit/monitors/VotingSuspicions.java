@@ -73,11 +73,10 @@ final class VotingSuspicions {
           && hasNoReason(rpc, by)) {
         Set<Integer> terms = refusedTerms.computeIfAbsent(by.id, _ -> new HashSet<>());
         if (terms.add(rpc.term) && terms.size() == MANY) {
-          suspicious(
-              about(by, "refuses its vote, though it has not voted in that term")
-                  .because(
-                      "this has happened in %d terms; now it refuses S%d in term %d, whose log is as new as its own",
-                      MANY, rpc.from, rpc.term));
+          suspicious(by, "refuses its vote, though it has not voted in that term")
+              .because(
+                  "this has happened in %d terms; now it refuses S%d in term %d, whose log is as new as its own",
+                  MANY, rpc.from, rpc.term);
         }
       }
     }
@@ -122,7 +121,7 @@ final class VotingSuspicions {
           && from.leads.term == rpc.term - 1
           && from.termShown < rpc.term
           && facts.nanos() - led.getOrDefault(from.id, 0L) < A_MOMENT) {
-        suspicious(about(from, "leads term %d, and begins an election", from.leads.term));
+        suspicious(from, "leads term %d, and begins an election", from.leads.term);
       }
     }
   }
@@ -151,13 +150,12 @@ final class VotingSuspicions {
       }
       Streak<Integer> now = answers.add(rpc.link(), rpc.term, facts.nanos());
       if (now.count() > SEVERAL && facts.nanos() - now.sinceNanos() > LONG_NANOS) {
-        suspicious(
-            about(at, "goes on leading term %d, though S%d is in a later one", rpc.term, rpc.to)
-                .because(
-                    "S%d is in term %d, and has answered %d messages since then",
-                    rpc.to, follower.termShown, now.count() - 1)
-                .since(now.sinceNanos())
-                .lastsWhile(() -> at.termShown == rpc.term));
+        suspicious(at, "goes on leading term %d, though S%d is in a later one", rpc.term, rpc.to)
+            .because(
+                "S%d is in term %d, and has answered %d messages since then",
+                rpc.to, follower.termShown, now.count() - 1)
+            .since(now.sinceNanos())
+            .lastsWhile(() -> at.termShown == rpc.term);
         answers.end(rpc.link());
       }
     }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
 import labkit.events.Event;
+import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KvModelState;
 import labkit.monitors.facts.KvOperation;
 import labkit.monitors.facts.LogCommand;

@@ -8,6 +8,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import labkit.events.Counted;
 import labkit.events.Event;
+import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KvOperation;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
@@ -87,9 +88,8 @@ public final class ClerkRules {
         case DONE -> {
           stored.merge(call.called.key(), KvOperation.versionIn(put) + 1, Math::max);
           if (!isExecuted && operations.knowsPuts()) {
-            wrong(
-                Evidence.of("a Put that was never executed returned OK")
-                    .because("%s", shown(call)));
+            wrong(Evidence.of("a Put that was never executed returned OK"))
+                .because("%s", shown(call));
           }
         }
         case REFUSED -> {
@@ -99,9 +99,8 @@ public final class ClerkRules {
         }
         case MAYBE -> {
           if (sent == 1 && !facts.areRequestsPassedOn) {
-            wrong(
-                Evidence.of("a Put that was sent only once returned ErrMaybe")
-                    .because("%s", shown(call)));
+            wrong(Evidence.of("a Put that was sent only once returned ErrMaybe"))
+                .because("%s", shown(call));
           }
         }
       }
@@ -126,7 +125,7 @@ public final class ClerkRules {
           numbers
               .changedAnswer(client)
               .orElse(Evidence.of("a Put that was executed returned %s", answer));
-      wrong(evidence.because("%s%s", found, due));
+      wrong(evidence).because("%s%s", found, due);
     }
 
     private void judgeGet(Call call, Event.Returned returned) {
@@ -141,11 +140,11 @@ public final class ClerkRules {
             "%s returned %s; before it was called, a Put had returned that made version %d"
                 .formatted(shown(call), returned.what(), call.storedBefore);
         // If the server's answer is not what the log gives, that says more than the clerk's answer.
-        wrong(
-            operations
-                .doubtSince(call.event, call.called.client(), call.called.what())
-                .map(doubt -> doubt.because("%s; %s", doubt.details(), found))
-                .orElseGet(() -> Evidence.of(wrongRead(call, returned)).because("%s", found)));
+        operations
+            .doubtSince(call.event, call.called.client(), call.called.what())
+            .ifPresentOrElse(
+                doubt -> wrong(doubt).because("%s; %s", doubt.details(), found),
+                () -> wrong(Evidence.of(wrongRead(call, returned))).because("%s", found));
       }
     }
 
@@ -257,22 +256,23 @@ public final class ClerkRules {
       List<String> due = due(call);
       if (!answer.startsWith(call.kind)) { // IncRep for an Inc
         wrong(
-            headline(server, "a submit to S%d returns the answer of another operation", server.id)
-                .because("submit(%s) returned %s", call.kind, answer));
+                headline(
+                    server, "a submit to S%d returns the answer of another operation", server.id))
+            .because("submit(%s) returned %s", call.kind, answer);
       } else if (due.isEmpty()) {
         wrong(
-            headline(server, "a submit to %s returns before %1$s has applied its operation", server)
-                .because(
-                    "submit(%s) returned %s; the server has applied no %s since the call",
-                    call.kind, answer, call.kind));
+                headline(
+                    server, "a submit to %s returns before %1$s has applied its operation", server))
+            .because(
+                "submit(%s) returned %s; the server has applied no %s since the call",
+                call.kind, answer, call.kind);
       } else if (!due.contains(answer)) {
         List<String> shown = due.subList(0, Math.min(due.size(), MOST_SHOWN));
-        wrong(
-            headline(server, "a submit to S%d returns a wrong result", server.id)
-                .because(
-                    "submit(%s) returned %s; the operations that the server has applied since the call"
-                        + " give %s",
-                    call.kind, answer, String.join(", ", shown)));
+        wrong(headline(server, "a submit to S%d returns a wrong result", server.id))
+            .because(
+                "submit(%s) returned %s; the operations that the server has applied since the call"
+                    + " give %s",
+                call.kind, answer, String.join(", ", shown));
       }
     }
 

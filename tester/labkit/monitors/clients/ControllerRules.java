@@ -2,6 +2,7 @@ package labkit.monitors.clients;
 
 import java.util.List;
 import labkit.events.Event;
+import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.Monitor;
 import labkit.timeline.ShardStep;
 import org.jspecify.annotations.Nullable;
@@ -57,11 +58,12 @@ final class ControllerRules {
       if (!configs.hasReached(move.num) && !unread.areThere()) { // the groups may know the change
         early = null;
         suspicious(
-            Evidence.of("a controller moves shards before it has stored configuration %d", move.num)
-                .because("it has stopped, and no other controller can complete the change")
-                .at(move.server)
-                .since(move.nanos)
-                .lastsWhile(() -> !configs.hasReached(move.num)));
+                Evidence.of(
+                    "a controller moves shards before it has stored configuration %d", move.num))
+            .because("it has stopped, and no other controller can complete the change")
+            .at(move.server)
+            .since(move.nanos)
+            .lastsWhile(() -> !configs.hasReached(move.num));
       }
     }
   }
@@ -92,13 +94,13 @@ final class ControllerRules {
           && !groups.isEmpty()
           && !groups.contains(step.group())) {
         wrong(
-            Evidence.of(
+                Evidence.of(
                     "a controller moves shards for a configuration %d that is not the stored one",
-                    step.num())
-                .because(
-                    "it asks group %d to install shard %d, which the stored one gives to group %d",
-                    step.group(), step.shard(), groups.getFirst())
-                .at(server));
+                    step.num()))
+            .because(
+                "it asks group %d to install shard %d, which the stored one gives to group %d",
+                step.group(), step.shard(), groups.getFirst())
+            .at(server);
       }
     }
   }

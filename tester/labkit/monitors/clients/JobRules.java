@@ -118,13 +118,12 @@ public final class JobRules extends Monitor {
         .findFirst()
         .ifPresent(map ->
             wrong(
-                about(
-                        facts.peer(worker),
-                        "maps %s again, though %s has done that and then called %s",
-                        file,
-                        map.worker == worker ? "it" : "S" + map.worker,
-                        map.method)
-                    .because("that was answered at %.1f s", map.answeredNanos / 1e9)));
+                    facts.peer(worker),
+                    "maps %s again, though %s has done that and then called %s",
+                    file,
+                    map.worker == worker ? "it" : "S" + map.worker,
+                    map.method)
+                .because("that was answered at %.1f s", map.answeredNanos / 1e9));
     maps.add(new MapCall(file, worker, operation, facts.nanos()));
   }
 
@@ -135,10 +134,9 @@ public final class JobRules extends Monitor {
             maps.stream().noneMatch(other -> other.file.equals(map.file) && other.arrived < given))
         .findFirst()
         .ifPresent(map ->
-            wrong(
-                about(worker, "gets a reduce task before the map of %s is reported", map.file)
-                    .because(
-                        "S%d had sent no request after that map when S%d got the task with %s",
-                        map.worker, worker.id, what)));
+            wrong(worker, "gets a reduce task before the map of %s is reported", map.file)
+                .because(
+                    "S%d had sent no request after that map when S%d got the task with %s",
+                    map.worker, worker.id, what));
   }
 }

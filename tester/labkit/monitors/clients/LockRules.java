@@ -7,6 +7,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import labkit.events.Event;
 import labkit.monitors.facts.ClientExchange;
+import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KvOperation;
 import labkit.monitors.facts.Monitor;
 import org.jspecify.annotations.Nullable;
@@ -256,7 +257,7 @@ public final class LockRules extends Monitor {
           .ifPresent(why -> {
             client.isReported = true;
             long sinceNanos = client.sinceNanos;
-            suspicious(why.lastsWhile(() -> client.isAcquiring && client.sinceNanos == sinceNanos));
+            suspicious(why).lastsWhile(() -> client.isAcquiring && client.sinceNanos == sinceNanos);
           });
     }
   }

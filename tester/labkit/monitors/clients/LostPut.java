@@ -5,7 +5,7 @@ import labkit.monitors.clients.ShardFacts.Done;
 import labkit.monitors.clients.ShardFacts.Moment;
 import labkit.monitors.clients.ShardFacts.Stored;
 import labkit.monitors.facts.ClientExchange;
-import labkit.monitors.facts.Monitor.Evidence;
+import labkit.monitors.facts.Evidence;
 
 /**
  * Explains why an operation does not find the newest Put of its key.

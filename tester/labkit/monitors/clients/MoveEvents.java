@@ -30,9 +30,7 @@ final class MoveEvents {
   private final Map<Outcome, Integer> times = new HashMap<>();
   private final List<RecordedEvent> kept = new ArrayList<>();
 
-  /**
-   * @param request the one that the event belongs to, if any
-   */
+  /** Takes an event, with the request that it belongs to. */
   void take(RecordedEvent entry, Optional<ClientExchange> request) {
     if (entry.event() instanceof Event.GroupAdded || entry.event() instanceof Event.GroupRemoved) {
       kept.add(entry);

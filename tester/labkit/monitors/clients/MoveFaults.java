@@ -3,7 +3,7 @@ package labkit.monitors.clients;
 import java.util.Optional;
 import labkit.monitors.clients.ShardFacts.Done;
 import labkit.monitors.clients.ShardFacts.Moment;
-import labkit.monitors.facts.Monitor.Evidence;
+import labkit.monitors.facts.Evidence;
 import labkit.timeline.ShardStep;
 
 /**

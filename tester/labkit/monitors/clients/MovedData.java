@@ -6,6 +6,7 @@ import labkit.events.Event;
 import labkit.events.Harm;
 import labkit.events.ServerId;
 import labkit.monitors.facts.ClientExchange;
+import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.Monitor;
 import labkit.timeline.ShardStep;
 
@@ -125,17 +126,17 @@ final class MovedData extends Monitor {
     if (data.newGroup >= 0 && !data.isDeleteSent && facts.nanos() - data.movedNanos > patience) {
       data.isDeleteSent = true; // say it once
       suspicious(
-          Evidence.of(
+              Evidence.of(
                   "nobody tells group %d to delete shard %d, which group %d has",
-                  place.group, place.shard, data.newGroup)
-              .because(
-                  configs.isPublished(data.num)
-                      ? "configuration %d is published: no controller will do it later"
-                      : "",
-                  data.num)
-              .at(ServerId.of(place.group, 0))
-              .harms(Harm.SPACE)
-              .since(data.movedNanos));
+                  place.group, place.shard, data.newGroup))
+          .because(
+              configs.isPublished(data.num)
+                  ? "configuration %d is published: no controller will do it later"
+                  : "",
+              data.num)
+          .at(ServerId.of(place.group, 0))
+          .harms(Harm.SPACE)
+          .since(data.movedNanos);
     }
   }
 
@@ -152,13 +153,14 @@ final class MovedData extends Monitor {
     // Half of the deleted data may have been replaced by new ones.
     if (rest != null && saved.snapshotBytes() > (before + rest.bytes) / 2) {
       suspicious(
-          Evidence.of(
-                  "group %d has deleted shards, and still has their data", ServerId.groupOf(server))
-              .because(
-                  "the snapshot of S%d had %d bytes before, and has %d now",
-                  server, before, saved.snapshotBytes())
-              .at(server)
-              .harms(Harm.SPACE));
+              Evidence.of(
+                  "group %d has deleted shards, and still has their data",
+                  ServerId.groupOf(server)))
+          .because(
+              "the snapshot of S%d had %d bytes before, and has %d now",
+              server, before, saved.snapshotBytes())
+          .at(server)
+          .harms(Harm.SPACE);
     }
   }
 }

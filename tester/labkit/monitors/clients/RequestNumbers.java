@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import labkit.events.Event;
 import labkit.events.Harm;
 import labkit.monitors.facts.ClientExchange;
+import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.Monitor;
 import labkit.timeline.MessageFields;
 
@@ -100,10 +101,9 @@ public final class RequestNumbers extends Monitor {
       Integer other = clients.putIfAbsent(numbers, client);
       if (other != null && !isSameReported) {
         isSameReported = true;
-        suspicious(
-            Evidence.of("clients %d and %d have the same number", other, client)
-                .because("both have begun with a request of %s", numbers)
-                .harms(Harm.DATA));
+        suspicious(Evidence.of("clients %d and %d have the same number", other, client))
+            .because("both have begun with a request of %s", numbers)
+            .harms(Harm.DATA);
       }
     });
   }
@@ -119,16 +119,12 @@ public final class RequestNumbers extends Monitor {
     }
     String before = answers.putIfAbsent(request.client, error);
     if (before != null && !before.equals(error)) {
+      String headline = "answers a repeated request with %s, whose answer was %s";
       Evidence evidence =
-          about(
-                  facts.peer(request.server),
-                  "answers a repeated request with %s, whose answer was %s",
-                  error,
-                  before)
+          suspicious(facts.peer(request.server), headline, error, before)
               .because("client %d has sent it again: %s", request.client, awaited.numbers)
               .harms(Harm.DATA);
       changed.put(request.client, evidence);
-      suspicious(evidence);
     }
   }
 }

@@ -11,6 +11,7 @@ import java.util.Set;
 import labkit.events.Event;
 import labkit.events.Harm;
 import labkit.monitors.facts.ClientExchange;
+import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KvModelState;
 import labkit.monitors.facts.KvOperation;
 import labkit.monitors.facts.LogCommand;
@@ -207,7 +208,7 @@ public final class ServiceAnswers extends Monitor {
       wrong(evidence);
     } else {
       operations.isDoubted(request.client, request.operation, evidence);
-      suspicious(evidence.harms(Harm.DATA));
+      suspicious(evidence).harms(Harm.DATA);
     }
   }
 

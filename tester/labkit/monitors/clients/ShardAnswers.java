@@ -8,6 +8,7 @@ import labkit.events.Event;
 import labkit.events.Harm;
 import labkit.events.ServerId;
 import labkit.monitors.facts.ClientExchange;
+import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KvModelState;
 import labkit.monitors.facts.KvOperation;
 import labkit.monitors.facts.Monitor;
@@ -42,7 +43,6 @@ final class ShardAnswers extends Monitor {
         calls.put(call.operation(), call);
         toldNoKey.remove(call.client());
       }
-
       case Event.CameAgain(Event.Sent copy) ->
           KvOperation.of(copy).ifPresent(put -> doubtful.add(put.shown()));
       case Event.Answered _ ->
@@ -73,19 +73,17 @@ final class ShardAnswers extends Monitor {
     boolean isRefused = returned.answer() == Event.Answer.REFUSED;
     if (isRefused && by != null && !doubtful.contains(call.what())) {
       int group = ServerId.groupOf(by.server);
-      wrong(
-          Evidence.of("a Put that group %d executed returned %s", group, returned.what())
-              .because(
-                  "%s; the answer of group %d did not reach the clerk, which must return ErrMaybe",
-                  call.what(), group)
-              .at(by.server)
-              .since(by.nanos));
+      wrong(Evidence.of("a Put that group %d executed returned %s", group, returned.what()))
+          .because(
+              "%s; the answer of group %d did not reach the clerk, which must return ErrMaybe",
+              call.what(), group)
+          .at(by.server)
+          .since(by.nanos);
     } else if (returned.what().equals(KvModelState.ERR_NO_KEY)
         && !toldNoKey.contains(call.client())) {
-      suspicious(
-          Evidence.of("a clerk returned ErrNoKey, and no group has said so")
-              .because("%s of client %d", call.what(), call.client())
-              .harms(Harm.DATA));
+      suspicious(Evidence.of("a clerk returned ErrNoKey, and no group has said so"))
+          .because("%s of client %d", call.what(), call.client())
+          .harms(Harm.DATA);
     }
   }
 }

@@ -8,8 +8,8 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import labkit.events.Event;
+import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KvOperation;
-import labkit.monitors.facts.Monitor.Evidence;
 import labkit.timeline.ShardStep;
 
 /** What the requests to all groups have told about one shard. */

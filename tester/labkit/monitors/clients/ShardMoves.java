@@ -12,6 +12,7 @@ import labkit.monitors.clients.ShardFacts.Done;
 import labkit.monitors.clients.ShardFacts.Moment;
 import labkit.monitors.clients.ShardFacts.Stored;
 import labkit.monitors.facts.ClientExchange;
+import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KvOperation;
 import labkit.monitors.facts.Monitor;
 import labkit.timeline.MessageFields;
@@ -170,12 +171,11 @@ final class ShardMoves extends Monitor {
     if (shard.newestAsked.getOrDefault(step.group(), 0) == step.num() && !unread.areThere()) {
       String what = step.kind().label() + " shard " + step.shard();
       suspicious(
-          refused
-              .at()
-              .shows(
+              Evidence.of(
                   "group %d refuses to %s%s",
-                  step.group(), what, shard.isRepeated(refused) ? " again" : "")
-              .because("it says Old to configuration %d, and has seen no newer one", step.num()));
+                  step.group(), what, shard.isRepeated(refused) ? " again" : ""))
+          .because("it says Old to configuration %d, and has seen no newer one", step.num())
+          .at(refused.at().server());
     }
   }
 
@@ -220,8 +220,9 @@ final class ShardMoves extends Monitor {
           unread.areThere()
               ? UnservedShard.ofAnswers(shard.number, request.server)
               : UnservedShard.of(shard, request.server, configs);
-      suspicious(
-          why.since(shard.refusedNanos).lastsWhile(() -> shard.refusedNanos != ShardFacts.NEVER));
+      suspicious(why)
+          .since(shard.refusedNanos)
+          .lastsWhile(() -> shard.refusedNanos != ShardFacts.NEVER);
     }
   }
 

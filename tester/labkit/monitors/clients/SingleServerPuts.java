@@ -7,6 +7,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import labkit.events.Event;
 import labkit.monitors.facts.ClientExchange;
+import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KvOperation;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.ServerFacts;
@@ -88,7 +89,6 @@ public final class SingleServerPuts extends Monitor {
             .map(value -> versions.getOrDefault(new Value(get.key(), value), Set.of()))
             .orElse(Set.of());
     if (version >= 0 && !puts.isEmpty() && !puts.contains(version - 1)) {
-
       long put = puts.iterator().next();
       Evidence evidence =
           puts.size() > 1
@@ -99,7 +99,7 @@ public final class SingleServerPuts extends Monitor {
                   put,
                   version,
                   put + 1);
-      wrong(evidence.because("it answered %s with version %d", get.shown(), version));
+      wrong(evidence).because("it answered %s with version %d", get.shown(), version);
     }
   }
 
@@ -111,11 +111,10 @@ public final class SingleServerPuts extends Monitor {
     if (other != null) {
       boolean isAtOnce = since >= 0 && since < other.answeredAt;
       wrong(
-          about(
-                  server,
-                  "executes two Puts with the same version%s",
-                  isAtOnce ? " at the same time" : "")
-              .because("it answered OK to %s, and to %s", other.put.shown(), put.shown()));
+              server,
+              "executes two Puts with the same version%s",
+              isAtOnce ? " at the same time" : "")
+          .because("it answered OK to %s, and to %s", other.put.shown(), put.shown());
     }
   }
 }

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import labkit.events.Event;
 import labkit.monitors.facts.ClientExchange;
+import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KvOperation;
 import labkit.monitors.facts.Monitor;
 import labkit.timeline.MessageFields;
@@ -154,11 +155,11 @@ final class StoredConfigs extends Monitor {
       newest.put(put.key(), valueOf(put.value(), version));
       if (before != null && wasPublished && config.num < before.num) {
         wrong(
-            Evidence.of(
+                Evidence.of(
                     "a controller replaces configuration %d by the older configuration %d",
-                    before.num, config.num)
-                .because("the key is %s", KvOperation.quoted(put.key()))
-                .at(0));
+                    before.num, config.num))
+            .because("the key is %s", KvOperation.quoted(put.key()))
+            .at(0);
       }
     }
   }

@@ -3,7 +3,7 @@ package labkit.monitors.clients;
 import java.util.Optional;
 import labkit.events.ServerId;
 import labkit.monitors.clients.ShardFacts.Done;
-import labkit.monitors.facts.Monitor.Evidence;
+import labkit.monitors.facts.Evidence;
 import labkit.timeline.ShardStep;
 
 /** Explains why clients get no answer for the keys of a shard. */

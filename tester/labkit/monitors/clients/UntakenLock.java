@@ -5,8 +5,8 @@ import labkit.events.Event;
 import labkit.monitors.clients.LockRules.Client;
 import labkit.monitors.clients.LockRules.Put;
 import labkit.monitors.clients.LockRules.Written;
+import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KvOperation;
-import labkit.monitors.facts.Monitor.Evidence;
 import org.jspecify.annotations.Nullable;
 
 /** Explains why a client waits for a lock that nobody has, by the last Put that changed its key. */

@@ -157,7 +157,6 @@ public final class WaitingCalls {
   }
 
   private String leads(int server) {
-
     return "S%d%s".formatted(server, servers.isLeader(server, nanos) ? ", which leads," : "");
   }
 

@@ -40,6 +40,7 @@ public final class ClientExchange {
   private boolean isAnswered;
   private MessageJson reply = MessageJson.NONE;
   private MessageFields replyFields = NO_FIELDS;
+  private String error = "";
 
   private ClientExchange(Event.Sent sent, long event, long nanos) {
     this.sent = sent;
@@ -85,7 +86,7 @@ public final class ClientExchange {
 
   /** The error in the reply, which may be OK; empty if there is none, or if it cannot be read. */
   public String error() {
-    return replyFields.text("err").orElse("");
+    return error;
   }
 
   public boolean isOk() {
@@ -136,6 +137,7 @@ public final class ClientExchange {
         isAnswered = true;
         reply = answered.reply();
         replyFields = MessageFields.of(reply);
+        error = replyFields.text("err").orElse("");
       }
       case Event.Lost lost -> loss = lost.why();
       default -> {}

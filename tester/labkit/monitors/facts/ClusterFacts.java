@@ -71,9 +71,6 @@ public final class ClusterFacts {
    */
   public boolean areRequestsPassedOn;
 
-  /** Whether there is no other group of servers. */
-  public boolean isOnlyGroup = true;
-
   /** Whether the network has begun to deliver some requests twice. */
   public boolean isDuplicating;
 
@@ -148,10 +145,8 @@ public final class ClusterFacts {
     return servers.values().stream().mapToInt(server -> server.appliedEver).max().orElse(0);
   }
 
-  void report(Certainty certainty, Monitor monitor, Monitor.Evidence evidence) {
-    if (isOnlyGroup || !monitor.needsOnlyGroup()) {
-      found.add(certainty, monitor.getClass().getSimpleName(), evidence);
-    }
+  Evidence report(Certainty certainty, Monitor monitor, Evidence evidence) {
+    return found.add(certainty, monitor.getClass().getSimpleName(), evidence);
   }
 
   /** A server crashes or ends: see {@link labkit.events.Harm#DATA_IN_CRASH}. */

@@ -1,10 +1,9 @@
 package labkit.monitors.facts;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import labkit.events.Harm;
 import labkit.events.Violation;
 import labkit.events.Violation.Certainty;
@@ -28,25 +27,56 @@ final class FoundViolations {
 
   private final ClusterFacts facts;
   private final List<Found> all = new ArrayList<>();
-  private final List<Violation> latest = new ArrayList<>();
+  private final List<Found> latest = new ArrayList<>();
 
-  private static final class Found {
-    private final Violation violation;
-    private final BooleanSupplier condition;
-    private Harm harm;
+  private final class Found {
+    private final Certainty certainty;
+    private final String property;
+    private final Evidence evidence;
+    private final long nanos = facts.nanos();
+    private final int appliedBefore = facts.appliedByAny();
     private long untilNanos = Violation.STILL;
 
     /** The server that has crashed before it had saved what it lacked; null if none has. */
     private @Nullable Integer lacking;
 
-    private Found(Violation violation, BooleanSupplier condition) {
-      this.violation = violation;
-      this.condition = condition;
-      this.harm = violation.harm();
+    private Found(Certainty certainty, String property, Evidence evidence) {
+      this.certainty = certainty;
+      this.property = property;
+      this.evidence = evidence;
+    }
+
+    private boolean harmsInCrash() {
+      return evidence.harm == Harm.DATA_IN_CRASH;
+    }
+
+    private boolean lasts() {
+      if (evidence.condition != null) {
+        return evidence.condition.getAsBoolean();
+      }
+      int newest = facts.appliedByAny();
+      Stream<ServerFacts> late =
+          certainty == Certainty.SURE
+              ? facts.servers().stream()
+              : evidence.servers.stream().map(facts::peer);
+      return evidence.servers.isEmpty()
+          || newest <= appliedBefore
+          || late.anyMatch(server -> !server.isUp || server.applied < newest);
     }
 
     private Violation now() {
-      return violation.until(harm, untilNanos);
+      long since = evidence.sinceNanos < 0 ? nanos : evidence.sinceNanos;
+      Harm harm = evidence.harm == null ? certainty.usualHarm() : evidence.harm;
+      return new Violation(
+          nanos,
+          since,
+          certainty,
+          property,
+          evidence.headline,
+          evidence.details,
+          evidence.servers,
+          harm,
+          untilNanos);
     }
   }
 
@@ -64,59 +94,35 @@ final class FoundViolations {
   /** Notes what is over. */
   private void look() {
     for (Found found : all) {
-      if (found.untilNanos == Violation.STILL && !found.condition.getAsBoolean()) {
+      if (found.untilNanos == Violation.STILL && !found.lasts()) {
         found.untilNanos = facts.nanos();
       }
     }
   }
 
-  void add(Certainty certainty, String property, Monitor.Evidence evidence) {
-    Violation violation =
-        new Violation(
-            facts.nanos(),
-            evidence.sinceNanos() < 0 ? facts.nanos() : evidence.sinceNanos(),
-            certainty,
-            property,
-            evidence.headline(),
-            evidence.details(),
-            evidence.servers(),
-            evidence.harm() == null ? certainty.usualHarm() : evidence.harm(),
-            Violation.STILL);
-    latest.add(violation);
-    List<Found> others =
-        all.stream().filter(found -> found.violation.property().equals(property)).toList();
+  /** Keeps a copy of the evidence, and returns it so that the monitor can complete it. */
+  Evidence add(Certainty certainty, String property, Evidence evidence) {
+    List<Found> others = all.stream().filter(found -> found.property.equals(property)).toList();
     if (others.size() >= MOST_OF_A_PROPERTY) {
       all.remove(
           others.reversed().stream()
-              .filter(found -> found.harm == Harm.DATA_IN_CRASH)
+              .filter(Found::harmsInCrash)
               .findFirst()
               .orElse(others.getLast()));
     }
-    BooleanSupplier condition = evidence.condition();
-    all.add(new Found(violation, condition == null ? usualCondition(violation) : condition));
-  }
-
-  private BooleanSupplier usualCondition(Violation violation) {
-    if (violation.servers().isEmpty()) {
-      return () -> true;
-    }
-    int before = facts.appliedByAny();
-    List<ServerFacts> its = violation.servers().stream().map(facts::peer).toList();
-    return () -> {
-      int newest = facts.appliedByAny();
-      Collection<ServerFacts> late = violation.isSure() ? facts.servers() : its;
-      return newest <= before
-          || late.stream().anyMatch(server -> !server.isUp || server.applied < newest);
-    };
+    Found found = new Found(certainty, property, evidence.copy());
+    all.add(found);
+    latest.add(found);
+    return found.evidence;
   }
 
   /** A server is about to crash. */
   void crashes(int server) {
     look();
     for (Found found : all) {
-      if (found.harm == Harm.DATA_IN_CRASH
+      if (found.harmsInCrash()
           && found.untilNanos == Violation.STILL
-          && found.violation.servers().contains(server)) {
+          && found.evidence.servers.contains(server)) {
         found.lacking = server;
       }
     }
@@ -125,15 +131,15 @@ final class FoundViolations {
   /** A server starts, with what it had saved. */
   void starts(int server) {
     for (Found found : all) {
-      if (found.harm == Harm.DATA_IN_CRASH && found.lacking != null && found.lacking == server) {
-        found.harm = Harm.DATA_OVER_RESTART;
+      if (found.harmsInCrash() && found.lacking != null && found.lacking == server) {
+        found.evidence.harm = Harm.DATA_OVER_RESTART;
       }
     }
   }
 
   /** What the current event has shown. */
   List<Violation> latest() {
-    return List.copyOf(latest);
+    return latest.isEmpty() ? List.of() : latest.stream().map(Found::now).toList();
   }
 
   /** Sure violations first, then suspicions; each in order of time. */

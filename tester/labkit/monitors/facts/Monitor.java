@@ -1,10 +1,6 @@
 package labkit.monitors.facts;
 
-import java.util.List;
-import java.util.Locale;
-import java.util.function.BooleanSupplier;
 import labkit.events.Event;
-import labkit.events.Harm;
 import labkit.events.Violation.Certainty;
 import org.jspecify.annotations.Nullable;
 
@@ -50,75 +46,31 @@ public abstract class Monitor {
   public void event(Event event) {}
 
   /**
-   * Whether it takes the log of this group for all that clients have done. Then it reports nothing
-   * if there are several groups.
+   * Whether it takes the log of this group for all that clients have done. Then it is left out if
+   * there are several groups.
    */
   public boolean needsOnlyGroup() {
     return false;
   }
 
-  /** No correct run does this. */
-  protected final void wrong(Evidence evidence) {
-    facts.report(Certainty.SURE, this, evidence);
+  /** Reports what no correct run does. The caller adds the details to what it returns. */
+  protected final Evidence wrong(Evidence evidence) {
+    return facts.report(Certainty.SURE, this, evidence);
   }
 
-  /** A correct run hardly ever does this. */
-  protected final void suspicious(Evidence evidence) {
-    facts.report(Certainty.SUSPECTED, this, evidence);
+  /** The same with a headline that begins with the server: see {@link #about}. */
+  protected final Evidence wrong(ServerFacts server, String format, @Nullable Object... values) {
+    return wrong(about(server, format, values));
   }
 
-  /**
-   * What a monitor has found.
-   *
-   * @param details how it is known
-   * @param sinceNanos when it began; -1 if that is now
-   * @param harm what it can lead to; null if that is usual, see {@link Certainty#usualHarm}
-   * @param condition whether it lasts; null if that is usual, see {@link FoundViolations}
-   */
-  public record Evidence(
-      String headline,
-      String details,
-      List<Integer> servers,
-      long sinceNanos,
-      @Nullable Harm harm,
-      @Nullable BooleanSupplier condition) {
+  /** Reports in the same way what a correct run hardly ever does. */
+  protected final Evidence suspicious(Evidence evidence) {
+    return facts.report(Certainty.SUSPECTED, this, evidence);
+  }
 
-    /** Evidence that has only a headline so far. */
-    public static Evidence of(String format, @Nullable Object... values) {
-      String headline = String.format(Locale.ROOT, format, values);
-      return new Evidence(headline, "", List.of(), -1, null, null);
-    }
-
-    /** The same with the servers that it is about. */
-    public Evidence at(Integer... ids) {
-      return new Evidence(headline, details, List.of(ids), sinceNanos, harm, condition);
-    }
-
-    public Evidence because(String format, @Nullable Object... values) {
-      String because = String.format(Locale.ROOT, format, values);
-      return new Evidence(headline, because, servers, sinceNanos, harm, condition);
-    }
-
-    /** The same, which began earlier. */
-    public Evidence since(long nanos) {
-      return new Evidence(headline, details, servers, nanos, harm, condition);
-    }
-
-    /**
-     * The same with what it can lead to. It is not shown for other failures: what is only slow does
-     * not explain a wrong answer.
-     */
-    public Evidence harms(Harm what) {
-      return new Evidence(headline, details, servers, sinceNanos, what, condition);
-    }
-
-    /**
-     * The same, which is over as soon as the condition is false. What still lasts when a test fails
-     * explains it better. The condition is asked now and then, until it is false.
-     */
-    public Evidence lastsWhile(BooleanSupplier isTrue) {
-      return new Evidence(headline, details, servers, sinceNanos, harm, isTrue);
-    }
+  protected final Evidence suspicious(
+      ServerFacts server, String format, @Nullable Object... values) {
+    return suspicious(about(server, format, values));
   }
 
   /** Evidence about one server. The headline begins with its name: {@code S2 votes twice}. */

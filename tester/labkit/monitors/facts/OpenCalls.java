@@ -20,7 +20,6 @@ public final class OpenCalls {
    * @param isLastAlone whether the latest RPC is open and began when no other was
    */
   private record Calls(int open, long last, int to, boolean isLastAlone) {
-
     Calls and(Event.Sent call) {
       return new Calls(open + 1, call.rpc(), call.to(), open == 0);
     }
@@ -38,6 +37,8 @@ public final class OpenCalls {
   private final Map<Integer, Calls> calls = new HashMap<>();
 
   /**
+   * Takes any event.
+   *
    * @param isDelayed whether calls to servers that cannot be reached take seconds
    */
   public void take(Event event, boolean isDelayed) {
@@ -54,7 +55,6 @@ public final class OpenCalls {
           calls.computeIfPresent(caller.number(), (_, known) -> known.untilNext());
         }
       }
-
       default -> {}
     }
   }

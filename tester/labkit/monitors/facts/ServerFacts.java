@@ -283,9 +283,7 @@ public final class ServerFacts {
     justified = Math.max(justified, index);
   }
 
-  /**
-   * @param made see {@link SavedSnapshot#saved}
-   */
+  /** It saves its state. See {@link SavedSnapshot#saved} for {@code made}. */
   public void saved(Event.Saved event, Map<Integer, Integer> made) {
     saves++;
     savedBefore = saved;
