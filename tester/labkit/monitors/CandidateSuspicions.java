@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import labkit.events.Caller;
 import labkit.events.Event;
@@ -56,7 +57,7 @@ final class CandidateSuspicions {
     @Override
     public void event(Event event) {
       if (facts.hasTimePassed()) {
-        Map.copyOf(campaigns).forEach(this::look);
+        new TreeMap<>(campaigns).forEach(this::look);
       }
     }
 
