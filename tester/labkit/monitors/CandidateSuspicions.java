@@ -4,10 +4,10 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.stream.Collectors;
 import labkit.events.Caller;
 import labkit.events.Event;
-import labkit.events.RecordedEvent;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
@@ -55,9 +55,9 @@ final class CandidateSuspicions {
     }
 
     @Override
-    public void event(RecordedEvent entry) {
+    public void event(Event event) {
       if (facts.hasTimePassed()) {
-        Map.copyOf(campaigns).forEach(this::look);
+        new TreeMap<>(campaigns).forEach(this::look);
       }
     }
 
@@ -72,12 +72,10 @@ final class CandidateSuspicions {
           && now.asked.size() == 1
           && facts.size() > 2
           && facts.nanos() - now.sinceNanos > LONG_NANOS) {
-        suspicious(
-            about(candidate, "has asked only %s for a vote in its election", names(now.asked))
-                .because("for %.1f s, in term %d", LONG_NANOS / 1e9, now.term)
-                .since(now.sinceNanos)
-                .lastsWhile(
-                    () -> candidate.leadersTerm < now.term && candidate.leadsTerm < now.term));
+        suspicious(candidate, "has asked only %s for a vote in its election", names(now.asked))
+            .because("for %.1f s, in term %d", LONG_NANOS / 1e9, now.term)
+            .since(now.sinceNanos)
+            .lastsWhile(() -> candidate.leadersTerm < now.term && candidate.leads.term < now.term);
         campaigns.remove(id);
       }
     }
@@ -99,11 +97,10 @@ final class CandidateSuspicions {
           candidate.id,
           new Campaign(rpc.term, new HashSet<>(Set.of(rpc.to)), unfinished, facts.nanos()));
       if (unfinished == MANY) {
-        suspicious(
-            about(candidate, "does not ask all servers for their votes")
-                .because(
-                    "in term %d it asked only %s before it began its next election",
-                    last.term, names(last.asked)));
+        suspicious(candidate, "does not ask all servers for their votes")
+            .because(
+                "in term %d it asked only %s before it began its next election",
+                last.term, names(last.asked));
       }
     }
   }
@@ -132,7 +129,7 @@ final class CandidateSuspicions {
       Won last = elections.get(at.id);
       if (rpc.isVoteInItsTerm()
           && rpc.term == at.termShown
-          && rpc.term > at.leadsTerm
+          && rpc.term > at.leads.term
           && (last == null || last.term < rpc.term)
           && at.votesWithItsOwn(rpc.term).size() >= facts.majority()) {
         int before = last != null && last.term == rpc.term - 1 ? last.before + 1 : 0;
@@ -154,18 +151,16 @@ final class CandidateSuspicions {
       Won last = elections.get(from.id);
       if (last == null || rpc.isLeaders()) {
         elections.remove(from.id);
-      } else if (rpc.isVote()
-          && !from.campaigns.contains(rpc.term)
+      } else if (from.beginsElection(rpc)
           && rpc.term == last.term + 1
           && last.before + 1 == SEVERAL
           && facts.nanos() - last.atNanos > A_WHILE) {
-        suspicious(
-            about(from, "has a majority of votes in term %d, and does not lead", last.term)
-                .because(
-                    "it has %s, with its own, and there are %d servers; it begins its next election",
-                    VoteRules.LeadersVotes.shown(from.votesWithItsOwn(last.term)), facts.size())
-                .since(last.atNanos)
-                .lastsWhile(() -> from.leadersTerm < last.term && from.leadsTerm < last.term));
+        suspicious(from, "has a majority of votes in term %d, and does not lead", last.term)
+            .because(
+                "it has %s, with its own, and there are %d servers; it begins its next election",
+                VoteRules.LeadersVotes.shown(from.votesWithItsOwn(last.term)), facts.size())
+            .since(last.atNanos)
+            .lastsWhile(() -> from.leadersTerm < last.term && from.leads.term < last.term);
       }
     }
 
@@ -176,8 +171,8 @@ final class CandidateSuspicions {
     }
 
     @Override
-    public void event(RecordedEvent entry) {
-      switch (entry.event()) {
+    public void event(Event event) {
+      switch (event) {
         case Event.Observed(int server, int _, boolean isLeader) when isLeader ->
             elections.remove(server);
         case Event.Crashed(int server) -> elections.remove(server);
@@ -201,8 +196,8 @@ final class CandidateSuspicions {
     private final Map<Integer, Integer> terms = new HashMap<>();
 
     @Override
-    public void event(RecordedEvent entry) {
-      switch (entry.event()) {
+    public void event(Event event) {
+      switch (event) {
         case Event.Sent sent when sent.from().kind() == Caller.Kind.SERVER ->
             growths.remove(sent.from().number());
         case Event.Delivered(long _, int server) -> growths.remove(server);
@@ -222,11 +217,10 @@ final class CandidateSuspicions {
       Growth now = new Growth(before.count + 1, before.sinceNanos);
       growths.put(server.id, now);
       if (now.count == SEVERAL && facts.size() > 1) {
-        suspicious(
-            about(server, "begins elections and asks nobody for a vote")
-                .because("its term is %d now, and it sends no message", term)
-                .since(now.sinceNanos)
-                .lastsWhile(() -> growths.containsKey(server.id)));
+        suspicious(server, "begins elections and asks nobody for a vote")
+            .because("its term is %d now, and it sends no message", term)
+            .since(now.sinceNanos)
+            .lastsWhile(() -> growths.containsKey(server.id));
       }
     }
   }
@@ -260,9 +254,8 @@ final class CandidateSuspicions {
       if (rpc.isVote()
           && refusals.contains(refusal)
           && askedAgain.merge(refusal, 1, Integer::sum) == MANY) {
-        suspicious(
-            about(from, "begins one election after the other in term %d", rpc.term)
-                .because("S%d had refused its vote, and was asked again %d times", rpc.to, MANY));
+        suspicious(from, "begins one election after the other in term %d", rpc.term)
+            .because("S%d had refused its vote, and was asked again %d times", rpc.to, MANY);
       }
     }
   }

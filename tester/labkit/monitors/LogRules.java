@@ -6,7 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import labkit.events.Counted;
 import labkit.events.Event;
-import labkit.events.RecordedEvent;
+import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KnownLog;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
@@ -35,12 +35,11 @@ final class LogRules {
     public void sent(RaftExchange rpc, ServerFacts from) {
       boolean isOfNow = rpc.term >= from.termShown && rpc.term > from.leadersTerm;
       if (rpc.isVote() && isOfNow && from.isLongestKnown && rpc.last > from.longest) {
-        wrong(
-            about(from, "claims entries that no leader has sent it")
-                .because(
-                    "it asks for votes in term %d and says that its log ends with entry %d; leaders have sent"
-                        + " it no more than %d",
-                    rpc.term, rpc.last, from.longest));
+        wrong(from, "claims entries that no leader has sent it")
+            .because(
+                "it asks for votes in term %d and says that its log ends with entry %d; leaders have sent"
+                    + " it no more than %d",
+                rpc.term, rpc.last, from.longest);
       }
     }
 
@@ -68,11 +67,10 @@ final class LogRules {
           && rpc.isAppend()
           && rpc.isTaken()
           && by.leadersMessages == rpc.leadersMessages) {
-        wrong(
-            about(by, "takes entries that do not match its log")
-                .because(
-                    "S%d, leading term %d, has sent entries that follow entry %d of term %d, but %s",
-                    rpc.from, rpc.term, rpc.before, rpc.termBefore, rpc.mustRefuse));
+        wrong(by, "takes entries that do not match its log")
+            .because(
+                "S%d, leading term %d, has sent entries that follow entry %d of term %d, but %s",
+                rpc.from, rpc.term, rpc.before, rpc.termBefore, rpc.mustRefuse);
       }
     }
   }
@@ -164,10 +162,10 @@ final class LogRules {
                   other,
                   otherTerm)
               : about(server, "has lost entry %d, which %s", index, whyItIsDue(server, index));
-      wrong(
-          evidence.because(
+      wrong(evidence)
+          .because(
               "it had acknowledged an entry of term %d from the leader of term %d; %s",
-              server.log.term(index), server.log.leadersTerm(index), now));
+              server.log.term(index), server.log.leadersTerm(index), now);
     }
 
     private static String whyItIsDue(ServerFacts server, int index) {
@@ -203,39 +201,30 @@ final class LogRules {
     @Override
     public void sent(RaftExchange rpc, ServerFacts from) {
       if (rpc.rewrites >= 0) {
-        wrong(
-            headline(from, "S%d, leading term %d, overwrites its own log", from.id, rpc.term)
-                .because(
-                    "its entry %d is now of term %d, and was of another term before",
-                    rpc.rewrites, rpc.termAt(rpc.rewrites)));
+        wrong(ofLeader(from.id, rpc.term, "overwrites its own log"))
+            .because(
+                "its entry %d is now of term %d, and was of another term before",
+                rpc.rewrites, rpc.termAt(rpc.rewrites));
       } else if (rpc.exchanges >= 0) {
-        wrong(
-            headline(
-                    from,
-                    "S%d, leading term %d, has two commands at index %d",
-                    from.id,
-                    rpc.term,
-                    rpc.exchanges)
-                .because(
-                    "it sends S%d another one than it has sent before, both as of term %d",
-                    rpc.to, rpc.termAt(rpc.exchanges)));
+        wrong(ofLeader(from.id, rpc.term, "has two commands at index " + rpc.exchanges))
+            .because(
+                "it sends S%d another one than it has sent before, both as of term %d",
+                rpc.to, rpc.termAt(rpc.exchanges));
       }
     }
 
     @Override
-    public void event(RecordedEvent entry) {
-      if (entry.event() instanceof Event.Accepted(int server, int index, int term)) {
+    public void event(Event event) {
+      if (event instanceof Event.Accepted(int server, int index, int term)) {
         ServerTerm office = new ServerTerm(server, term);
         if (!accepted.computeIfAbsent(office, _ -> new HashSet<>()).add(index)) {
-          wrong(
-              headline(
-                  facts.peer(server),
-                  "S%d, leading term %d, gives index %d to two commands",
-                  server,
-                  term,
-                  index));
+          wrong(ofLeader(server, term, "gives index %d to two commands".formatted(index)));
         }
       }
+    }
+
+    private static Evidence ofLeader(int server, int term, String what) {
+      return Evidence.of("S%d, leading term %d, %s", server, term, what).at(server);
     }
   }
 
@@ -256,11 +245,10 @@ final class LogRules {
             && committed > 0
             && committed != term
             && rpc.term > facts.committed.committedIn(i)) {
-          wrong(
-              howLost(rpc, from, i)
-                  .because(
-                      "its entry there is of term %d; the one of term %d was committed in term %d",
-                      term, committed, facts.committed.committedIn(i)));
+          wrong(howLost(rpc, from, i))
+              .because(
+                  "its entry there is of term %d; the one of term %d was committed in term %d",
+                  term, committed, facts.committed.committedIn(i));
           break;
         }
       }

@@ -3,6 +3,7 @@ package labkit.monitors;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.Stream;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.EventListener;
@@ -36,13 +37,13 @@ public final class MonitorRunner implements EventListener {
   private final Map<Long, RaftExchange> unreadRequests = new HashMap<>();
 
   // The monitors that want to see each kind of event.
-  private final Monitor[] sent;
-  private final Monitor[] unread;
-  private final Monitor[] delivered;
-  private final Monitor[] answered;
-  private final Monitor[] arrived;
-  private final Monitor[] applied;
-  private final Monitor[] event;
+  private final List<Monitor> sent;
+  private final List<Monitor> unread;
+  private final List<Monitor> delivered;
+  private final List<Monitor> answered;
+  private final List<Monitor> arrived;
+  private final List<Monitor> applied;
+  private final List<Monitor> event;
 
   public MonitorRunner(Pace pace) {
     List<Monitor> all = AllMonitors.of(facts, pace);
@@ -63,12 +64,13 @@ public final class MonitorRunner implements EventListener {
 
   /** There are other groups, too. */
   void isNotAlone() {
-    facts.isOnlyGroup = false;
+    Stream.of(sent, unread, delivered, answered, arrived, applied, event)
+        .forEach(monitors -> monitors.removeIf(Monitor::needsOnlyGroup));
   }
 
   @Override
   public void take(RecordedEvent entry) {
-    facts.happens(entry.nanos());
+    facts.happens(entry);
     switch (entry.event()) {
       case Event.Sent sent -> sent(sent);
       case Event.Delivered(long rpc, int _) -> delivered(rpc);
@@ -76,37 +78,24 @@ public final class MonitorRunner implements EventListener {
       case Event.Answered(long rpc, int _, MessageJson reply) -> answered(rpc, reply);
       case Event.Arrived(long rpc, Caller _) -> arrived(rpc);
       case Event.Lost(long rpc, Caller _, Event.Loss why) -> lost(rpc, why);
-      case Event.Started(int server) -> {
-        facts.starts(server);
-        facts.peer(server).started();
-      }
-      case Event.Found(int server, int stateBytes, int _) when server >= 0 ->
-          facts.peer(server).found(stateBytes);
-      case Event.Crashed(int server) -> stops(server);
-      case Event.Ended(int server) -> stops(server);
+      case Event.Started(int server) -> facts.starts(server);
+      case Event.Found found when found.server() >= 0 -> facts.peer(found.server()).found(found);
+      case Event.Crashed(int server) -> facts.stops(server);
+      case Event.Ended(int server) -> facts.stops(server);
       case Event.SnapshotMade(int _, int index, int bytes) -> facts.madeSnapshots.put(bytes, index);
       case Event.Saved saved when saved.server() >= 0 ->
           facts.peer(saved.server()).saved(saved, facts.madeSnapshots);
       case Event.Applied(int server, int index, Object command) -> applied(server, index, command);
-      case Event.NetworkSet(Event.Treatment how, boolean isOn) ->
-          facts.isDuplicating |= isOn && how == Event.Treatment.DUPLICATING;
+      case Event.NetworkSet(Event.Treatment how, boolean isOn) -> facts.treats(how, isOn);
       default -> {}
     }
-    for (Monitor monitor : event) {
-      monitor.event(entry);
-    }
+    event.forEach(monitor -> monitor.event(entry.event()));
     if (entry.event() instanceof Event.SnapshotApplied(int server, int index) && server >= 0) {
-      facts.peer(server).snapshot.installed(index);
-      facts.peer(server).reaches(index);
+      facts.peer(server).appliesSnapshot(index);
     }
     if (entry.event() instanceof Event.Accepted(int server, int _, int term)) {
-      FactsFromMessages.beginsToLead(facts.peer(server), term);
+      facts.peer(server).beginsToLead(term);
     }
-  }
-
-  private void stops(int server) {
-    facts.crashes(server);
-    facts.peer(server).crashed(facts.event());
   }
 
   @Override
@@ -133,9 +122,7 @@ public final class MonitorRunner implements EventListener {
     if (rpc.isLeaders()) {
       messages.leads(rpc, sender);
     }
-    for (Monitor monitor : this.sent) {
-      monitor.sent(rpc, sender);
-    }
+    this.sent.forEach(monitor -> monitor.sent(rpc, sender));
     messages.sent(rpc, sender);
   }
 
@@ -163,9 +150,7 @@ public final class MonitorRunner implements EventListener {
   }
 
   private void tellUnread(RaftExchange rpc) {
-    for (Monitor monitor : unread) {
-      monitor.unread(facts.peer(rpc.from), facts.peer(rpc.to));
-    }
+    unread.forEach(monitor -> monitor.unread(facts.peer(rpc.from), facts.peer(rpc.to)));
   }
 
   /** The network delivers a copy of a request. No reply to it reaches the sender. */
@@ -191,9 +176,7 @@ public final class MonitorRunner implements EventListener {
     }
     ServerFacts receiver = facts.peer(rpc.to);
     messages.comes(rpc, receiver);
-    for (Monitor monitor : delivered) {
-      monitor.delivered(rpc, receiver);
-    }
+    delivered.forEach(monitor -> monitor.delivered(rpc, receiver));
     messages.delivered(rpc, receiver);
   }
 
@@ -211,9 +194,7 @@ public final class MonitorRunner implements EventListener {
       return;
     }
     rpc.answer(reply);
-    for (Monitor monitor : answered) {
-      monitor.answered(rpc, receiver);
-    }
+    answered.forEach(monitor -> monitor.answered(rpc, receiver));
     messages.answered(rpc, receiver);
   }
 
@@ -225,9 +206,7 @@ public final class MonitorRunner implements EventListener {
     ServerFacts sender = facts.peer(rpc.from);
     if (sender.isUp && rpc.senderStarts == sender.starts) {
       messages.arrived(rpc, sender);
-      for (Monitor monitor : arrived) {
-        monitor.arrived(rpc, sender);
-      }
+      arrived.forEach(monitor -> monitor.arrived(rpc, sender));
     }
   }
 
@@ -245,12 +224,7 @@ public final class MonitorRunner implements EventListener {
     }
     ServerFacts known = facts.peer(server);
     LogCommand read = commands.read(command);
-    for (Monitor monitor : applied) {
-      monitor.applied(known, index, read);
-    }
-    if (known.applied == 0) {
-      known.snapshot.isFollowedBy(index);
-    }
-    known.reaches(index);
+    applied.forEach(monitor -> monitor.applied(known, index, read));
+    known.applies(index);
   }
 }

@@ -10,10 +10,11 @@ import java.util.Set;
 import labkit.events.Counted;
 import labkit.events.Event;
 import labkit.events.Harm;
-import labkit.events.RecordedEvent;
 import labkit.events.ServerId;
+import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
+import labkit.monitors.facts.SavedState;
 import labkit.monitors.facts.ServerFacts;
 
 /** What a server must save before it speaks: its term, its vote and its log. */
@@ -41,9 +42,6 @@ final class PersistenceRules {
 
     private final Map<Integer, Untaken> untaken = new HashMap<>();
 
-    /** By server: the term that it saved last. */
-    private final Map<Integer, Integer> saved = new HashMap<>();
-
     @Override
     public void sent(RaftExchange rpc, ServerFacts from) {
       // A candidate has begun a new term, and only a candidate can become leader.
@@ -53,8 +51,8 @@ final class PersistenceRules {
     }
 
     @Override
-    public void event(RecordedEvent entry) {
-      switch (entry.event()) {
+    public void event(Event event) {
+      switch (event) {
         case Event.Saved save when save.server() >= 0 -> saved(facts.peer(save.server()));
         case Event.Observed(int server, int term, boolean _) when server >= 0 -> {
           ServerFacts known = facts.peer(server);
@@ -67,14 +65,12 @@ final class PersistenceRules {
     }
 
     private void saved(ServerFacts server) {
-      int now = server.savedTerm;
-      int before = saved.getOrDefault(server.id, -1);
-      saved.put(server.id, now);
+      int now = server.saved.term();
+      int before = server.savedBefore.term();
       boolean isTerm = before == server.termShown; // or it is something else with that name
       if (isTerm && now >= 0 && now < before) {
-        wrong(
-            about(server, "goes back from term %d to term %d", before, now)
-                .because("it has saved the lower term"));
+        wrong(server, "goes back from term %d to term %d", before, now)
+            .because("it has saved the lower term");
       }
     }
 
@@ -88,9 +84,8 @@ final class PersistenceRules {
       if (by.isRestarted() && term < by.termBeforeStart) {
         forgotten(by, "it answers with term " + term);
       } else if (term < rpc.termToldBefore) {
-        wrong(
-            about(by, "goes back from term %d to term %d", rpc.termToldBefore, term)
-                .because("it answers S%d's %s with term %d", rpc.from, rpc.kind.paperName, term));
+        wrong(by, "goes back from term %d to term %d", rpc.termToldBefore, term)
+            .because("it answers S%d's %s with term %d", rpc.from, rpc.kind.paperName, term);
       } else {
         takesLaterTerm(rpc, by);
       }
@@ -101,9 +96,8 @@ final class PersistenceRules {
       Untaken open = untaken.get(by.id);
       if (open != null && open.starts == by.starts && term < open.term) {
         if (rpc.deliveredAt > open.answeredAt) {
-          wrong(
-              about(by, "does not take the later term %d", open.term)
-                  .because("it answers S%d's %s with term %d", rpc.from, rpc.kind.paperName, term));
+          wrong(by, "does not take the later term %d", open.term)
+              .because("it answers S%d's %s with term %d", rpc.from, rpc.kind.paperName, term);
         }
       } else if (term < rpc.term && (rpc.isLeaders() || rpc.isGranted())) {
         untaken.put(by.id, new Untaken(rpc.term, by.starts, facts.event()));
@@ -111,10 +105,9 @@ final class PersistenceRules {
     }
 
     private void forgotten(ServerFacts server, String what) {
-      wrong(
-          about(server, "has forgotten its term over a restart")
-              .because("before the restart it was in term %d; now %s", server.termBeforeStart, what)
-              .harms(Harm.DATA_OVER_RESTART));
+      wrong(server, "has forgotten its term over a restart")
+          .because("before the restart it was in term %d; now %s", server.termBeforeStart, what)
+          .harms(Harm.DATA_OVER_RESTART);
     }
   }
 
@@ -136,11 +129,6 @@ final class PersistenceRules {
 
     private record Vote(int candidate, int term, int voter) {}
 
-    /**
-     * Also over restarts: a vote may have been saved before a crash and be given when asked again.
-     */
-    private final Map<Vote, Integer> savesWhenAsked = new HashMap<>();
-
     /** Votes that were given, also before a restart: the same vote once more changes nothing. */
     private final Set<Vote> given = new HashSet<>();
 
@@ -148,23 +136,17 @@ final class PersistenceRules {
 
     @Override
     public void delivered(RaftExchange rpc, ServerFacts to) {
-      if (rpc.isVote()) {
-        savesWhenAsked.putIfAbsent(vote(rpc, to), to.saves);
-      } else if (rpc.isAppend() && rpc.entries() > 0) {
+      if (rpc.isAppend() && rpc.entries() > 0) {
         rpc.bringsNew |= to.isLongestKnown && rpc.end() > to.longest;
       }
     }
 
     /** It does harm only if the server crashes before its next save. */
-    private static Evidence unsaved(ServerFacts server, String format, Object... values) {
+    private Evidence unsaved(ServerFacts server, String format, Object... values) {
       int saves = server.saves;
-      return about(server, format, values)
+      return wrong(server, format, values)
           .harms(Harm.DATA_IN_CRASH)
           .lastsWhile(() -> server.saves == saves);
-    }
-
-    private static Vote vote(RaftExchange rpc, ServerFacts voter) {
-      return new Vote(rpc.from, rpc.term, voter.id);
     }
 
     @Override
@@ -174,32 +156,29 @@ final class PersistenceRules {
       }
       int campaigns = from.campaigns.size() + (from.campaigns.contains(rpc.term) ? 0 : 1);
       if (from.saves - from.savesBeforeStart < campaigns) {
-        wrong(
-            unsaved(from, "asks for votes in term %d before it has saved it", rpc.term)
-                .because(
-                    "since its start it has begun %s and saved its state %s",
-                    Counted.of(campaigns, "election", "elections"),
-                    from.saves == from.savesBeforeStart
-                        ? "never"
-                        : Counted.times(from.saves - from.savesBeforeStart)));
+        unsaved(from, "asks for votes in term %d before it has saved it", rpc.term)
+            .because(
+                "since its start it has begun %s and saved its state %s",
+                Counted.of(campaigns, "election", "elections"),
+                from.saves == from.savesBeforeStart
+                    ? "never"
+                    : Counted.times(from.saves - from.savesBeforeStart));
       }
     }
 
     @Override
     public void answered(RaftExchange rpc, ServerFacts by) {
-      if (rpc.isGranted() && rpc.from != by.id && given.add(vote(rpc, by))) {
-        Integer saves = savesWhenAsked.get(vote(rpc, by));
-        if (saves != null && saves == by.saves) {
-          wrong(
-              unsaved(by, "votes in term %d and has not saved it", rpc.term)
-                  .because("it has saved nothing since S%d asked for the vote", rpc.from));
-        }
+      // A vote may have been saved before a crash, and be given when asked again.
+      if (rpc.isGranted()
+          && rpc.from != by.id
+          && given.add(new Vote(rpc.from, rpc.term, by.id))
+          && rpc.firstForVote.savesBefore == by.saves) {
+        unsaved(by, "votes in term %d and has not saved it", rpc.term)
+            .because("it has saved nothing since S%d asked for the vote", rpc.from);
       }
       if (rpc.isAppend() && rpc.bringsNew && rpc.isTaken() && rpc.savesBefore == by.saves) {
-        wrong(
-            unsaved(by, "acknowledges entries that it has not saved")
-                .because(
-                    "it has saved nothing since S%d's entries up to %d came", rpc.from, rpc.end()));
+        unsaved(by, "acknowledges entries that it has not saved")
+            .because("it has saved nothing since S%d's entries up to %d came", rpc.from, rpc.end());
       }
       answersWithNewTerm(rpc, by);
       judge(by);
@@ -234,11 +213,10 @@ final class PersistenceRules {
             suspect.starts != server.starts || server.campaigns.contains(suspect.term);
         boolean isSure = facts.nanos() - suspect.nanos > NANOS_UNTIL_SURE;
         if (!isCleared && isSure) {
-          wrong(
-              unsaved(server, "answers with term %d and has not saved it", suspect.term)
-                  .because(
-                      "when it answered, at %.6f s, it had saved nothing since it heard of that term",
-                      suspect.nanos / 1e9));
+          unsaved(server, "answers with term %d and has not saved it", suspect.term)
+              .because(
+                  "when it answered, at %.6f s, it had saved nothing since it heard of that term",
+                  suspect.nanos / 1e9);
         }
         if (isCleared || isSure) {
           all.remove();
@@ -256,78 +234,72 @@ final class PersistenceRules {
    */
   static final class SavedTermAndVote extends Monitor {
 
-    private record Ballot(int term, int vote) {}
-
-    private final Map<Integer, Ballot> savedLast = new HashMap<>();
     private boolean isTermKnown;
     private boolean isVoteKnown;
 
     @Override
     public void sent(RaftExchange rpc, ServerFacts from) {
-      if (!rpc.isVote() || from.savedTerm < 0) {
+      if (!rpc.isVote() || from.saved.term() < 0) {
         return;
       }
-      isTermKnown |= from.savedTerm == rpc.term;
+      isTermKnown |= from.saved.term() == rpc.term;
       isVoteKnown |=
-          from.savedTerm == rpc.term && from.savedVote == from.id && ServerId.numberOf(from.id) > 0;
-      if (isTermKnown && from.savedTerm < rpc.term) {
-        wrong(
-            about(from, "asks for votes in term %d before it has saved it", rpc.term)
-                .because("the last term that it saved is %d", from.savedTerm)
-                .harms(Harm.DATA_IN_CRASH)
-                .lastsWhile(() -> from.savedTerm < rpc.term));
+          from.saved.term() == rpc.term
+              && from.saved.vote() == from.id
+              && ServerId.numberOf(from.id) > 0;
+      if (isTermKnown && from.saved.term() < rpc.term) {
+        wrong(from, "asks for votes in term %d before it has saved it", rpc.term)
+            .because("the last term that it saved is %d", from.saved.term())
+            .harms(Harm.DATA_IN_CRASH)
+            .lastsWhile(() -> from.saved.term() < rpc.term);
       }
     }
 
     @Override
-    public void event(RecordedEvent entry) {
-      if (entry.event() instanceof Event.Saved save && save.server() >= 0) {
+    public void event(Event event) {
+      if (event instanceof Event.Saved save && save.server() >= 0) {
         saved(facts.peer(save.server()));
       }
     }
 
     /** A vote stays saved until the term is over, whatever else is saved meanwhile. */
     private void saved(ServerFacts server) {
-      Ballot now = new Ballot(server.savedTerm, server.savedVote);
-      Ballot before = savedLast.put(server.id, now);
+      SavedState now = server.saved;
+      SavedState before = server.savedBefore;
       if (isVoteKnown
-          && before != null
-          && before.term == now.term
-          && before.vote >= 0
-          && now.vote == ServerFacts.NOBODY) {
-        wrong(
-            about(server, "saves that it has not voted in term %d, though it has", now.term)
-                .because(
-                    "it had saved a vote for S%d, which must stay saved until the term is over",
-                    before.vote)
-                .harms(Harm.DATA_IN_CRASH)
-                .lastsWhile(() -> server.savedTerm == now.term && server.savedVote < 0));
+          && before.term() == now.term()
+          && before.vote() >= 0
+          && now.vote() == SavedState.NOBODY) {
+        wrong(server, "saves that it has not voted in term %d, though it has", now.term())
+            .because(
+                "it had saved a vote for S%d, which must stay saved until the term is over",
+                before.vote())
+            .harms(Harm.DATA_IN_CRASH)
+            .lastsWhile(() -> server.saved.term() == now.term() && server.saved.vote() < 0);
       }
     }
 
     @Override
     public void answered(RaftExchange rpc, ServerFacts by) {
-      if (by.savedTerm < 0 || !isTermKnown) {
+      if (by.saved.term() < 0 || !isTermKnown) {
         return;
       }
       int told = rpc.isGranted() ? Math.max(rpc.term, rpc.replyTerm()) : rpc.replyTerm();
-      if (told > by.savedTerm) {
-        wrong(
-            about(by, "answers with term %d and has not saved it", told)
-                .because("the last term that it saved is %d", by.savedTerm)
-                .harms(Harm.DATA_IN_CRASH)
-                .lastsWhile(() -> by.savedTerm < told));
+      if (told > by.saved.term()) {
+        wrong(by, "answers with term %d and has not saved it", told)
+            .because("the last term that it saved is %d", by.saved.term())
+            .harms(Harm.DATA_IN_CRASH)
+            .lastsWhile(() -> by.saved.term() < told);
       } else if (isVoteKnown
           && rpc.isVoteInItsTerm()
-          && by.savedTerm == rpc.term
-          && by.savedVote != ServerFacts.UNKNOWN_VOTE
-          && by.savedVote != rpc.from) {
-        String saved = by.savedVote < 0 ? "no vote" : "a vote for S" + by.savedVote;
-        wrong(
-            about(by, "votes in term %d and has not saved it", rpc.term)
-                .because("it votes for S%d; the last that it saved is %s", rpc.from, saved)
-                .harms(Harm.DATA_IN_CRASH)
-                .lastsWhile(() -> by.savedTerm == rpc.term && by.savedVote != rpc.from));
+          && by.saved.term() == rpc.term
+          && by.saved.vote() != SavedState.UNKNOWN_VOTE
+          && by.saved.vote() != rpc.from) {
+        String saved = by.saved.vote() < 0 ? "no vote" : "a vote for S" + by.saved.vote();
+        wrong(by, "votes in term %d and has not saved it", rpc.term)
+            .because("it votes for S%d; the last that it saved is %s", rpc.from, saved)
+            .harms(Harm.DATA_IN_CRASH)
+            .lastsWhile(() -> by.saved.term() == rpc.term && by.saved.vote() != rpc.from);
       }
     }
   }

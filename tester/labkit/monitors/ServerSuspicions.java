@@ -8,10 +8,10 @@ import java.util.regex.Pattern;
 import labkit.events.Counted;
 import labkit.events.Event;
 import labkit.events.Harm;
-import labkit.events.RecordedEvent;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
+import labkit.monitors.facts.SavedState;
 import labkit.monitors.facts.ServerFacts;
 
 /** Suspicions about a single server: its threads, and what it has after a restart. */
@@ -48,8 +48,8 @@ final class ServerSuspicions {
     }
 
     @Override
-    public void event(RecordedEvent entry) {
-      switch (entry.event()) {
+    public void event(Event event) {
+      switch (event) {
         case Event.Started(int server) -> told.remove(server);
         case Event.Threw(int server, String exception) when !OF_SERVICE.matcher(exception).find() ->
             look(facts.peer(server), exception);
@@ -81,7 +81,7 @@ final class ServerSuspicions {
      * indices are the number of servers, and votedFor if that is nobody.
      */
     private boolean isOfServers(int at, int length) {
-      return length == facts.size() && (at == length || at == ServerFacts.NOBODY);
+      return length == facts.size() && (at == length || at == SavedState.NOBODY);
     }
 
     private void looksBefore(ServerFacts server, int at, String exception) {
@@ -105,21 +105,13 @@ final class ServerSuspicions {
         when = ", after a restart";
         because =
             "it begins again with entry 1, and must go on with entry %d".formatted(covered + 1);
-      } else if (server.leadsTerm >= 0
-          && server.leadsTerm == server.termShown
-          && lacks(server, covered)) {
+      } else if (server.isLeader() && server.leads.followersWith(covered) + 1 < facts.size()) {
         when = ", as the leader of a server that lacks them";
       } else if (server.applied == 0 && server.isRestarted()) {
         when = ", after a restart";
       }
-      suspicious(
-          about(server, "looks for entries that the snapshot up to %d covers%s", covered, when)
-              .because("%s; %s", because, exception));
-    }
-
-    private boolean lacks(ServerFacts leader, int covered) {
-      return leader.match.size() + 1 < facts.size()
-          || leader.match.values().stream().anyMatch(last -> last < covered);
+      suspicious(server, "looks for entries that the snapshot up to %d covers%s", covered, when)
+          .because("%s; %s", because, exception);
     }
 
     private void looksBeyond(ServerFacts server, int at, int length, String exception) {
@@ -136,21 +128,19 @@ final class ServerSuspicions {
       int most = length == UNKNOWN ? at : length;
       if (last.commit > end && mayEndThere) {
         suspicious(
-            about(
-                    server,
-                    "looks for entry %d, which its leader has committed, though its own log ends with %d",
-                    last.commit,
-                    end)
-                .because("%s", exception));
+                server,
+                "looks for entry %d, which its leader has committed, though its own log ends with %d",
+                last.commit,
+                end)
+            .because("%s", exception);
       } else if (last.isTaken()
           && server.log.last() >= last.end()
           && most < server.log.last() - covered) {
         suspicious(
-            about(
-                    server,
-                    "has acknowledged entries up to %d, and its log is shorter",
-                    server.log.last())
-                .because("%s", exception));
+                server,
+                "has acknowledged entries up to %d, and its log is shorter",
+                server.log.last())
+            .because("%s", exception);
       }
     }
 
@@ -158,12 +148,10 @@ final class ServerSuspicions {
       RaftExchange last = told.get(server.id);
       if (last != null && Math.min(last.commit, last.end()) < server.applied) {
         suspicious(
-            about(
-                    server,
-                    "has applied %d, and takes an older commit index from a message",
-                    server.applied)
-                .because(
-                    "leaderCommit %d, entries up to %d; %s", last.commit, last.end(), exception));
+                server,
+                "has applied %d, and takes an older commit index from a message",
+                server.applied)
+            .because("leaderCommit %d, entries up to %d; %s", last.commit, last.end(), exception);
       }
     }
   }
@@ -209,24 +197,23 @@ final class ServerSuspicions {
     }
 
     @Override
-    public void event(RecordedEvent entry) {
-      if (entry.event() instanceof Event.Crashed(int id) && id >= 0) {
+    public void event(Event event) {
+      if (event instanceof Event.Crashed(int id) && id >= 0) {
         ServerFacts server = facts.peer(id);
-        boolean hasLed = server.leadsTerm >= 0; // it may have entries that it has sent to nobody
+        boolean hasLed = server.leads.term >= 0; // it may have entries that it has sent to nobody
         RaftExchange snapshot = installed.remove(id);
         int saved = server.snapshot.index();
         if (snapshot != null && saved >= 0 && snapshot.last > saved) {
           suspicious(
-              about(
-                      server,
-                      "has crashed and lost the snapshot up to %d that S%d had sent it",
-                      snapshot.last,
-                      snapshot.from)
-                  .because(
-                      "it had answered S%d before it saved that snapshot; the one that it has saved"
-                          + " covers entries up to %d",
-                      snapshot.from, saved)
-                  .harms(Harm.DATA_OVER_RESTART));
+                  server,
+                  "has crashed and lost the snapshot up to %d that S%d had sent it",
+                  snapshot.last,
+                  snapshot.from)
+              .because(
+                  "it had answered S%d before it saved that snapshot; the one that it has saved"
+                      + " covers entries up to %d",
+                  snapshot.from, saved)
+              .harms(Harm.DATA_OVER_RESTART);
         }
         int covered = server.snapshot.mostCovered();
         int last = covered < 0 ? Integer.MAX_VALUE : Math.max(covered, longest.getOrDefault(id, 0));
@@ -249,13 +236,12 @@ final class ServerSuspicions {
           && before.leadersMessages == from.leadersMessages
           && rpc.last > before.last) {
         suspicious(
-            about(
-                    from,
-                    "went down with %s and came back with %d",
-                    Counted.entries(before.last),
-                    rpc.last)
-                .because("no leader has sent it entries since its restart")
-                .harms(Harm.DATA_OVER_RESTART));
+                from,
+                "went down with %s and came back with %d",
+                Counted.entries(before.last),
+                rpc.last)
+            .because("no leader has sent it entries since its restart")
+            .harms(Harm.DATA_OVER_RESTART);
       }
       longest.put(from.id, rpc.last);
     }
@@ -268,12 +254,11 @@ final class ServerSuspicions {
           && before.snapshot > 0
           && index <= before.snapshot) {
         suspicious(
-            about(
-                    server,
-                    "has taken a snapshot after entry %d, and applies entry %d again after a restart",
-                    before.snapshot,
-                    index)
-                .harms(Harm.DATA_OVER_RESTART));
+                server,
+                "has taken a snapshot after entry %d, and applies entry %d again after a restart",
+                before.snapshot,
+                index)
+            .harms(Harm.DATA_OVER_RESTART);
       }
     }
   }
@@ -302,7 +287,7 @@ final class ServerSuspicions {
     }
 
     @Override
-    public void event(RecordedEvent entry) {
+    public void event(Event event) {
       if (!facts.hasTimePassed()) {
         return;
       }
@@ -314,13 +299,12 @@ final class ServerSuspicions {
         RaftExchange rpc = oldest.getKey();
         if (facts.steadyNanos() - oldest.getValue() > LONG_NANOS) {
           long waiting = open.keySet().stream().filter(other -> other.to == rpc.to).count();
-          suspicious(
-              about(facts.peer(rpc.to), "does not answer other servers")
-                  .because(
-                      "its handler for the %s of S%d of term %d has not returned for %.1f s;"
-                          + " %d requests wait",
-                      rpc.kind.paperName, rpc.from, rpc.term, LONG_NANOS / 1e9, waiting)
-                  .since(facts.nanosAt(oldest.getValue())));
+          suspicious(facts.peer(rpc.to), "does not answer other servers")
+              .because(
+                  "its handler for the %s of S%d of term %d has not returned for %.1f s;"
+                      + " %d requests wait",
+                  rpc.kind.paperName, rpc.from, rpc.term, LONG_NANOS / 1e9, waiting)
+              .since(facts.nanosAt(oldest.getValue()));
           open.keySet().removeIf(other -> other.to == rpc.to);
         }
       }
@@ -336,13 +320,12 @@ final class ServerSuspicions {
   static final class RepeatedTasks extends Monitor {
 
     @Override
-    public void event(RecordedEvent entry) {
-      if (entry.event() instanceof Event.TaskEnded(int id, String exception)) {
+    public void event(Event event) {
+      if (event instanceof Event.TaskEnded(int id, String exception)) {
         ServerFacts server = facts.peer(id);
         int starts = server.starts;
-        suspicious(
-            headline(server, "a task that %s repeats has ended with %s", server, exception)
-                .lastsWhile(() -> server.starts == starts));
+        suspicious(headline(server, "a task that %s repeats has ended with %s", server, exception))
+            .lastsWhile(() -> server.starts == starts);
       }
     }
   }

@@ -6,10 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import labkit.events.Caller;
 import labkit.events.Counted;
 import labkit.events.Event;
-import labkit.events.RecordedEvent;
+import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KvOperation;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
@@ -58,8 +57,8 @@ public final class ClerkRules {
     }
 
     @Override
-    public void event(RecordedEvent entry) {
-      switch (entry.event()) {
+    public void event(Event event) {
+      switch (event) {
         case Event.Called called when !called.key().isEmpty() -> {
           times.merge(called.what(), 1, Integer::sum);
           sends.put(called.client(), 0);
@@ -67,8 +66,8 @@ public final class ClerkRules {
               called.operation(),
               new Call(called, facts.event(), stored.getOrDefault(called.key(), 0L)));
         }
-        case Event.Sent sent when sent.from().kind() == Caller.Kind.CLIENT ->
-            sends.merge(sent.from().number(), 1, Integer::sum);
+        case Event.Sent _ ->
+            facts.request().ifPresent(request -> sends.merge(request.client, 1, Integer::sum));
         case Event.Returned returned -> {
           Call call = calls.remove(returned.operation());
           if (call != null && call.called.what().startsWith("Put(")) {
@@ -89,7 +88,8 @@ public final class ClerkRules {
         case DONE -> {
           stored.merge(call.called.key(), KvOperation.versionIn(put) + 1, Math::max);
           if (!isExecuted && operations.knowsPuts()) {
-            wrong(of(call, "a Put that was never executed returned OK").because("%s", shown(call)));
+            wrong(Evidence.of("a Put that was never executed returned OK"))
+                .because("%s", shown(call));
           }
         }
         case REFUSED -> {
@@ -99,9 +99,8 @@ public final class ClerkRules {
         }
         case MAYBE -> {
           if (sent == 1 && !facts.areRequestsPassedOn) {
-            wrong(
-                of(call, "a Put that was sent only once returned ErrMaybe")
-                    .because("%s", shown(call)));
+            wrong(Evidence.of("a Put that was sent only once returned ErrMaybe"))
+                .because("%s", shown(call));
           }
         }
       }
@@ -122,14 +121,11 @@ public final class ClerkRules {
                     + " snapshot, or the clerk must return ErrMaybe"
                 : ", so the clerk must return ErrMaybe";
       }
-      String because = found + due;
-      wrong(
+      Evidence evidence =
           numbers
               .changedAnswer(client)
-              .map(changed -> changed.because("%s", because))
-              .orElseGet(() ->
-                  of(call, "a Put that was executed returned %s".formatted(answer))
-                      .because("%s", because)));
+              .orElse(Evidence.of("a Put that was executed returned %s", answer));
+      wrong(evidence).because("%s%s", found, due);
     }
 
     private void judgeGet(Call call, Event.Returned returned) {
@@ -144,17 +140,11 @@ public final class ClerkRules {
             "%s returned %s; before it was called, a Put had returned that made version %d"
                 .formatted(shown(call), returned.what(), call.storedBefore);
         // If the server's answer is not what the log gives, that says more than the clerk's answer.
-        wrong(
-            operations
-                .doubtSince(call.event, call.called.client(), call.called.what())
-                .map(doubt -> doubt.because("%s; %s", doubt.details(), found))
-                .orElseGet(() ->
-                    of(
-                            call,
-                            wasMade(call, returned)
-                                ? staleRead()
-                                : "a Get returned a wrong version")
-                        .because("%s", found)));
+        operations
+            .doubtSince(call.event, call.called.client(), call.called.what())
+            .ifPresentOrElse(
+                doubt -> wrong(doubt).because("%s; %s", doubt.details(), found),
+                () -> wrong(Evidence.of(wrongRead(call, returned))).because("%s", found));
       }
     }
 
@@ -174,14 +164,13 @@ public final class ClerkRules {
       return times.containsKey(put);
     }
 
-    private String staleRead() {
+    private String wrongRead(Call call, Event.Returned returned) {
+      if (!wasMade(call, returned)) {
+        return "a Get returned a wrong version";
+      }
       return operations.hasPuts && !operations.hasGets
           ? "a Get that was not in the log returned a stale value"
           : "a Get returned a stale value";
-    }
-
-    private static Evidence of(Call call, String headline) {
-      return new Evidence(headline, shown(call), List.of());
     }
 
     private static String shown(Call call) {
@@ -240,8 +229,8 @@ public final class ClerkRules {
     }
 
     @Override
-    public void event(RecordedEvent entry) {
-      switch (entry.event()) {
+    public void event(Event event) {
+      switch (event) {
         case Event.Called called -> {
           Matcher call = CALL.matcher(called.what());
           if (call.matches()) {
@@ -267,26 +256,23 @@ public final class ClerkRules {
       List<String> due = due(call);
       if (!answer.startsWith(call.kind)) { // IncRep for an Inc
         wrong(
-            headline(server, "a submit to S%d returns the answer of another operation", server.id)
-                .because("submit(%s) returned %s", call.kind, answer));
+                headline(
+                    server, "a submit to S%d returns the answer of another operation", server.id))
+            .because("submit(%s) returned %s", call.kind, answer);
       } else if (due.isEmpty()) {
         wrong(
-            headline(
-                    server,
-                    "a submit to S%d returns before S%d has applied its operation",
-                    server.id,
-                    server.id)
-                .because(
-                    "submit(%s) returned %s; the server has applied no %s since the call",
-                    call.kind, answer, call.kind));
+                headline(
+                    server, "a submit to %s returns before %1$s has applied its operation", server))
+            .because(
+                "submit(%s) returned %s; the server has applied no %s since the call",
+                call.kind, answer, call.kind);
       } else if (!due.contains(answer)) {
         List<String> shown = due.subList(0, Math.min(due.size(), MOST_SHOWN));
-        wrong(
-            headline(server, "a submit to S%d returns a wrong result", server.id)
-                .because(
-                    "submit(%s) returned %s; the operations that the server has applied since the call"
-                        + " give %s",
-                    call.kind, answer, String.join(", ", shown)));
+        wrong(headline(server, "a submit to S%d returns a wrong result", server.id))
+            .because(
+                "submit(%s) returned %s; the operations that the server has applied since the call"
+                    + " give %s",
+                call.kind, answer, String.join(", ", shown));
       }
     }
 

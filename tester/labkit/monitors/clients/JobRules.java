@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.Map;
 import labkit.events.Caller;
 import labkit.events.Event;
-import labkit.events.RecordedEvent;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.ServerFacts;
 
@@ -63,14 +62,14 @@ public final class JobRules extends Monitor {
   private final Map<Integer, Long> replies = new HashMap<>();
 
   @Override
-  public void event(RecordedEvent entry) {
-    if (entry.event() instanceof Event.Called called && called.what().startsWith(MAP)) {
+  public void event(Event event) {
+    if (event instanceof Event.Called called && called.what().startsWith(MAP)) {
       maps(called.client(), called.operation(), called.what().substring(MAP.length()));
     }
     if (maps.isEmpty()) {
       return; // as in all other labs
     }
-    switch (entry.event()) {
+    switch (event) {
       case Event.Called called when called.what().startsWith(REDUCE) ->
           reduces(facts.peer(called.client()), called.what());
       case Event.Returned(int operation, Event.Answer answer, String _) ->
@@ -119,13 +118,12 @@ public final class JobRules extends Monitor {
         .findFirst()
         .ifPresent(map ->
             wrong(
-                about(
-                        facts.peer(worker),
-                        "maps %s again, though %s has done that and then called %s",
-                        file,
-                        map.worker == worker ? "it" : "S" + map.worker,
-                        map.method)
-                    .because("that was answered at %.1f s", map.answeredNanos / 1e9)));
+                    facts.peer(worker),
+                    "maps %s again, though %s has done that and then called %s",
+                    file,
+                    map.worker == worker ? "it" : "S" + map.worker,
+                    map.method)
+                .because("that was answered at %.1f s", map.answeredNanos / 1e9));
     maps.add(new MapCall(file, worker, operation, facts.nanos()));
   }
 
@@ -136,10 +134,9 @@ public final class JobRules extends Monitor {
             maps.stream().noneMatch(other -> other.file.equals(map.file) && other.arrived < given))
         .findFirst()
         .ifPresent(map ->
-            wrong(
-                about(worker, "gets a reduce task before the map of %s is reported", map.file)
-                    .because(
-                        "S%d had sent no request after that map when S%d got the task with %s",
-                        map.worker, worker.id, what)));
+            wrong(worker, "gets a reduce task before the map of %s is reported", map.file)
+                .because(
+                    "S%d had sent no request after that map when S%d got the task with %s",
+                    map.worker, worker.id, what));
   }
 }

@@ -1,13 +1,12 @@
 package labkit.monitors.clients;
 
-import java.util.List;
 import java.util.Optional;
 import labkit.events.Event;
 import labkit.monitors.clients.LockRules.Client;
 import labkit.monitors.clients.LockRules.Put;
 import labkit.monitors.clients.LockRules.Written;
+import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KvOperation;
-import labkit.monitors.facts.Monitor.Evidence;
 import org.jspecify.annotations.Nullable;
 
 /** Explains why a client waits for a lock that nobody has, by the last Put that changed its key. */
@@ -65,7 +64,7 @@ final class UntakenLock {
   }
 
   private static Optional<Evidence> evidence(String headline, String details) {
-    return Optional.of(new Evidence(headline, details, List.of()));
+    return Optional.of(Evidence.of("%s", headline).because("%s", details));
   }
 
   private static String answered(@Nullable Put ofRelease) {

@@ -20,7 +20,6 @@ public final class OpenCalls {
    * @param isLastAlone whether the latest RPC is open and began when no other was
    */
   private record Calls(int open, long last, int to, boolean isLastAlone) {
-
     Calls and(Event.Sent call) {
       return new Calls(open + 1, call.rpc(), call.to(), open == 0);
     }
@@ -37,10 +36,12 @@ public final class OpenCalls {
 
   private final Map<Integer, Calls> calls = new HashMap<>();
 
-  /** Whether calls to servers that cannot be reached take seconds. */
-  private boolean isDelayed;
-
-  public void take(Event event) {
+  /**
+   * Takes any event.
+   *
+   * @param isDelayed whether calls to servers that cannot be reached take seconds
+   */
+  public void take(Event event, boolean isDelayed) {
     switch (event) {
       case Event.Crashed(int server) -> calls.remove(server);
       case Event.Ended(int server) -> calls.remove(server);
@@ -54,9 +55,6 @@ public final class OpenCalls {
           calls.computeIfPresent(caller.number(), (_, known) -> known.untilNext());
         }
       }
-      case Event.NetworkSet(Event.Treatment how, boolean isOn)
-          when how == Event.Treatment.LONG_DELAYS ->
-          isDelayed = isOn;
       default -> {}
     }
   }

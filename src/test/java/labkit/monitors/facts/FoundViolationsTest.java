@@ -6,7 +6,6 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import labkit.events.Harm;
 import labkit.events.Violation;
-import labkit.monitors.facts.Monitor.Evidence;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +22,7 @@ class FoundViolationsTest {
   void startServers() {
     rule.facts = facts;
     for (int server = 0; server < 3; server++) {
-      facts.peer(server).started();
+      facts.starts(server);
     }
   }
 
@@ -79,10 +78,8 @@ class FoundViolationsTest {
   }
 
   private void crashAndStart(int server) {
-    facts.crashes(server);
-    facts.peer(server).crashed(facts.event());
+    facts.stops(server);
     facts.starts(server);
-    facts.peer(server).started();
   }
 
   @Test
