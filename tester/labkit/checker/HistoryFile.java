@@ -20,6 +20,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import labkit.events.OperationText;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -219,7 +220,7 @@ public final class HistoryFile {
       // Reported below.
     }
     throw new IOException(
-        "line " + number + ": this is no event: " + HistoryFormatter.cut(text.strip()));
+        "line " + number + ": this is no event: " + OperationText.cut(text.strip()));
   }
 
   /** Whether a line only names the format of the file. */

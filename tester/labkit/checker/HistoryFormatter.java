@@ -6,15 +6,12 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Formats operations and times for explanations, and keeps them short whatever the history
- * contains.
+ * Formats operations and times for explanations.
  *
  * <p>Times have three decimals, or six if two different times in the explanation would look the
  * same.
  */
 public final class HistoryFormatter {
-
-  private static final int MAX_CHARS = 40;
 
   private final int decimals;
 
@@ -39,16 +36,6 @@ public final class HistoryFormatter {
   private boolean isAmbiguous(Map<String, Long> shown, double seconds, long stamp) {
     Long other = shown.put(number(seconds), stamp);
     return other != null && other != stamp;
-  }
-
-  /** A text from the history on one line, cut to 40 characters. */
-  public static String cut(String text) {
-    String shown = text.length() <= MAX_CHARS ? text : text.substring(0, MAX_CHARS - 3) + "...";
-    return shown.replaceAll("\\p{Cntrl}", "?");
-  }
-
-  public static String quoted(String text) {
-    return '"' + cut(text) + '"';
   }
 
   private String seconds(double seconds) {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import labkit.events.OperationText;
 
 /**
  * Explains why the history of one key is not linearizable.
@@ -78,7 +79,7 @@ final class KeyExplainer {
         whole.stream().filter(it -> it.end() == moment).findFirst().orElseThrow();
     Proof proof = proof(culprit);
     List<String> lines = new ArrayList<>();
-    lines.add(HistoryFormatter.cut(key) + ": " + proof.kind.label());
+    lines.add(OperationText.cut(key) + ": " + proof.kind.label());
     lines.addAll(proof.lines);
     long before = whole.stream().filter(operation -> operation.end() < moment).count();
     if (before > 0) {

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import labkit.events.OperationText;
 
 /**
  * Checks histories of the lab's key/value service. It always reaches a verdict, in O(n log n).
@@ -67,7 +68,7 @@ public final class KvChecker {
   private CheckResult.Illegal firstOf(List<KeyExplainer> illegal) {
     illegal.sort(Comparator.comparingLong(KeyExplainer::firstIllegalMoment));
     List<String> others =
-        illegal.stream().skip(1).map(KeyExplainer::key).map(HistoryFormatter::cut).toList();
+        illegal.stream().skip(1).map(KeyExplainer::key).map(OperationText::cut).toList();
     return illegal.getFirst().explain(others, circumstances);
   }
 }

@@ -1,6 +1,7 @@
 package labkit.checker;
 
 import java.util.Optional;
+import labkit.events.OperationText;
 
 /** A request of a clerk to the key/value service. */
 public sealed interface KvInput {
@@ -14,7 +15,7 @@ public sealed interface KvInput {
         switch (this) {
           case Get _ -> "Get";
           case Put(String _, String value, long version) ->
-              "Put(" + HistoryFormatter.quoted(value) + ", version " + version + ")";
+              "Put(" + OperationText.quoted(value) + ", version " + version + ")";
         };
     return request + " -> " + answer.map(KvOutput::describe).orElse("no answer");
   }

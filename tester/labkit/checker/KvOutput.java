@@ -1,13 +1,14 @@
 package labkit.checker;
 
+import labkit.events.OperationText;
+
 /** An answer that a clerk returns. */
 public sealed interface KvOutput {
 
   /** The answer in words. */
   default String describe() {
     return switch (this) {
-      case Found(String value, long version) ->
-          HistoryFormatter.quoted(value) + ", version " + version;
+      case Found(String value, long version) -> OperationText.value(value, version);
       case Stored _ -> "OK";
       case NoKey _ -> "ErrNoKey";
       case WrongVersion _ -> "ErrVersion";

@@ -6,6 +6,7 @@ import java.util.Optional;
 import java.util.stream.Stream;
 import labkit.checker.KeyOperation.Kind;
 import labkit.checker.VersionFacts.Version;
+import labkit.events.OperationText;
 import org.jspecify.annotations.Nullable;
 
 /** Explains that a version existed before any Put can have created it. */
@@ -41,7 +42,7 @@ record MissingCreator(Version version, VersionFacts facts) {
 
   private String versionAndValue() {
     KeyOperation seen = version.seenBy;
-    String value = seen == null ? "" : " with the value " + HistoryFormatter.quoted(seen.value());
+    String value = seen == null ? "" : " with the value " + OperationText.quoted(seen.value());
     return "version %d%s".formatted(version.number, value);
   }
 

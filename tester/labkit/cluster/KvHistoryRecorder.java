@@ -3,12 +3,12 @@ package labkit.cluster;
 import java.util.List;
 import labkit.checker.CheckResult;
 import labkit.checker.History;
-import labkit.checker.HistoryFormatter;
 import labkit.checker.KvInput;
 import labkit.checker.KvOutput;
 import labkit.checker.Operation;
 import labkit.events.Event;
 import labkit.events.EventLog;
+import labkit.events.OperationText;
 
 /**
  * Records what the clients of a key/value test do, for the checker and for the page. Both get the
@@ -72,15 +72,9 @@ public final class KvHistoryRecorder {
   /** A call as text for people. */
   public static String shown(KvInput input) {
     return switch (input) {
-      case KvInput.Get(String key) -> "Get(" + HistoryFormatter.quoted(key) + ")";
+      case KvInput.Get(String key) -> OperationText.get(key);
       case KvInput.Put(String key, String value, long version) ->
-          "Put("
-              + HistoryFormatter.quoted(key)
-              + ", "
-              + HistoryFormatter.quoted(value)
-              + ", version "
-              + version
-              + ")";
+          OperationText.put(key, value, version);
     };
   }
 }

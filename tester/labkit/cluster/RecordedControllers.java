@@ -1,8 +1,7 @@
 package labkit.cluster;
 
-import java.util.stream.Collectors;
 import labkit.cluster.environment.OperationRecorder;
-import labkit.timeline.ShardStep;
+import labkit.events.OperationText;
 import shardkv.ShardConfig;
 import shardkv.ShardController;
 
@@ -32,12 +31,14 @@ public final class RecordedControllers {
 
     @Override
     public void initConfig(ShardConfig first) {
-      call("initConfig(" + words(first) + ")", () -> controller.initConfig(first));
+      call(
+          OperationText.initConfig(first.num(), first.groups().keySet()),
+          () -> controller.initConfig(first));
     }
 
     @Override
     public void initController() {
-      call(ShardStep.RECOVERY, controller::initController);
+      call(OperationText.RECOVERY, controller::initController);
     }
 
     @Override
@@ -50,15 +51,9 @@ public final class RecordedControllers {
 
     @Override
     public void changeConfigTo(ShardConfig next) {
-      call("changeConfigTo(" + words(next) + ")", () -> controller.changeConfigTo(next));
-    }
-
-    /** Its number and its groups, such as {@code 4: G1 G3}. */
-    private static String words(ShardConfig config) {
-      return config.groups().keySet().stream()
-          .sorted()
-          .map(group -> " G" + group)
-          .collect(Collectors.joining("", config.num() + ":", ""));
+      call(
+          OperationText.changeConfigTo(next.num(), next.groups().keySet()),
+          () -> controller.changeConfigTo(next));
     }
 
     private void call(String what, Runnable call) {

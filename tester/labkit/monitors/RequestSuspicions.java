@@ -5,11 +5,10 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import labkit.events.Caller;
 import labkit.events.Counted;
 import labkit.events.Event;
+import labkit.events.OperationText;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
@@ -18,14 +17,11 @@ import labkit.monitors.facts.ServerFacts;
 /** Suspicions about servers that do not answer clients, or refuse them. */
 final class RequestSuspicions {
 
-  private static final Pattern SUBMIT = Pattern.compile("submit\\(.*\\) to S(\\d+)");
-
   private RequestSuspicions() {}
 
   /** The server to which the test submits an operation; empty for other calls. */
   private static Optional<Integer> submittedTo(Event.Called called) {
-    Matcher submit = SUBMIT.matcher(called.what());
-    return submit.matches() ? Optional.of(Integer.valueOf(submit.group(1))) : Optional.empty();
+    return OperationText.asSubmit(called.what()).map(OperationText.Submit::server);
   }
 
   /**
@@ -159,7 +155,10 @@ final class RequestSuspicions {
         case Event.Called called ->
             submittedTo(called).ifPresent(server -> begins(called.operation(), server));
         case Event.Returned returned ->
-            ends(returned.operation(), returned.what().equals("wrong leader"), "submits");
+            ends(
+                returned.operation(),
+                returned.what().equals(OperationText.WRONG_LEADER),
+                "submits");
         case Event.Delivered(long rpc, int server) ->
             facts
                 .request()

@@ -1,7 +1,6 @@
 package labkit.report;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -9,11 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import labkit.events.Event;
-import labkit.timeline.ShardStep;
+import labkit.events.OperationText;
 import labkit.timeline.Timeline;
 import labkit.timeline.Timeline.ClientCall;
 
@@ -22,13 +19,6 @@ final class ScriptClients {
 
   /** More operations are hard to read. */
   private static final int MOST_OPERATIONS = 300;
-
-  private static final Pattern PUT =
-      Pattern.compile("Put\\(.*, version ([0-9]+)\\)", Pattern.DOTALL);
-  private static final Pattern LOCK = Pattern.compile("(acquire|release)\\(\"(.*)\"\\)");
-  private static final Pattern SUBMIT = Pattern.compile("submit\\(.*\\) to S([0-9]+)");
-  private static final Pattern CONFIGURATION =
-      Pattern.compile("(initConfig|changeConfigTo)\\([0-9]+:(.*)\\)");
 
   private final Timeline timeline;
   private final ScriptNames names;
@@ -86,27 +76,38 @@ final class ScriptClients {
 
   /** The lines of a call; none if no script can say it. */
   List<String> call(String client, Event.Called called) {
-    Matcher put = PUT.matcher(called.what());
-    Matcher lock = LOCK.matcher(called.what());
-    Matcher configuration = CONFIGURATION.matcher(called.what());
-    Matcher submit = SUBMIT.matcher(called.what());
-    if (submit.matches()) {
-      return isRefused(called.operation())
-          ? List.of()
-          : List.of("try submit S%s x%d".formatted(submit.group(1), ++values));
-    } else if (configuration.matches()) {
-      return change(client, configuration.group(2));
-    } else if (called.what().equals(ShardStep.RECOVERY)) {
+    String what = called.what();
+    if (what.equals(OperationText.RECOVERY)) {
       return List.of("recover " + client);
-    } else if (lock.matches()) {
-      return List.of("%s %s %s".formatted(lock.group(1), client, names.key(lock.group(2))));
-    } else if (!shownKeys.contains(called.key())) {
-      return List.of();
-    } else if (put.matches()) {
-      String key = names.key(called.key());
-      return List.of("put %s %s x%d %s".formatted(client, key, ++values, put.group(1)));
     }
-    return called.what().startsWith("Get(")
+    return OperationText.asSubmit(what)
+        .map(submit -> submit(called.operation(), submit))
+        .or(() -> OperationText.groupsOf(what).map(groups -> change(client, groups)))
+        .or(() -> OperationText.asLockCall(what).map(lock -> lock(client, lock)))
+        .orElseGet(() -> getOrPut(client, called));
+  }
+
+  private List<String> submit(int operation, OperationText.Submit submit) {
+    return isRefused(operation)
+        ? List.of()
+        : List.of("try submit S%s x%d".formatted(submit.server(), ++values));
+  }
+
+  private List<String> lock(String client, OperationText.LockCall call) {
+    String action = call.isAcquire() ? "acquire" : "release";
+    return List.of("%s %s %s".formatted(action, client, names.key(call.lock())));
+  }
+
+  private List<String> getOrPut(String client, Event.Called called) {
+    if (!shownKeys.contains(called.key())) {
+      return List.of();
+    }
+    long version = OperationText.versionIn(called.what());
+    if (OperationText.isPut(called.what()) && version >= 0 && version != OperationText.NO_VERSION) {
+      return List.of(
+          "put %s %s x%d %s".formatted(client, names.key(called.key()), ++values, version));
+    }
+    return OperationText.isGet(called.what())
         ? List.of("get %s %s".formatted(client, names.key(called.key())))
         : List.of();
   }
@@ -114,11 +115,10 @@ final class ScriptClients {
   /**
    * The groups that join and leave, in comparison with the last configuration that was asked for.
    */
-  private List<String> change(String client, String groups) {
+  private List<String> change(String client, List<Integer> groups) {
     Set<String> next =
-        Arrays.stream(groups.strip().split(" +"))
-            .filter(group -> !group.isEmpty())
-            .flatMap(group -> names.group(Integer.parseInt(group.substring(1))).stream())
+        groups.stream()
+            .flatMap(group -> names.group(group).stream())
             .collect(Collectors.toCollection(TreeSet::new));
     List<String> lines = new ArrayList<>();
     if (!members.isEmpty()) { // a script begins with the first configuration

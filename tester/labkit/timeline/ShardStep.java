@@ -17,9 +17,6 @@ import labkit.events.ServerId;
  */
 public record ShardStep(Kind kind, int shard, int group, int num) {
 
-  /** The call by which a controller completes what another one has begun, as it is recorded. */
-  public static final String RECOVERY = "initController()";
-
   /** The steps of a move, in their order. */
   public enum Kind {
     FREEZE,

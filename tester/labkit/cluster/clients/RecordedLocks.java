@@ -11,6 +11,7 @@ import kvsrv.DistributedLock;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.TestRun;
 import labkit.events.Event;
+import labkit.events.OperationText;
 
 /**
  * The locks of a test, whose calls are recorded. They fail the test if two clients have a lock, if
@@ -74,16 +75,16 @@ public final class RecordedLocks {
 
     @Override
     public void acquire() {
-      int operation = called("acquire(\"" + name + "\")");
+      int operation = called(OperationText.acquire(name));
       waits(name, client);
       lock.acquire();
-      run.events().add(new Event.Returned(operation, Event.Answer.DONE, "has the lock"));
+      run.events().add(new Event.Returned(operation, Event.Answer.DONE, OperationText.HAS_LOCK));
       has(name, client);
     }
 
     @Override
     public void release() {
-      int operation = called("release(\"" + name + "\")");
+      int operation = called(OperationText.release(name));
       releases(name, client);
       lock.release();
       hasReleased(name, client);

@@ -8,8 +8,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import labkit.events.Counted;
 import labkit.events.Event;
+import labkit.events.OperationText;
 import labkit.monitors.facts.Evidence;
-import labkit.monitors.facts.KvOperation;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.ServerFacts;
@@ -70,7 +70,7 @@ public final class ClerkRules {
             facts.request().ifPresent(request -> sends.merge(request.client, 1, Integer::sum));
         case Event.Returned returned -> {
           Call call = calls.remove(returned.operation());
-          if (call != null && call.called.what().startsWith("Put(")) {
+          if (call != null && OperationText.isPut(call.called.what())) {
             judgePut(call, returned);
           } else if (call != null) {
             judgeGet(call, returned);
@@ -86,7 +86,7 @@ public final class ClerkRules {
       boolean isExecuted = operations.isExecuted(put);
       switch (returned.answer()) {
         case DONE -> {
-          stored.merge(call.called.key(), KvOperation.versionIn(put) + 1, Math::max);
+          stored.merge(call.called.key(), OperationText.versionIn(put) + 1, Math::max);
           if (!isExecuted && operations.knowsPuts()) {
             wrong(Evidence.of("a Put that was never executed returned OK"))
                 .because("%s", shown(call));
@@ -131,7 +131,7 @@ public final class ClerkRules {
     private void judgeGet(Call call, Event.Returned returned) {
       long version =
           switch (returned.answer()) {
-            case DONE -> KvOperation.versionIn(returned.what());
+            case DONE -> OperationText.versionIn(returned.what());
             case REFUSED -> 0;
             case MAYBE -> Long.MAX_VALUE;
           };
@@ -158,9 +158,9 @@ public final class ClerkRules {
       String put =
           "Put(%s, %s, version %d)"
               .formatted(
-                  KvOperation.quoted(call.called.key()),
+                  OperationText.quoted(call.called.key()),
                   found.substring(0, end),
-                  KvOperation.versionIn(found) - 1);
+                  OperationText.versionIn(found) - 1);
       return times.containsKey(put);
     }
 
@@ -188,7 +188,9 @@ public final class ClerkRules {
    */
   public static final class CounterAnswers extends Monitor {
 
-    private static final Pattern CALL = Pattern.compile("submit\\((\\w+)\\[]\\) to S(\\d+)");
+    /** A record without fields, as its toString shows it. */
+    private static final Pattern REQUEST = Pattern.compile("(\\w+)\\[]");
+
     private static final List<String> KINDS = List.of("Inc", "Null", "Dec");
     private static final int MOST_SHOWN = 9;
 
@@ -231,13 +233,9 @@ public final class ClerkRules {
     @Override
     public void event(Event event) {
       switch (event) {
-        case Event.Called called -> {
-          Matcher call = CALL.matcher(called.what());
-          if (call.matches()) {
-            int server = Integer.parseInt(call.group(2));
-            calls.put(called.operation(), new Submitted(call.group(1), server, facts.event()));
-          }
-        }
+        case Event.Called called ->
+            OperationText.asSubmit(called.what())
+                .ifPresent(it -> submitted(called.operation(), it));
         case Event.Returned(int operation, Event.Answer answer, String what) -> {
           Submitted call = calls.remove(operation);
           if (call != null && answer == Event.Answer.DONE) {
@@ -245,6 +243,13 @@ public final class ClerkRules {
           }
         }
         default -> {}
+      }
+    }
+
+    private void submitted(int operation, OperationText.Submit submit) {
+      Matcher request = REQUEST.matcher(submit.request());
+      if (request.matches()) {
+        calls.put(operation, new Submitted(request.group(1), submit.server(), facts.event()));
       }
     }
 

@@ -2,6 +2,7 @@ package labkit.monitors.clients;
 
 import java.util.List;
 import labkit.events.Event;
+import labkit.events.OperationText;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.Monitor;
 import labkit.timeline.ShardStep;
@@ -41,7 +42,8 @@ final class ControllerRules {
                 .request()
                 .flatMap(request -> request.step)
                 .ifPresent(step -> asks(sent.to(), step));
-        case Event.Called called when early != null && called.what().equals(ShardStep.RECOVERY) ->
+        case Event.Called called
+            when early != null && called.what().equals(OperationText.RECOVERY) ->
             recovers(early);
         default -> {}
       }

@@ -5,6 +5,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import labkit.events.Event;
+import labkit.events.OperationText;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.Monitor;
@@ -98,7 +99,7 @@ public final class EarlyAnswers extends Monitor {
             ? "a clerk takes a late reply to an earlier request for that to its %s"
             : "a %s returned before any server had answered it";
     String how = call.isAnswered ? "though it was sent only once" : "without an answer";
-    wrong(Evidence.of(headline, call.called.what().startsWith("Put(") ? "Put" : "Get"))
+    wrong(Evidence.of(headline, OperationText.isPut(call.called.what()) ? "Put" : "Get"))
         .because(
             "%s of client %d returned %s %s", call.called.what(), client, returned.what(), how);
   }

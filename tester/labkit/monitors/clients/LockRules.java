@@ -3,9 +3,9 @@ package labkit.monitors.clients;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
+import java.util.Optional;
 import labkit.events.Event;
+import labkit.events.OperationText;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KvOperation;
@@ -18,9 +18,6 @@ import org.jspecify.annotations.Nullable;
  * clients have is surely wrong.
  */
 public final class LockRules extends Monitor {
-
-  private static final Pattern CALL =
-      Pattern.compile("(acquire|release)\\(\"(.*)\"\\)", Pattern.DOTALL);
 
   private static final int NOBODY = -1;
 
@@ -130,12 +127,12 @@ public final class LockRules extends Monitor {
   }
 
   private void called(Event.Called called) {
-    Matcher call = CALL.matcher(called.what());
-    if (called.key().isEmpty() && call.matches()) {
+    Optional<OperationText.LockCall> call = OperationText.asLockCall(called.what());
+    if (called.key().isEmpty() && call.isPresent()) {
       Client client = client(called.client());
-      client.isAcquiring = call.group(1).equals("acquire");
+      client.isAcquiring = call.get().isAcquire();
       client.isReported = false;
-      client.lock = call.group(2);
+      client.lock = call.get().lock();
       client.sinceNanos = facts.nanos();
       client.last = null;
       client.read = "";
@@ -148,7 +145,7 @@ public final class LockRules extends Monitor {
       }
     } else if (clients.containsKey(called.client())) {
       Client client = client(called.client());
-      if (called.what().startsWith("Put(")) {
+      if (OperationText.isPut(called.what())) {
         client.last = new Put(called.what());
         if (!client.isAcquiring) {
           client.ofRelease = client.last;
@@ -162,7 +159,7 @@ public final class LockRules extends Monitor {
   }
 
   private void returned(Client client, int number, Event.Returned returned) {
-    if (!returned.what().equals("has the lock")) {
+    if (!returned.what().equals(OperationText.HAS_LOCK)) {
       if (client.last != null && client.last.answer == null) {
         client.last.answer = returned.answer();
       }

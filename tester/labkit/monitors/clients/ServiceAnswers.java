@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import labkit.events.Event;
 import labkit.events.Harm;
+import labkit.events.OperationText;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KvModelState;
@@ -216,7 +217,7 @@ public final class ServiceAnswers extends Monitor {
   private static String otherwise(String said, String due) {
     boolean hasFound = KvModelState.isFound(said);
     if (hasFound && KvModelState.isFound(due)) {
-      boolean isVersion = KvOperation.versionIn(said) != KvOperation.versionIn(due);
+      boolean isVersion = OperationText.versionIn(said) != OperationText.versionIn(due);
       return "with another %s than the log gives".formatted(isVersion ? "version" : "value");
     }
     return "with %s instead of %s"

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.regex.Pattern;
 import labkit.events.Event;
+import labkit.events.OperationText;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KvOperation;
@@ -158,7 +159,7 @@ final class StoredConfigs extends Monitor {
                 Evidence.of(
                     "a controller replaces configuration %d by the older configuration %d",
                     before.num, config.num))
-            .because("the key is %s", KvOperation.quoted(put.key()))
+            .because("the key is %s", OperationText.quoted(put.key()))
             .at(0);
       }
     }

@@ -2,11 +2,11 @@ package labkit.monitors.clients;
 
 import java.util.Optional;
 import labkit.events.Event;
+import labkit.events.OperationText;
 import labkit.monitors.clients.LockRules.Client;
 import labkit.monitors.clients.LockRules.Put;
 import labkit.monitors.clients.LockRules.Written;
 import labkit.monitors.facts.Evidence;
-import labkit.monitors.facts.KvOperation;
 import org.jspecify.annotations.Nullable;
 
 /** Explains why a client waits for a lock that nobody has, by the last Put that changed its key. */
@@ -47,7 +47,7 @@ final class UntakenLock {
 
   /** The last Put was that of a release. */
   private static Optional<Evidence> ofFreeLock(int number, Client client, Written last) {
-    long version = KvOperation.versionIn(last.what()) + 1;
+    long version = OperationText.versionIn(last.what()) + 1;
     Put put = client.last;
     if (put == null) {
       return evidence(
@@ -55,7 +55,7 @@ final class UntakenLock {
           "client %d has given it back with %s, and client %d has sent no Put since it waits"
               .formatted(last.client(), last.what(), number));
     }
-    return put.answer == Event.Answer.REFUSED && KvOperation.versionIn(put.what) != version
+    return put.answer == Event.Answer.REFUSED && OperationText.versionIn(put.what) != version
         ? evidence(
             "client %d asks for a free lock with a wrong version".formatted(number),
             "%s was refused: the key has version %d since %s of release()"

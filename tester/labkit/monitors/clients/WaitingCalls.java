@@ -9,11 +9,10 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import labkit.events.Event;
 import labkit.events.OneLine;
+import labkit.events.OperationText;
 import labkit.events.RecordedEvent;
 import labkit.monitors.facts.ClientExchange;
 import labkit.timeline.MessageFields;
@@ -36,8 +35,6 @@ public final class WaitingCalls {
   private static final int CALL_CHARACTERS = 50;
 
   /** A call that the test makes at a server itself, without a client's request. */
-  private static final Pattern TO_SERVER = Pattern.compile("\\) to S(\\d+)$");
-
   private record Call(int client, String key, String what, long nanos) {}
 
   /** The calls that have not returned, by operation, in the order in which they began. */
@@ -103,10 +100,9 @@ public final class WaitingCalls {
   }
 
   private String cause(Call call) {
-    Matcher direct = TO_SERVER.matcher(call.what);
-    if (direct.find()) {
-      int server = Integer.parseInt(direct.group(1));
-
+    Optional<Integer> direct = OperationText.serverOf(call.what);
+    if (direct.isPresent()) {
+      int server = direct.get();
       return "S%d %s"
           .formatted(server, servers.isLeader(server, nanos) ? "leads now" : "does not lead");
     }
@@ -139,7 +135,7 @@ public final class WaitingCalls {
       return "it reads the configuration, and asks no group%s%s%s"
           .formatted(ofGroups.isEmpty() ? "" : " any more", since(ofGroups), though(call));
     }
-    return call.what.startsWith("initConfig(") && !isOnlyStore
+    return OperationText.isInitConfig(call.what) && !isOnlyStore
         ? "it asks a group, though it only has to store the configuration"
         : answers(recent);
   }

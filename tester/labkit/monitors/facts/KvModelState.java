@@ -2,6 +2,7 @@ package labkit.monitors.facts;
 
 import java.util.HashMap;
 import java.util.Map;
+import labkit.events.OperationText;
 
 /**
  * Executes Gets and Puts by the rules of the lab: a Put changes a key only if the version matches,
@@ -41,6 +42,6 @@ public final class KvModelState {
 
   /** The answer to a Get of an existing key. */
   public static String found(String value, String version) {
-    return "%s, version %s".formatted(KvOperation.quoted(value), version);
+    return "%s, version %s".formatted(OperationText.quoted(value), version);
   }
 }

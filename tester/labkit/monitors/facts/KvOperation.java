@@ -1,8 +1,8 @@
 package labkit.monitors.facts;
 
 import java.util.Optional;
-import java.util.regex.Pattern;
 import labkit.events.Event;
+import labkit.events.OperationText;
 import labkit.timeline.MessageFields;
 
 /** A Get or a Put of a new value. */
@@ -43,33 +43,6 @@ public record KvOperation(boolean isPut, String key, String value, long version)
    * compared.
    */
   public String shown() {
-    return isPut
-        ? "Put(%s, %s, version %d)".formatted(quoted(key), quoted(value), version)
-        : "Get(%s)".formatted(quoted(key));
-  }
-
-  private static final String VERSION = "version ";
-  private static final int QUOTED_CHARACTERS = 40;
-  private static final String MORE = "...";
-  private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
-
-  /** A key or value in quotes; of a long one the beginning. */
-  public static String quoted(String text) {
-    String shown =
-        text.length() <= QUOTED_CHARACTERS
-            ? text
-            : text.substring(0, QUOTED_CHARACTERS - MORE.length()) + MORE;
-    return '"' + CONTROL.matcher(shown).replaceAll("?") + '"';
-  }
-
-  /** The version at the end of a text; if there is none, a number higher than any real version. */
-  public static long versionIn(String text) {
-    int at = text.lastIndexOf(VERSION);
-    String number = at < 0 ? "" : text.substring(at + VERSION.length()).replace(")", "");
-    try {
-      return Long.parseLong(number);
-    } catch (NumberFormatException _) {
-      return Long.MAX_VALUE - 1;
-    }
+    return isPut ? OperationText.put(key, value, version) : OperationText.get(key);
   }
 }
