@@ -8,15 +8,14 @@ import java.lang.instrument.Instrumentation;
 import java.lang.instrument.UnmodifiableClassException;
 import java.security.ProtectionDomain;
 import java.util.Arrays;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import labkit.simulator.hooks.HappensBeforeHooks;
 import labkit.simulator.hooks.IdentityHashes;
-import labkit.simulator.hooks.IdentityHook;
 import labkit.simulator.hooks.RaceDetector;
-import labkit.simulator.hooks.SupportedJdks;
 import labkit.simulator.rewriting.ClassRewriter;
 import labkit.simulator.rewriting.CodeUnderTest;
 import labkit.simulator.rewriting.ConcurrencyRewriter;
@@ -39,8 +38,8 @@ public final class Agent {
               : RewritingGoal.RACES;
 
   /** Those of the JDK and the kit, if somebody has kept them. */
-  private static final RewrittenClasses KEPT =
-      LOOKS_FOR == RewritingGoal.NOTHING ? RewrittenClasses.read() : RewrittenClasses.none();
+  private static final Map<String, byte[]> KEPT =
+      LOOKS_FOR == RewritingGoal.NOTHING ? RewrittenClasses.read() : Map.of();
 
   private static volatile boolean isPresent;
 
@@ -50,8 +49,7 @@ public final class Agent {
   public static void premain(@Nullable String arguments, Instrumentation instrumentation)
       throws UnmodifiableClassException {
     warmUp();
-    IdentityHook.mayHash(new Object()); // loads the class before the JDK's maps call it
-    new IdentityHashes(0).number(new Object());
+    IdentityHashes.load();
     JdkRewriter.load(LOOKS_FOR);
     instrumentation.addTransformer(new Rewriting(), true);
     // Rewrite the JDK's classes that are loaded already.
@@ -75,7 +73,7 @@ public final class Agent {
       RaceDetector.load(Agent.class.getClassLoader());
     }
     JdkRewriter.rewrite(bytesOf(Thread.class));
-    new ClassRewriter(Agent.class.getClassLoader(), LOOKS_FOR).rewrite(bytesOf(Agent.class));
+    ClassRewriter.rewrite(bytesOf(Agent.class), Agent.class.getClassLoader(), LOOKS_FOR);
     CodeUnderTest.contains("raft/Raft", Agent.class.getProtectionDomain());
   }
 
@@ -96,7 +94,7 @@ public final class Agent {
     if (!Boolean.getBoolean(Simulation.RACES)) {
       return Optional.of("this JVM was started without -D" + Simulation.RACES + "=true");
     }
-    Optional<String> unknown = SupportedJdks.whyNot(Runtime.version().feature());
+    Optional<String> unknown = RaceDetector.whyNot(Runtime.version().feature());
     if (unknown.isPresent()) {
       return unknown;
     }
@@ -138,7 +136,7 @@ public final class Agent {
             ? kept
             : loader == null
                 ? JdkRewriter.rewrite(bytes)
-                : new ClassRewriter(loader, LOOKS_FOR).rewrite(bytes);
+                : ClassRewriter.rewrite(bytes, loader, LOOKS_FOR);
       } catch (Throwable failure) { // the JVM would ignore it and run the original class
         System.err.println("simulator: cannot rewrite " + name + ": " + failure);
         Runtime.getRuntime().halt(2);

@@ -10,7 +10,6 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import labkit.UserCode;
 import labkit.events.Event;
-import labkit.events.ThreadSentence;
 import labkit.simulator.hooks.JdkInternals;
 
 /**
@@ -31,14 +30,12 @@ final class BusyExecutors {
 
   static List<Event.Warned> in(Scheduler scheduler) {
     Map<ThreadPoolExecutor, List<SimulatedThread>> waiting = new LinkedHashMap<>();
-    scheduler
-        .threads
-        .alive()
-        .filter(thread -> thread.host != null && isWaiting(thread, scheduler.timers.nowNanos()))
-        .forEach(thread ->
-            JdkInternals.executorOf(thread.known())
-                .ifPresent(executor ->
-                    waiting.computeIfAbsent(executor, _ -> new ArrayList<>()).add(thread)));
+    for (SimulatedThread thread : scheduler.threads.alive().toList()) {
+      if (thread.host != null && isWaiting(thread, scheduler.timers.nowNanos())) {
+        JdkInternals.executorOf(thread.known())
+            .ifPresent(pool -> waiting.computeIfAbsent(pool, _ -> new ArrayList<>()).add(thread));
+      }
+    }
     return waiting.entrySet().stream()
         .filter(found -> found.getValue().size() == found.getKey().getPoolSize())
         .flatMap(found -> finding(found.getValue(), dueTasks(found.getKey())))
@@ -49,7 +46,7 @@ final class BusyExecutors {
   private static boolean isWaiting(SimulatedThread thread, long nowNanos) {
     return !thread.known().isVirtual()
         && thread.isWaitingForResult()
-        && nowNanos - thread.stoppedNanos > LONG_NANOS
+        && nowNanos - thread.stoppedNanos() > LONG_NANOS
         && UserCode.innermostIn(thread.stackTrace()).isPresent();
   }
 
@@ -68,16 +65,9 @@ final class BusyExecutors {
     List<String> places = UserCode.innermostIn(first.stackTrace(), MOST_PLACES);
     String callers = String.join(", ", places.subList(1, places.size()));
     String at = places.getFirst() + (callers.isEmpty() ? "" : ", called at " + callers);
+    String others = tasks == 1 ? "a task waits" : tasks + " tasks wait";
+    String text = " waits at %s, while %s to run on it".formatted(at, others);
     return Stream.of(
-        new Event.Warned(
-            Event.Warning.EXECUTOR_IN_DEMAND,
-            ThreadSentence.of(
-                first.inSentence(),
-                " waits at %s, while %s to run on it".formatted(at, waiting(tasks))),
-            List.of()));
-  }
-
-  private static String waiting(long tasks) {
-    return tasks == 1 ? "a task waits" : tasks + " tasks wait";
+        FindingCollector.finding(Event.Warning.EXECUTOR_IN_DEMAND, first.inSentence(), text));
   }
 }

@@ -5,7 +5,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 
@@ -20,28 +19,27 @@ import java.util.function.ToIntFunction;
  *
  * <p>Threading: the running thread of the simulation.
  */
-public final class Choices {
+final class Choices {
 
   private static final long HOST = 3;
 
   private final long seed;
   private final AllowedChoices allowed;
   private final ChoiceRecorder recorder;
-  private final LongSupplier sinceStartNanos;
+  private final Timers timers;
   private final Map<String, Integer> hosts = new HashMap<>();
   private final List<AdverseChoice> taken = new ArrayList<>();
   private long adverse;
 
-  public Choices(
-      long seed, AllowedChoices allowed, ChoiceRecorder recorder, LongSupplier sinceStartNanos) {
+  Choices(long seed, AllowedChoices allowed, ChoiceRecorder recorder, Timers timers) {
     this.seed = HashRandom.mix(seed, 0);
     this.allowed = allowed;
     this.recorder = recorder;
-    this.sinceStartNanos = sinceStartNanos;
+    this.timers = timers;
   }
 
   /** The key of a new host, made of its name and how many hosts have had that name. */
-  public long hostKey(String name) {
+  long hostKey(String name) {
     int instance = hosts.merge(name, 1, Integer::sum);
     return HashRandom.mix(HashRandom.mix(HOST, name.hashCode()), instance);
   }
@@ -65,7 +63,7 @@ public final class Choices {
               id,
               kind,
               value,
-              sinceStartNanos.getAsLong(),
+              timers.sinceStartNanos(),
               hasWords ? who.nameForUsers() : "",
               hasWords ? who.placeOfChoice() : "",
               hasWords ? who.message() : ""));
@@ -74,14 +72,14 @@ public final class Choices {
   }
 
   /** Draws a value from a generator of its own; returns the usual one if it is not allowed. */
-  public int choose(Chooser who, ChoiceKind kind, int usual, ToIntFunction<Random> draw) {
+  int choose(Chooser who, ChoiceKind kind, int usual, ToIntFunction<Random> draw) {
     long id = who.next(kind);
     int drawn = draw.applyAsInt(new Random(value(id)));
     return drawn != usual && may(who, id, kind, drawn) ? drawn : usual;
   }
 
   /** A uniformly drawn time between the two; the usual value is in the middle. */
-  public long between(Chooser who, ChoiceKind kind, long least, long most) {
+  long between(Chooser who, ChoiceKind kind, long least, long most) {
     long id = who.next(kind);
     long usual = least + (most - least) / 2;
     long drawn = least + (long) (HashRandom.unit(value(id)) * (most - least + 1));
@@ -89,12 +87,12 @@ public final class Choices {
   }
 
   /** A random number for the code of a thread: its own, or the test's. */
-  public long number(Chooser thread) {
+  long number(Chooser thread) {
     return value(thread.nextNumber());
   }
 
   /** A generator with a sequence for each thread: none shifts the numbers of another. */
-  public Random numbersByThread(Supplier<Chooser> running) {
+  Random numbersByThread(Supplier<Chooser> running) {
     return new Random(0) {
       @Override
       protected int next(int bits) {
@@ -104,7 +102,7 @@ public final class Choices {
   }
 
   /** The choices that were adverse, in the order of the run; none if nobody asked for notes. */
-  public List<AdverseChoice> taken() {
+  List<AdverseChoice> taken() {
     return List.copyOf(taken);
   }
 }

@@ -16,23 +16,7 @@ public abstract class Chooser {
   private long numbers;
   private long children;
 
-  // The state that the run queue keeps for a thread.
-
-  /** Tells whether the thread only polls. */
-  public final PollingDetector polling = new PollingDetector();
-
-  double rank;
-  boolean hasRank;
-  boolean wasPreempted;
-  double weight = 1;
-  int stepsUntilTurnEnds;
-
-  /** Small at first, or short threads would never be preempted. */
-  double meanTurn = 1;
-
-  long turnId;
-
-  protected Chooser(long key) {
+  Chooser(long key) {
     this.key = key;
   }
 
@@ -40,17 +24,17 @@ public abstract class Chooser {
   public abstract String nameForUsers();
 
   /** File and line where the thread makes a choice; empty if it is none. */
-  protected String placeOfChoice() {
+  String placeOfChoice() {
     return "";
   }
 
   /** The message that the thread serves or has sent; empty if there is none. */
-  protected String message() {
+  String message() {
     return "";
   }
 
   /** The key of the next thread that this one starts. */
-  public final long childKey() {
+  final long childKey() {
     return HashRandom.mix(key, CHILD + children++);
   }
 

@@ -15,7 +15,6 @@ import labkit.events.Event;
 import labkit.events.ThreadSentence;
 import labkit.simulator.WaitGraph.Wait;
 import labkit.simulator.WaitGraph.What;
-import labkit.simulator.hooks.AccessContext;
 
 /** Collects deadlocks, busy loops and locks held across an RPC. */
 final class FindingCollector {
@@ -78,7 +77,7 @@ final class FindingCollector {
   void wakes(SimulatedThread thread, SimulatedThread woken) {
     if (thread != woken
         && woken.host == thread.host
-        && thread.callEndedNanos >= woken.stoppedNanos
+        && thread.calls.callEndedNanos() >= woken.stoppedNanos()
         && woken.isWaitingForResult()
         && holdsUsersLock(woken)) {
       lockHeld(
@@ -88,7 +87,7 @@ final class FindingCollector {
   }
 
   private static boolean holdsUsersLock(SimulatedThread thread) {
-    return thread.host != null && thread.held.stream().anyMatch(AccessContext::isUsersLock);
+    return thread.host != null && thread.held.hasUsersLock();
   }
 
   private void lockHeld(String across) {
@@ -136,7 +135,9 @@ final class FindingCollector {
   }
 
   private Optional<Event.Warned> findDeadlock() {
-    return SimulatedWaits.of(scheduler).circles().stream().findFirst().map(WaitGraph::deadlock);
+    return SimulatedWaits.of(scheduler.threads).circles().stream()
+        .findFirst()
+        .map(WaitGraph::deadlock);
   }
 
   /** Why threads do not go on: a deadlock, a busy loop, or a lock whose holder waits. */
@@ -153,7 +154,7 @@ final class FindingCollector {
   }
 
   private List<Event.Warned> locksInDemand() {
-    WaitGraph<SimulatedThread> waits = SimulatedWaits.of(scheduler);
+    WaitGraph<SimulatedThread> waits = SimulatedWaits.of(scheduler.threads);
     return waits.byHolder().entrySet().stream()
         .filter(holder -> isStuck(holder.getKey(), waits.waits()))
         .limit(MOST_HOLDERS)
@@ -211,7 +212,7 @@ final class FindingCollector {
                 WaitGraph.names(waiting)));
   }
 
-  private static Event.Warned finding(Event.Warning kind, Object... parts) {
+  static Event.Warned finding(Event.Warning kind, Object... parts) {
     return new Event.Warned(kind, ThreadSentence.of(parts), List.of());
   }
 }

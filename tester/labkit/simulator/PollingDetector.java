@@ -8,13 +8,13 @@ package labkit.simulator;
  * its disk was slow, others worked). A loop that looks at nothing that another thread could change
  * is a computation, however long, and takes the time of its iterations.
  */
-public final class PollingDetector {
+final class PollingDetector {
 
   /** Time step while every runnable thread is only polling. */
-  public static final long STEP_NANOS = 50_000;
+  static final long STEP_NANOS = 50_000;
 
   /** The same if all of them are in busy loops: with small steps a run would take minutes. */
-  public static final long BUSY_LOOP_STEP_NANOS = 5_000_000;
+  static final long BUSY_LOOP_STEP_NANOS = 5_000_000;
 
   /** Iterations after which a thread yields; its loop may just be a long one. */
   private static final int ROUNDS_UNTIL_YIELD = 1000;
@@ -43,7 +43,7 @@ public final class PollingDetector {
   private boolean isPolling;
 
   /** The thread has waited for something. */
-  public void hasWaited(long nowNanos) {
+  void hasWaited(long nowNanos) {
     rounds = 0;
     looks = 0;
     askingRounds = 0;
@@ -54,12 +54,12 @@ public final class PollingDetector {
   }
 
   /** It looks at what another thread may have changed, or at the clock. */
-  public void readsSharedState() {
+  void readsSharedState() {
     looks++;
   }
 
   /** It has completed an iteration of a loop; returns whether it must yield. */
-  public boolean hasLooped() {
+  boolean hasLooped() {
     rounds++;
     if (rounds % (isPolling ? ROUNDS_OF_POLLING : ROUNDS_UNTIL_YIELD) != 0) {
       return false;
@@ -69,7 +69,7 @@ public final class PollingDetector {
   }
 
   /** It yields without having waited: after many iterations of a loop, or of its own accord. */
-  public void hasYielded(long nowNanos) {
+  void hasYielded(long nowNanos) {
     boolean asks = !isLoop || (long) looks * ROUNDS_PER_LOOK >= rounds;
     if (asks) {
       askingNanos += Math.min(STEP_NANOS, nowNanos - gaveWayAtNanos);
@@ -86,12 +86,12 @@ public final class PollingDetector {
   }
 
   /** Whether it only polls. */
-  public boolean isPolling() {
+  boolean isPolling() {
     return isPolling;
   }
 
   /** Whether it has looped for so long without waiting that it must be in a busy loop. */
-  public boolean isInBusyLoop() {
+  boolean isInBusyLoop() {
     return askingNanos > ASKING_NANOS || computingNanos > COMPUTING_NANOS;
   }
 }

@@ -5,13 +5,14 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The log of a run: which thread went on when, and what was sent and saved. Two runs of the same
  * seed must have equal logs.
  */
-public final class RunLog {
+final class RunLog {
 
   private static final long PRIME = 0x100000001B3L;
 
@@ -40,22 +41,22 @@ public final class RunLog {
   }
 
   /** Keeps the hash only. */
-  public static RunLog hashing() {
+  static RunLog hashing() {
     return new RunLog(null, null);
   }
 
   /** Keeps all events, so that another run can be compared with this one. */
-  public static RunLog keeping() {
+  static RunLog keeping() {
     return new RunLog(new ArrayList<>(), null);
   }
 
   /** Looks for the first difference from a log that was kept. */
-  public static RunLog comparing(RunLog expected) {
+  static RunLog comparing(RunLog expected) {
     return new RunLog(null, expected);
   }
 
   /** The thread with this number goes on at this time. */
-  public void resumed(int number, Object thread, long nanos) {
+  void resumed(int number, Object thread, long nanos) {
     switches++;
     nowNanos = nanos;
     running = thread;
@@ -65,9 +66,12 @@ public final class RunLog {
     add(number);
   }
 
-  /** The running thread sends or saves bytes with this hash. */
-  public void data(int hashOfBytes) {
-    add(~Integer.toUnsignedLong(hashOfBytes));
+  /** The running thread sends or saves bytes. */
+  void data(byte[] bytes) {
+    // CRC32C is fast even without C2, and a Raft may save its whole log each time.
+    CRC32C checksum = new CRC32C();
+    checksum.update(bytes);
+    add(~checksum.getValue());
   }
 
   private void add(long what) {
@@ -106,17 +110,17 @@ public final class RunLog {
   }
 
   /** Describes the first event that differs from the expected log; empty if there is none. */
-  public Optional<String> difference() {
+  Optional<String> difference() {
     return difference == null && expected != null && expected.events > events
         ? Optional.of(difference(expected, "the run had ended"))
         : Optional.ofNullable(difference);
   }
 
-  public long hash() {
+  long hash() {
     return hash;
   }
 
-  public long switches() {
+  long switches() {
     return switches;
   }
 }

@@ -2,19 +2,16 @@ package labkit.simulator;
 
 import java.util.ArrayList;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import labkit.simulator.ScheduleParameters.SchedulingPolicy;
 
 /**
  * The runnable threads, in the order in which they will run. A thread that becomes runnable goes to
  * the end of the queue or overtakes others; this is a choice of that thread alone.
- *
- * @param <T> the threads
  */
-public final class RunQueue<T extends Chooser> {
+final class RunQueue {
 
   /** The thread does not lose its turn. */
-  public static final long NOT_PREEMPTED = -1;
+  static final long NOT_PREEMPTED = -1;
 
   /** Each turn of one waits for those of all others: with more, a run would take minutes. */
   private static final int MOST_THREADS = 3000;
@@ -27,10 +24,26 @@ public final class RunQueue<T extends Chooser> {
   /** How often a thread that loses its turn loses its priority, too, if there are priorities. */
   private static final double DEMOTED_SHARE = 0.25;
 
+  /** What the queue keeps for each thread. */
+  static final class State {
+
+    private double rank;
+    private boolean hasRank;
+    private boolean wasPreempted;
+    private double weight = 1;
+    private long turnId;
+
+    /** Until its turn ends. */
+    private int stepsLeft;
+
+    /** Small at first, or short threads would never be preempted. */
+    private double meanTurn = 1;
+  }
+
   private final Choices choices;
   private final ScheduleParameters parameters;
-  private final BooleanSupplier othersAreDue;
-  private final List<T> threads = new ArrayList<>();
+  private final Timers timers;
+  private final List<SimulatedThread> threads = new ArrayList<>();
 
   /** How many of them only poll. */
   private int polling;
@@ -38,32 +51,29 @@ public final class RunQueue<T extends Chooser> {
   /** Above all ranks that are drawn, so that such threads come last. */
   private double lowestRank = 1;
 
-  /**
-   * @param othersAreDue whether other threads can run as soon as the running one stops
-   */
-  public RunQueue(Choices choices, ScheduleParameters parameters, BooleanSupplier othersAreDue) {
+  RunQueue(Choices choices, ScheduleParameters parameters, Timers timers) {
     this.choices = choices;
     this.parameters = parameters;
-    this.othersAreDue = othersAreDue;
+    this.timers = timers;
   }
 
-  public boolean isEmpty() {
+  boolean isEmpty() {
     return threads.isEmpty();
   }
 
   /** Whether every runnable thread only polls: see {@link PollingDetector}. */
-  public boolean hasOnlyPolling() {
+  boolean hasOnlyPolling() {
     return polling == threads.size();
   }
 
   /** Whether every runnable thread is in a busy loop. */
-  public boolean hasOnlyBusyLoops() {
+  boolean hasOnlyBusyLoops() {
     return threads.stream().allMatch(thread -> thread.polling.isInBusyLoop());
   }
 
   /** Removes and returns the thread that runs next. */
-  public T next() {
-    T thread = threads.removeFirst();
+  SimulatedThread next() {
+    SimulatedThread thread = threads.removeFirst();
     if (thread.polling.isPolling()) {
       polling--;
     }
@@ -71,26 +81,26 @@ public final class RunQueue<T extends Chooser> {
   }
 
   /** A thread is about to enter the queue for the first time. */
-  public void started(T thread) {
+  void started(SimulatedThread thread) {
     if (threads.size() >= MOST_THREADS) {
       throw new OutOfMemoryError("no more threads: %,d are busy".formatted(MOST_THREADS));
     }
     drawTurn(thread);
     if (parameters.policy() == SchedulingPolicy.PRIORITIES) {
-      thread.rank = drawOnce(thread, TYPICAL_RANK);
+      thread.queued.rank = drawOnce(thread, TYPICAL_RANK);
     } else if (parameters.policy() == SchedulingPolicy.WEIGHTS) {
-      thread.weight = StrictMath.pow(MOST_WEIGHT, drawOnce(thread, TYPICAL_RANK));
+      thread.queued.weight = StrictMath.pow(MOST_WEIGHT, drawOnce(thread, TYPICAL_RANK));
     }
   }
 
-  private double drawOnce(T thread, double usual) {
+  private double drawOnce(SimulatedThread thread, double usual) {
     long id = thread.next(ChoiceKind.PRIORITY);
     double drawn = HashRandom.unit(choices.value(id));
     return choices.may(thread, id, ChoiceKind.PRIORITY, 0) ? drawn : usual;
   }
 
   /** A thread has become runnable. */
-  public void add(T thread) {
+  void add(SimulatedThread thread) {
     if (thread.polling.isPolling()) {
       polling++;
     }
@@ -103,61 +113,61 @@ public final class RunQueue<T extends Chooser> {
     }
   }
 
-  private void addAt(T thread, long id, int place) {
+  private void addAt(SimulatedThread thread, long id, int place) {
     boolean overtakes = place < threads.size() && choices.may(thread, id, ChoiceKind.ORDER, place);
     threads.add(overtakes ? place : threads.size(), thread);
   }
 
-  private int placeEvenly(T thread, long id) {
+  private int placeEvenly(SimulatedThread thread, long id) {
     int first = firstPlace(thread);
     return first + HashRandom.below(choices.value(id), threads.size() + 1 - first);
   }
 
   /** A thread that has lost its turn must not be the next one again, unless it is the only one. */
-  private int firstPlace(T thread) {
-    boolean hasLost = thread.wasPreempted && !threads.isEmpty();
-    thread.wasPreempted = false;
+  private int firstPlace(SimulatedThread thread) {
+    boolean hasLost = thread.queued.wasPreempted && !threads.isEmpty();
+    thread.queued.wasPreempted = false;
     return hasLost ? 1 : 0;
   }
 
   /** Each place has the probability of the thread's share in the weight of those behind it. */
-  private int placeByWeight(T thread, long id) {
+  private int placeByWeight(SimulatedThread thread, long id) {
     int first = firstPlace(thread);
     double others = 0;
     for (int place = first; place < threads.size(); place++) {
-      others += threads.get(place).weight;
+      others += threads.get(place).queued.weight;
     }
     double unit = HashRandom.unit(choices.value(id));
     for (int place = first; place < threads.size(); place++) {
-      double share = thread.weight / (thread.weight + others);
+      double share = thread.queued.weight / (thread.queued.weight + others);
       if (unit < share) {
         return place;
       }
       unit = (unit - share) / (1 - share);
-      others -= threads.get(place).weight;
+      others -= threads.get(place).queued.weight;
     }
     return threads.size();
   }
 
-  private void addByRank(T thread, long id) {
-    if (thread.hasRank) { // drawn when it lost its turn
-      thread.hasRank = false;
+  private void addByRank(SimulatedThread thread, long id) {
+    if (thread.queued.hasRank) { // drawn when it lost its turn
+      thread.queued.hasRank = false;
       threads.add(placeByRank(thread), thread);
       return;
     }
-    thread.rank = HashRandom.unit(choices.value(id));
+    thread.queued.rank = HashRandom.unit(choices.value(id));
     int place = placeByRank(thread);
     if (place < threads.size() && !choices.may(thread, id, ChoiceKind.ORDER, place)) {
-      thread.rank = threads.getLast().rank;
+      thread.queued.rank = threads.getLast().queued.rank;
       place = threads.size();
     }
     threads.add(place, thread);
   }
 
   /** The place behind all threads of a lower or the same rank. */
-  private int placeByRank(T thread) {
+  private int placeByRank(SimulatedThread thread) {
     int place = threads.size();
-    while (place > 0 && threads.get(place - 1).rank > thread.rank) {
+    while (place > 0 && threads.get(place - 1).queued.rank > thread.queued.rank) {
       place--;
     }
     return place;
@@ -166,9 +176,9 @@ public final class RunQueue<T extends Chooser> {
   /**
    * A thread has yielded without waiting: it goes behind all others, so that it cannot starve them.
    */
-  public void hasYielded(T thread) {
-    thread.rank = ++lowestRank;
-    thread.hasRank = true;
+  void hasYielded(SimulatedThread thread) {
+    thread.queued.rank = ++lowestRank;
+    thread.queued.hasRank = true;
   }
 
   // ---- turns
@@ -179,13 +189,13 @@ public final class RunQueue<T extends Chooser> {
    * @return for how many nanoseconds it is away; zero: until its place in the queue comes up;
    *     {@link #NOT_PREEMPTED}: it does not lose it
    */
-  public long preemptionNanos(T thread) {
-    if (--thread.stepsUntilTurnEnds > 0) {
+  long preemptionNanos(SimulatedThread thread) {
+    if (--thread.queued.stepsLeft > 0) {
       return NOT_PREEMPTED;
     }
-    long id = thread.turnId;
+    long id = thread.queued.turnId;
     long hash = choices.value(id);
-    double stallShare = thread.meanTurn / parameters.stepsPerStall();
+    double stallShare = thread.queued.meanTurn / parameters.stepsPerStall();
     drawTurn(thread);
     if (HashRandom.unit(HashRandom.mix(hash, 1)) < stallShare) {
       long nanos = parameters.stallNanos(HashRandom.unit(HashRandom.mix(hash, 2)));
@@ -198,48 +208,48 @@ public final class RunQueue<T extends Chooser> {
     };
   }
 
-  private void drawTurn(T thread) {
-    thread.turnId = thread.next(ChoiceKind.YIELD);
-    thread.meanTurn =
-        Math.min(parameters.stepsPerTurn(), thread.meanTurn * parameters.turnGrowth());
-    double steps = HashRandom.exponential(choices.value(thread.turnId)) * (thread.meanTurn - 0.5);
-    thread.stepsUntilTurnEnds = 1 + (int) Math.min(Integer.MAX_VALUE - 1, steps);
+  private void drawTurn(SimulatedThread thread) {
+    State state = thread.queued;
+    state.turnId = thread.next(ChoiceKind.YIELD);
+    state.meanTurn = Math.min(parameters.stepsPerTurn(), state.meanTurn * parameters.turnGrowth());
+    double steps = HashRandom.exponential(choices.value(state.turnId)) * (state.meanTurn - 0.5);
+    state.stepsLeft = 1 + (int) Math.min(Integer.MAX_VALUE - 1, steps);
   }
 
-  private long preemptForAny(T thread, long id) {
-    boolean othersWait = !threads.isEmpty() || othersAreDue.getAsBoolean();
+  private long preemptForAny(SimulatedThread thread, long id) {
+    boolean othersWait = !threads.isEmpty() || timers.areDue();
     if (!othersWait || !choices.may(thread, id, ChoiceKind.YIELD, 0)) {
       return NOT_PREEMPTED;
     }
-    thread.wasPreempted = true;
+    thread.queued.wasPreempted = true;
     return 0;
   }
 
-  private long preemptByPriority(T thread, long id, double unit) {
+  private long preemptByPriority(SimulatedThread thread, long id, double unit) {
     boolean isDemoted = unit < DEMOTED_SHARE;
-    double rank = isDemoted ? lowestRank + 1 : thread.rank;
+    double rank = isDemoted ? lowestRank + 1 : thread.queued.rank;
     boolean loses =
-        othersAreDue.getAsBoolean() || (!threads.isEmpty() && threads.getFirst().rank < rank);
+        timers.areDue() || (!threads.isEmpty() && threads.getFirst().queued.rank < rank);
     boolean isAdverse = isDemoted || loses;
     if (!isAdverse
         || !choices.may(thread, id, isDemoted ? ChoiceKind.PRIORITY : ChoiceKind.YIELD, 0)) {
       return NOT_PREEMPTED;
     }
-    thread.rank = rank;
+    thread.queued.rank = rank;
     lowestRank = Math.max(lowestRank, rank);
     return loses ? 0 : NOT_PREEMPTED;
   }
 
   /** Its next event gets a random rank, as those of the others have: the lowest runs next. */
-  private long preemptByEvent(T thread, long id, double rank) {
+  private long preemptByEvent(SimulatedThread thread, long id, double rank) {
     boolean loses =
-        (!threads.isEmpty() && threads.getFirst().rank < rank)
-            || (othersAreDue.getAsBoolean() && rank > TYPICAL_RANK);
+        (!threads.isEmpty() && threads.getFirst().queued.rank < rank)
+            || (timers.areDue() && rank > TYPICAL_RANK);
     if (!loses || !choices.may(thread, id, ChoiceKind.YIELD, 0)) {
       return NOT_PREEMPTED;
     }
-    thread.rank = rank;
-    thread.hasRank = true;
+    thread.queued.rank = rank;
+    thread.queued.hasRank = true;
     return 0;
   }
 }

@@ -3,7 +3,6 @@ package labkit.simulator;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
-import java.util.function.Supplier;
 import labkit.simulator.hooks.HappensBeforeHooks;
 import org.jspecify.annotations.Nullable;
 
@@ -48,17 +47,14 @@ final class SimulatedLocks {
   // A list, not an identity map: there are few, and all have the same identity hash
   // (build/sim.args).
   private final List<Monitor> inUse = new ArrayList<>();
-  private final Supplier<SimulatedThread> running;
+  private final Scheduler scheduler;
 
-  /**
-   * @param running gives the running thread
-   */
-  SimulatedLocks(Supplier<SimulatedThread> running) {
-    this.running = running;
+  SimulatedLocks(Scheduler scheduler) {
+    this.scheduler = scheduler;
   }
 
   void enter(Object object) {
-    SimulatedThread me = running.get();
+    SimulatedThread me = scheduler.running();
     Monitor monitor = find(object);
     if (monitor == null) {
       monitor = new Monitor(object);
@@ -77,23 +73,23 @@ final class SimulatedLocks {
 
   boolean isHeldByMe(Object object) {
     Monitor monitor = find(object);
-    return monitor != null && monitor.owner == running.get();
+    return monitor != null && monitor.owner == scheduler.running();
   }
 
   /**
    * @param nanos zero: forever
    */
-  void await(Object object, long nanos, Supplier<Long> clock) throws InterruptedException {
+  void await(Object object, long nanos) throws InterruptedException {
     Monitor monitor = ownedByMe(object);
     if (Thread.interrupted()) {
       throw new InterruptedException();
     }
-    SimulatedThread me = running.get();
+    SimulatedThread me = scheduler.running();
     Waiter waiter = new Waiter(me);
     monitor.waiting.add(waiter);
     int entries = monitor.entries;
     release(monitor);
-    boolean interrupted = park(waiter, nanos, clock);
+    boolean interrupted = park(waiter, nanos);
     monitor.waiting.remove(waiter);
     if (!inUse.contains(monitor)) {
       inUse.add(monitor);
@@ -107,16 +103,16 @@ final class SimulatedLocks {
     }
   }
 
-  private static boolean park(Waiter waiter, long nanos, Supplier<Long> clock) {
-    long deadline = clock.get() + nanos;
+  private boolean park(Waiter waiter, long nanos) {
+    long deadline = scheduler.readClock() + nanos;
     while (!waiter.notified) {
       if (Thread.interrupted()) {
         return true;
       }
       if (nanos == 0) {
         LockSupport.park(waiter);
-      } else if (clock.get() < deadline) {
-        LockSupport.parkNanos(waiter, deadline - clock.get());
+      } else if (scheduler.readClock() < deadline) {
+        LockSupport.parkNanos(waiter, deadline - scheduler.readClock());
       } else {
         return false;
       }
@@ -125,13 +121,11 @@ final class SimulatedLocks {
   }
 
   /** Wakes one of the waiting threads, which the seed chooses: Java promises no order. */
-  void signal(Object object, Choices choices) {
+  void signal(Object object) {
     List<Waiter> candidates = candidates(object);
     int count = candidates.size();
     if (count > 0) {
-      wake(
-          candidates.get(
-              choices.choose(running.get(), ChoiceKind.WAKE, 0, random -> random.nextInt(count))));
+      wake(candidates.get(Simulation.choose(ChoiceKind.WAKE, 0, random -> random.nextInt(count))));
     }
   }
 
@@ -152,13 +146,11 @@ final class SimulatedLocks {
     if (monitor.owner != null && monitor.owner != me) {
       boolean interrupted = false;
       monitor.entering.add(me);
-      me.wants = monitor;
       while (monitor.owner != null) {
         LockSupport.park(monitor);
         interrupted |= Thread.interrupted(); // monitorenter cannot be interrupted
       }
       monitor.entering.remove(me);
-      me.wants = null;
       if (interrupted) {
         me.thread().interrupt();
       }
@@ -166,7 +158,6 @@ final class SimulatedLocks {
     if (monitor.owner == null) {
       monitor.owner = me;
       me.held.add(monitor.object);
-      me.heldChanges();
       HappensBeforeHooks.acquire(monitor.object);
     }
     monitor.entries += entries;
@@ -178,8 +169,7 @@ final class SimulatedLocks {
     monitor.owner = null;
     monitor.entries = 0;
     if (owner != null) {
-      removeIdentical(owner.held, monitor.object);
-      owner.heldChanges();
+      owner.held.remove(monitor.object);
       HappensBeforeHooks.release(monitor.object);
     }
     // No lambda: to link one, the JVM enters monitors.
@@ -193,13 +183,12 @@ final class SimulatedLocks {
 
   private Monitor ownedByMe(Object object) {
     Monitor monitor = find(object);
-    if (monitor == null || monitor.owner != running.get()) {
+    if (monitor == null || monitor.owner != scheduler.running()) {
       throw new IllegalMonitorStateException("current thread is not owner");
     }
     return monitor;
   }
 
-  @SuppressWarnings("ReferenceEquality")
   private @Nullable Monitor find(Object object) {
     for (int i = inUse.size() - 1; i >= 0; i--) {
       if (inUse.get(i).object == object) {
@@ -207,16 +196,5 @@ final class SimulatedLocks {
       }
     }
     return null;
-  }
-
-  /** Not List.remove: it would call equals of the code under test. */
-  @SuppressWarnings("ReferenceEquality")
-  static void removeIdentical(List<Object> list, Object object) {
-    for (int i = list.size() - 1; i >= 0; i--) {
-      if (list.get(i) == object) {
-        list.remove(i);
-        return;
-      }
-    }
   }
 }

@@ -1,9 +1,8 @@
 package labkit.simulator;
 
+import labkit.simulator.hooks.HeldLocks;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
-import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
@@ -13,6 +12,7 @@ import java.util.concurrent.locks.LockSupport;
 import labkit.UserCode;
 import labkit.events.Caller;
 import labkit.events.ThreadSentence.ServerThread;
+import labkit.simulator.hooks.AccessContext;
 import labkit.simulator.hooks.Actor;
 import labkit.simulator.hooks.JdkInternals;
 import labkit.simulator.hooks.RaceDetector;
@@ -39,35 +39,18 @@ final class SimulatedThread extends Chooser implements Executor, Actor, WaitGrap
   /** Where it runs; null: on no server, but on behalf of the test. */
   @Nullable SimulatedHost host;
 
-  /** What it holds: monitors and the exclusive locks of java.util.concurrent. */
-  final List<Object> held = new ArrayList<>(2);
+  final KitCalls calls;
+  final HeldLocks held = new HeldLocks(this);
+  final RunQueue.State queued = new RunQueue.State();
 
-  /** The monitor that it wants to enter; null: none. */
-  SimulatedLocks.@Nullable Monitor wants;
-
-  /** The RPC whose reply it has awaited last, and the RPC that it serves. */
-  @Nullable Object calls;
-
-  @Nullable Object serves;
-
-  /**
-   * Whether it waits for a message, which takes as long as it does whatever its host's clock says.
-   */
-  boolean isInNetwork;
-
-  /** When its last call to another host ended; zero: it has made none. */
-  long callEndedNanos;
-
-  /** When it last stopped running. */
-  long stoppedNanos;
-
-  /** The channel to which it sent last, and the channel from which it received last. */
-  @Nullable Object sends;
-
-  @Nullable Object receives;
+  /** Tells whether the thread only polls. */
+  final PollingDetector polling = new PollingDetector();
 
   /** Its state in the race detector; null if races are not looked for. */
-  @Nullable ThreadState raceState;
+  final @Nullable ThreadState raceState;
+
+  /** When it last stopped running. */
+  private long stoppedNanos;
 
   /** Where others wait for its end; null if none ever has. */
   private @Nullable CountDownLatch end;
@@ -87,11 +70,10 @@ final class SimulatedThread extends Chooser implements Executor, Actor, WaitGrap
     this.thread = thread;
     this.number = number;
     this.original = original;
-  }
-
-  /** The simulated thread to which a virtual thread's scheduler belongs. */
-  static Optional<SimulatedThread> asScheduler(Executor scheduler) {
-    return scheduler instanceof SimulatedThread thread ? Optional.of(thread) : Optional.empty();
+    calls = new KitCalls(this, scheduler);
+    SimulatedThread parent = scheduler.runningOrNull();
+    host = parent == null ? null : parent.host;
+    raceState = RaceDetector.started(parent == null ? null : parent.raceState, held);
   }
 
   /**
@@ -130,7 +112,7 @@ final class SimulatedThread extends Chooser implements Executor, Actor, WaitGrap
 
   /** The host whose time passes while this thread waits; null: only the network's. */
   @Nullable SimulatedHost hostThatWaits() {
-    return isInNetwork ? null : host;
+    return calls.isInNetwork() ? null : host;
   }
 
   /** The running thread waits until this one has ended, for so long at most; zero: forever. */
@@ -160,9 +142,14 @@ final class SimulatedThread extends Chooser implements Executor, Actor, WaitGrap
     if (end != null && !thread.isAlive()) {
       end.countDown();
     }
+    stoppedNanos = scheduler.timers.nowNanos();
   }
 
-  // ---- monitors of the JVM
+  long stoppedNanos() {
+    return stoppedNanos;
+  }
+
+  // ---- locks
 
   /** Whether the JVM has told it to try again since this was last asked. */
   boolean isFreedByJvm() {
@@ -173,12 +160,67 @@ final class SimulatedThread extends Chooser implements Executor, Actor, WaitGrap
     return wasFree;
   }
 
-  /** The locks that it holds have changed. */
-  void heldChanges() {
-    if (raceState != null) {
-      raceState.heldChanged();
+  /** The monitor that it waits to enter; null: none. */
+  SimulatedLocks.@Nullable Monitor wantedMonitor() {
+    return LockSupport.getBlocker(thread) instanceof SimulatedLocks.Monitor monitor
+        ? monitor
+        : null;
+  }
+
+  /** Who holds the lock of java.util.concurrent that it waits for; null for a latch, too. */
+  @Nullable Thread ownerOfWantedLock() {
+    return LockSupport.getBlocker(thread) instanceof AbstractOwnableSynchronizer lock
+        ? JdkInternals.ownerOf(lock)
+        : null;
+  }
+
+  // ---- what it does while it is the running thread
+
+  /**
+   * Suspends it.
+   *
+   * @param nanos when it can run again; zero: when the schedule chooses it
+   * @return whether it was possible
+   */
+  private boolean yieldOnce(long nanos) {
+    pauseNanos = nanos;
+    yieldNow();
+    boolean couldNot = pauseNanos != NOT_ASKED;
+    pauseNanos = NOT_ASKED;
+    return !couldNot;
+  }
+
+  /** Time passes for it, and others go on meanwhile. */
+  void pause(long nanos) {
+    if (!yieldOnce(nanos)) {
+      scheduler.timers.advance(nanos);
     }
   }
+
+  /**
+   * Others go on in the middle of what it does, if the seed says so. This does not count as
+   * waiting.
+   *
+   * @return whether it has lost its turn
+   */
+  boolean mayBePreempted() {
+    long nanos = scheduler.queue.preemptionNanos(this);
+    if (nanos == RunQueue.NOT_PREEMPTED) {
+      return false;
+    }
+    isPreempted = true;
+    yieldOnce(nanos);
+    isPreempted = false;
+    return true;
+  }
+
+  /** Lets the running thread yield. */
+  @SuppressWarnings("ThreadPriorityCheck") // a simulated thread always yields
+  static void yieldNow() {
+    Thread.yield();
+  }
+
+  // ---- what others ask
 
   @Override
   public OptionalInt server() {
@@ -188,33 +230,6 @@ final class SimulatedThread extends Chooser implements Executor, Actor, WaitGrap
   @Override
   public long nanosSinceStart() {
     return scheduler.timers.sinceStartNanos();
-  }
-
-  /**
-   * Suspends this thread, which must be the running one.
-   *
-   * @param nanos when it can run again; zero: when the schedule chooses it
-   * @return whether it was possible
-   */
-  boolean yieldOnce(long nanos) {
-    pauseNanos = nanos;
-    SimulatedThread.yieldNow();
-    boolean couldNot = pauseNanos != NOT_ASKED;
-    pauseNanos = NOT_ASKED;
-    return !couldNot;
-  }
-
-  /** Others go on in the middle of what this thread does. This does not count as waiting. */
-  void preempt(long nanos) {
-    isPreempted = true;
-    yieldOnce(nanos);
-    isPreempted = false;
-  }
-
-  /** Lets the running thread yield. */
-  @SuppressWarnings("ThreadPriorityCheck") // a simulated thread always yields
-  static void yieldNow() {
-    Thread.yield();
   }
 
   /** Whether it could run, and is not in a busy loop. */
@@ -238,7 +253,7 @@ final class SimulatedThread extends Chooser implements Executor, Actor, WaitGrap
   }
 
   @Override
-  protected String placeOfChoice() {
+  String placeOfChoice() {
     return scheduler.runningOrNull() == this
         ? UserCode.innermostIn(stackTrace()).orElse("") // none if the kit makes the choice
         : place();
@@ -258,15 +273,13 @@ final class SimulatedThread extends Chooser implements Executor, Actor, WaitGrap
   boolean isWaitingForResult() {
     return (thread.getState() == Thread.State.WAITING
             || thread.getState() == Thread.State.TIMED_WAITING)
-        && wants == null
-        && !(LockSupport.getBlocker(thread) instanceof AbstractOwnableSynchronizer lock
-            && JdkInternals.ownerOf(lock) != null);
+        && wantedMonitor() == null
+        && ownerOfWantedLock() == null;
   }
 
-  /** The RPC that it serves, or else the one whose reply it has awaited last. */
   @Override
-  protected String message() {
-    return Objects.toString(serves == null ? calls : serves, "");
+  String message() {
+    return calls.message();
   }
 
   boolean isAlive() {
@@ -297,7 +310,7 @@ final class SimulatedThread extends Chooser implements Executor, Actor, WaitGrap
   @Override
   public String name() {
     // The kit names a handler's thread after its host, which reports name beside it.
-    return serves == null ? givenName() : "handler";
+    return calls.served() == null ? givenName() : "handler";
   }
 
   private String givenName() {

@@ -68,8 +68,7 @@ final class SimulatedThreads {
 
   /** The simulated thread that the code under test knows as the given one, if there is one. */
   Optional<SimulatedThread> find(Thread thread) {
-    return thread.isVirtual()
-        ? Optional.of(thread).map(JdkInternals::schedulerOf).flatMap(SimulatedThread::asScheduler)
-        : Optional.ofNullable(twinOf(thread));
+    Object found = thread.isVirtual() ? JdkInternals.schedulerOf(thread) : twinOf(thread);
+    return found instanceof SimulatedThread simulated ? Optional.of(simulated) : Optional.empty();
   }
 }

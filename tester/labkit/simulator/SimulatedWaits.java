@@ -1,16 +1,12 @@
 package labkit.simulator;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.locks.AbstractOwnableSynchronizer;
-import java.util.concurrent.locks.LockSupport;
 import labkit.simulator.WaitGraph.Wait;
 import labkit.simulator.WaitGraph.What;
-import labkit.simulator.hooks.JdkInternals;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,82 +22,64 @@ final class SimulatedWaits {
    */
   private final Map<String, List<SimulatedThread>> serving = new HashMap<>();
 
-  /** The threads that have received from an ApplyChannel, and now do something else. */
-  private final List<SimulatedThread> busyReceivers = new ArrayList<>();
+  /** A thread that has received from an ApplyChannel, and now does something else. */
+  private record BusyReceiver(SimulatedThread thread, Object channel) {}
 
-  private final Scheduler scheduler;
+  private final List<BusyReceiver> busyReceivers = new ArrayList<>();
+  private final SimulatedThreads threads;
 
-  private SimulatedWaits(Scheduler scheduler) {
-    this.scheduler = scheduler;
-    scheduler
-        .threads
-        .alive()
-        .forEach(thread -> {
-          if (thread.serves != null) {
-            serving.computeIfAbsent(thread.serves.toString(), _ -> new ArrayList<>(1)).add(thread);
-          }
-          if (thread.receives != null && !isIn(thread, "receive")) {
-            busyReceivers.add(thread);
-          }
-        });
+  private SimulatedWaits(SimulatedThreads threads) {
+    this.threads = threads;
+    for (SimulatedThread thread : threads.alive().toList()) {
+      if (thread.calls.served() instanceof Object rpc) {
+        serving.computeIfAbsent(rpc.toString(), _ -> new ArrayList<>(1)).add(thread);
+      }
+      if (thread.calls.neglectedChannel() instanceof Object channel) {
+        busyReceivers.add(new BusyReceiver(thread, channel));
+      }
+    }
   }
 
-  static WaitGraph<SimulatedThread> of(Scheduler scheduler) {
-    SimulatedWaits all = new SimulatedWaits(scheduler);
+  static WaitGraph<SimulatedThread> of(SimulatedThreads threads) {
+    SimulatedWaits all = new SimulatedWaits(threads);
     Map<SimulatedThread, Wait<SimulatedThread>> waits = new LinkedHashMap<>();
-    scheduler
-        .threads
+    threads
         .alive()
         .filter(thread -> thread.thread().getState() == Thread.State.WAITING)
-        .forEach(thread -> {
-          Wait<SimulatedThread> wait = all.waitOf(thread);
-          if (wait != null && wait.by() != null && wait.by() != thread) {
-            waits.put(thread, wait);
-          }
-        });
+        .map(all::waitOf)
+        .filter(wait -> wait.by() != null && wait.by() != wait.waiting())
+        .forEach(wait -> waits.put(wait.waiting(), wait));
     return new WaitGraph<>(waits);
   }
 
-  private @Nullable Wait<SimulatedThread> waitOf(SimulatedThread thread) {
-    if (thread.wants != null) {
-      return new Wait<>(thread, What.MONITOR, null, thread.wants.owner);
+  private Wait<SimulatedThread> waitOf(SimulatedThread thread) {
+    if (thread.wantedMonitor() instanceof SimulatedLocks.Monitor monitor) {
+      return new Wait<>(thread, What.MONITOR, null, monitor.owner);
     }
-    Thread owner = // null for a latch, which is an AbstractOwnableSynchronizer without an owner
-        LockSupport.getBlocker(thread.thread()) instanceof AbstractOwnableSynchronizer lock
-            ? JdkInternals.ownerOf(lock)
-            : null;
-    if (owner != null) {
-      return new Wait<>(thread, What.LOCK, null, scheduler.threads.find(owner).orElse(null));
+    if (thread.ownerOfWantedLock() instanceof Thread owner) {
+      return new Wait<>(thread, What.LOCK, null, threads.find(owner).orElse(null));
     }
-    Object channel = thread.sends;
-    if (channel != null && isIn(thread, "send")) {
+    if (thread.calls.sendingTo() instanceof Object channel) {
       return new Wait<>(thread, What.RECEIVER, null, busyReceiverOf(channel));
     }
-    Object rpc = thread.calls;
-    return rpc != null && thread.isInNetwork
+    return thread.calls.awaited() instanceof Object rpc
         ? new Wait<>(thread, What.REPLY, null, handlerOf(rpc))
-        : null;
+        : new Wait<>(thread, What.OTHER, null, null);
   }
 
   @SuppressWarnings("ReferenceEquality") // the same channel, whatever equals() of it says
   private @Nullable SimulatedThread busyReceiverOf(Object channel) {
     return busyReceivers.stream()
-        .filter(thread -> thread.receives == channel)
+        .filter(receiver -> receiver.channel == channel)
+        .map(BusyReceiver::thread)
         .findFirst()
         .orElse(null);
   }
 
   private @Nullable SimulatedThread handlerOf(Object rpc) {
     return serving.getOrDefault(rpc.toString(), List.of()).stream()
-        .filter(thread -> rpc.equals(thread.serves))
+        .filter(thread -> rpc.equals(thread.calls.served()))
         .findFirst()
         .orElse(null);
-  }
-
-  /** Whether a thread is in this method of the ApplyChannel. */
-  private static boolean isIn(SimulatedThread thread, String method) {
-    return Arrays.stream(thread.stackTrace())
-        .anyMatch(frame ->
-            frame.getMethodName().equals(method) && frame.getClassName().endsWith(".ApplyChannel"));
   }
 }

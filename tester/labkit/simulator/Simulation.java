@@ -19,7 +19,7 @@ import labkit.simulator.hooks.Hooks;
 import labkit.simulator.hooks.IdentityHashes;
 import labkit.simulator.hooks.JdkInternals;
 import labkit.simulator.hooks.RaceDetector;
-import labkit.simulator.rewriting.CostHooks;
+import labkit.simulator.rewriting.ClassRewriter;
 import labkit.simulator.rewriting.StaticState;
 import org.jspecify.annotations.Nullable;
 
@@ -99,7 +99,7 @@ public final class Simulation {
           "this JVM cannot simulate: start it with @build/sim.args in the project's folder");
     }
     ClassLoader loader = ClassLoader.getSystemClassLoader();
-    CostHooks.check(loader);
+    ClassRewriter.checkKitMethods(loader);
     StaticState state = new StaticState(loader, List.of(rootClasses));
     Outcome outcome =
         simulate(
@@ -133,16 +133,12 @@ public final class Simulation {
     if (state == null) {
       throw new IllegalStateException("call prepare first");
     }
-    return simulate(
-        seed,
-        options,
-        state,
-        log,
-        earlier,
+    Body afterReset =
         () -> {
           state.reset();
           body.run();
-        });
+        };
+    return simulate(seed, options, state, log, earlier, afterReset);
   }
 
   private static Outcome simulate(
@@ -160,7 +156,8 @@ public final class Simulation {
     }
     Scheduler scheduler = new Scheduler(seed, options, log);
     current = scheduler;
-    Hooks.handler = new SimulationHookHandler(scheduler, state, new IdentityHashes(seed));
+    IdentityHashes.begin(seed);
+    Hooks.handler = new SimulationHookHandler(scheduler, state, options.turns());
     HALT.begin();
     try {
       Thread first = JdkInternals.newThread("main", () -> runInto(failure, body));

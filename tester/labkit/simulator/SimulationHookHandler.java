@@ -6,41 +6,41 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
-import java.util.zip.CRC32C;
 import labkit.simulator.hooks.HookHandler;
-import labkit.simulator.hooks.IdentityHashes;
 import labkit.simulator.hooks.JdkInternals;
-import labkit.simulator.hooks.KitEvent;
-import labkit.simulator.hooks.RaceDetector;
+import labkit.simulator.hooks.KitMethod;
+import labkit.simulator.hooks.ThreadState;
 import labkit.simulator.rewriting.StaticState;
 import org.jspecify.annotations.Nullable;
 
-/** Passes each call of rewritten code to the part of the simulation that decides it. */
+/** What the hooks do on the threads of a simulation. */
 final class SimulationHookHandler extends HookHandler {
 
   /** Above the ids of real threads: the JVM identifies the owner of a monitor by this id. */
   private static final long FIRST_THREAD_ID = 1_000_000;
 
+  /** So many steps at once, if the options ask for preemptions where a thread holds no lock. */
+  private static final int STEPS_BEFORE_SHARED_ACCESS = 8;
+
   private final Scheduler scheduler;
   private final SimulatedLocks monitors;
   private final SimulatedThreads threads;
   private final StaticState statics;
-  private final IdentityHashes objects;
+  private final SimulationOptions.Turns turns;
   private long lastThreadId = FIRST_THREAD_ID;
   private @Nullable Thread platformOfNext;
 
-  SimulationHookHandler(Scheduler scheduler, StaticState statics, IdentityHashes objects) {
+  SimulationHookHandler(Scheduler scheduler, StaticState statics, SimulationOptions.Turns turns) {
     this.scheduler = scheduler;
     this.statics = statics;
-    this.objects = objects;
-    monitors = scheduler.monitors;
+    this.turns = turns;
+    monitors = new SimulatedLocks(scheduler);
     threads = scheduler.threads;
   }
 
   @Override
   public long nanoTime() {
-    readsSharedState();
-    return scheduler.nanoTime();
+    return scheduler.readClock();
   }
 
   /** As with a real clock: solutions name clients by the time. */
@@ -53,110 +53,47 @@ final class SimulationHookHandler extends HookHandler {
 
   @Override
   public long randomLong() {
-    return scheduler.randomLong();
+    return scheduler.choices.number(scheduler.chooser());
   }
 
   // ---- places where another thread may run
 
   @Override
   public void backEdge() {
-    scheduler.backEdge();
+    scheduler.timers.advance(OperationCosts.BACK_EDGE_NANOS);
+    if (scheduler.running().polling.hasLooped()) {
+      SimulatedThread.yieldNow();
+    }
   }
 
   @Override
   public void mayYield() {
-    readsSharedState();
-    scheduler.mayYield();
+    SimulatedThread me = scheduler.running();
+    me.polling.readsSharedState();
+    me.mayBePreempted();
   }
 
   @Override
   public void mayYieldUnlocked() {
     SimulatedThread me = scheduler.runningOrNull();
     if (me != null && me.held.isEmpty()) {
-      scheduler.mayYield();
+      me.mayBePreempted();
     }
   }
 
   @Override
   public void mayYieldAfter() {
-    scheduler.mayYield();
+    scheduler.running().mayBePreempted();
   }
 
   @Override
   public void mayYieldBeforeSharedAccess() {
-    scheduler.mayYieldBeforeSharedAccess();
-  }
-
-  /** The running thread looks at what another one may have changed. */
-  private void readsSharedState() {
-    SimulatedThread me = scheduler.runningOrNull();
-    if (me != null) {
-      me.polling.readsSharedState();
-    }
-  }
-
-  // ---- the kit
-
-  @Override
-  public void kitEvent(KitEvent event, Object argument) {
-    SimulatedThread me = scheduler.running();
-    switch (event) {
-      case RPC_BEGINS -> scheduler.findings.rpcBegins(me);
-      case AWAITS_REPLY -> {
-        me.calls = argument;
-        me.isInNetwork = true;
+    if (turns == SimulationOptions.Turns.LOST_WITHOUT_LOCK) {
+      for (int step = 0; step < STEPS_BEFORE_SHARED_ACCESS; step++) {
+        if (scheduler.running().mayBePreempted()) {
+          return;
+        }
       }
-      case RPC_ENDS -> {
-        me.callEndedNanos = scheduler.timers.nowNanos();
-        me.isInNetwork = false;
-      }
-      case SERVES -> {
-        me.serves = argument;
-        serves(me);
-      }
-      case SERVES_DUPLICATE -> serves(me);
-      case SENDS_MESSAGE -> {
-        long typical = scheduler.messageNanos;
-        long least = typical / OperationCosts.MESSAGE_SPREAD;
-        me.isInNetwork = true;
-        scheduler.pause(
-            scheduler.choices.between(me, ChoiceKind.MESSAGE_TIME, least, 2 * typical - least));
-        me.isInNetwork = false;
-      }
-      case SENDS_TO_CHANNEL -> {
-        me.sends = argument;
-        scheduler.findings.sendBegins(me);
-      }
-      case RECEIVES_FROM_CHANNEL -> me.receives = argument;
-      case WRITES_TO_DISK -> writesToDisk(me, ((byte[]) argument).length);
-      case HANDLES_DATA -> {
-        // CRC32C is fast even without C2, and a Raft may save its whole log each time.
-        CRC32C hash = new CRC32C();
-        hash.update((byte[]) argument);
-        scheduler.log.data((int) hash.getValue());
-      }
-    }
-  }
-
-  private static void serves(SimulatedThread me) {
-    if (me.host != null) {
-      RaceDetector.serves(me.host.published());
-    }
-  }
-
-  private void writesToDisk(SimulatedThread me, int bytes) {
-    scheduler.timers.advance(
-        scheduler.choices.between(
-            me,
-            ChoiceKind.DISK_TIME,
-            OperationCosts.LEAST_PERSIST_NANOS,
-            OperationCosts.MOST_PERSIST_NANOS));
-    long extra = me.host == null ? 0 : me.host.extraWriteNanos();
-    extra +=
-        (long) OperationCosts.PERSIST_NANOS_PER_BYTE
-            * Math.max(0, bytes - OperationCosts.SMALL_WRITE_BYTES);
-    if (extra > 0) {
-      scheduler.pause(extra);
     }
   }
 
@@ -179,12 +116,12 @@ final class SimulationHookHandler extends HookHandler {
 
   @Override
   public void await(Object monitor, long millis) throws InterruptedException {
-    monitors.await(monitor, TimeUnit.MILLISECONDS.toNanos(millis), this::nanoTime);
+    monitors.await(monitor, TimeUnit.MILLISECONDS.toNanos(millis));
   }
 
   @Override
   public void signal(Object monitor) {
-    monitors.signal(monitor, scheduler.choices);
+    monitors.signal(monitor);
   }
 
   @Override
@@ -195,15 +132,11 @@ final class SimulationHookHandler extends HookHandler {
   @Override
   public void owns(Object lock, @Nullable Thread owner) {
     SimulatedThread me = scheduler.runningOrNull();
-    if (me == null) {
-      return;
-    }
-    if (owner == null) {
-      SimulatedLocks.removeIdentical(me.held, lock);
-    } else if (owner == me.thread()) {
+    if (me != null && owner == null) {
+      me.held.remove(lock);
+    } else if (me != null && owner == me.thread()) {
       me.held.add(lock);
     }
-    me.heldChanges();
   }
 
   // ---- threads
@@ -218,7 +151,8 @@ final class SimulationHookHandler extends HookHandler {
     threads.makeRoom();
     SimulatedThread simulated =
         new SimulatedThread(scheduler, thread, threads.started() + 1, platform);
-    scheduler.started(simulated);
+    scheduler.queue.started(simulated);
+    threads.add(simulated);
     JdkInternals.schedule(thread, simulated);
   }
 
@@ -245,8 +179,9 @@ final class SimulationHookHandler extends HookHandler {
 
   @Override
   public Thread currentThread() {
-    readsSharedState(); // most likely to ask whether it is interrupted
-    return scheduler.running().known();
+    SimulatedThread me = scheduler.running();
+    me.polling.readsSharedState(); // most likely to ask whether it is interrupted
+    return me.known();
   }
 
   @Override
@@ -269,7 +204,7 @@ final class SimulationHookHandler extends HookHandler {
     Thread.ofVirtual()
         .name("ForkJoinPool.commonPool-delayScheduler")
         .start(() -> {
-          scheduler.pause(nanos);
+          scheduler.running().pause(nanos);
           if (!task.isCancelled()) {
             ((Runnable) task).run();
           }
@@ -280,7 +215,7 @@ final class SimulationHookHandler extends HookHandler {
   @Override
   public void wakes(Thread thread) {
     SimulatedThread me = scheduler.runningOrNull();
-    if (me != null && me.callEndedNanos > 0 && thread.isVirtual()) {
+    if (me != null && me.calls.callEndedNanos() > 0 && thread.isVirtual()) {
       threads.find(thread).ifPresent(woken -> scheduler.findings.wakes(me, woken));
     }
   }
@@ -295,13 +230,8 @@ final class SimulationHookHandler extends HookHandler {
   }
 
   @Override
-  public void joined(Thread thread) {
-    threads.find(thread).ifPresent(other -> RaceDetector.joined(other.raceState));
-  }
-
-  @Override
-  public void interrupts(Thread thread) {
-    threads.find(thread).ifPresent(other -> RaceDetector.interrupts(other.raceState));
+  public @Nullable ThreadState raceStateOf(Thread thread) {
+    return threads.find(thread).map(found -> found.raceState).orElse(null);
   }
 
   @Override
@@ -329,8 +259,8 @@ final class SimulationHookHandler extends HookHandler {
   // ---- the rest
 
   @Override
-  public void number(Object object) {
-    objects.number(object);
+  public void entersKitMethod(KitMethod method, Object argument) {
+    scheduler.running().calls.enters(method, argument);
   }
 
   @Override

@@ -3,7 +3,7 @@
  *
  * <p>Read first: {@link labkit.simulator.Simulation} (what others call), {@link
  * labkit.simulator.Scheduler} (runs one {@link labkit.simulator.SimulatedThread} at a time), {@link
- * labkit.simulator.SimulationHookHandler} (what rewritten code calls) and {@link
+ * labkit.simulator.SimulationHookHandler} (what the hooks of rewritten code do) and {@link
  * labkit.simulator.Agent} (rewrites classes when they are loaded).
  *
  * <p>Virtual time and the choices of a run: {@link labkit.simulator.ScheduleParameters} (what a

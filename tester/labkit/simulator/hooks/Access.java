@@ -3,12 +3,8 @@ package labkit.simulator.hooks;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
-/**
- * An access to a variable.
- *
- * @param epoch the logical time of the access, with its thread's clock slot
- */
-public record Access(Kind kind, AccessSite site, AccessContext context, long epoch) {
+/** An access to a variable. */
+public record Access(Kind kind, AccessSite site, AccessContext context) {
 
   /** What is done to the variable. */
   public enum Kind {
@@ -16,7 +12,7 @@ public record Access(Kind kind, AccessSite site, AccessContext context, long epo
     WRITE
   }
 
-  static Access of(Kind kind, int site, @Nullable AccessContext context, long epoch) {
-    return new Access(kind, AccessSite.of(site), Objects.requireNonNull(context), epoch);
+  static Access of(Kind kind, int site, @Nullable AccessContext context) {
+    return new Access(kind, AccessSite.of(site), Objects.requireNonNull(context));
   }
 }

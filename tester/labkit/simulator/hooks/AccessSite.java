@@ -14,26 +14,29 @@ public record AccessSite(String what, String file, int line, String type, String
 
   private static final List<AccessSite> ALL = new ArrayList<>();
 
-  /** Registers a place when its class is rewritten; returns the number by which it is known. */
-  public static synchronized int register(AccessSite site) {
-    ALL.add(site);
-    return ALL.size() - 1;
-  }
-
-  /** The same for a field that is accessed here. */
+  /**
+   * Registers this place when its class is rewritten; returns the number by which it is known.
+   *
+   * @param field that is accessed here; empty if it is no field
+   */
   public int register(String field) {
-    return register(new AccessSite(field, file, line, type, method));
+    synchronized (ALL) {
+      ALL.add(new AccessSite(field, file, line, type, method));
+      return ALL.size() - 1;
+    }
   }
 
   public AccessSite atLine(int otherLine) {
     return new AccessSite(what, file, otherLine, type, method);
   }
 
-  static synchronized AccessSite of(int number) {
-    return ALL.get(number);
+  static AccessSite of(int number) {
+    synchronized (ALL) {
+      return ALL.get(number);
+    }
   }
 
-  String place() {
+  public String place() {
     return file + ":" + line;
   }
 }

@@ -20,7 +20,7 @@ final class AccessStacks {
   }
 
   /** The latest access to one variable. */
-  private record Taken(Object variable, RecordedAccess access) {}
+  private record Taken(Object variable, DataRace.Stack stack) {}
 
   private final Map<Key, List<Taken>> taken = new HashMap<>();
 
@@ -36,19 +36,22 @@ final class AccessStacks {
     if (taken.isEmpty()) {
       return;
     }
-    List<Taken> there = taken.get(new Key(AccessSite.of(site), thread.actor().number()));
+    List<Taken> there = taken.get(new Key(AccessSite.of(site), thread.held.actor.number()));
     if (there != null) {
       there.removeIf(before -> before.variable == variable);
-      there.add(new Taken(variable, RecordedAccess.now(thread.actor())));
+      there.add(new Taken(variable, DataRace.Stack.now(thread.held.actor)));
     }
   }
 
-  /** The latest such access to the variable; null unless an earlier run had a race there. */
+  /**
+   * The stack of the latest such access to the variable; null unless an earlier run had a race
+   * there.
+   */
   @SuppressWarnings("ReferenceEquality")
-  @Nullable RecordedAccess of(Object variable, Access access) {
+  DataRace.@Nullable Stack of(Object variable, Access access) {
     for (Taken each : taken.getOrDefault(Key.of(access), List.of())) {
       if (each.variable == variable) {
-        return each.access;
+        return each.stack;
       }
     }
     return null;

@@ -14,11 +14,11 @@ public final class ArrayHooks {
 
   private ArrayHooks() {}
 
-  public static void read(@Nullable Object array, int index, int site) {
+  public static void readArrayElement(@Nullable Object array, int index, int site) {
     access(Access.Kind.READ, array, index, site);
   }
 
-  public static void write(@Nullable Object array, int index, int site) {
+  public static void writeArrayElement(@Nullable Object array, int index, int site) {
     access(Access.Kind.WRITE, array, index, site);
   }
 
@@ -32,11 +32,11 @@ public final class ArrayHooks {
   }
 
   /** Some elements are read, one after another. */
-  public static void readRange(@Nullable Object array, int from, int count, int site) {
+  public static void readArrayRange(@Nullable Object array, int from, int count, int site) {
     range(Access.Kind.READ, array, from, count, site);
   }
 
-  public static void writeRange(@Nullable Object array, int from, int count, int site) {
+  public static void writeArrayRange(@Nullable Object array, int from, int count, int site) {
     range(Access.Kind.WRITE, array, from, count, site);
   }
 
@@ -55,11 +55,11 @@ public final class ArrayHooks {
     }
   }
 
-  public static void readAll(@Nullable Object array, int site) {
+  public static void readArray(@Nullable Object array, int site) {
     all(Access.Kind.READ, array, site);
   }
 
-  public static void writeAll(@Nullable Object array, int site) {
+  public static void writeArray(@Nullable Object array, int site) {
     all(Access.Kind.WRITE, array, site);
   }
 

@@ -23,32 +23,24 @@ final class CollectionElements {
     return found;
   }
 
-  /** An element is set. */
-  void set(ThreadState thread, int site, Object owner) {
-    access(Access.Kind.WRITE, thread, site, owner);
-  }
-
-  /** All elements are read. */
-  void readAll(ThreadState thread, int site, Object owner) {
-    if (!readsOfAll.contains(thread.epoch)) {
-      access(Access.Kind.READ, thread, site, owner);
-    }
-  }
-
-  private void access(Access.Kind kind, ThreadState thread, int site, Object owner) {
+  /** All elements are read, or one is set. */
+  void access(Access.Kind kind, ThreadState thread, int site, Object owner) {
     boolean isRead = kind == Access.Kind.READ;
+    if (isRead && readsOfAll.contains(thread.epoch)) {
+      return;
+    }
     ConcurrentAccesses same = isRead ? readsOfAll : writesOfOne;
     ConcurrentAccesses others = isRead ? writesOfOne : readsOfAll;
     Access.Kind kindOfOthers = isRead ? Access.Kind.WRITE : Access.Kind.READ;
     for (int i = 0; i < others.count(); i++) {
       if (!thread.knows(others.epoch(i))) {
-        Access now = Access.of(kind, site, thread.context(), thread.epoch);
+        Access now = thread.access(kind, site);
         thread.detector.found(others, others.access(kindOfOthers, i), now, owner, -1);
       }
     }
     if (thread.initializing == 0 && !same.contains(thread.epoch)) {
       thread.accesses(same, site);
-      same.add(thread, thread.epoch, site, thread.context());
+      same.add(thread, thread.epoch, site, thread.held.context());
     }
   }
 }

@@ -22,13 +22,13 @@ public final class CollectionHooks {
     ThreadState thread = RaceDetector.running;
     Object base = base(object);
     if (thread == null || object == null || base == null) {
-      ArrayHooks.readAll(object, site);
+      ArrayHooks.readArray(object, site);
       return;
     }
     ShadowState entry = thread.detector.objects.of(base);
     Object monitor = TrackedCollections.enter(thread, object, base);
     thread.mayYieldBefore(entry.structure());
-    entry.elements().readAll(thread, site, base);
+    entry.elements().access(Access.Kind.READ, thread, site, base);
     entry.structure().read(thread, site, base, -1);
     TrackedCollections.leave(thread, monitor);
   }
@@ -77,7 +77,7 @@ public final class CollectionHooks {
   }
 
   /** Before a call that may add or remove: the number of elements. */
-  public static int size(@Nullable Object object) {
+  public static int sizeOf(@Nullable Object object) {
     Object base = base(object);
     if (base == null || !TrackedCollections.isOfTheJdk(base)) {
       return NO_SIZE;
@@ -90,7 +90,7 @@ public final class CollectionHooks {
 
   /** After such a call: if the size is the same, nothing was added or removed. */
   public static void mayHaveChanged(@Nullable Object object, int sizeBefore, int site) {
-    if (sizeBefore != NO_SIZE && size(object) == sizeBefore) {
+    if (sizeBefore != NO_SIZE && sizeOf(object) == sizeBefore) {
       readsStructure(object, site);
     } else {
       changesStructure(object, site);
@@ -100,7 +100,7 @@ public final class CollectionHooks {
   /** After a put: if the size is the same, it has replaced an element. */
   public static void mayHavePut(
       @Nullable Object object, @Nullable Object key, int sizeBefore, int site) {
-    if (sizeBefore != NO_SIZE && size(object) == sizeBefore) {
+    if (sizeBefore != NO_SIZE && sizeOf(object) == sizeBefore) {
       writesElement(object, key, site);
     } else {
       changesStructure(object, site);
@@ -140,7 +140,7 @@ public final class CollectionHooks {
       return;
     }
     if (kind == Access.Kind.WRITE) {
-      entry.elements().set(thread, site, owner);
+      entry.elements().access(kind, thread, site, owner);
     }
   }
 
@@ -159,7 +159,7 @@ public final class CollectionHooks {
 
   /** The result of a call is a view of the called collection. */
   @SuppressWarnings("ReferenceEquality") // a collection may return itself
-  public static void view(@Nullable Object view, @Nullable Object of) {
+  public static void returnsView(@Nullable Object view, @Nullable Object of) {
     if (RaceDetector.running == null || view == null || of == null || view == of) {
       return;
     }
@@ -175,7 +175,7 @@ public final class CollectionHooks {
   /** A call has returned an element: only an entry of a map is a view of the collection. */
   public static void returnsElement(@Nullable Object element, @Nullable Object from) {
     if (element instanceof Map.Entry) {
-      view(element, from);
+      returnsView(element, from);
     }
   }
 

@@ -64,6 +64,6 @@ final class ConcurrentAccesses {
 
   /** One of the accesses, all of which are of the given kind. */
   Access access(Access.Kind kind, int i) {
-    return Access.of(kind, sites[i], contexts[i], epochs[i]);
+    return Access.of(kind, sites[i], contexts[i]);
   }
 }

@@ -1,9 +1,7 @@
 package labkit.simulator.hooks;
 
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Two accesses to one variable, at least one of them a write, of which neither happens before the
@@ -19,17 +17,19 @@ public record DataRace(String variable, String owner, int index, Side first, Sid
    * One of the accesses.
    *
    * @param locks names of the locks that its thread held
-   * @param recorded for the first access known only if the run was repeated
+   * @param stack for the first access known only if the run was repeated
    */
-  public record Side(Access access, List<String> locks, Optional<RecordedAccess> recorded) {
+  public record Side(Access access, List<String> locks, Optional<Stack> stack) {}
 
-    private static Side of(ShadowTable objects, Access access, @Nullable RecordedAccess recorded) {
-      List<String> locks =
-          Arrays.stream(access.context().locks())
-              .filter(AccessContext::isUsersLock)
-              .map(lock -> ObjectNames.ofLock(lock, objects.nameOf(lock)))
-              .toList();
-      return new Side(access, locks, Optional.ofNullable(recorded));
+  /**
+   * The stack of an access.
+   *
+   * @param nanos when it was taken, since the start of the run
+   */
+  public record Stack(long nanos, List<StackTraceElement> frames) {
+
+    static Stack now(Actor actor) {
+      return new Stack(actor.nanosSinceStart(), List.of(new Throwable().getStackTrace()));
     }
   }
 
@@ -51,21 +51,5 @@ public record DataRace(String variable, String owner, int index, Side first, Sid
   /** What distinguishes this race from others. */
   public Pair pair() {
     return Pair.of(first.access, second.access);
-  }
-
-  static DataRace of(
-      RaceDetector detector,
-      Object raced,
-      Access first,
-      Access second,
-      @Nullable Object owner,
-      int index) {
-    ShadowTable objects = detector.objects;
-    return new DataRace(
-        owner == null ? second.site().what() : objects.nameOf(owner),
-        owner == null ? "" : owner.getClass().getSimpleName(),
-        index,
-        Side.of(objects, first, detector.stacks.of(raced, first)),
-        Side.of(objects, second, RecordedAccess.now(second.context().actor())));
   }
 }

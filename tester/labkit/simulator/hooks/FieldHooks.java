@@ -27,7 +27,7 @@ public final class FieldHooks {
   }
 
   /** Before a read. */
-  public static void read(@Nullable VariableState variable, int site) {
+  public static void readField(@Nullable VariableState variable, int site) {
     ThreadState thread = RaceDetector.running;
     if (thread != null && variable != null && !variable.isReadIn(thread.epoch)) {
       thread.mayYieldBefore(variable);
@@ -36,7 +36,7 @@ public final class FieldHooks {
   }
 
   /** Before a write. */
-  public static void write(@Nullable VariableState variable, int site) {
+  public static void writeField(@Nullable VariableState variable, int site) {
     ThreadState thread = RaceDetector.running;
     if (thread != null && variable != null && !variable.isOnlyWrittenIn(thread.epoch)) {
       thread.mayYieldBefore(variable);
@@ -86,7 +86,7 @@ public final class FieldHooks {
   }
 
   /** A value is stored in a field, after which it is named unless it has a name. */
-  public static void name(@Nullable Object value, String field) {
+  public static void nameAfterField(@Nullable Object value, String field) {
     ThreadState thread = RaceDetector.running;
     if (thread != null && value != null) {
       ObjectNames.give(thread.detector.objects, value, field);
@@ -96,7 +96,7 @@ public final class FieldHooks {
   // ---- old values
 
   /** Before a write of a plain field: keeps the value that it still has. */
-  public static void keep(@Nullable Object old, @Nullable VariableState variable) {
+  public static void keepOldValue(@Nullable Object old, @Nullable VariableState variable) {
     ThreadState thread = RaceDetector.running;
     if (thread != null && variable != null) {
       variable.keep(thread, old);
@@ -108,7 +108,8 @@ public final class FieldHooks {
    * not happen before the read, Java allows the read to find the value before it (JLS 17.4.5). This
    * shows the effects of reading a field without a lock.
    */
-  public static @Nullable Object found(@Nullable Object value, @Nullable VariableState variable) {
+  public static @Nullable Object mayFindOldValue(
+      @Nullable Object value, @Nullable VariableState variable) {
     ThreadState thread = RaceDetector.running;
     return thread != null && variable != null && variable.findsOld(thread) ? variable.old() : value;
   }

@@ -28,7 +28,7 @@ public final class HappensBeforeHooks {
     if (thread.map != null) {
       MapHooks.again(thread);
     }
-    ShadowState entry = RaceDetector.current().objects.find(object);
+    ShadowState entry = thread.detector.objects.find(object);
     SyncObject sync = entry == null ? null : entry.syncOrNull();
     if (sync != null) {
       thread.acquire(sync);
@@ -39,7 +39,7 @@ public final class HappensBeforeHooks {
   public static void release(@Nullable Object object) {
     ThreadState thread = active();
     if (thread != null && object != null) {
-      thread.release(RaceDetector.current().objects.of(object).sync());
+      thread.release(thread.detector.objects.of(object).sync());
     }
   }
 
@@ -50,16 +50,11 @@ public final class HappensBeforeHooks {
 
   // ---- locks for one writer or several readers
 
-  /** A reader has entered: it learns what earlier writers knew. */
-  public static void readerEnters(Object lock) {
-    acquire(lock);
-  }
-
-  /** A writer has entered: it learns what earlier readers knew, too. */
+  /** A writer has entered: it learns what earlier writers knew, as a reader does, and readers. */
   public static void writerEnters(Object lock) {
     acquire(lock);
     ThreadState thread = active();
-    ShadowState entry = thread == null ? null : RaceDetector.current().objects.find(lock);
+    ShadowState entry = thread == null ? null : thread.detector.objects.find(lock);
     SyncObject readers = entry == null ? null : entry.syncs().get(MapHooks.NoKey.READERS);
     if (thread != null && readers != null) {
       thread.acquire(readers);
@@ -70,11 +65,11 @@ public final class HappensBeforeHooks {
   public static void readerLeaves(Object lock) {
     ThreadState thread = active();
     if (thread != null) {
-      MapHooks.release(thread, RaceDetector.current().objects.of(lock), MapHooks.NoKey.READERS);
+      thread.release(thread.detector.objects.of(lock).syncOf(MapHooks.NoKey.READERS));
     }
   }
 
-  // synchronization that makes no edges
+  // ---- synchronization that makes no edges
 
   /**
    * From now on the running thread makes no edges. The JDK's locks call this on other threads, too;
@@ -124,21 +119,21 @@ public final class HappensBeforeHooks {
    * A static initializer begins. It happens before all uses of the class, so its accesses need not
    * be recorded.
    */
-  public static void initializes() {
+  public static void initializerBegins() {
     ThreadState thread = RaceDetector.running;
     if (thread != null) {
       thread.initializing++;
     }
   }
 
-  public static void initialized() {
+  public static void initializerEnds() {
     ThreadState thread = RaceDetector.running;
     if (thread != null && thread.initializing > 0) {
       thread.initializing--;
     }
   }
 
-  // ---- exceptions and interrupts
+  // ---- exceptions, interrupts and ends of threads
 
   /** An exception has been caught: it has left all calls without edges and static initializers. */
   public static void caught(Throwable thrown) {
@@ -150,6 +145,20 @@ public final class HappensBeforeHooks {
       if (thrown instanceof InterruptedException) {
         thread.seesInterrupt();
       }
+    }
+  }
+
+  /** The running thread has found out whether another one has ended. */
+  public static void joined(Object other) {
+    RaceDetector.joined(Hooks.active().raceStateOf((Thread) other));
+  }
+
+  /** The running thread interrupts another one. */
+  public static void interrupts(Object other) {
+    ThreadState thread = RaceDetector.running;
+    ThreadState target = Hooks.active().raceStateOf((Thread) other);
+    if (thread != null && target != null) {
+      thread.release(target.interrupts());
     }
   }
 

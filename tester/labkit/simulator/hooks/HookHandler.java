@@ -118,10 +118,10 @@ public abstract class HookHandler {
     return false;
   }
 
-  /** The running thread has found out whether another one has ended. */
-  public void joined(Thread thread) {}
-
-  public void interrupts(Thread thread) {}
+  /** The state of a thread in the race detector; null if it has none. */
+  public @Nullable ThreadState raceStateOf(Thread thread) {
+    return null;
+  }
 
   /** The running thread is about to block its carrier thread, and so the whole simulation. */
   public void pinned() {}
@@ -129,10 +129,7 @@ public abstract class HookHandler {
   // ---- the rest
 
   /** The thread has called a method of the kit: with this byte array, or else of this object. */
-  public void kitEvent(KitEvent event, Object argument) {}
-
-  /** The identity hash code of an object is about to be used. */
-  public void number(Object object) {}
+  public void entersKitMethod(KitMethod method, Object argument) {}
 
   /** A static initializer has ended. */
   public void initialized(Class<?> type) {}

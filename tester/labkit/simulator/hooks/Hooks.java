@@ -49,8 +49,8 @@ public final class Hooks {
     active().refuse(what);
   }
 
-  public static void kitEvent(KitEvent event, Object argument) {
-    active().kitEvent(event, argument);
+  public static void entersKitMethod(KitMethod method, Object argument) {
+    active().entersKitMethod(method, argument);
   }
 
   // ---- clocks
@@ -154,10 +154,6 @@ public final class Hooks {
     active().mayYieldAfter();
   }
 
-  public static void mayYieldBeforeSharedAccess() {
-    active().mayYieldBeforeSharedAccess();
-  }
-
   // ---- threads
 
   public static Thread currentThread() {
@@ -182,15 +178,6 @@ public final class Hooks {
 
   public static boolean joins(Thread thread, long millis) throws InterruptedException {
     return millis >= 0 && active().joins(thread, millis);
-  }
-
-  /** Called only if races are looked for, as is {@link #interrupts}. */
-  public static void joined(Object thread) {
-    active().joined((Thread) thread);
-  }
-
-  public static void interrupts(Object thread) {
-    active().interrupts((Thread) thread);
   }
 
   /** The thread to unpark when the code under test unparks the given one. */

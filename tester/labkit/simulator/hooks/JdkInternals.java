@@ -1,11 +1,19 @@
 package labkit.simulator.hooks;
 
+import static labkit.simulator.hooks.JdkMembers.accessible;
+import static labkit.simulator.hooks.JdkMembers.call;
+import static labkit.simulator.hooks.JdkMembers.constant;
+import static labkit.simulator.hooks.JdkMembers.field;
+import static labkit.simulator.hooks.JdkMembers.get;
+import static labkit.simulator.hooks.JdkMembers.method;
+import static labkit.simulator.hooks.JdkMembers.set;
+import static labkit.simulator.hooks.JdkMembers.type;
+
 import java.lang.reflect.Constructor;
 import java.lang.reflect.Field;
 import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.Collections;
-import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Random;
@@ -27,99 +35,51 @@ public final class JdkInternals {
 
   private static final int NO_CHARACTERISTICS = 0;
 
-  private static final Constructor<?> NEW_VIRTUAL_THREAD;
-  private static final Field SCHEDULER;
-  private static final Field INHERITED;
-  private static final Field TIMER_QUEUES;
-  private static final Field PROBE;
-  private static final Method EXCLUSIVE_OWNER;
-  private static final Random MATH_RANDOM;
-  private static final Field SHUFFLE_RANDOM;
-  private static final Field THREAD_NUMBER;
-  private static final AtomicInteger POOL_NUMBER;
-  private static final AtomicInteger TIMER_NUMBER;
-
-  private static final Field STATE;
-  private static final int BLOCKED;
-  private static final int UNBLOCKED;
-  private static final Method SNAPSHOT;
-  private static final Method THREAD_STATE;
-  private static final Method BLOCKED_ON;
-  private static final Field LOCKS;
-  private static final Field LOCKED;
-  private static final Field HOLDER;
-  private static final Field TASK;
-  private static final Class<?> WORKER;
-  private static final Field EXECUTOR;
-
-  /** Classes whose initializers draw random numbers: only the first run would do so. */
-  private static final List<String> DRAWING =
-      List.of("java.util.concurrent.ThreadLocalRandom", "java.util.SplittableRandom");
-
   static {
-    try {
-      for (String drawing : DRAWING) {
-        Class.forName(drawing);
-      }
-      Class<?> virtualThread = Class.forName("java.lang.VirtualThread");
-      NEW_VIRTUAL_THREAD =
-          virtualThread.getDeclaredConstructor(
-              Executor.class, String.class, int.class, Runnable.class);
-      NEW_VIRTUAL_THREAD.setAccessible(true);
-      SCHEDULER = field(virtualThread, "scheduler");
-      INHERITED = field(Thread.class, "inheritableThreadLocals");
-      PROBE = field(Thread.class, "threadLocalRandomProbe");
-      TIMER_QUEUES =
-          field(Class.forName("java.lang.VirtualThread$DelayedTaskSchedulers"), "INSTANCE");
-      EXCLUSIVE_OWNER = method(AbstractOwnableSynchronizer.class, "getExclusiveOwnerThread");
-      MATH_RANDOM =
-          constant(
-              Random.class, "java.lang.Math$RandomNumberGeneratorHolder", "randomNumberGenerator");
-      SHUFFLE_RANDOM = field(Collections.class, "r");
-      THREAD_NUMBER = field(Class.forName("java.lang.Thread$ThreadNumbering"), "next");
-      POOL_NUMBER =
-          constant(
-              AtomicInteger.class,
-              "java.util.concurrent.Executors$DefaultThreadFactory",
-              "poolNumber");
-      TIMER_NUMBER = constant(AtomicInteger.class, Timer.class.getName(), "nextSerialNumber");
-      STATE = field(virtualThread, "state");
-      BLOCKED = field(virtualThread, "BLOCKED").getInt(null);
-      UNBLOCKED = field(virtualThread, "UNBLOCKED").getInt(null);
-      Class<?> snapshot = Class.forName("jdk.internal.vm.ThreadSnapshot");
-      SNAPSHOT = method(snapshot, "of", Thread.class);
-      THREAD_STATE = method(snapshot, "threadState");
-      BLOCKED_ON = method(snapshot, "blockedOn");
-      LOCKS = field(snapshot, "locks");
-      LOCKED = field(Class.forName("jdk.internal.vm.ThreadSnapshot$ThreadLock"), "obj");
-      HOLDER = field(Thread.class, "holder");
-      TASK = field(Class.forName("java.lang.Thread$FieldHolder"), "task");
-      WORKER = Class.forName("java.util.concurrent.ThreadPoolExecutor$Worker");
-      EXECUTOR = field(WORKER, "this$0");
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("this JDK cannot be simulated: JDK 25 is known to work", e);
-    }
+    // Their initializers draw random numbers: only the first run would do so.
+    type("java.util.concurrent.ThreadLocalRandom");
+    type("java.util.SplittableRandom");
   }
+
+  private static final Class<?> VIRTUAL = type("java.lang.VirtualThread");
+  private static final Constructor<?> NEW_VIRTUAL_THREAD =
+      accessible(
+          call(() ->
+              VIRTUAL.getDeclaredConstructor(
+                  Executor.class, String.class, int.class, Runnable.class)));
+  private static final Field SCHEDULER = field(VIRTUAL, "scheduler");
+  private static final Field INHERITED = field(Thread.class, "inheritableThreadLocals");
+  private static final Field PROBE = field(Thread.class, "threadLocalRandomProbe");
+  private static final Field TIMER_QUEUES =
+      field(type("java.lang.VirtualThread$DelayedTaskSchedulers"), "INSTANCE");
+  private static final Method EXCLUSIVE_OWNER =
+      method(AbstractOwnableSynchronizer.class, "getExclusiveOwnerThread");
+  private static final Object MATH_RANDOM =
+      constant(type("java.lang.Math$RandomNumberGeneratorHolder"), "randomNumberGenerator");
+  private static final Field SHUFFLE_RANDOM = field(Collections.class, "r");
+  private static final Field THREAD_NUMBER =
+      field(type("java.lang.Thread$ThreadNumbering"), "next");
+  private static final Object POOL_NUMBER =
+      constant(type("java.util.concurrent.Executors$DefaultThreadFactory"), "poolNumber");
+  private static final Object TIMER_NUMBER = constant(Timer.class, "nextSerialNumber");
+
+  private static final Field STATE = field(VIRTUAL, "state");
+  private static final int BLOCKED = (int) constant(VIRTUAL, "BLOCKED");
+  private static final int UNBLOCKED = (int) constant(VIRTUAL, "UNBLOCKED");
+  private static final Class<?> SNAPSHOTS = type("jdk.internal.vm.ThreadSnapshot");
+  private static final Method SNAPSHOT = method(SNAPSHOTS, "of", Thread.class);
+  private static final Method THREAD_STATE = method(SNAPSHOTS, "threadState");
+  private static final Method BLOCKED_ON = method(SNAPSHOTS, "blockedOn");
+  private static final Field LOCKS = field(SNAPSHOTS, "locks");
+  private static final Field LOCKED =
+      field(type("jdk.internal.vm.ThreadSnapshot$ThreadLock"), "obj");
+
+  private static final Field HOLDER = field(Thread.class, "holder");
+  private static final Field TASK = field(type("java.lang.Thread$FieldHolder"), "task");
+  private static final Class<?> WORKER = type("java.util.concurrent.ThreadPoolExecutor$Worker");
+  private static final Field EXECUTOR = field(WORKER, "this$0");
 
   private JdkInternals() {}
-
-  private static Field field(Class<?> type, String name) throws NoSuchFieldException {
-    Field field = type.getDeclaredField(name);
-    field.setAccessible(true);
-    return field;
-  }
-
-  private static Method method(Class<?> type, String name, Class<?>... parameters)
-      throws NoSuchMethodException {
-    Method method = type.getDeclaredMethod(name, parameters);
-    method.setAccessible(true);
-    return method;
-  }
-
-  private static <T> T constant(Class<T> type, String owner, String name)
-      throws ReflectiveOperationException {
-    return type.cast(field(Class.forName(owner), name).get(null));
-  }
 
   /** A new virtual thread that is not started; {@link #schedule} sets its scheduler. */
   public static Thread newThread(String name, Runnable body) {
@@ -131,10 +91,7 @@ public final class JdkInternals {
 
   /** Sets the scheduler of a virtual thread that has not started. */
   public static void schedule(Thread thread, Executor scheduler) {
-    call(() -> {
-      SCHEDULER.set(thread, scheduler);
-      return null;
-    });
+    set(SCHEDULER, thread, scheduler);
   }
 
   /** The scheduler of a virtual thread. */
@@ -144,18 +101,12 @@ public final class JdkInternals {
 
   /** Gives a thread the inheritable thread-local values of another one. */
   public static void inherit(Thread heir, Thread from) {
-    call(() -> {
-      INHERITED.set(heir, INHERITED.get(from));
-      return null;
-    });
+    set(INHERITED, heir, get(INHERITED, from));
   }
 
   /** Sets the service that wakes sleeping virtual threads. */
   public static void wakeBy(ScheduledExecutorService service) {
-    call(() -> {
-      Arrays.fill((ScheduledExecutorService[]) TIMER_QUEUES.get(null), service);
-      return null;
-    });
+    Arrays.fill((ScheduledExecutorService[]) call(() -> TIMER_QUEUES.get(null)), service);
   }
 
   /** Who holds a lock of java.util.concurrent; null if nobody does. */
@@ -173,22 +124,16 @@ public final class JdkInternals {
 
   /** Seeds generators that all threads share. The caller must be the carrier thread. */
   public static void seedRandomness(Random random) {
-    MATH_RANDOM.setSeed(random.nextLong());
-    call(() -> {
-      PROBE.setInt(Thread.currentThread(), 1);
-      SHUFFLE_RANDOM.set(null, null); // made anew when needed
-      return null;
-    });
+    ((Random) MATH_RANDOM).setSeed(random.nextLong());
+    set(PROBE, Thread.currentThread(), 1);
+    set(SHUFFLE_RANDOM, null, null); // made anew when needed
   }
 
   /** Restarts the numbers in the default names of threads, pools and timers. */
   public static void resetNames() {
-    POOL_NUMBER.set(1);
-    TIMER_NUMBER.set(0);
-    call(() -> {
-      THREAD_NUMBER.setInt(null, 0);
-      return null;
-    });
+    ((AtomicInteger) POOL_NUMBER).set(1);
+    ((AtomicInteger) TIMER_NUMBER).set(0);
+    set(THREAD_NUMBER, null, 0);
   }
 
   // ---- monitors of the JVM
@@ -219,19 +164,7 @@ public final class JdkInternals {
     return snapshot == null
         ? Stream.empty()
         : Arrays.stream(call(() -> (Object[]) LOCKS.get(snapshot)))
-            .map(lock -> call(() -> LOCKED.get(lock)))
+            .map(lock -> get(LOCKED, lock))
             .filter(Objects::nonNull);
-  }
-
-  private interface Reflection<T extends @Nullable Object> {
-    T call() throws ReflectiveOperationException;
-  }
-
-  private static <T extends @Nullable Object> T call(Reflection<T> reflection) {
-    try {
-      return reflection.call();
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException(e);
-    }
   }
 }

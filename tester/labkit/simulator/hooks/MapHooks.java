@@ -1,6 +1,5 @@
 package labkit.simulator.hooks;
 
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
@@ -52,7 +51,7 @@ public final class MapHooks {
   }
 
   /** Before a call that only reads. */
-  public static void beforeLook(@Nullable Object object, @Nullable Object key) {
+  public static void beforeMapRead(@Nullable Object object, @Nullable Object key) {
     ThreadState thread = RaceDetector.running;
     if (thread != null && thread.ignoringEdges == 0 && concurrent(object) != null) {
       thread.map = object;
@@ -62,25 +61,20 @@ public final class MapHooks {
   }
 
   /** Before a call that may write this key; null: any key. */
-  public static void before(@Nullable Object object, @Nullable Object key) {
-    ThreadState thread = RaceDetector.running;
-    Object map = thread == null || thread.ignoringEdges > 0 ? null : concurrent(object);
-    if (thread != null && map != null) {
-      release(thread, RaceDetector.current().objects.of(map), keyOf(object, map, key));
-      thread.map = object;
-      thread.mapKey = key;
-      again(thread);
+  public static void beforeMapWrite(@Nullable Object object, @Nullable Object key) {
+    if (release(object, key)) {
+      beforeMapRead(object, key);
     }
   }
 
-  static void release(ThreadState thread, ShadowState entry, Object key) {
-    Map<Object, SyncObject> syncs = entry.syncs();
-    SyncObject sync = syncs.get(key);
-    if (sync == null) {
-      sync = new SyncObject();
-      syncs.put(key, sync);
+  /** Returns whether there was anything to release: a key of a concurrent map. */
+  private static boolean release(@Nullable Object object, @Nullable Object key) {
+    ThreadState thread = RaceDetector.running;
+    Object map = thread == null || thread.ignoringEdges > 0 ? null : concurrent(object);
+    if (thread != null && map != null) {
+      thread.release(thread.detector.objects.of(map).syncOf(keyOf(object, map, key)));
     }
-    thread.release(sync);
+    return map != null;
   }
 
   /** The call goes on: the thread may have waited, and others may have put something since. */
@@ -89,7 +83,7 @@ public final class MapHooks {
   }
 
   /** After the call. */
-  public static void after(@Nullable Object object, @Nullable Object key) {
+  public static void afterMapCall(@Nullable Object object, @Nullable Object key) {
     ThreadState thread = RaceDetector.running;
     if (thread != null) {
       thread.map = null;
@@ -100,13 +94,9 @@ public final class MapHooks {
   }
 
   /** After a call that has applied a function of the caller to the present value. */
-  public static void afterFunction(@Nullable Object object, @Nullable Object key) {
-    after(object, key);
-    ThreadState thread = RaceDetector.running;
-    Object map = thread == null || thread.ignoringEdges > 0 ? null : concurrent(object);
-    if (thread != null && map != null) {
-      release(thread, RaceDetector.current().objects.of(map), keyOf(object, map, key));
-    }
+  public static void afterMapFunction(@Nullable Object object, @Nullable Object key) {
+    afterMapCall(object, key);
+    release(object, key);
   }
 
   private static void acquire(ThreadState thread, @Nullable Object object, @Nullable Object key) {

@@ -2,13 +2,12 @@ package labkit.simulator.hooks;
 
 import java.lang.invoke.MethodHandle;
 import java.lang.invoke.MethodHandles;
-import java.lang.invoke.MethodType;
 
 /**
  * Reads and writes the identity hash of an object in its mark word, the first word of its header.
  * The JVM stores the hash there when it is first asked for. A trial finds its position in the word.
  */
-public final class MarkWord {
+final class MarkWord {
 
   private static final long OFFSET = 0;
   private static final long HASH_BITS = 0x7FFF_FFFF;
@@ -17,35 +16,20 @@ public final class MarkWord {
   /** The JVM has made a monitor for the object, and keeps the mark word there. */
   private static final long HAS_MONITOR = 2;
 
-  private static final MethodHandle GET;
-  private static final MethodHandle COMPARE_AND_SET;
-  private static final int SHIFT;
-
-  static {
-    try {
-      Class<?> unsafe = Class.forName("jdk.internal.misc.Unsafe");
-      Object instance = unsafe.getMethod("getUnsafe").invoke(null);
-      MethodHandles.Lookup lookup = MethodHandles.lookup();
-      GET =
-          lookup
-              .findVirtual(
-                  unsafe, "getLong", MethodType.methodType(long.class, Object.class, long.class))
-              .bindTo(instance);
-      COMPARE_AND_SET =
-          lookup
-              .findVirtual(
-                  unsafe,
-                  "compareAndSetLong",
-                  MethodType.methodType(
-                      boolean.class, Object.class, long.class, long.class, long.class))
-              .bindTo(instance);
-      SHIFT = findShift();
-    } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("this JDK cannot be simulated: JDK 25 is known to work", e);
-    }
-  }
+  private static final MethodHandle GET = ofUnsafe("getLong", Object.class, long.class);
+  private static final MethodHandle COMPARE_AND_SET =
+      ofUnsafe("compareAndSetLong", Object.class, long.class, long.class, long.class);
+  private static final int SHIFT = findShift();
 
   private MarkWord() {}
+
+  private static MethodHandle ofUnsafe(String name, Class<?>... parameters) {
+    Class<?> unsafe = JdkMembers.type("jdk.internal.misc.Unsafe");
+    return JdkMembers.call(() ->
+        MethodHandles.lookup()
+            .unreflect(unsafe.getMethod(name, parameters))
+            .bindTo(unsafe.getMethod("getUnsafe").invoke(null)));
+  }
 
   /** With -XX:hashCode=2 every hash is 1: asking for it sets exactly its lowest bit. */
   private static int findShift() {
@@ -60,13 +44,13 @@ public final class MarkWord {
   }
 
   /** The hash; zero: it has none yet; negative: the JVM keeps it elsewhere. */
-  public static int hash(Object object) {
+  static int hash(Object object) {
     long word = get(object);
     return (word & LOCK_BITS) == HAS_MONITOR ? -1 : (int) (word >>> SHIFT & HASH_BITS);
   }
 
   /** Whether somebody has asked for the object's hash, or the JVM keeps it elsewhere. */
-  public static boolean isTaken(Object object) {
+  static boolean isTaken(Object object) {
     return isTaken(get(object));
   }
 
@@ -75,7 +59,7 @@ public final class MarkWord {
   }
 
   /** Gives the object a hash, which must be positive, if it has none. */
-  public static void setHash(Object object, int hash) {
+  static void setHash(Object object, int hash) {
     long word = get(object);
     while (!isTaken(word) && !compareAndSet(object, word, word | (long) hash << SHIFT)) {
       word = get(object);
@@ -83,7 +67,7 @@ public final class MarkWord {
   }
 
   /** Removes the hash from the object. */
-  public static void clearHash(Object object) {
+  static void clearHash(Object object) {
     long word = get(object);
     while ((word & LOCK_BITS) != HAS_MONITOR
         && !compareAndSet(object, word, word & ~(HASH_BITS << SHIFT))) {

@@ -44,7 +44,7 @@ public final class MessageHooks {
     return fields.toArray(new Field[0]);
   }
 
-  public static void sent(@Nullable Object message, int site) {
+  public static void sendsMessage(@Nullable Object message, int site) {
     if (RaceDetector.running != null && !(message instanceof byte[])) {
       read(message, site, 0);
     }
@@ -62,17 +62,13 @@ public final class MessageHooks {
         read(list.get(i), site, depth + 1);
       }
     }
-    try {
-      for (Field field : FIELDS.get(object.getClass())) {
-        Object value = field.get(object);
-        if (value instanceof VariableState variable) {
-          FieldHooks.read(variable, site);
-        } else {
-          read(value, site, depth + 1);
-        }
+    for (Field field : FIELDS.get(object.getClass())) {
+      Object value = JdkMembers.get(field, object);
+      if (value instanceof VariableState variable) {
+        FieldHooks.readField(variable, site);
+      } else {
+        read(value, site, depth + 1);
       }
-    } catch (IllegalAccessException e) {
-      throw new IllegalStateException("it has been made accessible", e);
     }
   }
 }

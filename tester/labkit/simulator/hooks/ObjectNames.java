@@ -9,9 +9,9 @@ import org.jspecify.annotations.Nullable;
 public final class ObjectNames {
 
   // The fields with the synchronizer of a lock, by which the JDK knows the lock's owner.
-  private static final Field LOCK = TrackedCollections.field(ReentrantLock.class, "sync");
+  private static final Field LOCK = JdkMembers.field(ReentrantLock.class, "sync");
   private static final Field READ_WRITE_LOCK =
-      TrackedCollections.field(ReentrantReadWriteLock.class, "sync");
+      JdkMembers.field(ReentrantReadWriteLock.class, "sync");
 
   private ObjectNames() {}
 
@@ -53,7 +53,7 @@ public final class ObjectNames {
   /** A lock as a report calls it. */
   static String ofLock(Object lock, String field) {
     Class<?> type = lock.getClass();
-    if (AccessContext.isReentrant(lock)) {
+    if (HeldLocks.isReentrant(lock)) {
       return field.isEmpty() ? withArticle(type.getEnclosingClass().getSimpleName()) : field;
     }
     if (field.isEmpty()) {
@@ -64,10 +64,8 @@ public final class ObjectNames {
 
   private static @Nullable Object stateOf(Object value) {
     if (value instanceof ReentrantLock) {
-      return TrackedCollections.get(LOCK, value);
+      return JdkMembers.get(LOCK, value);
     }
-    return value instanceof ReentrantReadWriteLock
-        ? TrackedCollections.get(READ_WRITE_LOCK, value)
-        : null;
+    return value instanceof ReentrantReadWriteLock ? JdkMembers.get(READ_WRITE_LOCK, value) : null;
   }
 }

@@ -1,9 +1,13 @@
 package labkit.simulator.hooks;
 
+import java.util.ArrayDeque;
+import java.util.Arrays;
+import java.util.Deque;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -12,10 +16,19 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RaceDetector {
 
+  // The releases of the JDK in which it is known what orders the accesses of two threads.
+  private static final int FIRST_JDK = 25;
+  private static final int LAST_JDK = 27;
+
+  /** So many more threads die before the slot of a dead one is reused: see {@link #predecessor}. */
+  private static final int REST_OF_SLOT = 128;
+
   /** The thread that runs; null if none does, or races are not looked for. */
   static @Nullable ThreadState running;
 
-  private static @Nullable RaceDetector current;
+  /** That of the latest run; null if races are not looked for. */
+  static @Nullable RaceDetector current;
+
   private static int runs;
 
   /** Classes to which rewritten code and the simulation refer. */
@@ -30,16 +43,16 @@ public final class RaceDetector {
           DataRace.class,
           FieldHooks.class,
           HappensBeforeHooks.class,
+          HeldLocks.class,
           MapHooks.class,
           MessageHooks.class,
-          RecordedAccess.class,
+          DataRace.Stack.class,
           ThreadState.class,
           VariableState.class);
 
   /** Counts the runs of this JVM. */
   final int run = ++runs;
 
-  final ClockSlots slots = new ClockSlots();
   final ShadowTable objects = new ShadowTable();
 
   /** The stacks of accesses that raced in an earlier run. */
@@ -47,6 +60,12 @@ public final class RaceDetector {
 
   /** Whether there are views of concurrent maps. */
   boolean hasViewsOfMaps;
+
+  /** How many slots the vector clocks have. */
+  int slots;
+
+  /** The dead threads whose slots are not reused yet, the oldest first. */
+  final Deque<ThreadState> dead = new ArrayDeque<>();
 
   private final Map<DataRace.Pair, DataRace> races = new LinkedHashMap<>();
 
@@ -68,6 +87,15 @@ public final class RaceDetector {
     ObjectNames.prepare();
     TrackedCollections.isSynchronizedWrapper(List.of());
     TrackedCollections.isChangedByReading(null);
+  }
+
+  /** Why races cannot be looked for with a release of the JDK; empty if they can. */
+  public static Optional<String> whyNot(int release) {
+    return release >= FIRST_JDK && release <= LAST_JDK
+        ? Optional.empty()
+        : Optional.of(
+            "JDK %d cannot look for races: install JDK %d and type make JAVA_HOME=/folder/of/that/jdk ..."
+                .formatted(release, FIRST_JDK));
   }
 
   /**
@@ -114,38 +142,35 @@ public final class RaceDetector {
     return current == null ? List.of() : List.copyOf(current.races.values());
   }
 
-  // ---- the hashes of objects
-
-  /** Whether the object has the detector's number in place of its identity hash. */
-  public static boolean hasNumbered(Object object) {
-    return current != null && current.objects.hasNumbered(object);
-  }
-
-  /** Replaces the number of an object by its identity hash. */
-  public static void setHash(Object object, int hash) {
-    if (current != null) {
-      current.objects.rename(object, hash);
-    }
-  }
-
   // ---- threads
 
   /**
    * A thread starts another one.
    *
-   * @param held the locks that it will hold, kept by the caller
+   * @param held of the new thread, kept by the caller
    * @return the state of the new thread; null if races are not looked for
    */
   public static @Nullable ThreadState started(
-      @Nullable ThreadState parent, Actor actor, List<Object> held) {
+      @Nullable ThreadState parent, HeldLocks held) {
     if (current == null) {
       return null;
     }
-    ThreadState child = new ThreadState(current, actor, held);
+    ThreadState child = new ThreadState(current, held);
     if (parent != null) {
       parent.forks(child);
     }
     return child;
+  }
+
+  /**
+   * A dead thread whose slot a new one takes; null if there is none. A run can have a million
+   * threads, most of them for one RPC, so a later thread continues the count of a dead one.
+   *
+   * <p>A thread that knows the later one then seems to know the dead one, too: a race with so old
+   * an access may be missed, but no false race is reported.
+   */
+  @Nullable ThreadState predecessor() {
+    return dead.size() > REST_OF_SLOT ? dead.removeFirst() : null;
   }
 
   /** From now on this thread runs; null: none of the code under test. */
@@ -172,19 +197,11 @@ public final class RaceDetector {
     }
   }
 
-  /** The thread that runs interrupts another one. */
-  public static void interrupts(@Nullable ThreadState target) {
-    ThreadState thread = running;
-    if (thread != null && target != null) {
-      thread.release(target.interrupts());
-    }
-  }
-
   /**
    * What the running thread knows when it has constructed a server. Threads that serve calls there
    * know it, too: see {@link #serves}.
    */
-  public static Object published() {
+  public static SyncObject published() {
     SyncObject sync = new SyncObject();
     ThreadState thread = running;
     if (thread != null) {
@@ -197,7 +214,7 @@ public final class RaceDetector {
    * The running thread begins to serve a call from another host. The network is no edge, so it
    * knows only what was published.
    */
-  public static void serves(@Nullable Object published) {
+  public static void serves(@Nullable SyncObject published) {
     ThreadState thread = running;
     if (thread != null) {
       thread.forgetAll();
@@ -206,10 +223,10 @@ public final class RaceDetector {
   }
 
   /** The running thread begins to run on another host: it knows what was published there, too. */
-  public static void joins(@Nullable Object published) {
+  public static void joins(@Nullable SyncObject published) {
     ThreadState thread = running;
-    if (thread != null && published instanceof SyncObject sync) {
-      thread.acquire(sync);
+    if (thread != null && published != null) {
+      thread.acquire(published);
     }
   }
 
@@ -219,10 +236,26 @@ public final class RaceDetector {
     try {
       DataRace.Pair pair = DataRace.Pair.of(first, second);
       if (!races.containsKey(pair)) {
-        races.put(pair, DataRace.of(this, variable, first, second, owner, index));
+        races.put(
+            pair,
+            new DataRace(
+                owner == null ? second.site().what() : objects.nameOf(owner),
+                owner == null ? "" : owner.getClass().getSimpleName(),
+                index,
+                side(first, stacks.of(variable, first)),
+                side(second, DataRace.Stack.now(second.context().actor()))));
       }
     } finally {
       running = thread;
     }
+  }
+
+  private DataRace.Side side(Access access, DataRace.@Nullable Stack stack) {
+    List<String> locks =
+        Arrays.stream(access.context().locks())
+            .filter(HeldLocks::isUsers)
+            .map(lock -> ObjectNames.ofLock(lock, objects.nameOf(lock)))
+            .toList();
+    return new DataRace.Side(access, locks, Optional.ofNullable(stack));
   }
 }

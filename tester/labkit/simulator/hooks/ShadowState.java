@@ -45,14 +45,6 @@ final class ShadowState extends WeakReference<Object> {
     viewed = new WeakReference<>(collection);
   }
 
-  boolean isOf(Object object) {
-    return refersTo(object);
-  }
-
-  boolean isOfNone() {
-    return refersTo(null);
-  }
-
   /**
    * The edge from threads that release the object to those that acquire it; null if none has
    * released it.
@@ -74,6 +66,15 @@ final class ShadowState extends WeakReference<Object> {
       syncs = new HashMap<>();
     }
     return syncs;
+  }
+
+  SyncObject syncOf(Object key) {
+    SyncObject found = syncs().get(key); // no lambda: to link one, the JVM needs hashes
+    if (found == null) {
+      found = new SyncObject();
+      syncs().put(key, found);
+    }
+    return found;
   }
 
   VariableState structure() {

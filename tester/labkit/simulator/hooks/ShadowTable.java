@@ -38,7 +38,7 @@ final class ShadowTable {
     }
     if (hash > 0 && hash < numbered.length) {
       ShadowState entry = numbered[hash];
-      if (entry != null && entry.isOf(object)) {
+      if (entry != null && entry.refersTo(object)) {
         return entry;
       }
     }
@@ -47,7 +47,7 @@ final class ShadowTable {
 
   private @Nullable ShadowState findAmongOthers(int hash, Object object) {
     ShadowState entry = others.get(hash);
-    while (entry != null && !entry.isOf(object)) {
+    while (entry != null && !entry.refersTo(object)) {
       entry = entry.next;
     }
     return entry;
@@ -87,7 +87,7 @@ final class ShadowTable {
     int alive = 0;
     for (int i = FIRST_NUMBER; i < numbered.length; i++) {
       ShadowState entry = numbered[i];
-      if (entry != null && entry.isOfNone()) {
+      if (entry != null && entry.refersTo(null)) {
         numbered[i] = null;
       } else if (entry != null) {
         alive++;
@@ -102,7 +102,7 @@ final class ShadowTable {
   boolean hasNumbered(Object object) {
     int hash = MarkWord.hash(object);
     ShadowState entry = hash > 0 && hash < numbered.length ? numbered[hash] : null;
-    return entry != null && entry.isOf(object);
+    return entry != null && entry.refersTo(object);
   }
 
   /** Replaces the number of an object by its hash. */

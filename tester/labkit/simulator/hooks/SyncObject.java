@@ -4,7 +4,7 @@ package labkit.simulator.hooks;
  * A source of happens-before edges: a lock that one thread releases and another acquires, a
  * volatile field that one writes and another reads. It stores what the releasing threads knew.
  */
-final class SyncObject {
+public final class SyncObject {
 
   /** The slot if several threads have released it. */
   static final int OF_MANY = -1;

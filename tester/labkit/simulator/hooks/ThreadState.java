@@ -6,7 +6,6 @@ import org.jspecify.annotations.Nullable;
 /** The state of a thread in the detector: its own time, and what it knows of other threads. */
 public final class ThreadState {
 
-  private static final Object[] NO_LOCKS = {};
   private static final int SLOT_SHIFT = 32;
 
   /** The run is above the slot, so that accesses of earlier runs are recognized. */
@@ -14,10 +13,8 @@ public final class ThreadState {
 
   private static final int SLOT_MASK = (1 << (RUN_SHIFT - SLOT_SHIFT)) - 1;
 
-  private final Actor actor;
-
-  /** Kept by the simulation: the locks that the thread holds, the latest last. */
-  private final List<Object> held;
+  /** Kept by the simulation. */
+  final HeldLocks held;
 
   final RaceDetector detector;
   private final long run;
@@ -36,7 +33,6 @@ public final class ThreadState {
   private boolean hasNews;
 
   private boolean isDead;
-  private @Nullable AccessContext context;
   private @Nullable SyncObject interrupts;
 
   /** Above zero: its synchronization makes no edges. */
@@ -53,13 +49,12 @@ public final class ThreadState {
 
   @Nullable Object mapKey;
 
-  ThreadState(RaceDetector detector, Actor actor, List<Object> held) {
+  ThreadState(RaceDetector detector, HeldLocks held) {
     this.detector = detector;
     run = (long) detector.run << RUN_SHIFT; // without the highest bits, which differ only rarely
-    this.actor = actor;
     this.held = held;
-    ThreadState predecessor = detector.slots.predecessor();
-    slot = predecessor == null ? detector.slots.next() : predecessor.slot;
+    ThreadState predecessor = detector.predecessor();
+    slot = predecessor == null ? detector.slots++ : predecessor.slot;
     time = predecessor == null ? 1 : predecessor.time + 1;
     inherited = predecessor == null ? VectorClock.NOTHING : predecessor.known;
     epoch = epoch();
@@ -74,10 +69,6 @@ public final class ThreadState {
     return (int) (epoch >>> SLOT_SHIFT) & SLOT_MASK;
   }
 
-  Actor actor() {
-    return actor;
-  }
-
   /** Whether an access at that epoch happened before what this thread does now. */
   boolean knows(long otherEpoch) {
     int otherSlot = slotOf(otherEpoch);
@@ -87,6 +78,11 @@ public final class ThreadState {
   /** Whether the epoch is that of another thread's access. */
   boolean isOther(long otherEpoch) {
     return otherEpoch != 0 && slotOf(otherEpoch) != slot;
+  }
+
+  /** Its access at this place, which happens now. */
+  Access access(Access.Kind kind, int site) {
+    return Access.of(kind, site, held.context());
   }
 
   /** It accesses a variable, so its next release has something new to tell. */
@@ -102,7 +98,7 @@ public final class ThreadState {
    */
   void mayYieldBefore(VariableState variable) {
     if (ignoringEdges == 0 && held.isEmpty() && variable.isShared(this)) {
-      Hooks.mayYieldBeforeSharedAccess();
+      Hooks.active().mayYieldBeforeSharedAccess();
     }
   }
 
@@ -191,35 +187,7 @@ public final class ThreadState {
   void dies() {
     if (!isDead) {
       isDead = true;
-      detector.slots.died(this);
+      detector.dead.addLast(this);
     }
-  }
-
-  // ---- locks
-
-  /** The locks that it holds have changed. */
-  public void heldChanged() {
-    context = null;
-  }
-
-  /** Adds a lock for a moment in which no other thread runs. */
-  void holds(Object lock) {
-    held.add(lock);
-    heldChanged();
-  }
-
-  void holdsNoLonger() {
-    held.removeLast();
-    heldChanged();
-  }
-
-  /** Who it is and what it holds, for a report. */
-  AccessContext context() {
-    AccessContext known = context;
-    if (known == null) {
-      known = new AccessContext(actor, held.isEmpty() ? NO_LOCKS : held.toArray());
-      context = known;
-    }
-    return known;
   }
 }

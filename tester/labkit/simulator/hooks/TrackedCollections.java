@@ -1,5 +1,8 @@
 package labkit.simulator.hooks;
 
+import static labkit.simulator.hooks.JdkMembers.field;
+import static labkit.simulator.hooks.JdkMembers.get;
+
 import java.lang.reflect.Field;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -60,25 +63,6 @@ final class TrackedCollections {
     };
   }
 
-  static Field field(Class<?> type, String name) {
-    try {
-      Field field = type.getDeclaredField(name);
-      field.setAccessible(true);
-      return field;
-    } catch (NoSuchFieldException e) {
-      throw new IllegalStateException("this JDK is not known: JDK 25 is", e);
-    }
-  }
-
-  /** The value of an accessible field. */
-  static @Nullable Object get(Field field, Object object) {
-    try {
-      return field.get(object);
-    } catch (IllegalAccessException e) {
-      throw new IllegalStateException("it has been made accessible", e);
-    }
-  }
-
   /** Whether get() changes the object: a LinkedHashMap in access order. */
   static boolean isChangedByReading(@Nullable Object object) {
     return object instanceof LinkedHashMap && Boolean.TRUE.equals(get(ACCESS_ORDER, object));
@@ -131,14 +115,14 @@ final class TrackedCollections {
     Object monitor = monitorOf(object, base);
     if (monitor != null) {
       HappensBeforeHooks.acquire(monitor);
-      thread.holds(monitor);
+      thread.held.add(monitor); // for a moment in which no other thread runs
     }
     return monitor;
   }
 
   static void leave(ThreadState thread, @Nullable Object monitor) {
     if (monitor != null) {
-      thread.holdsNoLonger();
+      thread.held.remove(monitor);
       HappensBeforeHooks.release(monitor);
     }
   }

@@ -110,23 +110,22 @@ public final class VariableState {
     }
     thread.accesses(this, site);
     if (isUnknown(write, thread)) {
-      Access now = Access.of(Access.Kind.READ, site, thread.context(), epoch);
-      thread.detector.found(this, lastWrite(), now, owner, index);
+      thread.detector.found(this, lastWrite(), thread.access(Access.Kind.READ, site), owner, index);
     }
     noteRead(thread, site);
   }
 
   private void noteRead(ThreadState thread, int site) {
     if (reads != null) {
-      reads.add(thread, thread.epoch, site, thread.context());
+      reads.add(thread, thread.epoch, site, thread.held.context());
     } else if (read == 0 || thread.knows(read)) {
       read = thread.epoch;
       readSite = site;
-      reader = thread.context();
+      reader = thread.held.context();
     } else {
       reads = new ConcurrentAccesses();
       reads.add(thread, read, readSite, reader);
-      reads.add(thread, thread.epoch, site, thread.context());
+      reads.add(thread, thread.epoch, site, thread.held.context());
       read = 0;
       reader = null;
     }
@@ -141,12 +140,11 @@ public final class VariableState {
     }
     thread.accesses(this, site);
     if (isUnknown(write, thread) || isUnknown(read, thread) || reads != null) {
-      Access now = Access.of(Access.Kind.WRITE, site, thread.context(), epoch);
-      compare(thread, now, owner, index);
+      compare(thread, thread.access(Access.Kind.WRITE, site), owner, index);
     }
     write = epoch;
     writeSite = site;
-    writer = thread.context();
+    writer = thread.held.context();
     read = 0;
     reader = null;
     reads = null;
@@ -163,8 +161,7 @@ public final class VariableState {
       detector.found(this, lastWrite(), now, owner, index);
     }
     if (isUnknown(read, thread)) {
-      Access lastRead = Access.of(Access.Kind.READ, readSite, reader, read);
-      detector.found(this, lastRead, now, owner, index);
+      detector.found(this, Access.of(Access.Kind.READ, readSite, reader), now, owner, index);
     }
     for (int i = 0; reads != null && i < reads.count(); i++) {
       if (!thread.knows(reads.epoch(i))) {
@@ -174,7 +171,7 @@ public final class VariableState {
   }
 
   private Access lastWrite() {
-    return Access.of(Access.Kind.WRITE, writeSite, writer, write);
+    return Access.of(Access.Kind.WRITE, writeSite, writer);
   }
 
   /** Whether another thread has used it in this run. */

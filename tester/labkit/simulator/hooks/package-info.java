@@ -3,7 +3,8 @@
  *
  * <p>Read first: {@link labkit.simulator.hooks.Hooks} (what is called) and {@link
  * labkit.simulator.hooks.HookHandler} (what it does in a simulation). {@link
- * labkit.simulator.hooks.JdkInternals} has all access to internals of the JDK.
+ * labkit.simulator.hooks.JdkInternals} has the access to internals of the JDK, and {@link
+ * labkit.simulator.hooks.KitMethod} names the methods of the kit that the simulator knows.
  *
  * <p>{@link labkit.simulator.hooks.RaceDetector} finds the data races of a run, exactly: two
  * accesses to one variable, one of them a write, that nothing orders (FastTrack: Flanagan and

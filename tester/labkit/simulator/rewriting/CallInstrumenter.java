@@ -8,15 +8,13 @@ import java.lang.constant.MethodTypeDesc;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import labkit.simulator.hooks.AccessSite;
-import labkit.simulator.hooks.ArrayHooks;
-import labkit.simulator.hooks.CollectionHooks;
 import labkit.simulator.hooks.FieldHooks;
-import labkit.simulator.hooks.HappensBeforeHooks;
-import labkit.simulator.hooks.MessageHooks;
-import org.jspecify.annotations.Nullable;
+import labkit.simulator.hooks.KitMethod;
+import labkit.simulator.rewriting.HookEmitter.Arguments;
 
-/** Adds hooks to calls, for the variables that they access and the edges that they make. */
+/** Adds a call, with hooks for the variables that it accesses and the edges that it makes. */
 final class CallInstrumenter {
 
   private static final Set<String> CHANGING_LISTS =
@@ -29,121 +27,136 @@ final class CallInstrumenter {
       CollectionMethods.words(
           "copyOf copyOfRange equals hashCode toString stream binarySearch compare mismatch");
 
-  /** The classes whose method {@code encode} reads all that it is given. */
-  private static final Set<String> ENCODERS =
-      Set.of("codec/Codec", "labrpc/Codec", "labrpc/json/Json");
+  private static final Set<String> COPIED =
+      Set.of("Collection", "Map", "SortedMap", "SortedSet", "PriorityQueue");
 
+  private final CodeBuilder code;
+  private final InvokeInstruction call;
+  private final AccessSite site;
   private final int free;
+  private final String owner;
+  private final String method;
 
   /**
    * @param free the first local variable that is free
    */
-  CallInstrumenter(int free) {
+  CallInstrumenter(CodeBuilder code, InvokeInstruction call, AccessSite site, int free) {
+    this.code = code;
+    this.call = call;
+    this.site = site;
     this.free = free;
+    owner = call.owner().asInternalName();
+    method = call.name().stringValue();
   }
 
-  /** Whether a call may need a hook, judging by the called class and those that it extends. */
-  static boolean isOfInterest(List<String> owners) {
-    return owners.stream()
-        .anyMatch(owner ->
-            CollectionMethods.isCollection(owner)
-                || owner.equals("java/util/Arrays")
-                || owner.equals("java/util/Collections")
-                || owner.equals("java/io/PrintStream")
-                || owner.equals("java/util/Random"));
+  /** Whether calls of a class of the JDK may need hooks. */
+  static boolean isOfInterest(String owner) {
+    return CollectionMethods.isCollection(owner)
+        || owner.equals("java/util/Arrays")
+        || owner.equals("java/util/Collections")
+        || owner.equals("java/io/PrintStream")
+        || owner.equals("java/util/Random");
   }
 
-  /** Adds a call with its hooks. The owners are the called class and those that it extends. */
-  void call(CodeBuilder code, InvokeInstruction call, List<String> owners, AccessSite site) {
-    String owner = call.owner().asInternalName();
-    String method = call.name().stringValue();
-    boolean isStatic = call.opcode() == Opcode.INVOKESTATIC;
+  /**
+   * @param owners the called class and those that it extends
+   */
+  void emit(List<String> owners) {
     Optional<String> collection =
         owners.stream().filter(each -> CollectionMethods.isOfCollection(each, method)).findFirst();
     if (method.equals("<init>")) {
-      constructor(code, call, owner, site);
-    } else if (ignoresEdges(owner)) {
-      reportTextArguments(code, call.typeSymbol(), site);
+      constructor();
+    } else if (owner.startsWith("java/util/concurrent/atomic/") && owner.endsWith("FieldUpdater")) {
+      FieldHooks.handlesAreUsed();
+      code.with(call);
+    } else if (ignoresEdges()) {
+      reportTextArguments(code, call.typeSymbol(), site, free);
       HookEmitter.withoutEdges(code, call);
-    } else if (owner.equals("labrpc/ClientEnd") && method.equals("call")) {
-      reportArgument(code, call, 1, MessageHooks.class, "sent", site);
-    } else if (ENCODERS.contains(owner) && method.equals("encode")) {
-      reportArgument(code, call, 0, MessageHooks.class, "sent", site);
-    } else if (isStatic) {
-      ofClass(code, call, owner, method, site);
+    } else if (KitMethod.CALL.is(owner, method)) {
+      withArgument(1, "sendsMessage");
+    } else if (Stream.of(KitMethod.values())
+        .anyMatch(it -> it.isEncoder() && it.is(owner, method))) {
+      withArgument(0, "sendsMessage");
+    } else if (call.opcode() == Opcode.INVOKESTATIC) {
+      ofClass();
     } else if (collection.isPresent()) {
       if (collection.get().equals("java/lang/StringBuilder")) {
-        reportTextArguments(code, call.typeSymbol(), site);
+        reportTextArguments(code, call.typeSymbol(), site, free);
       }
       new CollectionInstrumenter(code, call, collection.get(), site.register(""), free).emit();
+    } else if (owner.equals("java/lang/invoke/VarHandle")) {
+      ofVarHandle();
     } else {
-      ofObject(code, call, owner, method, site);
+      ofObject();
     }
   }
 
-  /** Whether the edges of a call do not count: logging must not hide a race. */
-  private static boolean ignoresEdges(String owner) {
+  /** Whether the edges of the call do not count: logging must not hide a race. */
+  private boolean ignoresEdges() {
     return owner.equals("java/io/PrintStream")
         || owner.equals("java/util/Random")
         || owner.startsWith("java/util/logging/");
   }
 
-  private void ofObject(
-      CodeBuilder code, InvokeInstruction call, String owner, String method, AccessSite site) {
-    if (owner.equals("java/lang/invoke/VarHandle")) {
-      ofVarHandle(code, call);
-      return;
-    }
-    if (method.equals("clone") && call.owner().asSymbol().isArray()) {
-      code.dup();
-      report(code, ArrayHooks.class, "readAll", site);
-    } else if (method.equals("toString") && owner.equals("java/lang/Object")) {
-      code.dup();
-      report(code, CollectionHooks.class, "usedInText", site);
-    } else if (isUpdater(owner)) {
-      FieldHooks.handlesAreUsed();
+  private boolean is(String otherOwner, String otherMethod) {
+    return owner.equals(otherOwner) && method.equals(otherMethod);
+  }
+
+  private void constructor() {
+    MethodTypeDesc type = call.typeSymbol();
+    if (owner.startsWith("java/util/")
+        && type.parameterCount() == 1
+        && COPIED.contains(type.parameterType(0).displayName())) {
+      HookEmitter.call(code.dup(), "readsAll", site.register(""));
     }
     code.with(call);
-    if (owner.equals("java/lang/Thread") && method.equals("isInterrupted")) {
-      HookEmitter.report(code, HappensBeforeHooks.class, "interruptSeen");
+  }
+
+  private void ofObject() {
+    if (method.equals("clone") && call.owner().asSymbol().isArray()) {
+      HookEmitter.call(code.dup(), "readArray", site.register(""));
+    } else if (is("java/lang/Object", "toString")) {
+      HookEmitter.call(code.dup(), "usedInText", site.register(""));
+    }
+    code.with(call);
+    if (is("java/lang/Thread", "isInterrupted")) {
+      HookEmitter.call(code, "interruptSeen");
     } else if (owner.equals("java/util/concurrent/locks/StampedLock")) {
-      String hook = method.equals("tryOptimisticRead") ? "optimistic" : "validated";
-      HookEmitter.report(code, HappensBeforeHooks.class, hook);
+      HookEmitter.call(code, method.equals("tryOptimisticRead") ? "optimistic" : "validated");
     }
   }
 
-  private void ofClass(
-      CodeBuilder code, InvokeInstruction call, String owner, String method, AccessSite site) {
+  private void ofClass() {
     boolean isOfCollections = owner.equals("java/util/Collections");
     boolean isOfArrays = owner.equals("java/util/Arrays");
-    if (owner.equals("java/lang/System") && method.equals("arraycopy")) {
-      arraycopy(code, call, site);
-    } else if (owner.equals("java/lang/Thread") && method.equals("interrupted")) {
-      code.with(call);
-      HookEmitter.report(code, HappensBeforeHooks.class, "interruptSeen");
-    } else if (returnsView(owner, method)) {
-      viewOfArgument(code, call);
+    if (is("java/lang/System", "arraycopy")) {
+      arraycopy();
+    } else if (is("java/lang/Thread", "interrupted")) {
+      HookEmitter.call(code.with(call), "interruptSeen");
+    } else if (returnsView()) {
+      code.dup().astore(free).with(call);
+      HookEmitter.call(code.dup().aload(free), "returnsView");
     } else if (isOfCollections && CHANGING_LISTS.contains(method)) {
-      reportArgument(code, call, 0, CollectionHooks.class, "changesStructure", site);
+      withArgument(0, "changesStructure");
     } else if ((isOfCollections && READING_COLLECTIONS.contains(method))
         || (method.equals("copyOf") && CollectionMethods.isCollection(owner))) {
-      reportArgument(code, call, 0, CollectionHooks.class, "readsAll", site);
+      withArgument(0, "readsAll");
     } else if (isOfArrays && WRITING_ARRAYS.contains(method)) {
-      reportArgument(code, call, 0, ArrayHooks.class, "writeAll", site);
+      withArgument(0, "writeArray");
     } else if (isOfArrays && READING_ARRAYS.contains(method)) {
-      reportArgument(code, call, 0, ArrayHooks.class, "readAll", site);
+      withArgument(0, "readArray");
     } else {
-      if (makesText(owner, method)) {
-        reportTextArguments(code, call.typeSymbol(), site);
-      } else if (isUpdater(owner)) {
-        FieldHooks.handlesAreUsed();
+      if (owner.equals("java/lang/String")
+          || is("java/util/Objects", "toString")
+          || owner.equals("trace/Trace")) {
+        reportTextArguments(code, call.typeSymbol(), site, free);
       }
       code.with(call);
     }
   }
 
   /** Whether the result is a view of the first argument. */
-  private static boolean returnsView(String owner, String method) {
+  private boolean returnsView() {
     return switch (owner) {
       case "java/util/Collections" ->
           method.startsWith("unmodifiable") || method.startsWith("synchronized");
@@ -152,77 +165,30 @@ final class CallInstrumenter {
     };
   }
 
-  private static boolean isUpdater(String owner) {
-    return owner.startsWith("java/util/concurrent/atomic/") && owner.endsWith("FieldUpdater");
-  }
-
-  private static boolean makesText(String owner, String method) {
-    return owner.equals("java/lang/String")
-        || (owner.equals("java/util/Objects") && method.equals("toString"))
-        || owner.equals("trace/Trace");
-  }
-
-  private void constructor(
-      CodeBuilder code, InvokeInstruction call, String owner, AccessSite site) {
-    MethodTypeDesc type = call.typeSymbol();
-    boolean copies =
-        owner.startsWith("java/util/")
-            && type.parameterCount() == 1
-            && Set.of("Collection", "Map", "SortedMap", "SortedSet", "PriorityQueue")
-                .contains(type.parameterType(0).displayName());
-    if (copies) {
-      code.dup();
-      report(code, CollectionHooks.class, "readsAll", site);
-    }
-    code.with(call);
-  }
-
-  /** Reports an access to the object on the stack. */
-  private static void report(CodeBuilder code, Class<?> hooks, String hook, AccessSite site) {
-    code.loadConstant(site.register(""));
-    HookEmitter.report(code, hooks, hook);
-  }
-
   /** Adds a call that accesses one of its arguments. */
-  private void reportArgument(
-      CodeBuilder code,
-      InvokeInstruction call,
-      int argument,
-      Class<?> hooks,
-      String hook,
-      AccessSite site) {
+  private void withArgument(int argument, String hook) {
     MethodTypeDesc type = call.typeSymbol();
     if (argument < type.parameterCount() && !type.parameterType(argument).isPrimitive()) {
-      HookEmitter.Arguments arguments = HookEmitter.spill(code, type, free);
-      arguments.load(code, argument);
-      report(code, hooks, hook, site);
-      arguments.loadAll(code);
+      Arguments arguments = new Arguments(code, type, free);
+      HookEmitter.call(arguments.load(argument), hook, site.register(""));
+      arguments.loadAll();
     }
     code.with(call);
-  }
-
-  private void viewOfArgument(CodeBuilder code, InvokeInstruction call) {
-    code.dup();
-    code.astore(free);
-    code.with(call);
-    code.dup();
-    code.aload(free);
-    HookEmitter.report(code, CollectionHooks.class, "view");
   }
 
   /** A text is made of the arguments on the stack, which reads the collections among them. */
-  void reportTextArguments(CodeBuilder code, MethodTypeDesc type, AccessSite site) {
+  static void reportTextArguments(
+      CodeBuilder code, MethodTypeDesc type, AccessSite site, int free) {
     if (type.parameterList().stream().noneMatch(CallInstrumenter::mayBeCollection)) {
       return;
     }
-    HookEmitter.Arguments arguments = HookEmitter.spill(code, type, free);
-    for (int i = 0; i < arguments.slots().length; i++) {
-      if (mayBeCollection(arguments.types().get(i))) {
-        arguments.load(code, i);
-        report(code, CollectionHooks.class, "usedInText", site);
+    Arguments arguments = new Arguments(code, type, free);
+    for (int i = 0; i < type.parameterCount(); i++) {
+      if (mayBeCollection(type.parameterType(i))) {
+        HookEmitter.call(arguments.load(i), "usedInText", site.register(""));
       }
     }
-    arguments.loadAll(code);
+    arguments.loadAll();
   }
 
   private static boolean mayBeCollection(ClassDesc type) {
@@ -231,65 +197,46 @@ final class CallInstrumenter {
         || name.equals("[Ljava/lang/Object;")
         || name.equals("Ljava/lang/Iterable;")
         || (name.startsWith("Ljava/util/")
-            && CollectionMethods.isCollection(name.substring(1, name.length() - 1)));
+            && CollectionMethods.isCollection(ClassFiles.internalName(type)));
   }
 
-  private void arraycopy(CodeBuilder code, InvokeInstruction call, AccessSite site) {
-    HookEmitter.Arguments arguments = HookEmitter.spill(code, call.typeSymbol(), free);
-    range(code, arguments, 0, "readRange", site);
-    range(code, arguments, 2, "writeRange", site);
-    arguments.loadAll(code);
-    code.with(call);
+  /** {@code System.arraycopy(source, from, target, to, count)}. */
+  private void arraycopy() {
+    Arguments arguments = new Arguments(code, call.typeSymbol(), free);
+    for (int array = 0; array <= 2; array += 2) {
+      arguments.load(array);
+      arguments.load(array + 1);
+      arguments.load(4);
+      HookEmitter.call(code, array == 0 ? "readArrayRange" : "writeArrayRange", site.register(""));
+    }
+    arguments.loadAll().with(call);
   }
 
-  private static void range(
-      CodeBuilder code, HookEmitter.Arguments arguments, int array, String hook, AccessSite site) {
-    arguments.load(code, array);
-    arguments.load(code, array + 1);
-    arguments.load(code, 4);
-    report(code, ArrayHooks.class, hook, site);
-  }
-
-  // ---- VarHandle
-
-  private void ofVarHandle(CodeBuilder code, InvokeInstruction call) {
+  /** The name of a VarHandle's method tells the memory order; a plain access needs no hook. */
+  private void ofVarHandle() {
     FieldHooks.handlesAreUsed();
-    String hook = hookOfVarHandle(call.name().stringValue());
-    if (hook == null) {
-      code.with(call);
-      return;
-    }
-    HookEmitter.Arguments arguments = HookEmitter.spill(code, call.typeSymbol(), free);
-    if (hook.equals("handleReads")) {
-      arguments.loadAll(code);
-      code.with(call);
-      reportObject(code, arguments, hook);
-    } else {
-      reportObject(code, arguments, hook);
-      arguments.loadAll(code);
-      code.with(call);
-    }
-  }
-
-  private static void reportObject(CodeBuilder code, HookEmitter.Arguments arguments, String hook) {
-    if (arguments.slots().length > 0 && !arguments.types().getFirst().isPrimitive()) {
-      arguments.load(code, 0);
-    } else {
-      code.aconst_null();
-    }
-    HookEmitter.report(code, FieldHooks.class, hook);
-  }
-
-  /** The hook for a method, whose name tells the memory order; null if it is a plain access. */
-  private static @Nullable String hookOfVarHandle(String method) {
-    boolean isBoth =
+    boolean reads = method.equals("getVolatile") || method.equals("getAcquire");
+    boolean writes = method.equals("setVolatile") || method.equals("setRelease");
+    boolean doesBoth =
         method.startsWith("compareAnd")
             || method.startsWith("getAnd")
             || (method.startsWith("weakCompareAnd") && !method.endsWith("Plain"));
-    return switch (method) {
-      case "getVolatile", "getAcquire" -> "handleReads";
-      case "setVolatile", "setRelease" -> "handleWrites";
-      default -> isBoth ? "handleReadsAndWrites" : null;
-    };
+    if (reads) {
+      Arguments arguments = new Arguments(code, call.typeSymbol(), free);
+      arguments.loadAll().with(call);
+      HookEmitter.call(loadObject(arguments), "handleReads");
+    } else if (writes || doesBoth) {
+      Arguments arguments = new Arguments(code, call.typeSymbol(), free);
+      HookEmitter.call(loadObject(arguments), writes ? "handleWrites" : "handleReadsAndWrites");
+      arguments.loadAll().with(call);
+    } else {
+      code.with(call);
+    }
+  }
+
+  /** Pushes the object whose field a VarHandle accesses; null if the field is static. */
+  private CodeBuilder loadObject(Arguments arguments) {
+    boolean isStatic = arguments.types.isEmpty() || arguments.types.getFirst().isPrimitive();
+    return isStatic ? code.aconst_null() : arguments.load(0);
   }
 }

@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassHierarchyResolver;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.FieldModel;
 import java.lang.classfile.instruction.FieldInstruction;
@@ -17,7 +18,7 @@ import java.util.OptionalInt;
 import org.jspecify.annotations.Nullable;
 
 /** Superclasses and fields of classes, read from class files: no class is loaded. */
-public final class ClassFiles {
+final class ClassFiles {
 
   /**
    * What is known of a class.
@@ -67,7 +68,7 @@ public final class ClassFiles {
   }
 
   /** Reads the file of a class, given by its internal name; empty if there is none. */
-  public static Optional<ClassModel> parse(ClassLoader loader, String name) {
+  static Optional<ClassModel> parse(ClassLoader loader, String name) {
     try (InputStream in = loader.getResourceAsStream(name + ".class")) {
       return in == null ? Optional.empty() : Optional.of(ClassFile.of().parse(in.readAllBytes()));
     } catch (IOException e) {
@@ -75,17 +76,30 @@ public final class ClassFiles {
     }
   }
 
+  /** Finds superclasses without loading them: the class to rewrite is about to be loaded. */
+  static ClassFile withHierarchyOf(ClassLoader loader) {
+    return ClassFile.of(
+        ClassFile.ClassHierarchyResolverOption.of(
+            ClassHierarchyResolver.ofResourceParsing(loader)
+                .orElse(ClassHierarchyResolver.defaultResolver())));
+  }
+
   /** The class itself and those that it extends, by internal name; the nearest first. */
   List<String> ancestors(ClassDesc type) {
     List<String> names = new ArrayList<>();
     if (type.isClassOrInterface()) {
-      String next = HookedCalls.internalName(type);
+      String next = internalName(type);
       while (next != null) {
         names.add(next);
         next = facts(next).superclass;
       }
     }
     return names;
+  }
+
+  static String internalName(ClassDesc type) {
+    String descriptor = type.descriptorString();
+    return descriptor.substring(1, descriptor.length() - 1);
   }
 
   /** Whether a class is the user's. */

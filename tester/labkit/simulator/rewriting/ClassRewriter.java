@@ -4,7 +4,6 @@ import java.lang.classfile.AccessFlags;
 import java.lang.classfile.ClassBuilder;
 import java.lang.classfile.ClassElement;
 import java.lang.classfile.ClassFile;
-import java.lang.classfile.ClassHierarchyResolver;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeBuilder;
@@ -13,11 +12,11 @@ import java.lang.classfile.CodeTransform;
 import java.lang.classfile.FieldModel;
 import java.lang.classfile.Label;
 import java.lang.classfile.MethodModel;
-import java.lang.classfile.instruction.ReturnInstruction;
+import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.reflect.AccessFlag;
-import java.util.Optional;
-import labkit.simulator.hooks.HappensBeforeHooks;
+import java.util.Objects;
+import labkit.simulator.hooks.KitMethod;
 import labkit.simulator.rewriting.RewrittenClass.Detail;
 
 /**
@@ -29,179 +28,173 @@ import labkit.simulator.rewriting.RewrittenClass.Detail;
  *   <li>Calls that read a clock, wait or draw a random number go to hooks: see {@link HookedCalls}
  *       and {@link InstructionRewriter}.
  *   <li>The static initializer can be called again, to reset the static state.
- *   <li>The methods that {@link CostHooks} names begin with a hook.
+ *   <li>Each {@link KitMethod} begins with a hook.
  * </ul>
  */
-public final class ClassRewriter {
+public final class ClassRewriter implements ClassTransform {
 
-  private final RewritingGoal goal;
-  private final ClassFiles classes;
-  private final ClassFile classFile;
+  private static final ClassDesc KIT_METHOD = KitMethod.class.describeConstable().orElseThrow();
 
-  public ClassRewriter(ClassLoader loader, RewritingGoal goal) {
-    this.goal = goal;
-    classes = new ClassFiles(loader);
-    classFile =
-        ClassFile.of(
-            ClassFile.ClassHierarchyResolverOption.of(
-                ClassHierarchyResolver.ofResourceParsing(loader)
-                    .orElse(ClassHierarchyResolver.defaultResolver())));
+  private final RewrittenClass type;
+  private final StaticInitializerCopy initializer;
+  private final RaceInstrumenter races;
+
+  private ClassRewriter(RewrittenClass type) {
+    this.type = type;
+    initializer = new StaticInitializerCopy(type.model());
+    races = new RaceInstrumenter(type);
   }
 
-  public byte[] rewrite(byte[] bytes) {
-    return rewrite(classFile.parse(bytes), Detail.ALL);
+  /** Rewrites a class, with as many hooks as fit into its methods. */
+  public static byte[] rewrite(byte[] bytes, ClassLoader loader, RewritingGoal goal) {
+    ClassFile classFile = ClassFiles.withHierarchyOf(loader);
+    ClassModel model = classFile.parse(bytes);
+    IllegalArgumentException tooLarge = null;
+    for (Detail detail : Detail.values()) {
+      try {
+        RewrittenClass type = new RewrittenClass(model, new ClassFiles(loader), goal, detail);
+        return classFile.transformClass(model, new ClassRewriter(type));
+      } catch (IllegalArgumentException e) {
+        tooLarge = e;
+      }
+    }
+    String name = model.thisClass().asInternalName().replace('/', '.');
+    String why = Objects.requireNonNull(tooLarge).getMessage();
+    throw new IllegalArgumentException(
+        "a method of " + name + " becomes too large: " + why, tooLarge);
   }
 
-  private byte[] rewrite(ClassModel model, Detail detail) {
-    RewrittenClass type = new RewrittenClass(model, classes, goal, detail);
-    try {
-      return classFile.transformClass(model, new OneClass(type));
-    } catch (IllegalArgumentException tooLarge) {
-      if (detail != Detail.NO_REPORTS) {
-        return rewrite(model, Detail.values()[detail.ordinal() + 1]);
+  /**
+   * Checks that each {@link KitMethod} exists: one that was renamed would silently lose its hooks.
+   */
+  public static void checkKitMethods(ClassLoader loader) {
+    for (KitMethod known : KitMethod.values()) {
+      if (ClassFiles.parse(loader, known.owner).stream()
+          .flatMap(model -> model.methods().stream())
+          .noneMatch(method -> is(known, method))) {
+        throw new IllegalStateException(
+            "there is no %s.%s%s any more, which the simulator counts on"
+                .formatted(known.owner, known.method, known.descriptor));
       }
-      String name = type.name().replace('/', '.');
-      throw new IllegalArgumentException(
-          "a method of " + name + " becomes too large: " + tooLarge.getMessage(), tooLarge);
     }
   }
 
-  private static final class OneClass implements ClassTransform {
+  private static boolean is(KitMethod known, MethodModel method) {
+    return method.methodName().equalsString(known.method)
+        && method.methodType().equalsString(known.descriptor);
+  }
 
-    private final RewrittenClass type;
-    private final StaticInitializerCopy initializer;
-    private final Optional<RaceInstrumenter> races;
-
-    OneClass(RewrittenClass type) {
-      this.type = type;
-      initializer = new StaticInitializerCopy(type.model());
-      races = RaceInstrumenter.of(type);
+  @Override
+  public void accept(ClassBuilder builder, ClassElement element) {
+    switch (element) {
+      case MethodModel method when method.code().isPresent() -> method(builder, method);
+      case FieldModel field when losesFinal(field) ->
+          builder.transformField(
+              field,
+              (to, part) -> {
+                if (part instanceof AccessFlags flags) {
+                  to.withFlags(flags.flagsMask() & ~ClassFile.ACC_FINAL);
+                } else {
+                  to.with(part);
+                }
+              });
+      default -> builder.with(element);
     }
+  }
 
-    @Override
-    public void accept(ClassBuilder builder, ClassElement element) {
-      switch (element) {
-        case MethodModel method -> rewrite(builder, method);
-        case FieldModel field when losesFinal(field) ->
-            builder.transformField(
-                field,
-                (fields, part) -> {
-                  if (part instanceof AccessFlags flags) {
-                    fields.withFlags(flags.flagsMask() & ~ClassFile.ACC_FINAL);
-                  } else {
-                    fields.with(part);
-                  }
-                });
-        default -> builder.with(element);
-      }
-    }
+  /** Whether a field must become non-final to be reset, as must those of an enum's constants. */
+  private boolean losesFinal(FieldModel field) {
+    return field.flags().has(AccessFlag.STATIC)
+        ? !initializer.isConstant(field)
+        : type.model().superclass().stream()
+            .flatMap(superclass -> type.classes().ancestors(superclass.asSymbol()).stream())
+            .anyMatch("java/lang/Enum"::equals);
+  }
 
-    /** Whether a field must become non-final to be reset, as must those of an enum's constants. */
-    private boolean losesFinal(FieldModel field) {
-      return field.flags().has(AccessFlag.STATIC)
-          ? !initializer.isConstant(field)
-          : type.model().superclass().stream()
-              .flatMap(superclass -> type.classes().ancestors(superclass.asSymbol()).stream())
-              .anyMatch("java/lang/Enum"::equals);
-    }
+  @Override
+  public void atEnd(ClassBuilder builder) {
+    initializer.addIfMissing(builder);
+    races.atEnd(builder);
+  }
 
-    @Override
-    public void atEnd(ClassBuilder builder) {
-      initializer.addIfMissing(builder);
-      races.ifPresent(it -> it.atEnd(builder));
-    }
-
-    private void rewrite(ClassBuilder builder, MethodModel method) {
-      if (method.methodName().equalsString(ConstantDescs.CLASS_INIT_NAME)) {
-        initializer.rewrite(builder, method.code().orElseThrow(), () -> instructions(method));
-      } else if (isFinalizer(method)) {
-        builder.withMethodBody(
-            method.methodName(),
-            method.methodType(),
-            method.flags().flagsMask(),
-            CodeBuilder::return_);
-      } else {
-        boolean isSynchronized =
-            method.flags().has(AccessFlag.SYNCHRONIZED) && method.code().isPresent();
-        builder.transformMethod(
-            method,
-            (to, part) -> {
-              switch (part) {
-                case AccessFlags flags when isSynchronized ->
-                    to.withFlags(flags.flagsMask() & ~ClassFile.ACC_SYNCHRONIZED);
-                case CodeModel code when isSynchronized ->
-                    to.withCode(body -> withMonitor(body, code, method));
-                case CodeModel code ->
-                    to.withCode(body -> {
-                      begin(body, method);
-                      body.transform(code, ending(instructions(method), method));
-                    });
-                default -> to.with(part);
-              }
-            });
-      }
-    }
-
-    /** Emptied: the garbage collector would call it at a moment that no seed controls. */
-    private static boolean isFinalizer(MethodModel method) {
-      return method.methodName().equalsString("finalize")
-          && method.methodType().equalsString("()V")
-          && method.code().isPresent();
-    }
-
-    /** A synchronized method becomes one that enters the monitor and leaves it on every way out. */
-    private void withMonitor(CodeBuilder body, CodeModel code, MethodModel method) {
-      begin(body, method);
-      if (!type.isKit()) {
-        HookEmitter.call(body, "mayYield");
-      }
-      callWithMonitor(body, method, "monitorEnter");
-      CodeTransform leaving =
-          (inner, element) -> {
-            if (element instanceof ReturnInstruction) {
-              callWithMonitor(inner, method, "monitorExit");
-              if (!type.isKit() && type.detail() == Detail.ALL) {
-                HookEmitter.call(inner, "mayYieldAfter");
-              }
+  private void method(ClassBuilder builder, MethodModel method) {
+    if (method.methodName().equalsString(ConstantDescs.CLASS_INIT_NAME)) {
+      initializer.rewrite(builder, method.code().orElseThrow(), () -> instructions(method));
+    } else if (method.methodName().equalsString("finalize")
+        && method.methodType().equalsString("()V")) {
+      // Emptied: the garbage collector would call it at a moment that no seed controls.
+      builder.withMethodBody(
+          method.methodName(),
+          method.methodType(),
+          method.flags().flagsMask(),
+          CodeBuilder::return_);
+    } else {
+      builder.transformMethod(
+          method,
+          (to, part) -> {
+            switch (part) {
+              case AccessFlags flags ->
+                  to.withFlags(flags.flagsMask() & ~ClassFile.ACC_SYNCHRONIZED);
+              case CodeModel original -> to.withCode(code -> body(code, original, method));
+              default -> to.with(part);
             }
-            inner.with(element);
-          };
-      Label start = body.newBoundLabel();
-      body.transform(code, ending(instructions(method).andThen(leaving), method));
-      Label end = body.newBoundLabel();
-      body.exceptionCatchAll(start, end, end);
-      callWithMonitor(body, method, "monitorExit");
-      body.athrow();
+          });
     }
+  }
 
-    private void callWithMonitor(CodeBuilder code, MethodModel method, String hook) {
-      if (method.flags().has(AccessFlag.STATIC)) {
-        code.loadConstant(type.symbol());
-      } else {
-        code.aload(0);
-      }
-      boolean ignoresEdges = type.isKit() && races.isPresent();
-      if (ignoresEdges) {
-        HookEmitter.report(code, HappensBeforeHooks.class, "ignoreEdges");
-      }
-      HookEmitter.call(code, hook);
-      if (ignoresEdges) {
-        HookEmitter.report(code, HappensBeforeHooks.class, "countEdges");
+  private void body(CodeBuilder code, CodeModel original, MethodModel method) {
+    for (KitMethod known : KitMethod.values()) {
+      if (known.owner.equals(type.name()) && is(known, method) && !known.isEncoder()) {
+        code.getstatic(KIT_METHOD, known.name(), KIT_METHOD);
+        code.aload(known.descriptor.startsWith("([B") ? 1 : 0);
+        HookEmitter.call(code, "entersKitMethod");
       }
     }
-
-    private void begin(CodeBuilder body, MethodModel method) {
-      CostHooks.emit(body, type.name(), method);
-      races.ifPresent(it -> it.begin(body, method));
+    races.begin(code, method);
+    if (method.flags().has(AccessFlag.SYNCHRONIZED)) {
+      withMonitor(code, original, method);
+    } else {
+      code.transform(original, races.withEnd(instructions(method), method));
     }
+  }
 
-    private CodeTransform ending(CodeTransform all, MethodModel method) {
-      return races.map(it -> all.andThen(it.ending(method))).orElse(all);
+  /** A synchronized method becomes one that enters the monitor and leaves it on every way out. */
+  private void withMonitor(CodeBuilder code, CodeModel original, MethodModel method) {
+    if (!type.isKit()) {
+      HookEmitter.call(code, "mayYield");
     }
+    callWithMonitor(code, method, "monitorEnter");
+    CodeTransform leaving =
+        HookEmitter.beforeReturn(inner -> {
+          callWithMonitor(inner, method, "monitorExit");
+          if (type.yieldsAfter()) {
+            HookEmitter.call(inner, "mayYieldAfter");
+          }
+        });
+    Label start = code.newBoundLabel();
+    code.transform(original, races.withEnd(instructions(method).andThen(leaving), method));
+    Label end = code.newBoundLabel();
+    code.exceptionCatchAll(start, end, end);
+    callWithMonitor(code, method, "monitorExit");
+    code.athrow();
+  }
 
-    private CodeTransform instructions(MethodModel method) {
-      CodeTransform usual = CodeTransform.ofStateful(() -> new InstructionRewriter(type));
-      return races.map(it -> usual.andThen(it.instructions(method))).orElse(usual);
+  private void callWithMonitor(CodeBuilder code, MethodModel method, String hook) {
+    if (method.flags().has(AccessFlag.STATIC)) {
+      code.loadConstant(type.model().thisClass().asSymbol());
+    } else {
+      code.aload(0);
     }
+    if (races.ignoresEdges) {
+      HookEmitter.call(code, "ignoreEdges");
+    }
+    HookEmitter.call(code, hook);
+    if (races.ignoresEdges) {
+      HookEmitter.call(code, "countEdges");
+    }
+  }
+
+  private CodeTransform instructions(MethodModel method) {
+    return races.withHooks(CodeTransform.ofStateful(() -> new InstructionRewriter(type)), method);
   }
 }

@@ -39,7 +39,7 @@ public final class CodeUnderTest {
   }
 
   /** The same for a class that is not loaded yet. */
-  public static boolean contains(ClassLoader loader, String internalName) {
+  static boolean contains(ClassLoader loader, String internalName) {
     URL file = isObserver(internalName) ? null : loader.getResource(internalName + ".class");
     String place = String.valueOf(file);
     return isOurs(

@@ -6,8 +6,6 @@ import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.util.Set;
-import labkit.simulator.hooks.CollectionHooks;
-import labkit.simulator.hooks.MapHooks;
 import labkit.simulator.rewriting.CollectionMethods.Effect;
 
 /** Adds a call of a collection by the code under test, with the hooks before and after it. */
@@ -36,62 +34,47 @@ final class CollectionInstrumenter {
     this.owner = owner;
     this.site = site;
     method = call.name().stringValue();
-    arguments = HookEmitter.spill(code, call.typeSymbol(), free);
+    arguments = new HookEmitter.Arguments(code, call.typeSymbol(), free);
     receiver = arguments.free();
     size = receiver + 1;
   }
 
   /** Adds the call, with the hooks around it. */
   void emit() {
-    code.dup();
-    code.astore(receiver);
+    code.dup().astore(receiver);
     Effect effect = CollectionMethods.effect(owner, method);
     before(effect);
     boolean mayBeMap = CollectionMethods.mayBeConcurrentMap(owner);
     if (mayBeMap) {
-      map(CollectionMethods.onlyLooks(owner, method) ? "beforeLook" : "before");
+      boolean onlyReads = CollectionMethods.onlyLooks(owner, method);
+      HookEmitter.call(receiverAndKey(), onlyReads ? "beforeMapRead" : "beforeMapWrite");
     }
-    arguments.loadAll(code);
-    code.with(call);
+    arguments.loadAll().with(call);
     if (mayBeMap) {
-      map(CollectionMethods.runsFunction(method) ? "afterFunction" : "after");
+      boolean runsFunction = CollectionMethods.runsFunction(method);
+      HookEmitter.call(receiverAndKey(), runsFunction ? "afterMapFunction" : "afterMapCall");
     }
     after(effect);
-    if (!call.typeSymbol().returnType().isPrimitive()) {
-      if (CollectionMethods.isView(owner, method)) {
-        result("view");
-      } else if (CollectionMethods.takes(owner, method)) {
-        result("returnsElement");
-      }
-    }
-  }
-
-  private void result(String hook) {
-    code.dup();
-    code.aload(receiver);
-    HookEmitter.report(code, CollectionHooks.class, hook);
   }
 
   private void before(Effect effect) {
     switch (effect) {
-      case READS_ALL -> simply("readsAll");
-      case READS_STRUCTURE -> simply("readsStructure");
-      case CHANGES_STRUCTURE -> simply("changesStructure");
-      case READS_ELEMENT -> element("readsElement");
-      case WRITES_ELEMENT -> element("writesElement");
-      case WRITES_VALUE -> simply("writesValue");
+      case READS_ALL -> HookEmitter.call(code.aload(receiver), "readsAll", site);
+      case READS_STRUCTURE -> HookEmitter.call(code.aload(receiver), "readsStructure", site);
+      case CHANGES_STRUCTURE -> HookEmitter.call(code.aload(receiver), "changesStructure", site);
+      case READS_ELEMENT -> HookEmitter.call(receiverAndKey(), "readsElement", site);
+      case WRITES_ELEMENT -> HookEmitter.call(receiverAndKey(), "writesElement", site);
+      case WRITES_VALUE -> HookEmitter.call(code.aload(receiver), "writesValue", site);
       case PUTS, MAY_CHANGE -> {
-        code.aload(receiver);
-        HookEmitter.report(code, CollectionHooks.class, "size");
+        HookEmitter.call(code.aload(receiver), "sizeOf");
         code.istore(size);
       }
       case NONE -> {}
     }
     if (TAKING_COLLECTIONS.contains(method)) {
-      for (int i = 0; i < arguments.slots().length; i++) {
-        if (!arguments.types().get(i).isPrimitive()) {
-          arguments.load(code, i);
-          report("readsAll");
+      for (int i = 0; i < arguments.types.size(); i++) {
+        if (!arguments.types.get(i).isPrimitive()) {
+          HookEmitter.call(arguments.load(i), "readsAll", site);
         }
       }
     }
@@ -99,48 +82,25 @@ final class CollectionInstrumenter {
 
   private void after(Effect effect) {
     if (effect == Effect.PUTS) {
-      code.aload(receiver);
-      loadKey();
-      code.iload(size);
-      report("mayHavePut");
+      HookEmitter.call(receiverAndKey().iload(size), "mayHavePut", site);
     } else if (effect == Effect.MAY_CHANGE) {
-      code.aload(receiver);
-      code.iload(size);
-      report("mayHaveChanged");
+      HookEmitter.call(code.aload(receiver).iload(size), "mayHaveChanged", site);
+    }
+    boolean isView = CollectionMethods.isView(owner, method);
+    if (!call.typeSymbol().returnType().isPrimitive()
+        && (isView || CollectionMethods.takes(owner, method))) {
+      HookEmitter.call(code.dup().aload(receiver), isView ? "returnsView" : "returnsElement");
     }
   }
 
-  private void simply(String hook) {
+  /** Pushes the collection and the first argument; null if there is none or it cannot be a key. */
+  private CodeBuilder receiverAndKey() {
     code.aload(receiver);
-    report(hook);
-  }
-
-  private void report(String hook) {
-    code.loadConstant(site);
-    HookEmitter.report(code, CollectionHooks.class, hook);
-  }
-
-  private void element(String hook) {
-    code.aload(receiver);
-    loadKey();
-    report(hook);
-  }
-
-  private void map(String hook) {
-    code.aload(receiver);
-    loadKey();
-    HookEmitter.report(code, MapHooks.class, hook);
-  }
-
-  /** Pushes the first argument as a key; null if there is none or it cannot be one. */
-  private void loadKey() {
-    ClassDesc type =
-        arguments.types().isEmpty() ? ConstantDescs.CD_void : arguments.types().getFirst();
-    if (type.equals(ConstantDescs.CD_int) || type.equals(ConstantDescs.CD_Object)) {
-      arguments.load(code, 0);
-      HookEmitter.box(code, TypeKind.from(type));
-    } else {
-      code.aconst_null();
+    ClassDesc type = arguments.types.isEmpty() ? ConstantDescs.CD_void : arguments.types.getFirst();
+    if (!type.equals(ConstantDescs.CD_int) && !type.equals(ConstantDescs.CD_Object)) {
+      return code.aconst_null();
     }
+    HookEmitter.box(arguments.load(0), TypeKind.from(type));
+    return code;
   }
 }

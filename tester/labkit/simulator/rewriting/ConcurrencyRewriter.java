@@ -26,10 +26,8 @@ import java.nio.file.Path;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
-import labkit.simulator.rewriting.HookEmitter.Hook;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -55,21 +53,21 @@ public final class ConcurrencyRewriter {
   /** What is added to single methods, by class and name. */
   private static final Map<String, CodeTransform> METHODS =
       Map.ofEntries(
-          Map.entry(JOIN, atReturn(HookEmitter.hook("joined"))),
-          Map.entry("java/lang/VirtualThread.alive", atReturn(HookEmitter.hook("joined"))),
-          Map.entry("java/lang/VirtualThread.threadState", atReturn(HookEmitter.hook("joined"))),
-          Map.entry("java/lang/VirtualThread.interrupt", atStart(HookEmitter.hook("interrupts"))),
+          Map.entry(JOIN, atReturn("joined")),
+          Map.entry("java/lang/VirtualThread.alive", atReturn("joined")),
+          Map.entry("java/lang/VirtualThread.threadState", atReturn("joined")),
+          Map.entry("java/lang/VirtualThread.interrupt", atStart("interrupts")),
           // It keeps its threads in a concurrent map, whose fields make no edges.
-          Map.entry(JUC + "ThreadPerTaskExecutor.taskComplete", atStart(edge("release"))),
-          Map.entry(JUC + "ThreadPerTaskExecutor.awaitTermination", atReturn(edge("acquire"))),
-          Map.entry(AQS + "Synchronizer.getState", atStart(edge("acquire"))),
-          Map.entry(AQS + "Synchronizer.setState", atStart(edge("release"))),
-          Map.entry(AQS + "Synchronizer.compareAndSetState", atStart(edge("both"))),
-          Map.entry(AQS + "LongSynchronizer.getState", atStart(edge("acquire"))),
-          Map.entry(AQS + "LongSynchronizer.setState", atStart(edge("release"))),
-          Map.entry(AQS + "LongSynchronizer.compareAndSetState", atStart(edge("both"))),
+          Map.entry(JUC + "ThreadPerTaskExecutor.taskComplete", atStart("release")),
+          Map.entry(JUC + "ThreadPerTaskExecutor.awaitTermination", atReturn("acquire")),
+          Map.entry(AQS + "Synchronizer.getState", atStart("acquire")),
+          Map.entry(AQS + "Synchronizer.setState", atStart("release")),
+          Map.entry(AQS + "Synchronizer.compareAndSetState", atStart("both")),
+          Map.entry(AQS + "LongSynchronizer.getState", atStart("acquire")),
+          Map.entry(AQS + "LongSynchronizer.setState", atStart("release")),
+          Map.entry(AQS + "LongSynchronizer.compareAndSetState", atStart("both")),
           Map.entry(LOCK + "Sync.tryLock", ifDone("acquire")),
-          Map.entry(LOCK + "Sync.tryRelease", atStart(edge("release"))),
+          Map.entry(LOCK + "Sync.tryRelease", atStart("release")),
           Map.entry(LOCK + "NonfairSync.initialTryLock", ifDone("acquire")),
           Map.entry(LOCK + "NonfairSync.tryAcquire", ifDone("acquire")),
           Map.entry(LOCK + "FairSync.initialTryLock", ifDone("acquire")),
@@ -77,10 +75,10 @@ public final class ConcurrencyRewriter {
           // Readers change the state, but there are no edges between them.
           Map.entry(READ_WRITE_LOCK + ".tryAcquire", ifDone("writerEnters")),
           Map.entry(READ_WRITE_LOCK + ".tryWriteLock", ifDone("writerEnters")),
-          Map.entry(READ_WRITE_LOCK + ".tryReadLock", ifDone("readerEnters")),
-          Map.entry(READ_WRITE_LOCK + ".tryAcquireShared", ifDone("readerEnters")),
-          Map.entry(READ_WRITE_LOCK + ".tryRelease", atStart(edge("release"))),
-          Map.entry(READ_WRITE_LOCK + ".tryReleaseShared", atStart(edge("readerLeaves"))));
+          Map.entry(READ_WRITE_LOCK + ".tryReadLock", ifDone("acquire")),
+          Map.entry(READ_WRITE_LOCK + ".tryAcquireShared", ifDone("acquire")),
+          Map.entry(READ_WRITE_LOCK + ".tryRelease", atStart("release")),
+          Map.entry(READ_WRITE_LOCK + ".tryReleaseShared", atStart("readerLeaves")));
 
   /** The volatile fields, by class and name. */
   private static final Set<String> VOLATILE = new HashSet<>();
@@ -126,24 +124,24 @@ public final class ConcurrencyRewriter {
     }
   }
 
-  /** What is added to a method of the JDK's; empty if it stays as it is. */
-  static Optional<CodeTransform> of(String owner, CodeModel code) {
+  /** Adds the edges of a method of the JDK, if it has any, after all other rewriting. */
+  static CodeTransform withEdges(CodeTransform usual, String owner, CodeModel code) {
     MethodModel method = code.parent().orElseThrow();
     String name = method.methodName().stringValue();
-    Optional<CodeTransform> ofMethod = Optional.ofNullable(METHODS.get(owner + "." + name));
-    if (owner.startsWith(LOCK) || owner.equals(READ_WRITE_LOCK)) {
-      // Taking or releasing a lock is one edge, however often the method accesses the state.
-      CodeTransform ignoring = ConcurrencyRewriter::ignoreState;
-      return Optional.of(ofMethod.map(ignoring::andThen).orElse(ignoring));
+    // Taking or releasing a lock is one edge, however often the method accesses the state.
+    boolean isOfLock = owner.startsWith(LOCK) || owner.equals(READ_WRITE_LOCK);
+    CodeTransform first = isOfLock ? usual.andThen(ConcurrencyRewriter::ignoreState) : usual;
+    CodeTransform ofMethod = METHODS.get(owner + "." + name);
+    if (ofMethod != null) {
+      return first.andThen(ofMethod);
     }
     if (SYNCHRONIZED.contains(owner) && method.flags().has(AccessFlag.SYNCHRONIZED)) {
-      return Optional.of(atStart(edge("acquire")).andThen(atReturn(edge("release"))));
-    }
-    if (ofMethod.isPresent() || !hasEdges(owner) || name.startsWith("<")) {
-      return ofMethod;
+      return usual.andThen(atStart("acquire")).andThen(atReturn("release"));
     }
     int free = ((CodeAttribute) code).maxLocals();
-    return Optional.of((to, part) -> instruction(to, part, free));
+    return isOfLock || !hasEdges(owner) || name.startsWith("<")
+        ? first
+        : usual.andThen((to, part) -> instruction(to, part, free));
   }
 
   private static void ignoreState(CodeBuilder code, CodeElement element) {
@@ -168,30 +166,24 @@ public final class ConcurrencyRewriter {
         && !owner.startsWith(JUC + "ThreadLocalRandom");
   }
 
-  // ---- where in a method
+  // ---- where in a method; each hook gets the called object
 
-  private static CodeTransform atStart(Hook hook) {
-    return CodeTransform.ofStateful(() -> {
-      boolean[] isDone = {false}; // an AtomicBoolean would be loaded here, and so stay unchanged
-      return (code, element) -> {
-        if (!isDone[0]) {
-          isDone[0] = true;
-          code.aload(0);
-          hook.call(code);
-        }
+  private static CodeTransform atStart(String hook) {
+    return new CodeTransform() {
+      @Override
+      public void atStart(CodeBuilder code) {
+        HookEmitter.call(code.aload(0), hook);
+      }
+
+      @Override
+      public void accept(CodeBuilder code, CodeElement element) {
         code.with(element);
-      };
-    });
+      }
+    };
   }
 
-  private static CodeTransform atReturn(Hook hook) {
-    return (code, element) -> {
-      if (element instanceof ReturnInstruction) {
-        code.aload(0);
-        hook.call(code);
-      }
-      code.with(element);
-    };
+  private static CodeTransform atReturn(String hook) {
+    return HookEmitter.beforeReturn(code -> HookEmitter.call(code.aload(0), hook));
   }
 
   /**
@@ -203,53 +195,37 @@ public final class ConcurrencyRewriter {
       if (element instanceof ReturnInstruction end) {
         Label failed = code.newLabel();
         if (end.typeKind() == TypeKind.LONG) {
-          code.dup2();
-          code.lconst_0();
-          code.lcmp();
+          code.dup2().lconst_0().lcmp();
         } else {
-          code.dup();
-          code.iconst_1();
-          code.isub();
+          code.dup().iconst_1().isub();
         }
         code.iflt(failed);
-        code.aload(0);
-        edge(hook).call(code);
+        HookEmitter.call(code.aload(0), hook);
         code.labelBinding(failed);
       }
       code.with(element);
     };
   }
 
-  private static Hook edge(String name) {
-    return HookEmitter.hook("HappensBeforeHooks." + name);
-  }
-
   // ---- volatile accesses
 
   private static void instruction(CodeBuilder code, CodeElement element, int free) {
     switch (element) {
-      case FieldInstruction field when isVolatile(field) && field.opcode() == Opcode.GETFIELD -> {
-        code.dup();
-        edge("acquire").call(code);
-        code.with(field);
-      }
+      case FieldInstruction field when isVolatile(field) && field.opcode() == Opcode.GETFIELD ->
+          HookEmitter.call(code.dup(), "acquire");
       case FieldInstruction field when isVolatile(field) && field.opcode() == Opcode.PUTFIELD -> {
         TypeKind kind = TypeKind.from(field.typeSymbol()).asLoadable();
-        code.storeLocal(kind, free);
-        code.dup();
-        edge("release").call(code);
+        HookEmitter.call(code.storeLocal(kind, free).dup(), "release");
         code.loadLocal(kind, free);
-        code.with(field);
       }
-      case InvokeInstruction call when edgeOf(call) != null -> {
-        HookEmitter.Arguments arguments = HookEmitter.spill(code, call.typeSymbol(), free);
-        arguments.load(code, 0);
-        edge(String.valueOf(edgeOf(call))).call(code);
-        arguments.loadAll(code);
-        code.with(call);
+      case InvokeInstruction call when edgeOf(call) instanceof String edge -> {
+        HookEmitter.Arguments arguments = new HookEmitter.Arguments(code, call.typeSymbol(), free);
+        HookEmitter.call(arguments.load(0), edge);
+        arguments.loadAll();
       }
-      default -> code.with(element);
+      default -> {}
     }
+    code.with(element);
   }
 
   private static boolean isVolatile(FieldInstruction field) {

@@ -4,179 +4,128 @@ import java.lang.classfile.ClassFile;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.TypeKind;
-import java.lang.classfile.instruction.ArrayLoadInstruction;
-import java.lang.classfile.instruction.ArrayStoreInstruction;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.util.OptionalInt;
 import labkit.simulator.hooks.AccessSite;
-import labkit.simulator.hooks.ArrayHooks;
-import labkit.simulator.hooks.FieldHooks;
 
-/** Adds hooks to accesses to fields and to elements of arrays. */
+/** Adds an access to a field, with the hooks of the race detector. */
 final class FieldInstrumenter {
 
   private final ClassFiles classes;
+  private final CodeBuilder code;
+  private final FieldInstruction field;
+  private final AccessSite site;
+  private final int free;
+  private final TypeKind kind;
+  private final boolean isStatic;
 
   /** Whether reads of plain fields may find old values. */
   private final boolean findsOldValues;
 
-  /** The first local variable that is free. */
-  private final int free;
-
-  FieldInstrumenter(RewrittenClass type, int free) {
-    classes = type.classes();
-    findsOldValues = type.goal() == RewritingGoal.RACES_AND_OLD_VALUES;
+  /**
+   * @param free the first local variable that is free
+   */
+  FieldInstrumenter(
+      RewrittenClass type, CodeBuilder code, FieldInstruction field, AccessSite site, int free) {
+    this.code = code;
+    this.field = field;
+    this.site = site;
     this.free = free;
-  }
-
-  private static boolean isStatic(FieldInstruction field) {
-    return field.opcode() == Opcode.GETSTATIC || field.opcode() == Opcode.PUTSTATIC;
+    classes = type.classes();
+    kind = TypeKind.from(field.typeSymbol()).asLoadable();
+    isStatic = field.opcode() == Opcode.GETSTATIC || field.opcode() == Opcode.PUTSTATIC;
+    findsOldValues = type.goal() == RewritingGoal.RACES_AND_OLD_VALUES;
   }
 
   static boolean writes(FieldInstruction field) {
     return field.opcode() == Opcode.PUTFIELD || field.opcode() == Opcode.PUTSTATIC;
   }
 
-  void access(CodeBuilder code, FieldInstruction field, AccessSite site) {
+  void emit() {
+    if (writes(field) && namesItsValue()) {
+      HookEmitter.call(code.dup(), "nameAfterField", name());
+    }
     OptionalInt flags = classes.flagsIfRacing(field);
     boolean isVolatile = (flags.orElse(0) & ClassFile.ACC_VOLATILE) != 0;
-    if (writes(field)) {
-      name(code, field);
-    }
     if (flags.isEmpty()) {
       code.with(field);
     } else if (isVolatile && writes(field)) {
-      writeVolatile(code, field);
+      writeVolatile();
     } else if (isVolatile) {
-      readVolatile(code, field);
+      readVolatile();
     } else if (writes(field)) {
-      write(code, field, site);
+      write();
     } else {
-      read(code, field, site);
+      read();
     }
   }
 
-  private static String nameOf(FieldInstruction field) {
-    return field.owner().asSymbol().displayName().replace('$', '.')
-        + "."
-        + field.name().stringValue();
+  private String name() {
+    return field.owner().asSymbol().displayName().replace('$', '.') + "." + field.name();
   }
 
-  /** Names the stored object after the field: it may have no other name for a report. */
-  private void name(CodeBuilder code, FieldInstruction field) {
+  /** Whether the stored object is named after the field: it may have no other name for a report. */
+  private boolean namesItsValue() {
     String type = field.type().stringValue();
-    boolean isNamed =
-        type.startsWith("[") || type.startsWith("Ljava/util/") || type.equals("Ljava/lang/Object;");
-    if (isNamed && classes.isUsers(field.owner().asInternalName())) {
-      code.dup();
-      code.loadConstant(nameOf(field));
-      HookEmitter.report(code, FieldHooks.class, "name");
-    }
+    return (type.startsWith("[")
+            || type.startsWith("Ljava/util/")
+            || type.equals("Ljava/lang/Object;"))
+        && classes.isUsers(field.owner().asInternalName());
   }
 
-  /** Pushes the variable of a field, above the object if there is one. */
-  private static void variable(CodeBuilder code, FieldInstruction field) {
-    if (!isStatic(field)) {
-      code.dup();
-    }
-    VariableFields.get(code, field, isStatic(field));
+  /** Pushes the object of an instance field again, which is on top of the stack. */
+  private CodeBuilder objectAgain() {
+    return isStatic ? code : code.dup();
   }
 
-  private static void report(
-      CodeBuilder code, String hook, FieldInstruction field, AccessSite site) {
-    code.loadConstant(site.register(nameOf(field)));
-    HookEmitter.report(code, FieldHooks.class, hook);
-  }
-
-  private void read(CodeBuilder code, FieldInstruction field, AccessSite site) {
-    variable(code, field);
+  private void read() {
+    VariableFields.get(objectAgain(), field, isStatic);
     if (findsOldValues) {
-      code.dup();
-      code.astore(free);
+      code.dup().astore(free);
     }
-    report(code, "read", field, site);
+    HookEmitter.call(code, "readField", site.register(name()));
     code.with(field);
     if (findsOldValues) {
-      TypeKind kind = TypeKind.from(field.typeSymbol()).asLoadable();
       HookEmitter.box(code, kind);
-      code.aload(free);
-      HookEmitter.report(code, FieldHooks.class, "found");
+      HookEmitter.call(code.aload(free), "mayFindOldValue");
       HookEmitter.unbox(code, kind, field.typeSymbol());
     }
   }
 
-  private void write(CodeBuilder code, FieldInstruction field, AccessSite site) {
-    TypeKind kind = TypeKind.from(field.typeSymbol()).asLoadable();
+  private void write() {
     int value = free + 1;
     code.storeLocal(kind, value);
-    variable(code, field);
+    VariableFields.get(objectAgain(), field, isStatic);
     if (findsOldValues) {
       code.astore(free);
-      if (!isStatic(field)) {
-        code.dup();
-      }
-      Opcode get = isStatic(field) ? Opcode.GETSTATIC : Opcode.GETFIELD;
-      code.with(FieldInstruction.of(get, field.field()));
+      objectAgain().fieldAccess(isStatic ? Opcode.GETSTATIC : Opcode.GETFIELD, field.field());
       HookEmitter.box(code, kind);
-      code.aload(free);
-      HookEmitter.report(code, FieldHooks.class, "keep");
+      HookEmitter.call(code.aload(free), "keepOldValue");
       code.aload(free);
     }
-    report(code, "write", field, site);
-    code.loadLocal(kind, value);
-    code.with(field);
+    HookEmitter.call(code, "writeField", site.register(name()));
+    code.loadLocal(kind, value).with(field);
   }
 
   /** The hook comes after the read: before it, another thread could still write. */
-  private void readVolatile(CodeBuilder code, FieldInstruction field) {
-    if (isStatic(field)) {
-      code.with(field);
-      VariableFields.get(code, field, true);
-      code.aconst_null();
+  private void readVolatile() {
+    if (isStatic) {
+      VariableFields.get(code.with(field), field, true).aconst_null();
     } else {
-      code.dup();
-      code.astore(free);
-      code.with(field);
-      code.aload(free);
-      VariableFields.get(code, field, false);
-      code.aload(free);
+      code.dup().astore(free).with(field);
+      VariableFields.get(code.aload(free), field, false).aload(free);
     }
-    HookEmitter.report(code, FieldHooks.class, "volatileRead");
+    HookEmitter.call(code, "volatileRead");
   }
 
-  private void writeVolatile(CodeBuilder code, FieldInstruction field) {
-    TypeKind kind = TypeKind.from(field.typeSymbol()).asLoadable();
+  private void writeVolatile() {
     code.storeLocal(kind, free);
-    if (isStatic(field)) {
-      VariableFields.get(code, field, true);
-      code.aconst_null();
+    if (isStatic) {
+      VariableFields.get(code, field, true).aconst_null();
     } else {
-      code.dup();
-      code.dup();
-      VariableFields.get(code, field, false);
-      code.swap();
+      VariableFields.get(code.dup().dup(), field, false).swap();
     }
-    HookEmitter.report(code, FieldHooks.class, "volatileWrite");
-    code.loadLocal(kind, free);
-    code.with(field);
-  }
-
-  // ---- arrays
-
-  void load(CodeBuilder code, ArrayLoadInstruction load, AccessSite site) {
-    code.dup2();
-    code.loadConstant(site.register(""));
-    HookEmitter.report(code, ArrayHooks.class, "read");
-    code.with(load);
-  }
-
-  void store(CodeBuilder code, ArrayStoreInstruction store, AccessSite site) {
-    TypeKind kind = store.typeKind().asLoadable();
-    code.storeLocal(kind, free);
-    code.dup2();
-    code.loadConstant(site.register(""));
-    HookEmitter.report(code, ArrayHooks.class, "write");
-    code.loadLocal(kind, free);
-    code.with(store);
+    HookEmitter.call(code, "volatileWrite");
+    code.loadLocal(kind, free).with(field);
   }
 }

@@ -1,48 +1,53 @@
 package labkit.simulator.rewriting;
 
 import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeTransform;
 import java.lang.classfile.Label;
 import java.lang.classfile.TypeKind;
 import java.lang.classfile.instruction.InvokeInstruction;
+import java.lang.classfile.instruction.ReturnInstruction;
 import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.DirectMethodHandleDesc;
 import java.lang.constant.MethodHandleDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.invoke.MethodType;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.function.Consumer;
 import labkit.simulator.hooks.ArrayHooks;
 import labkit.simulator.hooks.CollectionHooks;
 import labkit.simulator.hooks.EnvironmentHooks;
 import labkit.simulator.hooks.FieldHooks;
 import labkit.simulator.hooks.HappensBeforeHooks;
 import labkit.simulator.hooks.Hooks;
-import labkit.simulator.hooks.IdentityHook;
+import labkit.simulator.hooks.IdentityHashes;
 import labkit.simulator.hooks.MapHooks;
 import labkit.simulator.hooks.MessageHooks;
 import labkit.simulator.hooks.RandomHooks;
 
-/** Emits calls of hooks, whose types it takes from their classes. */
+/** Emits calls of hooks, which it finds by their names. */
 final class HookEmitter {
 
-  /** The hooks that replace what is rewritten. Their names differ, unless they are overloaded. */
-  private static final List<Class<?>> REPLACING =
-      List.of(Hooks.class, EnvironmentHooks.class, IdentityHook.class, RandomHooks.class);
-
-  /** The hooks that only report what the code is doing. */
-  private static final List<Class<?>> REPORTING =
+  /** Their public methods are the hooks. No two of these classes have a hook of the same name. */
+  private static final List<Class<?>> CLASSES =
       List.of(
           ArrayHooks.class,
           CollectionHooks.class,
+          EnvironmentHooks.class,
           FieldHooks.class,
           HappensBeforeHooks.class,
+          Hooks.class,
+          IdentityHashes.class,
           MapHooks.class,
-          MessageHooks.class);
+          MessageHooks.class,
+          RandomHooks.class);
 
   /** A static method that rewritten code calls. */
   record Hook(ClassDesc owner, String name, MethodTypeDesc type) {
@@ -65,27 +70,24 @@ final class HookEmitter {
     }
   }
 
-  /** By name, which for those that only report includes the class; also by name and type. */
+  /** By name, and also by name and descriptor. */
   private static final Map<String, Hook> HOOKS = new HashMap<>();
 
   static {
-    for (Class<?> hooks : REPLACING) {
+    for (Class<?> hooks : CLASSES) {
       for (Method method : hooks.getDeclaredMethods()) {
-        Hook hook = Hook.of(method);
-        HOOKS.put(hook.name, hook);
-        HOOKS.put(hook.name + hook.type.descriptorString(), hook);
-      }
-    }
-    for (Class<?> hooks : REPORTING) {
-      for (Method method : hooks.getDeclaredMethods()) {
-        HOOKS.put(hooks.getSimpleName() + "." + method.getName(), Hook.of(method));
+        if (Modifier.isPublic(method.getModifiers())) {
+          Hook hook = Hook.of(method);
+          HOOKS.put(hook.name, hook);
+          HOOKS.put(hook.name + hook.type.descriptorString(), hook);
+        }
       }
     }
   }
 
   private HookEmitter() {}
 
-  /** A hook, by its name, or by its name and descriptor if it is overloaded. */
+  /** A hook that is not overloaded. */
   static Hook hook(String name) {
     return Objects.requireNonNull(HOOKS.get(name), name);
   }
@@ -99,46 +101,68 @@ final class HookEmitter {
     return Optional.ofNullable(HOOKS.get(name + type.descriptorString()));
   }
 
-  /** Calls a hook of {@link Hooks} and the like, whose arguments are on the stack. */
+  /** Calls a hook, whose arguments are on the stack. */
   static void call(CodeBuilder code, String name) {
     hook(name).call(code);
   }
 
-  /** Calls a hook that reports something to the race detector. */
-  static void report(CodeBuilder code, Class<?> hooks, String name) {
-    hook(hooks.getSimpleName() + "." + name).call(code);
+  /** The same, with a constant as the last argument. */
+  static void call(CodeBuilder code, String name, ConstantDesc last) {
+    call(code.loadConstant(last), name);
   }
 
-  /**
-   * Moves the arguments of a call from the stack into local variables; the receiver stays.
-   *
-   * @param first the first local variable that is free
-   */
-  static Arguments spill(CodeBuilder code, MethodTypeDesc type, int first) {
-    List<ClassDesc> parameters = type.parameterList();
-    int[] slots = new int[parameters.size()];
-    int next = first;
-    for (int i = 0; i < slots.length; i++) {
-      slots[i] = next;
-      next += TypeKind.from(parameters.get(i)).slotSize();
-    }
-    for (int i = slots.length - 1; i >= 0; i--) {
-      code.storeLocal(TypeKind.from(parameters.get(i)).asLoadable(), slots[i]);
-    }
-    return new Arguments(parameters, slots, next);
-  }
-
-  /** Arguments in local variables, and the next local variable that is free. */
-  record Arguments(List<ClassDesc> types, int[] slots, int free) {
-
-    void load(CodeBuilder code, int i) {
-      code.loadLocal(TypeKind.from(types.get(i)).asLoadable(), slots[i]);
-    }
-
-    void loadAll(CodeBuilder code) {
-      for (int i = 0; i < slots.length; i++) {
-        load(code, i);
+  /** Adds code before each return of a method. */
+  static CodeTransform beforeReturn(Consumer<CodeBuilder> added) {
+    return (code, element) -> {
+      if (element instanceof ReturnInstruction) {
+        added.accept(code);
       }
+      code.with(element);
+    };
+  }
+
+  /** The arguments of a call, moved from the stack into local variables; the receiver stays. */
+  static final class Arguments {
+
+    final List<ClassDesc> types;
+    private final CodeBuilder code;
+
+    /** The local variable of each argument, and then the next one that is free. */
+    private final int[] slots;
+
+    /**
+     * @param free the first local variable that is free
+     */
+    Arguments(CodeBuilder code, MethodTypeDesc type, int free) {
+      this.code = code;
+      types = type.parameterList();
+      slots = new int[types.size() + 1];
+      slots[0] = free;
+      for (int i = 0; i < types.size(); i++) {
+        slots[i + 1] = slots[i] + kind(i).slotSize();
+      }
+      for (int i = types.size() - 1; i >= 0; i--) {
+        code.storeLocal(kind(i), slots[i]);
+      }
+    }
+
+    private TypeKind kind(int i) {
+      return TypeKind.from(types.get(i)).asLoadable();
+    }
+
+    int free() {
+      return slots[types.size()];
+    }
+
+    CodeBuilder load(int i) {
+      return code.loadLocal(kind(i), slots[i]);
+    }
+
+    CodeBuilder loadAll() {
+      for (int i = 0; i < types.size(); i++) {
+        load(i);
+      }
+      return code;
     }
   }
 
@@ -172,17 +196,17 @@ final class HookEmitter {
   }
 
   /** Adds a call that makes no happens-before edges, whether it returns or throws. */
-  static void withoutEdges(CodeBuilder code, InvokeInstruction call) {
+  static void withoutEdges(CodeBuilder code, InvokeInstruction invocation) {
     Label handler = code.newLabel();
     Label after = code.newLabel();
-    report(code, HappensBeforeHooks.class, "ignoreEdges");
+    call(code, "ignoreEdges");
     Label start = code.newBoundLabel();
-    code.with(call);
+    code.with(invocation);
     Label end = code.newBoundLabel();
-    report(code, HappensBeforeHooks.class, "countEdges");
+    call(code, "countEdges");
     code.goto_(after);
     code.labelBinding(handler);
-    report(code, HappensBeforeHooks.class, "countEdges");
+    call(code, "countEdges");
     code.athrow();
     code.labelBinding(after);
     code.exceptionCatchAll(start, end, handler);

@@ -57,7 +57,8 @@ final class HookedCalls {
           Hook original = Hook.of(method);
           String key = original.name() + original.type().descriptorString();
           HookEmitter.find(original.name(), original.type())
-              .ifPresent(hook -> STATIC.put(internalName(original.owner()) + "." + key, hook));
+              .ifPresent(
+                  hook -> STATIC.put(ClassFiles.internalName(original.owner()) + "." + key, hook));
         }
       }
     }
@@ -99,13 +100,6 @@ final class HookedCalls {
 
   private static Optional<Hook> withReceiver(String hook, ClassDesc owner, MethodTypeDesc type) {
     return HookEmitter.find(hook, type.insertParameterTypes(0, owner));
-  }
-
-  /** Whether it asks an object for its hash code. */
-  static boolean isHashCode(InvokeInstruction call) {
-    return call.opcode() != Opcode.INVOKESTATIC
-        && call.name().equalsString("hashCode")
-        && call.type().equalsString("()I");
   }
 
   /** The hook that replaces a call; empty if the call stays. */
@@ -153,10 +147,5 @@ final class HookedCalls {
       return withReceiver(name, type.returnType(), type);
     }
     return ofObject(name, type);
-  }
-
-  static String internalName(ClassDesc type) {
-    String descriptor = type.descriptorString();
-    return type.isArray() ? descriptor : descriptor.substring(1, descriptor.length() - 1);
   }
 }

@@ -41,7 +41,7 @@ final class InstructionRewriter implements CodeTransform {
   InstructionRewriter(RewrittenClass type) {
     classes = type.classes();
     isKit = type.isKit();
-    yieldsAfter = type.detail() == RewrittenClass.Detail.ALL;
+    yieldsAfter = type.yieldsAfter();
   }
 
   @Override
@@ -63,7 +63,7 @@ final class InstructionRewriter implements CodeTransform {
         // Javac repeats a monitorexit that throws. With a hook in its place, this would never end.
       }
       case FieldInstruction field when isStandardInput(field) -> {
-        refuse(code, "System.in");
+        HookEmitter.call(code, "refuse", "System.in");
         code.with(field);
       }
       case FieldInstruction field when !isKit && classes.isVolatile(field) -> {
@@ -86,7 +86,7 @@ final class InstructionRewriter implements CodeTransform {
       HookEmitter.call(code, "mayYield");
     }
     HookEmitter.call(code, enters ? "monitorEnter" : "monitorExit");
-    if (!enters && !isKit) {
+    if (!enters) {
       mayYieldAfter(code);
     }
   }
@@ -111,29 +111,24 @@ final class InstructionRewriter implements CodeTransform {
       constructor(code, call, owner);
     } else {
       refuseIfNeeded(code, owner, name);
-      if (HookedCalls.isHashCode(call)) {
-        code.dup();
-        HookEmitter.call(code, call.opcode() == Opcode.INVOKESPECIAL ? "number" : "mayHash");
+      if (name.equals("hashCode")
+          && call.type().equalsString("()I")
+          && call.opcode() != Opcode.INVOKESTATIC) {
+        HookEmitter.call(code.dup(), call.opcode() == Opcode.INVOKESPECIAL ? "number" : "mayHash");
       }
-      boolean isPlace = !isKit && HookedCalls.isSynchronizer(call);
-      boolean isOfCollection = !isKit && HookedCalls.isOfCollection(call);
-      if (isPlace) {
-        HookEmitter.call(code, "mayYield");
-      } else if (isOfCollection) {
-        mayYieldUnlocked(code);
-      }
-      code.with(call);
-      if (isPlace) {
-        mayYieldAfter(code);
-      } else if (isOfCollection) {
-        mayYieldUnlocked(code);
-      }
+      withYields(code, call);
     }
   }
 
-  private void mayYieldUnlocked(CodeBuilder code) {
-    if (yieldsAfter) {
+  private void withYields(CodeBuilder code, InvokeInstruction call) {
+    if (!isKit && HookedCalls.isSynchronizer(call)) {
+      HookEmitter.call(code, "mayYield");
+      mayYieldAfter(code.with(call));
+    } else if (yieldsAfter && HookedCalls.isOfCollection(call)) {
       HookEmitter.call(code, "mayYieldUnlocked");
+      HookEmitter.call(code.with(call), "mayYieldUnlocked");
+    } else {
+      code.with(call);
     }
   }
 
@@ -148,7 +143,7 @@ final class InstructionRewriter implements CodeTransform {
   private void constructor(CodeBuilder code, InvokeInstruction call, ClassDesc owner) {
     refuseIfNeeded(code, owner, ConstantDescs.INIT_NAME);
     if (RefusedCalls.readsFile(owner, call.typeSymbol())) {
-      refuse(code, owner.displayName());
+      HookEmitter.call(code, "refuse", owner.displayName());
     }
     if (owner.equals(SECURE_RANDOM)) {
       code.invokespecial(SEEDED, "<init>", call.typeSymbol());
@@ -158,12 +153,8 @@ final class InstructionRewriter implements CodeTransform {
   }
 
   private void refuseIfNeeded(CodeBuilder code, ClassDesc owner, String method) {
-    RefusedCalls.name(classes, owner, method).ifPresent(name -> refuse(code, name));
-  }
-
-  private static void refuse(CodeBuilder code, String what) {
-    code.loadConstant(what);
-    HookEmitter.call(code, "refuse");
+    RefusedCalls.name(classes, owner, method)
+        .ifPresent(name -> HookEmitter.call(code, "refuse", name));
   }
 
   /** A lambda or a method reference, which may refer to a method that is hooked or refused. */

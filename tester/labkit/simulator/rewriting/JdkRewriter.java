@@ -1,21 +1,18 @@
 package labkit.simulator.rewriting;
 
 import java.lang.classfile.ClassFile;
-import java.lang.classfile.ClassHierarchyResolver;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.ClassTransform;
 import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeModel;
 import java.lang.classfile.CodeTransform;
-import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.ExceptionCatch;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.MonitorInstruction;
 import java.lang.constant.MethodTypeDesc;
-import java.util.Optional;
 import java.util.Set;
 
 /**
@@ -24,11 +21,6 @@ import java.util.Set;
  * simulated they do what they always do.
  */
 public final class JdkRewriter {
-
-  /** Reads class files instead of loading classes: the class to rewrite is about to be loaded. */
-  private static final ClassHierarchyResolver HIERARCHY =
-      ClassHierarchyResolver.ofResourceParsing(ClassLoader.getSystemClassLoader())
-          .orElse(ClassHierarchyResolver.defaultResolver());
 
   private static final Set<String> OTHERS =
       CollectionMethods.words(
@@ -49,6 +41,12 @@ public final class JdkRewriter {
               + " java/util/Hashtable$Entry java/util/IdentityHashMap"
               + " java/util/IdentityHashMap$IdentityHashMapEntry java/util/KeyValueHolder"
               + " java/util/Objects java/util/Vector jdk/internal/util/ArraysSupport");
+
+  /** The calls by which the JDK takes the seed of each new generator from a counter. */
+  private static final Set<String> SEED_COUNTERS =
+      Set.of(
+          "java/util/concurrent/atomic/AtomicLong.getAndAdd",
+          "java/util/concurrent/atomic/AtomicInteger.addAndGet");
 
   private static RewritingGoal looksFor = RewritingGoal.NOTHING;
 
@@ -77,96 +75,39 @@ public final class JdkRewriter {
     }
   }
 
-  /** Whether threads call wait() in the class's monitors: the JVM must not hold those meanwhile. */
-  private static boolean waits(String internalName) {
-    return internalName.startsWith("java/util/Timer");
-  }
-
   public static byte[] rewrite(byte[] bytes) {
-    ClassFile classFile = ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(HIERARCHY));
+    ClassFile classFile = ClassFiles.withHierarchyOf(ClassLoader.getSystemClassLoader());
     ClassModel model = classFile.parse(bytes);
     String owner = model.thisClass().asInternalName();
     return classFile.transformClass(
         model,
         ClassTransform.transformingMethods((builder, element) -> {
-          if (!(element instanceof CodeModel code)) {
+          if (element instanceof CodeModel original) {
+            builder.withCode(code -> body(code, owner, original));
+          } else {
             builder.with(element);
-            return;
           }
-          MethodModel method = code.parent().orElseThrow();
-          builder.withCode(body -> {
-            MethodEntryPatch.of(owner, method)
-                .ifPresent(patch -> patch.emit(body, method.methodTypeSymbol()));
-            body.transform(code, withEdges(owner, code));
-          });
         }));
   }
 
-  private static CodeTransform withEdges(String owner, CodeModel code) {
-    CodeTransform usual = instructionsOf(owner);
-    Optional<CodeTransform> edges =
-        looksFor != RewritingGoal.NOTHING ? ConcurrencyRewriter.of(owner, code) : Optional.empty();
-    return edges.map(usual::andThen).orElse(usual);
+  private static void body(CodeBuilder code, String owner, CodeModel original) {
+    new MethodEntryPatch(code, original.parent().orElseThrow()).emit(owner);
+    CodeTransform usual = (to, element) -> instruction(to, owner, element);
+    boolean hasEdges = looksFor != RewritingGoal.NOTHING;
+    code.transform(
+        original, hasEdges ? ConcurrencyRewriter.withEdges(usual, owner, original) : usual);
   }
 
-  private static CodeTransform instructionsOf(String owner) {
-    boolean drawsSeeds =
-        owner.equals("java/util/concurrent/ThreadLocalRandom")
-            || owner.equals("java/util/SplittableRandom")
-            || owner.startsWith("jdk/internal/random/");
-    return drawsSeeds
-        ? (to, part) -> seeds(owner, to, part)
-        : (to, part) -> instruction(owner, to, part);
-  }
-
-  /** Replaces the counters from which the JDK makes the seed of each new generator. */
-  private static void seeds(String owner, CodeBuilder code, CodeElement element) {
-    if (element instanceof InvokeInstruction call
-        && (isNext(call, "AtomicLong", "getAndAdd")
-            || isNext(call, "AtomicInteger", "addAndGet"))) {
-      MethodTypeDesc type = call.typeSymbol().insertParameterTypes(0, call.owner().asSymbol());
-      HookEmitter.find("nextSeed", type).orElseThrow().call(code);
-    } else {
-      instruction(owner, code, element);
-    }
-  }
-
-  private static boolean isNext(InvokeInstruction call, String counter, String method) {
-    return call.owner().asInternalName().equals("java/util/concurrent/atomic/" + counter)
-        && call.name().equalsString(method);
-  }
-
-  private static void instruction(String owner, CodeBuilder code, CodeElement element) {
+  private static void instruction(CodeBuilder code, String owner, CodeElement element) {
     boolean isOfLang = owner.startsWith("java/lang/");
     switch (element) {
-      case MonitorInstruction monitor when !isOfLang -> monitor(owner, code, monitor);
+      case MonitorInstruction monitor when !isOfLang -> monitor(code, owner, monitor);
       case ExceptionCatch caught when caught.handler().equals(caught.tryStart()) -> {
         // As in InstructionRewriter.
       }
       case InvokeInstruction call when !isOfLang && HookedCalls.ofObject(call).isPresent() ->
           HookedCalls.ofObject(call).orElseThrow().call(code);
-      case InvokeInstruction call when isHashOfObject(call) -> {
-        code.dup();
-        HookEmitter.call(code, "mayHash");
-        code.with(call);
-      }
-      case InvokeInstruction call when isCall(call, "java/lang/System", "identityHashCode") ->
-          HookEmitter.call(
-              code, owner.equals("java/lang/Enum") ? "hashOfEnum" : "identityHashCode");
-      case InvokeInstruction call
-          when owner.equals("java/lang/Object") && call.name().equalsString("getName") ->
-          HookEmitter.call(code, "getName");
-      case InvokeInstruction call when isCall(call, "java/lang/System", "nanoTime") ->
-          HookEmitter.call(
-              code, owner.equals("java/util/Random") ? "nanoTimeForSeed" : "nanoTimeInJdk");
-      case InvokeInstruction call when isCall(call, "java/lang/System", "currentTimeMillis") ->
-          HookEmitter.call(code, "currentTimeMillis");
-      case InvokeInstruction call
-          when isCall(call, "jdk/internal/misc/VM", "getNanoTimeAdjustment") -> {
-        code.dup2();
-        code.with(call);
-        HookEmitter.call(code, "nanosSince");
-      }
+      case InvokeInstruction call -> call(code, owner, call);
       case FieldInstruction field when isRead(field, "SALT32L") -> HookEmitter.call(code, "salt");
       case FieldInstruction field when isRead(field, "REVERSE") ->
           HookEmitter.call(code, "isReversed");
@@ -174,31 +115,53 @@ public final class JdkRewriter {
     }
   }
 
-  private static boolean isHashOfObject(InvokeInstruction call) {
-    return HookedCalls.isHashCode(call)
-        && call.opcode() == Opcode.INVOKEVIRTUAL
-        && call.owner().asInternalName().equals("java/lang/Object");
+  private static void call(CodeBuilder code, String owner, InvokeInstruction call) {
+    String called = call.owner().asInternalName() + "." + call.name().stringValue();
+    switch (called) {
+      case "java/lang/System.identityHashCode" ->
+          HookEmitter.call(
+              code, owner.equals("java/lang/Enum") ? "hashOfEnum" : "identityHashCode");
+      case "java/lang/System.nanoTime" ->
+          HookEmitter.call(
+              code, owner.equals("java/util/Random") ? "nanoTimeForSeed" : "nanoTimeInJdk");
+      case "java/lang/System.currentTimeMillis" -> HookEmitter.call(code, "currentTimeMillis");
+      case "jdk/internal/misc/VM.getNanoTimeAdjustment" ->
+          HookEmitter.call(code.dup2().with(call), "nanosSince");
+      default -> {
+        if (owner.equals("java/lang/Object") && called.equals("java/lang/Class.getName")) {
+          HookEmitter.call(code, "getName");
+        } else if (SEED_COUNTERS.contains(called) && drawsSeeds(owner)) {
+          MethodTypeDesc type = call.typeSymbol().insertParameterTypes(0, call.owner().asSymbol());
+          HookEmitter.find("nextSeed", type).orElseThrow().call(code);
+        } else {
+          if (called.equals("java/lang/Object.hashCode") && call.opcode() == Opcode.INVOKEVIRTUAL) {
+            HookEmitter.call(code.dup(), "mayHash");
+          }
+          code.with(call);
+        }
+      }
+    }
+  }
+
+  private static boolean drawsSeeds(String owner) {
+    return owner.equals("java/util/concurrent/ThreadLocalRandom")
+        || owner.equals("java/util/SplittableRandom")
+        || owner.startsWith("jdk/internal/random/");
   }
 
   /**
    * Enters the simulated monitor before the JVM's, so that a simulated thread never waits for the
    * latter. The JVM's is needed for threads that are not simulated.
    */
-  private static void monitor(String owner, CodeBuilder code, MonitorInstruction monitor) {
+  private static void monitor(CodeBuilder code, String owner, MonitorInstruction monitor) {
     boolean enters = monitor.opcode() == Opcode.MONITORENTER;
-    if (waits(owner)) {
+    if (owner.startsWith("java/util/Timer")) {
+      // Threads call wait() in its monitors: the JVM must not hold those meanwhile.
       HookEmitter.call(code, enters ? "enterInstead" : "exitInstead");
     } else {
-      code.dup();
-      HookEmitter.call(code, enters ? "monitorEnter" : "monitorExit");
+      HookEmitter.call(code.dup(), enters ? "monitorEnter" : "monitorExit");
     }
     code.with(monitor);
-  }
-
-  private static boolean isCall(InvokeInstruction call, String owner, String name) {
-    return call.opcode() == Opcode.INVOKESTATIC
-        && call.owner().asInternalName().equals(owner)
-        && call.name().equalsString(name);
   }
 
   private static boolean isRead(FieldInstruction field, String name) {

@@ -6,155 +6,108 @@ import java.lang.classfile.MethodModel;
 import java.lang.classfile.TypeKind;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
-import java.util.Map;
-import java.util.Optional;
+import java.util.Set;
 import labkit.simulator.rewriting.HookEmitter.Hook;
 
-/** Code that a method of the JDK gets at its beginning. */
-@FunctionalInterface
-interface MethodEntryPatch {
+/** Adds the code that some methods of the JDK get at their beginning. */
+final class MethodEntryPatch {
 
-  /** Adds its code to the beginning of the method. */
-  void emit(CodeBuilder code, MethodTypeDesc type);
+  private static final ClassDesc THREAD = ClassDesc.of("java.lang.Thread");
+  private static final String JUC = "java/util/concurrent/";
 
-  /** The patch of a method, if it has one. */
-  static Optional<MethodEntryPatch> of(String owner, MethodModel method) {
-    String name = owner + "." + method.methodName().stringValue();
-    return Optional.ofNullable(Table.PATCHES.get(name))
-        .or(() -> Optional.ofNullable(Table.PATCHES.get(name + method.methodType().stringValue())));
+  /** Methods of which only one overload is patched: a case below names its descriptor. */
+  private static final Set<String> OVERLOADED =
+      Set.of(
+          "java/lang/Thread.join", "java/lang/VirtualThread.start", JUC + "ForkJoinPool.execute");
+
+  private final CodeBuilder code;
+  private final String name;
+  private final MethodTypeDesc type;
+
+  MethodEntryPatch(CodeBuilder code, MethodModel method) {
+    this.code = code;
+    name = method.methodName().stringValue();
+    type = method.methodTypeSymbol();
   }
 
-  /** The patches, by method: all overloaded ones if no type is given. */
-  final class Table {
-
-    private static final ClassDesc THREAD = ClassDesc.of("java.lang.Thread");
-    private static final String JUC = "java/util/concurrent/";
-
-    private static final Map<String, MethodEntryPatch> PATCHES =
-        Map.ofEntries(
-            // A platform thread does not run: its methods delegate to a virtual thread, its twin.
-            Map.entry("java/lang/Thread.start", hook("startsTwin", 0)),
-            Map.entry("java/lang/Thread.interrupt", askTwin("interrupt")),
-            Map.entry("java/lang/Thread.isInterrupted", askTwin("isInterrupted")),
-            Map.entry("java/lang/Thread.alive", askTwin("alive")),
-            Map.entry("java/lang/Thread.threadState", askTwin("threadState")),
-            Map.entry("java/lang/Thread.getStackTrace", askTwin("getStackTrace")),
-            Map.entry("java/lang/Thread.join(J)V", joins()),
-            Map.entry(JUC + "locks/LockSupport.unpark", unparks()),
-            Map.entry(
-                "java/lang/VirtualThread.start(Ljdk/internal/vm/ThreadContainer;)V",
-                hook("starting", 0)),
-            Map.entry("java/lang/VirtualThread.parkOnCarrierThread", hook("pinned", 0)),
-            Map.entry("java/lang/VirtualThread.toString", hook("describe", 0)),
-            Map.entry("java/lang/Thread$ThreadIdentifiers.next", hook("nextThreadId", 0)),
-            Map.entry("java/util/Random.seedUniquifier", hook("randomLong", 0)),
-            Map.entry("java/security/SecureRandom.nextBytes", hook("fills", 1)),
-            Map.entry("java/security/SecureRandom.generateSeed", hook("randomBytes", 1)),
-            Map.entry("java/security/SecureRandom.getSeed", hook("randomBytes", 0)),
-            // The garbage collector would run the action at a moment that no seed controls.
-            Map.entry("java/lang/ref/Cleaner.register", hook("cleanable", 2)),
-            // The common pool outlives a run.
-            Map.entry(JUC + "ForkJoinPool.poolSubmit", refuse("ForkJoinPool")),
-            Map.entry(JUC + "ForkJoinTask.fork", refuse("ForkJoinTask.fork")),
-            Map.entry(JUC + "ForkJoinPool.execute(Ljava/lang/Runnable;)V", hook("runsAsync", 1)),
-            Map.entry(JUC + "ForkJoinPool.scheduleDelayedTask", hook("runsDelayed", 1)),
-            Map.entry("sun/nio/ch/Net.socket", refuse("a socket")),
-            Map.entry("sun/nio/ch/Net.serverSocket", refuse("a socket")),
-            Map.entry(
-                JUC + "locks/AbstractOwnableSynchronizer.setExclusiveOwnerThread",
-                hook("owns", 0)));
-
-    private Table() {}
-
-    /**
-     * Calls a hook, which replaces the method if its result is true, not null or not zero: then the
-     * method returns this result, if it returns any.
-     *
-     * @param first the local variable with the first argument of the hook; the others follow it
-     */
-    private static MethodEntryPatch hook(String name, int first) {
-      return (code, type) -> {
-        Hook hook = HookEmitter.hook(name);
-        int slot = first;
-        for (ClassDesc parameter : hook.type().parameterList()) {
-          TypeKind kind = TypeKind.from(parameter);
-          code.loadLocal(kind.asLoadable(), slot);
-          slot += kind.slotSize();
-        }
-        hook.call(code);
-        returnIfReplaced(code, TypeKind.from(hook.type().returnType()), type);
-      };
-    }
-
-    private static void returnIfReplaced(CodeBuilder code, TypeKind result, MethodTypeDesc type) {
-      Label goOn = code.newLabel();
-      switch (result) {
-        case VOID -> {}
-        case BOOLEAN -> {
-          code.ifeq(goOn);
-          code.return_();
-        }
-        case LONG -> {
-          code.dup2();
-          code.lconst_0();
-          code.lcmp();
-          code.ifeq(goOn);
-          code.lreturn();
-        }
-        default -> {
-          code.dup();
-          code.ifnull(goOn);
-          code.checkcast(type.returnType());
-          code.areturn();
-        }
+  /** Adds the patch, if the method of this class has one. */
+  void emit(String owner) {
+    String method = owner + "." + name;
+    switch (OVERLOADED.contains(method) ? method + type.descriptorString() : method) {
+      // A platform thread does not run: its methods delegate to a virtual thread, its twin.
+      case "java/lang/Thread.start" -> hook("startsTwin", 0);
+      case "java/lang/Thread.interrupt",
+          "java/lang/Thread.isInterrupted",
+          "java/lang/Thread.alive",
+          "java/lang/Thread.threadState",
+          "java/lang/Thread.getStackTrace" ->
+          askTwin();
+      case "java/lang/Thread.join(J)V" -> {
+        askTwin();
+        hook("joins", 0);
       }
-      code.labelBinding(goOn);
-      if (result == TypeKind.LONG) {
-        code.pop2();
-      } else if (result == TypeKind.REFERENCE) {
-        code.pop();
-      }
-    }
-
-    /** {@code Thread twin = twin(this); if (twin != null) return twin.method(arguments);} */
-    private static MethodEntryPatch askTwin(String method) {
-      return (code, type) -> {
-        Label noTwin = code.newLabel();
-        code.aload(0);
-        HookEmitter.call(code, "twin");
-        code.ifnull(noTwin);
-        code.aload(0);
-        HookEmitter.call(code, "twin");
-        if (type.parameterCount() == 1) {
-          code.lload(1);
-        }
-        code.invokevirtual(THREAD, method, type);
-        code.return_(TypeKind.from(type.returnType()));
-        code.labelBinding(noTwin);
-      };
-    }
-
-    private static MethodEntryPatch joins() {
-      return (code, type) -> {
-        askTwin("join").emit(code, type);
-        hook("joins", 0).emit(code, type);
-      };
-    }
-
-    /** {@code thread = wakes(thread);} */
-    private static MethodEntryPatch unparks() {
-      return (code, _) -> {
-        code.aload(0);
-        HookEmitter.call(code, "wakes");
+      case JUC + "locks/LockSupport.unpark" -> { // thread = wakes(thread);
+        HookEmitter.call(code.aload(0), "wakes");
         code.astore(0);
-      };
+      }
+      case "java/lang/VirtualThread.start(Ljdk/internal/vm/ThreadContainer;)V" ->
+          hook("starting", 0);
+      case "java/lang/VirtualThread.parkOnCarrierThread" -> hook("pinned", 0);
+      case "java/lang/VirtualThread.toString" -> hook("describe", 0);
+      case "java/lang/Thread$ThreadIdentifiers.next" -> hook("nextThreadId", 0);
+      case "java/util/Random.seedUniquifier" -> hook("randomLong", 0);
+      case "java/security/SecureRandom.nextBytes" -> hook("fills", 1);
+      case "java/security/SecureRandom.generateSeed" -> hook("randomBytes", 1);
+      case "java/security/SecureRandom.getSeed" -> hook("randomBytes", 0);
+      // The garbage collector would run the action at a moment that no seed controls.
+      case "java/lang/ref/Cleaner.register" -> hook("cleanable", 2);
+      // The common pool outlives a run.
+      case JUC + "ForkJoinPool.poolSubmit" -> HookEmitter.call(code, "refuse", "ForkJoinPool");
+      case JUC + "ForkJoinTask.fork" -> HookEmitter.call(code, "refuse", "ForkJoinTask.fork");
+      case JUC + "ForkJoinPool.execute(Ljava/lang/Runnable;)V" -> hook("runsAsync", 1);
+      case JUC + "ForkJoinPool.scheduleDelayedTask" -> hook("runsDelayed", 1);
+      case "sun/nio/ch/Net.socket", "sun/nio/ch/Net.serverSocket" ->
+          HookEmitter.call(code, "refuse", "a socket");
+      case JUC + "locks/AbstractOwnableSynchronizer.setExclusiveOwnerThread" -> hook("owns", 0);
+      default -> {}
     }
+  }
 
-    private static MethodEntryPatch refuse(String what) {
-      return (code, _) -> {
-        code.loadConstant(what);
-        HookEmitter.call(code, "refuse");
-      };
+  /**
+   * Calls a hook, which replaces the method if its result is true, not null or not zero: then the
+   * method returns this result, if it returns any.
+   *
+   * @param first the local variable with the first argument of the hook; the others follow it
+   */
+  private void hook(String hookName, int first) {
+    Hook hook = HookEmitter.hook(hookName);
+    int slot = first;
+    for (ClassDesc parameter : hook.type().parameterList()) {
+      TypeKind kind = TypeKind.from(parameter);
+      code.loadLocal(kind.asLoadable(), slot);
+      slot += kind.slotSize();
     }
+    hook.call(code);
+    Label goOn = code.newLabel();
+    switch (TypeKind.from(hook.type().returnType())) {
+      case VOID -> {}
+      case BOOLEAN -> code.ifeq(goOn).return_().labelBinding(goOn);
+      case LONG -> code.dup2().lconst_0().lcmp().ifeq(goOn).lreturn().labelBinding(goOn).pop2();
+      default ->
+          code.dup().ifnull(goOn).checkcast(type.returnType()).areturn().labelBinding(goOn).pop();
+    }
+  }
+
+  /** {@code Thread twin = twin(this); if (twin != null) return twin.method(arguments);} */
+  private void askTwin() {
+    Label noTwin = code.newLabel();
+    HookEmitter.call(code.aload(0), "twin");
+    code.ifnull(noTwin);
+    HookEmitter.call(code.aload(0), "twin");
+    if (type.parameterCount() == 1) {
+      code.lload(1);
+    }
+    code.invokevirtual(THREAD, name, type).return_(TypeKind.from(type.returnType()));
+    code.labelBinding(noTwin);
   }
 }

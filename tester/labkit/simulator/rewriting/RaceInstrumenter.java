@@ -2,56 +2,73 @@ package labkit.simulator.rewriting;
 
 import java.lang.classfile.ClassBuilder;
 import java.lang.classfile.CodeBuilder;
+import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeTransform;
 import java.lang.classfile.Label;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.attribute.CodeAttribute;
 import java.lang.classfile.instruction.ExceptionCatch;
+import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LabelTarget;
-import java.lang.classfile.instruction.ReturnInstruction;
 import java.lang.constant.ConstantDescs;
 import java.util.HashSet;
-import java.util.Optional;
 import java.util.Set;
-import labkit.simulator.hooks.HappensBeforeHooks;
+import labkit.MethodReferences;
+import labkit.simulator.hooks.KitMethod;
 
-/** Adds to a class what the race detector needs: hooks, and variables beside its fields. */
+/**
+ * Adds to a class what the race detector needs, if races are looked for. The user's classes report
+ * their accesses: see {@link UserMethodInstrumenter}. Synchronization inside the kit must make no
+ * edges between the threads of a solution: otherwise a log or the simulated network would hide
+ * races.
+ */
 final class RaceInstrumenter {
 
+  private static final String JUC = "java/util/concurrent/";
+
   /** Its synchronization is meant for the solution, so its edges count. */
-  private static final String CHANNEL = "raft/ApplyChannel";
+  private static final String CHANNEL = KitMethod.SEND.owner;
+
+  /** Interfaces behind which there may be a concurrent collection. */
+  private static final Set<String> COLLECTIONS =
+      Set.of("java/util/Collection", "java/util/Deque", "java/util/Map", "java/util/Queue");
+
+  /** The methods of these that make no callbacks. */
+  private static final Set<String> SIMPLE =
+      Set.of("add", "addLast", "get", "isEmpty", "offer", "poll", "put", "remove", "size");
+
+  /** Whether the class is the kit's, and its synchronization must make no edges. */
+  final boolean ignoresEdges;
 
   private final RewrittenClass type;
+  private final boolean hasVariables;
   private final boolean hasReports;
-  private final LinkInstrumenter links;
+  private final MethodReferences references;
 
-  private RaceInstrumenter(RewrittenClass type) {
+  RaceInstrumenter(RewrittenClass type) {
     this.type = type;
-    hasReports = !type.isKit() && type.detail() != RewrittenClass.Detail.NO_REPORTS;
-    links = new LinkInstrumenter(type);
-  }
-
-  /** Empty if nothing is added to the class. */
-  static Optional<RaceInstrumenter> of(RewrittenClass type) {
     boolean isChannel = type.name().equals(CHANNEL) || type.name().startsWith(CHANNEL + "$");
-    return type.goal() == RewritingGoal.NOTHING || isChannel
-        ? Optional.empty()
-        : Optional.of(new RaceInstrumenter(type));
+    boolean isChanged = type.goal() != RewritingGoal.NOTHING && !isChannel;
+    ignoresEdges = isChanged && type.isKit();
+    hasVariables = isChanged && !type.isKit();
+    hasReports = hasVariables && type.detail() != RewrittenClass.Detail.NO_REPORTS;
+    references = new MethodReferences(type.model(), "$race$call$");
   }
 
-  /** Comes after all other rewriting, so that the hooks are right before the access. */
-  CodeTransform instructions(MethodModel method) {
-    if (type.isKit()) {
-      return CodeTransform.ofStateful(RaceInstrumenter::handlers)
-          .andThen(new KitMethodInstrumenter(type.name()));
+  /** Adds hooks after all other rewriting, so that they are right before the access. */
+  CodeTransform withHooks(CodeTransform usual, MethodModel method) {
+    if (!ignoresEdges && !hasReports) {
+      return usual;
     }
     int free = maxLocals(method) + (makesText(method) ? 1 : 0);
-    return hasReports
-        ? CodeTransform.ofStateful(RaceInstrumenter::handlers)
-            .andThen(
-                CodeTransform.ofStateful(
-                    () -> new UserMethodInstrumenter(type, links, method.methodName(), free)))
-        : CodeTransform.ACCEPT_ALL;
+    String name = method.methodName().stringValue();
+    return usual
+        .andThen(CodeTransform.ofStateful(RaceInstrumenter::handlers))
+        .andThen(
+            ignoresEdges
+                ? this::inKit
+                : CodeTransform.ofStateful(
+                    () -> new UserMethodInstrumenter(type, references, name, free)));
   }
 
   /** Reports each exception that is caught. */
@@ -62,11 +79,20 @@ final class RaceInstrumenter {
       if (element instanceof ExceptionCatch caught) {
         handlers.add(caught.handler());
       } else if (element instanceof LabelTarget target && handlers.contains(target.label())) {
-        code.dup();
-        HookEmitter.report(code, HappensBeforeHooks.class, "caught");
+        HookEmitter.call(code.dup(), "caught");
       }
     };
   }
+
+  /** Adds what the class needs beside its methods. */
+  void atEnd(ClassBuilder builder) {
+    if (hasVariables) {
+      VariableFields.add(builder, type.model());
+      references.addMethods(builder);
+    }
+  }
+
+  // ---- methods that make a text
 
   /**
    * Whether a method makes a text: toString(), or a lambda for a log. Logging may call it, whose
@@ -80,33 +106,66 @@ final class RaceInstrumenter {
   }
 
   private static int maxLocals(MethodModel method) {
-    return method.code().map(code -> ((CodeAttribute) code).maxLocals()).orElse(0);
+    return ((CodeAttribute) method.code().orElseThrow()).maxLocals();
   }
 
   /** Adds what comes before all else in a method, even before its monitor is entered. */
   void begin(CodeBuilder code, MethodModel method) {
     if (makesText(method)) {
-      HookEmitter.report(code, HappensBeforeHooks.class, "beginText");
+      HookEmitter.call(code, "beginText");
       code.istore(maxLocals(method));
     }
   }
 
   /** Adds what comes last, right before each return. */
-  CodeTransform ending(MethodModel method) {
-    return (code, element) -> {
-      if (element instanceof ReturnInstruction && makesText(method)) {
-        code.iload(maxLocals(method));
-        HookEmitter.report(code, HappensBeforeHooks.class, "endText");
-      }
-      code.with(element);
-    };
+  CodeTransform withEnd(CodeTransform others, MethodModel method) {
+    return makesText(method)
+        ? others.andThen(
+            HookEmitter.beforeReturn(
+                code -> HookEmitter.call(code.iload(maxLocals(method)), "endText")))
+        : others;
   }
 
-  /** Adds what the class needs beside its methods. */
-  void atEnd(ClassBuilder builder) {
-    if (!type.isKit()) {
-      VariableFields.add(builder, type.model());
-      links.addBridges(builder);
+  // ---- the kit
+
+  private void inKit(CodeBuilder code, CodeElement element) {
+    if (element instanceof InvokeInstruction call
+        && makesNoEdges(call.owner().asInternalName(), call.name().stringValue())) {
+      HookEmitter.withoutEdges(code, call);
+    } else {
+      code.with(element);
     }
+  }
+
+  private boolean makesNoEdges(String owner, String method) {
+    if (owner.equals("labkit/simulator/hooks/Hooks")) {
+      return method.startsWith("monitor");
+    }
+    boolean callsBack = owner.endsWith("/Callable") || owner.endsWith("/ThreadFactory");
+    if (callsBack || method.equals(ConstantDescs.INIT_NAME)) {
+      return false;
+    }
+    if (owner.equals("java/util/Random") || owner.equals("java/io/PrintStream")) {
+      return true;
+    }
+    if (COLLECTIONS.contains(owner)) {
+      return SIMPLE.contains(method);
+    }
+    return type.name().startsWith("labkit/")
+        ? makesNoEdgesInTester(owner, method)
+        : owner.startsWith(JUC) || owner.startsWith("com/google/");
+  }
+
+  /** Edges count in the classes by which a test passes its clerks to other threads. */
+  private static boolean makesNoEdgesInTester(String owner, String method) {
+    if (owner.equals("java/lang/Thread")) {
+      return !Set.of("start", "join", "sleep", "ofVirtual", "ofPlatform").contains(method);
+    }
+    return (owner.startsWith(JUC)
+            && !owner.contains("Future")
+            && !owner.contains("CountDownLatch")
+            && !owner.contains("Executor"))
+        || owner.startsWith("labkit/events/")
+        || owner.startsWith("labkit/checker/");
   }
 }

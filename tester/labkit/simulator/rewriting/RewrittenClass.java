@@ -1,9 +1,6 @@
 package labkit.simulator.rewriting;
 
-import java.lang.classfile.Attributes;
 import java.lang.classfile.ClassModel;
-import java.lang.constant.ClassDesc;
-import labkit.simulator.hooks.AccessSite;
 
 /** A class that is being rewritten, and what is known of others. */
 record RewrittenClass(ClassModel model, ClassFiles classes, RewritingGoal goal, Detail detail) {
@@ -21,27 +18,13 @@ record RewrittenClass(ClassModel model, ClassFiles classes, RewritingGoal goal, 
     return model.thisClass().asInternalName();
   }
 
-  ClassDesc symbol() {
-    return model.thisClass().asSymbol();
-  }
-
   /** Whether it is the kit's: then threads switch only where they wait. */
   boolean isKit() {
     return CodeUnderTest.isKit(name());
   }
 
-  boolean isItselfOrItsSuperclass(String other) {
-    return other.equals(name())
-        || model.superclass().map(above -> above.asInternalName().equals(other)).orElse(false);
-  }
-
-  /** The beginning of a method. */
-  AccessSite site(String method) {
-    String file =
-        model
-            .findAttribute(Attributes.sourceFile())
-            .map(attribute -> attribute.sourceFile().stringValue())
-            .orElse(name());
-    return new AccessSite("", file, 0, name(), method);
+  /** Whether a thread may also yield after what others may see. */
+  boolean yieldsAfter() {
+    return detail == Detail.ALL && !isKit();
   }
 }

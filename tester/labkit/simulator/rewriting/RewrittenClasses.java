@@ -20,7 +20,6 @@ import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
 import labkit.KitJar;
-import org.jspecify.annotations.Nullable;
 
 /**
  * The classes of the JDK and the kit as each simulation needs them, in a file: a JVM that simulates
@@ -31,43 +30,24 @@ public final class RewrittenClasses {
   private static final Path FILE = Path.of("target", "simulated.classes");
   private static final String CLASS = ".class";
 
-  /** By internal name; empty if there is no file that fits this JDK and kit. */
-  private final Map<String, byte[]> classes;
+  private RewrittenClasses() {}
 
-  private RewrittenClasses(Map<String, byte[]> classes) {
-    this.classes = classes;
-  }
-
-  /** None: each class must be rewritten. */
-  public static RewrittenClasses none() {
-    return new RewrittenClasses(Map.of());
-  }
-
-  /** Reads the file, if there is one that fits. */
-  public static RewrittenClasses read() {
+  /** The classes by internal name; none if there is no file that fits this JDK and kit. */
+  public static Map<String, byte[]> read() {
     return read(origin());
   }
 
-  /** Reads the file, if its classes are of this JDK and kit. */
-  static RewrittenClasses read(String origin) {
+  static Map<String, byte[]> read(String origin) {
     try (DataInputStream in =
         new DataInputStream(new ByteArrayInputStream(Files.readAllBytes(FILE)))) {
-      if (!in.readUTF().equals(origin)) {
-        return none();
-      }
       Map<String, byte[]> classes = new HashMap<>();
-      for (int left = in.readInt(); left > 0; left--) {
+      for (int left = in.readUTF().equals(origin) ? in.readInt() : 0; left > 0; left--) {
         classes.put(in.readUTF(), in.readNBytes(in.readInt()));
       }
-      return new RewrittenClasses(classes);
+      return classes;
     } catch (IOException _) { // there is none
-      return none();
+      return Map.of();
     }
-  }
-
-  /** A rewritten class; null if it must be rewritten. */
-  public byte @Nullable [] get(String internalName) {
-    return classes.get(internalName);
   }
 
   /**
@@ -83,7 +63,7 @@ public final class RewrittenClasses {
 
   /** Whether there is a file that fits. */
   public static boolean areKept() {
-    return !read().classes.isEmpty();
+    return !read().isEmpty();
   }
 
   /** Writes the file if there is none that fits, which takes some seconds of processor time. */
@@ -130,7 +110,7 @@ public final class RewrittenClasses {
         if (file.getName().endsWith(CLASS) && CodeUnderTest.contains(loader, name)) {
           try (InputStream in = jar.getInputStream(file)) {
             classes.put(
-                name, new ClassRewriter(loader, RewritingGoal.NOTHING).rewrite(in.readAllBytes()));
+                name, ClassRewriter.rewrite(in.readAllBytes(), loader, RewritingGoal.NOTHING));
           }
         }
       }

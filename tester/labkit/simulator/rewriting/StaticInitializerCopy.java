@@ -12,7 +12,6 @@ import java.lang.classfile.FieldModel;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.TypeKind;
 import java.lang.classfile.instruction.FieldInstruction;
-import java.lang.classfile.instruction.ReturnInstruction;
 import java.lang.classfile.instruction.StackInstruction;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
@@ -27,10 +26,10 @@ import java.util.stream.Collectors;
  * Adds to a class a copy of its static initializer, which {@link StaticState} can call again. The
  * copy first sets all static fields to zero, as the JVM does.
  */
-public final class StaticInitializerCopy {
+final class StaticInitializerCopy {
 
   /** The name of the copy. */
-  public static final String RESET = "$simulator$reset";
+  static final String RESET = "$simulator$reset";
 
   private static final ClassDesc STATE = StaticState.class.describeConstable().orElseThrow();
   private static final MethodTypeDesc RENEW =
@@ -64,7 +63,7 @@ public final class StaticInitializerCopy {
     add(
         builder,
         code -> code.transform(original, instructions.get().andThen(this::renewing)),
-        code -> code.transform(original, instructions.get().andThen(this::registering)));
+        code -> code.transform(original, instructions.get().andThen(registering())));
   }
 
   /** A class whose static fields have no initial values has no initializer yet. */
@@ -73,13 +72,8 @@ public final class StaticInitializerCopy {
         model.methods().stream()
             .anyMatch(method -> method.methodName().equalsString(ConstantDescs.CLASS_INIT_NAME));
     if (!isThere && model.fields().stream().anyMatch(this::isVariable)) {
-      add(
-          builder,
-          CodeBuilder::return_,
-          code -> {
-            register(code);
-            code.return_();
-          });
+      Consumer<CodeBuilder> empty = CodeBuilder::return_;
+      add(builder, empty, code -> code.transforming(registering(), empty));
     }
   }
 
@@ -118,16 +112,8 @@ public final class StaticInitializerCopy {
     }
   }
 
-  private void registering(CodeBuilder code, CodeElement element) {
-    if (element instanceof ReturnInstruction) {
-      register(code);
-    }
-    code.with(element);
-  }
-
-  private void register(CodeBuilder code) {
-    code.loadConstant(self);
-    HookEmitter.call(code, "initialized");
+  private CodeTransform registering() {
+    return HookEmitter.beforeReturn(code -> HookEmitter.call(code, "initialized", self));
   }
 
   /** Where the initializer assigns a constant, the copy resets the object that is there. */

@@ -27,8 +27,8 @@ final class VariableFields {
   private VariableFields() {}
 
   /** Pushes the variable of a field. For an instance field, it replaces the object on the stack. */
-  static void get(CodeBuilder code, FieldInstruction field, boolean isStatic) {
-    code.invokestatic(
+  static CodeBuilder get(CodeBuilder code, FieldInstruction field, boolean isStatic) {
+    return code.invokestatic(
         field.owner().asSymbol(),
         PREFIX + field.name().stringValue(),
         isStatic ? OF_CLASS : OF_OBJECT);

@@ -11,7 +11,6 @@ import labkit.simulator.hooks.AccessContext;
 import labkit.simulator.hooks.AccessSite;
 import labkit.simulator.hooks.Actor;
 import labkit.simulator.hooks.DataRace;
-import labkit.simulator.hooks.RecordedAccess;
 import labkit.simulator.hooks.TestActor;
 import org.junit.jupiter.api.Test;
 
@@ -21,7 +20,7 @@ class RaceReportTest {
   private static Access access(Kind kind, int server, String type, int line) {
     Actor actor = new TestActor(7 + server, OptionalInt.of(server));
     AccessSite site = new AccessSite("Log.entries", type + ".java", line, "raft/" + type, "does");
-    return new Access(kind, site, new AccessContext(actor, new Object[0]), 1);
+    return new Access(kind, site, new AccessContext(actor, new Object[0]));
   }
 
   /** A second access, which is called from Ticker.java:53. */
@@ -30,7 +29,7 @@ class RaceReportTest {
     StackTraceElement itself =
         new StackTraceElement(second.site().type().replace('/', '.'), "does", "", 1);
     StackTraceElement caller = new StackTraceElement("raft.Ticker", "tick", "Ticker.java", 53);
-    RecordedAccess now = new RecordedAccess(0, List.of(itself, caller));
+    DataRace.Stack now = new DataRace.Stack(0, List.of(itself, caller));
     DataRace race =
         new DataRace(
             "Log.entries",

@@ -41,8 +41,7 @@ class RewriterTest {
                         ConstantDescs.MTD_void,
                         ClassFile.ACC_PUBLIC,
                         code -> enter(code, times)));
-    return new ClassRewriter(RewriterTest.class.getClassLoader(), RewritingGoal.NOTHING)
-        .rewrite(bytes);
+    return ClassRewriter.rewrite(bytes, RewriterTest.class.getClassLoader(), RewritingGoal.NOTHING);
   }
 
   private static void enter(CodeBuilder code, int times) {

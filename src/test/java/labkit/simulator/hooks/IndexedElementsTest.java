@@ -16,8 +16,7 @@ class IndexedElementsTest {
   private static final int LENGTH = 20;
   private static final int STEPS = 12;
   private static final int THREADS = 3;
-  private static final int SITE =
-      AccessSite.register(new AccessSite("", "Some.java", 1, "Some", "run"));
+  private static final int SITE = new AccessSite("", "Some.java", 1, "Some", "run").register("");
 
   @AfterEach
   void nothingRuns() {
@@ -33,7 +32,7 @@ class IndexedElementsTest {
     RaceDetector.begin(List.of());
     for (int i = 0; i < THREADS; i++) {
       ThreadState parent = i == 0 ? null : threads.getFirst();
-      threads.add(requireNonNull(RaceDetector.started(parent, new TestActor(i), List.of())));
+      threads.add(requireNonNull(RaceDetector.started(parent, new HeldLocks(new TestActor(i)))));
       if (i > 0) {
         traces.fork(0, i);
       }

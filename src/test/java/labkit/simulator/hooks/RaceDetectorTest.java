@@ -13,6 +13,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The detector says of made-up runs what the definition of a race says. */
 class RaceDetectorTest {
@@ -43,12 +45,11 @@ class RaceDetectorTest {
   }
 
   private static int site(int variable) {
-    return AccessSite.register(
-        new AccessSite("v" + variable, "Some.java", variable, "Some", "run"));
+    return new AccessSite("", "Some.java", variable, "Some", "run").register("v" + variable);
   }
 
   private static ThreadState started(@Nullable ThreadState parent, int number) {
-    return requireNonNull(RaceDetector.started(parent, new TestActor(number), List.of()));
+    return requireNonNull(RaceDetector.started(parent, new HeldLocks(new TestActor(number))));
   }
 
   private int start(int parent) {
@@ -207,7 +208,7 @@ class RaceDetectorTest {
     start(-1);
     access(0, 1, true);
     RaceDetector.resumed(threads.get(0));
-    Object published = RaceDetector.published();
+    SyncObject published = RaceDetector.published();
     access(0, 2, true);
     int handler = start(0);
     RaceDetector.resumed(threads.get(handler));
@@ -225,7 +226,7 @@ class RaceDetectorTest {
     int caller = start(0);
     access(0, 1, true);
     RaceDetector.resumed(threads.get(0));
-    Object published = RaceDetector.published();
+    SyncObject published = RaceDetector.published();
     access(caller, 3, true);
     RaceDetector.resumed(threads.get(caller));
     RaceDetector.joins(published);
@@ -235,5 +236,19 @@ class RaceDetectorTest {
     access(0, 2, true);
     access(caller, 2, true);
     assertThat(found()).containsExactly(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {25, 26, 27})
+  void knowsTheseReleasesOfTheJdk(int release) {
+    assertThat(RaceDetector.whyNot(release)).isEmpty();
+  }
+
+  @Test
+  void saysWhichReleaseToInstallAndHowToChooseIt() {
+    assertThat(RaceDetector.whyNot(28))
+        .hasValue(
+            "JDK 28 cannot look for races: install JDK 25 and type make"
+                + " JAVA_HOME=/folder/of/that/jdk ...");
   }
 }

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.io.InputStream;
 import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
 
@@ -13,7 +14,7 @@ class RewrittenClassesTest {
   @Test
   void keepsTheClassesOfTheJdkAndTheKit() throws IOException {
     RewrittenClasses.keep();
-    RewrittenClasses kept = RewrittenClasses.read();
+    Map<String, byte[]> kept = RewrittenClasses.read();
     try (InputStream map = HashMap.class.getResourceAsStream("HashMap.class")) {
       assertThat(kept.get("java/util/HashMap"))
           .isEqualTo(JdkRewriter.rewrite(Objects.requireNonNull(map).readAllBytes()));

@@ -1,0 +1,70 @@
+package labkit.simulator.hooks;
+
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.AccessibleObject;
+import java.lang.reflect.Field;
+import java.lang.reflect.Method;
+import org.jspecify.annotations.Nullable;
+
+/** Reflection on classes of the JDK. If a member is missing, the JDK cannot be simulated. */
+final class JdkMembers {
+
+  /** A step of reflection. */
+  interface Reflection<T extends @Nullable Object> {
+    T call() throws ReflectiveOperationException;
+  }
+
+  private JdkMembers() {}
+
+  static <T extends @Nullable Object> T call(Reflection<T> reflection) {
+    try {
+      return reflection.call();
+    } catch (InvocationTargetException e) {
+      throw new IllegalStateException(e);
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException("this JDK cannot be simulated: JDK 25 is known to work", e);
+    }
+  }
+
+  /** A class, which is initialized. */
+  static Class<?> type(String name) {
+    return call(() -> Class.forName(name));
+  }
+
+  static Field field(Class<?> type, String name) {
+    return accessible(call(() -> type.getDeclaredField(name)));
+  }
+
+  static Method method(Class<?> type, String name, Class<?>... parameters) {
+    return accessible(call(() -> type.getDeclaredMethod(name, parameters)));
+  }
+
+  static <T extends AccessibleObject> T accessible(T member) {
+    member.setAccessible(true);
+    return member;
+  }
+
+  /** The value of a static field. */
+  static Object constant(Class<?> type, String name) {
+    return call(() -> field(type, name).get(null));
+  }
+
+  /**
+   * The value of an accessible field. Hooks call this, so it has no lambda, which needs linking.
+   */
+  static @Nullable Object get(Field field, @Nullable Object object) {
+    try {
+      return field.get(object);
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException("it has been made accessible", e);
+    }
+  }
+
+  static void set(Field field, @Nullable Object object, @Nullable Object value) {
+    try {
+      field.set(object, value);
+    } catch (IllegalAccessException e) {
+      throw new IllegalStateException("it has been made accessible", e);
+    }
+  }
+}
