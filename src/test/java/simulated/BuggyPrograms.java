@@ -1,5 +1,8 @@
 package simulated;
 
+import static simulated.Threads.locked;
+import static simulated.Threads.together;
+import simulated.Threads.Code;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -28,8 +31,8 @@ public final class BuggyPrograms {
     ALL.put("a sum of what two accounts had at different times", BuggyPrograms::accounts);
     ALL.put("a device is used after it has been stopped", BuggyPrograms::device);
     ALL.put("two locks, one after the other, for what belongs together", BuggyPrograms::twoStages);
-    ALL.put("two fields are set, a reader sees one of them", BuggyPrograms::halfSet);
-    ALL.put("the same with ten writers", BuggyPrograms::halfSetByTen);
+    ALL.put("two fields are set, a reader sees one of them", () -> halfSetBy(2));
+    ALL.put("the same with ten writers", () -> halfSetBy(10));
     ALL.put("a counter with two locks", BuggyPrograms::wrongLock);
     ALL.put("two locks in two orders", BuggyPrograms::deadlock);
     ALL.put("look whether the queue has something, then take it", BuggyPrograms::checkThenTake);
@@ -49,25 +52,6 @@ public final class BuggyPrograms {
     Program program = ALL.get(name);
     if (program == null || !program.isRight()) {
       throw new AssertionError(name);
-    }
-  }
-
-  private static void together(Runnable... bodies) throws InterruptedException {
-    List<Thread> threads = new ArrayList<>();
-    for (Runnable body : bodies) {
-      threads.add(Thread.startVirtualThread(body));
-    }
-    for (Thread thread : threads) {
-      thread.join();
-    }
-  }
-
-  private static void locked(Lock lock, Runnable body) {
-    lock.lock();
-    try {
-      body.run();
-    } finally {
-      lock.unlock();
     }
   }
 
@@ -162,18 +146,10 @@ public final class BuggyPrograms {
     }
   }
 
-  private static boolean halfSet() throws InterruptedException {
-    return halfSetBy(2);
-  }
-
-  private static boolean halfSetByTen() throws InterruptedException {
-    return halfSetBy(10);
-  }
-
   private static boolean halfSetBy(int writers) throws InterruptedException {
     Pair pair = new Pair();
     boolean[] isRight = {true};
-    Runnable[] bodies = new Runnable[writers + 1];
+    Code[] bodies = new Code[writers + 1];
     for (int i = 0; i < writers; i++) {
       bodies[i] = pair::set;
     }
@@ -187,7 +163,7 @@ public final class BuggyPrograms {
     Lock another = new ReentrantLock();
     Pair pair = new Pair();
     @SuppressWarnings("NonAtomicVolatileUpdate") // that is the mistake
-    Runnable count = () -> pair.first++;
+    Code count = () -> pair.first++;
     together(
         () -> locked(one, count),
         () -> locked(one, count),
@@ -209,7 +185,7 @@ public final class BuggyPrograms {
   private static boolean checkThenTake() throws InterruptedException {
     List<Integer> queue = new CopyOnWriteArrayList<>(List.of(1, 2, 3));
     AtomicInteger failures = new AtomicInteger();
-    Runnable taker =
+    Code taker =
         () -> {
           for (int i = 0; i < 2; i++) {
             try {
@@ -231,7 +207,9 @@ public final class BuggyPrograms {
     together(
         () -> {
           if (ready.first == 0) {
-            waitFor(signal);
+            synchronized (signal) {
+ signal.wait(); // the mistake: not in a loop
+ }
           }
         },
         () -> {
@@ -241,17 +219,6 @@ public final class BuggyPrograms {
           }
         });
     return true;
-  }
-
-  @SuppressWarnings("WaitNotInLoop") // that is the mistake
-  private static void waitFor(Object signal) {
-    synchronized (signal) {
-      try {
-        signal.wait();
-      } catch (InterruptedException e) {
-        throw new IllegalStateException(e);
-      }
-    }
   }
 
   private static final class Node {

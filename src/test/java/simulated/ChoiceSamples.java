@@ -17,10 +17,10 @@ public final class ChoiceSamples {
 
   private ChoiceSamples() {}
 
-  private static void all(Runnable code) throws InterruptedException {
+  private static void all(Threads.Code code) throws InterruptedException {
     List<Thread> threads = new ArrayList<>();
     for (int i = 0; i < THREADS; i++) {
-      threads.add(Thread.ofVirtual().name("worker-" + i).start(code));
+      threads.add(Threads.start(Thread.ofVirtual().name("worker-" + i), code));
     }
     for (Thread thread : threads) {
       thread.join();
@@ -38,20 +38,11 @@ public final class ChoiceSamples {
           if (i % 4 == 0) {
             turn.notify();
           } else {
-            waitBriefly(turn);
+            turn.wait(2);
           }
         }
       }
     });
-  }
-
-  @SuppressWarnings("WaitNotInLoop") // for how long it waits does not matter
-  private static void waitBriefly(Object turn) {
-    try {
-      turn.wait(2);
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
-    }
   }
 
   /** What each thread draws for itself, by the thread's name; they meet at one lock. */

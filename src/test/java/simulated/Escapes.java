@@ -1,5 +1,6 @@
 package simulated;
 
+import java.util.concurrent.Callable;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -42,13 +43,7 @@ public final class Escapes {
 
   private Escapes() {}
 
-  /** What is seen. */
-  @FunctionalInterface
-  private interface Look {
-    Object at() throws Exception;
-  }
-
-  private static final Map<String, Look> ALL = new LinkedHashMap<>();
+  private static final Map<String, Callable<Object>> ALL = new LinkedHashMap<>();
 
   static {
     ALL.put("identity hash set", () -> order(new HashSet<>()));
@@ -117,7 +112,7 @@ public final class Escapes {
     ALL.put("interface's array", () -> Shared.ARRAY[1]++);
     ALL.put("interface's object", Shared.OBJECT::next);
     ALL.put("record's static", Pair::number);
-    ALL.put("lambda's class", () -> countingLambda().at());
+    ALL.put("lambda's class", () -> countingLambda().call());
     ALL.put("thread-local", Escapes::threadLocal);
     ALL.put("holder idiom", () -> Holder.INSTANCE.incrementAndGet());
     ALL.put("race", Escapes::race);
@@ -131,12 +126,12 @@ public final class Escapes {
   /** Looks, and leaves what it saw in the log. */
   public static void run(String name) throws Exception {
     for (int i = 0; i < 2; i++) {
-      log(ALL.get(name).at());
+      log(ALL.get(name).call());
     }
   }
 
   /** Sleeps for a time that tells what was seen. */
-  static void log(Object seen) throws InterruptedException {
+  public static void log(Object seen) throws InterruptedException {
     Thread.sleep(0, 1 + Math.floorMod(String.valueOf(seen).hashCode(), 900_000));
     Thread.sleep(1 + Math.floorMod(String.valueOf(seen).hashCode(), 1_000_003));
   }
@@ -392,7 +387,7 @@ public final class Escapes {
     }
   }
 
-  private static Look countingLambda() {
+  private static Callable<Object> countingLambda() {
     int[] count = new int[1];
     return () -> count[0]++ + Counters.next++;
   }

@@ -1,5 +1,7 @@
 package simulated;
 
+import java.util.concurrent.locks.Lock;
+import simulated.Threads.Code;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -38,17 +40,16 @@ public final class HostSamples {
         .toList();
   }
 
-  /** Runs code on a thread of a host, and waits for its end. */
-  private static void on(SimulatedHost host, Runnable code) throws InterruptedException {
-    start(host, code).join();
+  /** Runs code on a thread of a new host, and waits for its end. */
+  static void onHost(Code code) throws InterruptedException {
+    start(Simulation.newHost("m"), code).join();
   }
 
-  static Thread start(SimulatedHost host, Runnable code) {
-    return Thread.ofVirtual()
-        .start(() -> {
-          host.adoptCurrentThread();
-          code.run();
-        });
+  static Thread start(SimulatedHost host, Code code) {
+    return Threads.start(() -> {
+      host.adoptCurrentThread();
+      code.run();
+    });
   }
 
   /** A thread that is to write one word each 10 ms, on a host that crashes after 35 ms. */
@@ -81,26 +82,20 @@ public final class HostSamples {
 
   /** A thread that a thread of a host starts, and that sleeps for 50 ms first. */
   private static Thread startedFrom(SimulatedHost host, Runnable code) throws InterruptedException {
+    Runnable later =
+        () -> {
+          Threads.sleep(50);
+          code.run();
+        };
     List<Thread> started = new ArrayList<>();
-    on(
-        host,
-        () ->
-            started.add(
-                Thread.ofPlatform()
-                    .start(() -> {
-                      Threads.sleep(50);
-                      code.run();
-                    })));
+    start(host, () -> started.add(Thread.ofPlatform().start(later))).join();
     return started.getFirst();
   }
 
   /** How much later than asked for a thread of a host wakes up from short sleeps, at worst. */
   public static long longestDelayMs() throws InterruptedException {
-    SimulatedHost host = Simulation.newHost("m");
     long[] longest = {0};
-    on(
-        host,
-        () -> {
+    onHost(() -> {
           for (int i = 0; i < 2000; i++) {
             long before = System.nanoTime();
             Threads.sleep(10);
@@ -112,12 +107,9 @@ public final class HostSamples {
 
   /** How much a host's clock shows in percent of the test's, while it sleeps for ten seconds. */
   public static long clockPercent() throws InterruptedException {
-    SimulatedHost host = Simulation.newHost("m");
     long[] ofMachine = {0};
     long before = System.nanoTime();
-    on(
-        host,
-        () -> {
+    onHost(() -> {
           long start = System.nanoTime();
           Threads.sleep(10_000);
           ofMachine[0] = System.nanoTime() - start;
@@ -125,18 +117,10 @@ public final class HostSamples {
     return Math.round(100.0 * ofMachine[0] / (System.nanoTime() - before));
   }
 
-  /** How long a hundred small writes take on a host. */
-  public static long writesMs() throws InterruptedException {
-    return writesMs(1);
-  }
-
   /** How long a hundred writes of so many bytes take. */
   public static long writesMs(int bytes) throws InterruptedException {
-    SimulatedHost host = Simulation.newHost("m");
     long before = System.nanoTime();
-    on(
-        host,
-        () -> {
+    onHost(() -> {
           Persister disk = new Persister();
           for (int i = 0; i < 100; i++) {
             disk.save(new byte[bytes], new byte[0]);
@@ -190,35 +174,23 @@ public final class HostSamples {
     ReentrantLock lock = new ReentrantLock();
     ApplyChannel channel = new ApplyChannel();
     SimulatedHost host = Simulation.newHost("m");
-    Thread applier = start(host, () -> sendAll(lock, channel));
-    applier.setName("applier");
-    Thread service = start(host, () -> receiveAll(lock, channel));
-    service.setName("service");
+    start(host, () -> sendAll(lock, channel)).setName("applier");
+    start(host, () -> receiveAll(lock, channel)).setName("service");
     Thread.sleep(Duration.ofSeconds(5));
     return found();
   }
 
-  private static void sendAll(ReentrantLock lock, ApplyChannel channel) {
+  private static void sendAll(ReentrantLock lock, ApplyChannel channel) throws InterruptedException {
     lock.lock();
-    try {
-      for (int index = 1; index < 3; index++) {
-        channel.send(new ApplyMsg.Command("x", index));
-      }
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
-    } finally {
-      lock.unlock();
-    }
+    channel.send(new ApplyMsg.Command("x", 1));
+    channel.send(new ApplyMsg.Command("x", 2));
+    lock.unlock();
   }
 
-  private static void receiveAll(ReentrantLock lock, ApplyChannel channel) {
-    try {
-      while (channel.receive().isPresent()) {
-        lock.lock(); // as snapshot() does
-        lock.unlock();
-      }
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
+  private static void receiveAll(ReentrantLock lock, ApplyChannel channel) throws InterruptedException {
+    while (channel.receive().isPresent()) {
+      lock.lock(); // as snapshot() does
+      lock.unlock();
     }
   }
 
@@ -232,13 +204,9 @@ public final class HostSamples {
     return Simulation.inDemand().stream().map(found -> found.what().text()).toList();
   }
 
-  private static void receiveOne(ApplyChannel channel) {
-    try {
-      if (channel.receive().isPresent()) {
-        new CountDownLatch(1).await();
-      }
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
+  private static void receiveOne(ApplyChannel channel) throws InterruptedException {
+    if (channel.receive().isPresent()) {
+      new CountDownLatch(1).await();
     }
   }
 
@@ -270,9 +238,7 @@ public final class HostSamples {
     network.connect("e", "s");
     network.enable("e", true);
     ReentrantLock lock = new ReentrantLock();
-    on(
-        Simulation.newHost("m"),
-        () -> {
+    onHost(() -> {
           if (locked) {
             lock.lock();
           }
@@ -288,25 +254,16 @@ public final class HostSamples {
     ReentrantLock lock = new ReentrantLock();
     ReentrantLock other = new ReentrantLock();
     CountDownLatch bothHold = new CountDownLatch(2);
-    lockBoth(Simulation.newHost("four", 4), "first", lock, other, bothHold);
-    lockBoth(Simulation.newHost("two", 2), "second", other, lock, bothHold);
+    start(Simulation.newHost("four", 4), () -> lockBoth(lock, other, bothHold)).setName("first");
+    start(Simulation.newHost("two", 2), () -> lockBoth(other, lock, bothHold)).setName("second");
     Thread.sleep(Duration.ofSeconds(5));
     return Simulation.findings();
   }
 
-  private static void lockBoth(
-      SimulatedHost host,
-      String name,
-      ReentrantLock lock,
-      ReentrantLock then,
-      CountDownLatch latch) {
-    Threads.start(() -> {
-      host.adoptCurrentThread();
-      Thread.currentThread().setName(name);
-      lock.lock();
-      meet(latch);
-      then.lock();
-    });
+  private static void lockBoth(Lock lock, Lock then, CountDownLatch bothHold) throws InterruptedException {
+    lock.lock();
+    meet(bothHold);
+    then.lock();
   }
 
   private static void meet(CountDownLatch latch) throws InterruptedException {

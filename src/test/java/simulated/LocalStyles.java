@@ -1,5 +1,6 @@
 package simulated;
 
+import static simulated.Threads.startAndJoin;
 import java.util.List;
 
 /** Values that belong to a thread. */
@@ -21,9 +22,7 @@ final class LocalStyles {
   private static Object threadLocal() throws Exception {
     COUNT.set(1);
     int[] other = new int[1];
-    Thread thread = new Thread(() -> other[0] = COUNT.get());
-    thread.start();
-    thread.join();
+    startAndJoin(new Thread(() -> other[0] = COUNT.get()));
     String found = COUNT.get() + " " + other[0];
     COUNT.remove();
     return found;
@@ -33,28 +32,15 @@ final class LocalStyles {
     StringBuffer found = new StringBuffer();
     SERVER.set("s1");
     Runnable tell = () -> found.append(SERVER.get()).append(' ');
-    join(new Thread(tell));
-    join(Thread.ofVirtual().unstarted(tell));
-    join(new Thread(() -> startAndJoin(tell)));
-    join(
+    startAndJoin(new Thread(tell));
+    startAndJoin(Thread.ofVirtual().unstarted(tell));
+    startAndJoin(new Thread(() -> startAndJoin(new Thread(tell))));
+    startAndJoin(
         Thread.ofPlatform()
             .inheritInheritableThreadLocals(false)
             .unstarted(() -> found.append(SERVER.get())));
     SERVER.remove();
     return found;
-  }
-
-  private static void startAndJoin(Runnable body) {
-    try {
-      join(new Thread(body));
-    } catch (InterruptedException e) {
-      throw new AssertionError(e);
-    }
-  }
-
-  private static void join(Thread thread) throws InterruptedException {
-    thread.start();
-    thread.join();
   }
 
   private static Object scoped() throws Exception {
@@ -70,7 +56,7 @@ final class LocalStyles {
               });
           found.append(TERM.isBound() ? "bound" : "unbound");
         });
-    join(thread);
+    startAndJoin(thread);
     return found;
   }
 }

@@ -16,9 +16,9 @@ final class LockStyles {
   static List<Style> all() {
     return List.of(
         new Style("locks/condition", "applied 10", LockStyles::condition),
-        new Style("locks/timed await", "timed out", LockStyles::timedAwait),
-        new Style("locks/awaitNanos", "timed out", LockStyles::awaitNanos),
-        new Style("locks/awaitUntil", "timed out", LockStyles::awaitUntil),
+        new Style("locks/timed await", "timed out", () -> awaits(LockStyles::timedAwait)),
+        new Style("locks/awaitNanos", "timed out", () -> awaits(LockStyles::awaitNanos)),
+        new Style("locks/awaitUntil", "timed out", () -> awaits(LockStyles::awaitUntil)),
         new Style("locks/tryLock", "false false true", LockStyles::tryLock),
         new Style("locks/lockInterruptibly", "interrupted, cleared", LockStyles::lockInterruptibly),
         new Style("locks/fair", "200", () -> counted(new ReentrantLock(true))),
@@ -32,8 +32,7 @@ final class LockStyles {
     Condition moved = lock.newCondition();
     int[] commitAndApplied = new int[2];
     Thread applier =
-        Thread.ofVirtual()
-            .start(() -> {
+        Threads.start(() -> {
               lock.lock();
               try {
                 while (commitAndApplied[1] < 10) {
@@ -65,40 +64,35 @@ final class LockStyles {
     return "applied " + commitAndApplied[1];
   }
 
-  private static Object timedAwait() throws Exception {
+  /** Waits, in a way that gives up, for a condition that nobody signals. */
+  private static Object awaits(Waiting waiting) throws Exception {
     ReentrantLock lock = new ReentrantLock();
     lock.lock();
     try {
-      return lock.newCondition().await(10, TimeUnit.MILLISECONDS) ? "signalled" : "timed out";
+      return waiting.isSignalled(lock.newCondition()) ? "signalled" : "timed out";
     } finally {
       lock.unlock();
     }
   }
 
-  private static Object awaitNanos() throws Exception {
-    ReentrantLock lock = new ReentrantLock();
-    Condition never = lock.newCondition();
-    lock.lock();
-    try {
-      long left = 10_000_000;
-      while (left > 0) {
-        left = never.awaitNanos(left);
-      }
-      return "timed out";
-    } finally {
-      lock.unlock();
-    }
+  private interface Waiting {
+    boolean isSignalled(Condition never) throws InterruptedException;
   }
 
-  private static Object awaitUntil() throws Exception {
-    ReentrantLock lock = new ReentrantLock();
-    lock.lock();
-    try {
-      java.util.Date deadline = new java.util.Date(System.currentTimeMillis() + 10);
-      return lock.newCondition().awaitUntil(deadline) ? "signalled" : "timed out";
-    } finally {
-      lock.unlock();
+  private static boolean timedAwait(Condition never) throws InterruptedException {
+    return never.await(10, TimeUnit.MILLISECONDS);
+  }
+
+  private static boolean awaitNanos(Condition never) throws InterruptedException {
+    long left = 10_000_000;
+    while (left > 0) {
+      left = never.awaitNanos(left);
     }
+    return false;
+  }
+
+  private static boolean awaitUntil(Condition never) throws InterruptedException {
+    return never.awaitUntil(new java.util.Date(System.currentTimeMillis() + 10));
   }
 
   private static Object tryLock() throws Exception {

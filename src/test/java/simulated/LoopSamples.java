@@ -17,7 +17,7 @@ public final class LoopSamples {
 
   /** What is found of a server that computes something each 10 ms, for a minute. */
   public static List<String> computesNowAndThen(int rounds) throws InterruptedException {
-    onMachine(() -> {
+    HostSamples.onHost(() -> {
       for (int i = 0; i < 6000; i++) {
         Threads.sleep(10);
         compute(rounds);
@@ -29,7 +29,7 @@ public final class LoopSamples {
   /** The same for one that counts its rounds in a way that other threads can see. */
   public static List<String> countsNowAndThen() throws InterruptedException {
     AtomicInteger count = new AtomicInteger();
-    onMachine(() -> {
+    HostSamples.onHost(() -> {
       for (int i = 0; i < 6000; i++) {
         Threads.sleep(10);
         while (count.incrementAndGet() % 1500 != 0) {}
@@ -41,7 +41,7 @@ public final class LoopSamples {
   /** How long a computation takes. */
   public static long computationMs(int rounds) throws InterruptedException {
     long before = System.nanoTime();
-    onMachine(() -> compute(rounds));
+    HostSamples.onHost(() -> compute(rounds));
     return (System.nanoTime() - before) / MS;
   }
 
@@ -71,20 +71,12 @@ public final class LoopSamples {
         () -> isOverUnseen = true);
   }
 
-  private static List<String> findingsOf(Runnable loop, Runnable end) throws InterruptedException {
-    Thread asking = start(loop);
+  private static List<String> findingsOf(Threads.Code loop, Runnable end) throws InterruptedException {
+    Thread asking = HostSamples.start(Simulation.newHost("m"), loop);
     Thread.sleep(10_000);
     List<String> findings = HostSamples.found();
     end.run();
     asking.join();
     return findings;
-  }
-
-  private static void onMachine(Runnable code) throws InterruptedException {
-    start(code).join();
-  }
-
-  private static Thread start(Runnable code) {
-    return HostSamples.start(Simulation.newHost("m"), code);
   }
 }

@@ -311,8 +311,7 @@ final class MonitorStyles {
     Thread enters;
     synchronized (lock) {
       enters =
-          Thread.ofVirtual()
-              .start(() -> {
+          Threads.start(() -> {
                 synchronized (lock) {
                   found.append(Thread.interrupted() ? "interrupted later" : "lost");
                 }
@@ -347,8 +346,7 @@ final class MonitorStyles {
 
   private static Object superNotifyAll() throws Exception {
     Gate gate = new Gate();
-    Thread.ofVirtual()
-        .start(() -> {
+    Threads.start(() -> {
           Threads.sleep(5);
           gate.open();
         });

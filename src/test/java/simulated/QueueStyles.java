@@ -54,8 +54,7 @@ final class QueueStyles {
     LinkedTransferQueue<String> queue = new LinkedTransferQueue<>();
     StringBuffer found = new StringBuffer();
     Thread taker =
-        Thread.ofVirtual()
-            .start(() -> {
+        Threads.start(() -> {
               String taken = null;
               while (taken == null) { // a busy machine may keep the other thread for longer
                 Threads.sleep(5);

@@ -1,5 +1,6 @@
 package simulated;
 
+import java.util.concurrent.Callable;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.PipedInputStream;
@@ -47,7 +48,7 @@ public final class Refusals {
    * @param what the name by which it is refused
    * @param line where it begins in this file
    */
-  public record Refusal(String what, int line, Style.Body body) {}
+  public record Refusal(String what, int line, Callable<Object> body) {}
 
   private static final List<Refusal> ALL = new ArrayList<>();
 
@@ -109,7 +110,7 @@ public final class Refusals {
 
   private Refusals() {}
 
-  private static void add(String what, Style.Body body) {
+  private static void add(String what, Callable<Object> body) {
     ALL.add(new Refusal(what, new Throwable().getStackTrace()[1].getLineNumber(), body));
   }
 

@@ -29,6 +29,10 @@ public final class Styles {
         .toList();
   }
 
+  public static List<String> names() {
+    return all().stream().map(Style::name).toList();
+  }
+
   /** Runs the one of this name. */
   public static void run(String name) throws Exception {
     all().stream().filter(style -> style.name().equals(name)).findFirst().orElseThrow().run();

@@ -20,7 +20,7 @@ class StylesInRealTimeTest {
   private static final int TRIES = 5;
 
   @ParameterizedTest
-  @MethodSource
+  @MethodSource("simulated.Styles#all")
   @Timeout(value = 60, unit = TimeUnit.SECONDS)
   void hasItsOutcome(Style style) throws Exception {
     for (int i = 1; i < TRIES; i++) {
@@ -32,9 +32,5 @@ class StylesInRealTimeTest {
       }
     }
     style.run();
-  }
-
-  static List<Style> hasItsOutcome() {
-    return Styles.all();
   }
 }

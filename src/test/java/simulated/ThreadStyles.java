@@ -1,5 +1,6 @@
 package simulated;
 
+import static simulated.Threads.startAndJoin;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ThreadFactory;
@@ -74,8 +75,7 @@ final class ThreadStyles {
             },
             "raft-1");
     thread.setDaemon(true);
-    thread.start();
-    thread.join();
+    startAndJoin(thread);
     return found;
   }
 
@@ -107,8 +107,7 @@ final class ThreadStyles {
     for (ThreadFactory factory : List.of(platform, platform, virtual, virtual)) {
       Thread thread = factory.newThread(() -> found.append(Thread.currentThread().getName()));
       found.append(found.isEmpty() ? "" : " ");
-      thread.start();
-      thread.join();
+      startAndJoin(thread);
     }
     return found;
   }
@@ -147,16 +146,14 @@ final class ThreadStyles {
           found.append(Thread.currentThread().isInterrupted()).append(' ');
           found.append(Thread.interrupted()).append(' ').append(Thread.interrupted());
         });
-    thread.start();
-    thread.join();
+    startAndJoin(thread);
     return found;
   }
 
   private static Object identity() throws Exception {
     AtomicReference<Thread> seen = new AtomicReference<>();
     Thread thread = new Thread(() -> seen.set(Thread.currentThread()));
-    thread.start();
-    thread.join();
+    startAndJoin(thread);
     return seen.get() == thread ? "same" : seen.get() + " is not " + thread;
   }
 
@@ -169,8 +166,7 @@ final class ThreadStyles {
     Thread platform = new Thread(failing, "t");
     platform.setUncaughtExceptionHandler(
         (thread, e) -> found.append(thread.getName()).append(": ").append(e.getMessage()));
-    platform.start();
-    platform.join();
+    startAndJoin(platform);
     ThreadGroup group =
         new ThreadGroup("group") {
           @Override
@@ -179,8 +175,7 @@ final class ThreadStyles {
           }
         };
     Thread grouped = new Thread(group, failing);
-    grouped.start();
-    grouped.join();
+    startAndJoin(grouped);
     Thread virtual =
         Thread.ofVirtual()
             .name("v")
@@ -194,8 +189,7 @@ final class ThreadStyles {
   private static Object startedTwice() throws Exception {
     StringBuilder found = new StringBuilder();
     for (Thread thread : List.of(new Thread(() -> {}), Thread.ofVirtual().unstarted(() -> {}))) {
-      thread.start();
-      thread.join();
+      startAndJoin(thread);
       try {
         thread.start();
       } catch (IllegalThreadStateException _) {

@@ -1,22 +1,44 @@
 package simulated;
 
+import java.util.Arrays;
+import java.util.concurrent.locks.Lock;
 import java.util.ArrayList;
 import java.util.List;
 
 /** What the samples need often. */
-final class Threads {
+public final class Threads {
 
   /** What a thread does. */
   @FunctionalInterface
-  interface Code {
+  public interface Code {
     void run() throws Exception;
   }
 
   private Threads() {}
 
   /** Starts a virtual thread; a checked exception is an error. */
-  static Thread start(Code code) {
-    return Thread.ofVirtual().start(() -> run(code));
+  public static Thread start(Code code) {
+    return start(Thread.ofVirtual(), code);
+  }
+
+  public static Thread start(Thread.Builder builder, Code code) {
+    return builder.start(() -> run(code));
+  }
+
+  /** Starts a thread and waits for its end. */
+  static void startAndJoin(Thread thread) {
+    thread.start();
+    run(thread::join);
+  }
+
+  /** Runs the code while it holds a lock. */
+  public static void locked(Lock lock, Code code) {
+    lock.lock();
+    try {
+      run(code);
+    } finally {
+      lock.unlock();
+    }
   }
 
   private static void run(Code code) {
@@ -29,15 +51,22 @@ final class Threads {
     }
   }
 
-  /** Runs the code on some virtual threads and waits for them. */
-  static void together(int count, Code code) throws InterruptedException {
+  /** Runs each on a virtual thread, and waits for them. */
+  static void together(Code... all) throws InterruptedException {
     List<Thread> threads = new ArrayList<>();
-    for (int i = 0; i < count; i++) {
+    for (Code code : all) {
       threads.add(start(code));
     }
     for (Thread thread : threads) {
       thread.join();
     }
+  }
+
+  /** The same with one code for all threads. */
+  static void together(int count, Code code) throws InterruptedException {
+    Code[] all = new Code[count];
+    Arrays.fill(all, code);
+    together(all);
   }
 
   /** The same, a hundred times on each thread. */

@@ -16,12 +16,15 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import simulated.Escapes;
-import simulated.Leaky;
 
 /** What differs from run to run on a JVM is the same in each run of a seed. */
 class EscapesTest {
 
   private static final int SEEDS = 50;
+
+  static {
+    Simulation.prepare("simulated.Escapes");
+  }
 
   @ParameterizedTest
   @MethodSource("simulated.Escapes#names")
@@ -34,35 +37,40 @@ class EscapesTest {
   @Tag("long")
   @Test
   void isTheSameInAnotherProcess() throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("@build/jvm.args", "@build/sim.args"));
-    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-    command.add(EscapesMain.class.getName());
-    Process other = ChildProcess.of(command).redirectErrorStream(true).start();
-    String printed = new String(other.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(other.waitFor(1, TimeUnit.MINUTES)).isTrue();
-    assertThat(printed.lines()).containsExactlyElementsOf(EscapesMain.hashes());
+    assertThat(Samples.printedInOtherJvm(EscapesTest.class)).containsExactlyElementsOf(hashes());
+  }
+
+  public static void main(String[] arguments) {
+    hashes().forEach(System.out::println);
+  }
+
+  /** The hash of each sample and seed. */
+  private static List<String> hashes() {
+    List<String> lines = new ArrayList<>();
+    for (String name : Escapes.names()) {
+      for (int seed = 0; seed < 3; seed++) {
+        lines.add(name + " " + seed + " " + Samples.runTwice(seed, () -> Escapes.run(name)));
+      }
+    }
+    return lines;
   }
 
   @Test
   void objectsHaveDifferentHashes() {
-    Samples.runTwice(1, () -> assertThat(Escapes.differentHashes(1000)).isGreaterThan(997));
+    assertThat(Samples.result(() -> Escapes.differentHashes(1000))).isGreaterThan(997);
   }
 
   @Test
   void nothingTellsOfTheMachine() {
-    Samples.runTwice(
-        1,
-        () ->
-            assertThat(Escapes.environment())
+assertThat(Samples.result(Escapes::environment))
                 .containsExactly(
-                    Map.of(), "null", "student", "none", "none", 25, 1L, false, Locale.US, "UTC"));
+                    Map.of(), "null", "student", "none", "none", 25, 1L, false, Locale.US, "UTC");
   }
 
   @Test
   void aDifferenceIsNamed() {
-    Simulation.Outcome outcome = Samples.outcome(1, Leaky::run);
+    int[] runs = {0}; // nothing sets it back
+    Simulation.Outcome outcome = Samples.outcome(1, () -> Escapes.log(++runs[0]));
     assertThat(outcome.difference().orElse("none"))
         .matches("event [\\d,]+: first .* at \\d+\\.\\d+ s; then .* at \\d+\\.\\d+ s");
   }

@@ -28,11 +28,8 @@ class LibraryLocksTest {
     Simulation.prepare("simulated.PrintSamples");
   }
 
-  private static Outcome run(long seed, Consumer<Object> to) {
-    Outcome outcome =
-        Simulation.runTwice(seed, SimulationOptions.DEFAULT, () -> PrintSamples.print(to));
-    assertThat(outcome.failure()).isNull();
-    return outcome;
+  private static long run(long seed, Consumer<Object> to) {
+    return Samples.runTwice(seed, () -> PrintSamples.print(to));
   }
 
   private static void assertHasAllLines(String printed) {
@@ -47,9 +44,8 @@ class LibraryLocksTest {
   void anotherSimulatedThreadOwnsIt(long seed) {
     StringBuffer buffer = new StringBuffer();
 
-    Outcome outcome = run(seed, buffer::append);
+    run(seed, buffer::append);
 
-    assertThat(outcome.difference()).isEmpty();
     assertHasAllLines(buffer.toString());
   }
 
@@ -59,13 +55,11 @@ class LibraryLocksTest {
   void aRealThreadOwnsIt(long seed) throws InterruptedException {
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     PrintStream stream = new PrintStream(printed, false, StandardCharsets.UTF_8);
-    long alone = run(seed, line -> stream.printf("%s", line)).hash();
+    long alone = run(seed, line -> stream.printf("%s", line));
     printed.reset();
     Thread real = Thread.ofPlatform().daemon().start(() -> takeAgainAndAgain(stream));
     try {
-      Outcome disturbed = run(seed, line -> stream.printf("%s", line));
-      assertThat(disturbed.difference()).isEmpty();
-      assertThat(disturbed.hash()).isEqualTo(alone);
+      assertThat(run(seed, line -> stream.printf("%s", line))).isEqualTo(alone);
       assertHasAllLines(printed.toString(StandardCharsets.UTF_8));
     } finally {
       real.interrupt();

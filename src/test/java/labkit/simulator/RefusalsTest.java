@@ -1,5 +1,6 @@
 package labkit.simulator;
 
+import simulated.Refusals.Refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -20,25 +21,22 @@ class RefusalsTest {
       Pattern.compile(
           "not supported in simulation: (.*) at Refusals.java:(\\d+); run in real time");
 
+  static {
+    Simulation.prepare("simulated.Refusals");
+  }
+
   @ParameterizedTest
-  @MethodSource
-  void isRefusedByNameAndLine(String what, int index) {
-    Outcome outcome = Samples.outcome(1, () -> Refusals.all().get(index).body().run());
+  @MethodSource("simulated.Refusals#all")
+  void isRefusedByNameAndLine(Refusal refusal) {
+    Outcome outcome = Samples.outcome(1, () -> refusal.body().call());
     Throwable failure = Objects.requireNonNull(outcome.failure(), "it was not refused");
     assertThat(failure).isInstanceOf(NotSimulatedException.class);
     Matcher message = MESSAGE.matcher(failure.getMessage());
     assertThat(message.matches()).as(failure.getMessage()).isTrue();
-    assertThat(message.group(1)).isEqualTo(what);
+    assertThat(message.group(1)).isEqualTo(refusal.what());
     // Its own line; or that in the method below to which it refers.
-    int line = Refusals.all().get(index).line();
     int found = Integer.parseInt(message.group(2));
-    assertThat(found == line || found > lastLine()).as(failure.getMessage()).isTrue();
-  }
-
-  static List<Object[]> isRefusedByNameAndLine() {
-    return IntStream.range(0, Refusals.all().size())
-        .mapToObj(index -> new Object[] {Refusals.all().get(index).what(), index})
-        .toList();
+    assertThat(found == refusal.line() || found > Refusals.all().getLast().line()).as(failure.getMessage()).isTrue();
   }
 
   @Test
@@ -68,7 +66,4 @@ class RefusalsTest {
         });
   }
 
-  private static int lastLine() {
-    return Refusals.all().getLast().line();
-  }
 }

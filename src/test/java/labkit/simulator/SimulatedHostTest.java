@@ -1,5 +1,6 @@
 package labkit.simulator;
 
+import static labkit.simulator.Samples.result;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -18,25 +19,16 @@ import simulated.HostSamples;
 class SimulatedHostTest {
 
   static {
-    Simulation.prepare("simulated.HostSamples", "simulated.LoopSamples");
-  }
-
-  static <T> T run(long seed, Set<Fault> faults, Callable<T> body) {
-    AtomicReference<T> result = new AtomicReference<>();
-    Simulation.Outcome outcome =
-        Simulation.runTwice(seed, new SimulationOptions(faults), () -> result.set(body.call()));
-    assertThat(outcome.failure()).isNull();
-    assertThat(outcome.difference()).isEmpty();
-    return result.get();
+    Simulation.prepare("simulated.HostSamples");
   }
 
   private static List<Long> runSeeds(Set<Fault> faults, Callable<Long> body) {
-    return LongStream.range(0, 20).map(seed -> run(seed, faults, body)).boxed().toList();
+    return LongStream.range(0, 20).map(seed -> result(seed, faults, body)).boxed().toList();
   }
 
   @Test
   void aCrashStopsAllThreadsWhereTheyAre() {
-    assertThat(run(1, Set.of(), HostSamples::crash))
+    assertThat(result(HostSamples::crash))
         .containsExactly("word", "word", "word", "both stopped");
   }
 
@@ -58,8 +50,8 @@ class SimulatedHostTest {
 
   @Test
   void aDiskIsSlowOnlyIfAskedTo() {
-    assertThat(runSeeds(Set.of(), HostSamples::writesMs)).allMatch(ms -> ms < 10);
-    assertThat(runSeeds(Set.of(Fault.SLOW_DISK), HostSamples::writesMs))
+    assertThat(runSeeds(Set.of(), () -> HostSamples.writesMs(1))).allMatch(ms -> ms < 10);
+    assertThat(runSeeds(Set.of(Fault.SLOW_DISK), () -> HostSamples.writesMs(1)))
         .allMatch(ms -> ms > 20 && ms < 1500);
   }
 
@@ -72,7 +64,7 @@ class SimulatedHostTest {
 
   @Test
   void threadsThatWaitForEachOtherAreNamed() {
-    List<Event.Warned> found = run(1, Set.of(), HostSamples::deadlock);
+    List<Event.Warned> found = result(HostSamples::deadlock);
     assertThat(found).extracting(Event.Warned::kind).containsExactly(Event.Warning.DEADLOCK);
     assertThat(found.getFirst().what().text()).startsWith("deadlock: ");
     assertThat(found.getFirst().details())
@@ -85,7 +77,7 @@ class SimulatedHostTest {
 
   @Test
   void theMachinesOfAFindingAreKnownByTheirNumbers() {
-    Event.Warned found = run(1, Set.of(), HostSamples::deadlockOfServers).getFirst();
+    Event.Warned found = result(HostSamples::deadlockOfServers).getFirst();
     assertThat(found.details())
         .hasSize(2)
         .allSatisfy(line -> assertThat(line.servers()).containsExactlyInAnyOrder(4, 2))
@@ -98,7 +90,7 @@ class SimulatedHostTest {
 
   @Test
   void aCircleThroughTheApplyChannelIsADeadlock() {
-    List<String> found = run(1, Set.of(), HostSamples::circleThroughTheChannel);
+    List<String> found = result(HostSamples::circleThroughTheChannel);
     assertThat(found).hasSize(4);
     assertThat(found.getFirst()).startsWith("deadlock: ");
     assertThat(found.subList(1, 3))
@@ -110,7 +102,7 @@ class SimulatedHostTest {
 
   @Test
   void aServiceThatWaitsWhileItsRaftSendsIsNamed() {
-    assertThat(run(1, Set.of(), HostSamples::receiverThatWaits))
+    assertThat(result(HostSamples::receiverThatWaits))
         .singleElement()
         .asString()
         .matches(
@@ -120,16 +112,16 @@ class SimulatedHostTest {
 
   @Test
   void aLockIsHeldAcrossTheRpcOfAFutureThatIsJoined() {
-    assertThat(run(1, Set.of(), () -> HostSamples.joinsWhileLocked(true)))
+    assertThat(result(() -> HostSamples.joinsWhileLocked(true)))
         .singleElement()
         .asString()
         .startsWith("a lock is held across an RPC at HostSamples.java:");
-    assertThat(run(1, Set.of(), () -> HostSamples.joinsWhileLocked(false))).isEmpty();
+    assertThat(result(() -> HostSamples.joinsWhileLocked(false))).isEmpty();
   }
 
   @Test
   void whoWillGiveUpIsInNoDeadlock() {
-    assertThat(run(1, Set.of(), HostSamples::noDeadlock)).isEmpty();
+    assertThat(result(HostSamples::noDeadlock)).isEmpty();
   }
 
   @Test
@@ -142,17 +134,17 @@ class SimulatedHostTest {
   @Test
   @Tag("long")
   void aLeakOfThreadsIsAnError() {
-    assertThat(run(1, Set.of(), HostSamples::leakOfThreads))
+    assertThat(result(HostSamples::leakOfThreads))
         .isEqualTo("no more threads: 50,000 have not ended");
-    assertThat(run(1, Set.of(), HostSamples::leakOfBusyThreads))
+    assertThat(result(HostSamples::leakOfBusyThreads))
         .isEqualTo("no more threads: 3,000 are busy");
   }
 
   @Test
   void someSeedsNeglectThreadsAndSaySo() {
     for (long seed = 1; seed <= 12; seed++) {
-      String schedule = run(seed, Set.of(), Simulation::schedule);
-      assertThat(run(seed, Set.of(), Simulation::neglectsThreads))
+      String schedule = result(seed, Set.of(), Simulation::schedule);
+      assertThat(result(seed, Set.of(), Simulation::neglectsThreads))
           .as(schedule)
           .isEqualTo(schedule.contains("SURW") || schedule.contains("PCT"));
     }

@@ -1,6 +1,6 @@
 package labkit.simulator;
 
-import static labkit.simulator.SimulatedHostTest.run;
+import static labkit.simulator.Samples.result;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.ArrayList;
@@ -17,13 +17,17 @@ class SpinningTest {
 
   private static final int SEEDS = 4;
 
+  static {
+    Simulation.prepare("simulated.LoopSamples");
+  }
+
   @Tag("long")
   @ParameterizedTest
   @ValueSource(ints = {500, 1500, 20_000})
   void aComputationThatIsPausedIsNoBusyLoop(int rounds) {
     for (int seed = 0; seed < SEEDS; seed++) {
       Set<Fault> faults = Set.of(Fault.PAUSE, Fault.CLOCK_SKEW);
-      assertThat(run(seed, faults, () -> LoopSamples.computesNowAndThen(rounds))).isEmpty();
+      assertThat(result(seed, faults, () -> LoopSamples.computesNowAndThen(rounds))).isEmpty();
     }
   }
 
@@ -31,7 +35,7 @@ class SpinningTest {
   @Test
   void aLongLoopThatIsPausedIsNoBusyLoopEvenIfOthersCouldSeeIt() {
     for (int seed = 0; seed < SEEDS; seed++) {
-      assertThat(run(seed, Set.of(Fault.PAUSE), LoopSamples::countsNowAndThen)).isEmpty();
+      assertThat(result(seed, Set.of(Fault.PAUSE), LoopSamples::countsNowAndThen)).isEmpty();
     }
   }
 
@@ -39,7 +43,7 @@ class SpinningTest {
   @Test
   void aComputationTakesTheTimeOfItsRounds() {
     for (int seed = 0; seed < SEEDS; seed++) {
-      assertThat(run(seed, Set.of(), () -> LoopSamples.computationMs(1_000_000))).isBetween(5L, 9L);
+      assertThat(result(seed, Set.of(), () -> LoopSamples.computationMs(1_000_000))).isBetween(5L, 9L);
     }
   }
 
@@ -48,7 +52,7 @@ class SpinningTest {
     for (Set<Fault> faults : List.of(Set.<Fault>of(), Set.of(Fault.PAUSE))) {
       List<List<String>> findings = new ArrayList<>();
       for (int seed = 0; seed < 2 * SEEDS; seed++) {
-        findings.add(run(seed, faults, LoopSamples::asks));
+        findings.add(result(seed, faults, LoopSamples::asks));
       }
       findings.removeIf(List::isEmpty); // with some seeds threads are away too often to go round
       assertThat(findings).hasSizeGreaterThanOrEqualTo(SEEDS / 2);
@@ -58,7 +62,7 @@ class SpinningTest {
 
   @Test
   void soIsOneThatWaitsForAFieldThatIsNotVolatile() {
-    assertIsBusyLoop(run(1, Set.of(), LoopSamples::asksUnseen));
+    assertIsBusyLoop(result(LoopSamples::asksUnseen));
   }
 
   private static void assertIsBusyLoop(List<String> findings) {

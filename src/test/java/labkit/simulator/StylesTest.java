@@ -10,15 +10,15 @@ class StylesTest {
 
   private static final int SEEDS = 20;
 
+  static {
+    Simulation.prepare("simulated.Styles");
+  }
+
   @ParameterizedTest
-  @MethodSource
+  @MethodSource("simulated.Styles#names")
   void hasItsOutcomeWithEachSeed(String style) {
     for (int seed = 0; seed < SEEDS; seed++) {
       Samples.runTwice(seed, () -> Styles.run(style));
     }
-  }
-
-  static List<String> hasItsOutcomeWithEachSeed() {
-    return Styles.all().stream().map(Object::toString).toList();
   }
 }

@@ -1,14 +1,12 @@
 package simulated.races;
 
+import java.util.Map;
+import simulated.Threads;
+import simulated.Threads.Code;
 import java.util.concurrent.Callable;
 
 /** Two threads, and what they share. */
 final class Both {
-
-  /** What a thread does. */
-  interface Body {
-    void run() throws Exception;
-  }
 
   /** A plain object. */
   static final class Box {
@@ -27,20 +25,25 @@ final class Both {
   private Both() {}
 
   /** Runs both to their ends. */
-  static void run(Body one, Body other) throws InterruptedException {
-    Thread first = Thread.ofVirtual().name("one").start(() -> quietly(one));
-    Thread second = Thread.ofVirtual().name("other").start(() -> quietly(other));
+  static void run(Code one, Code other) throws InterruptedException {
+    Thread first = Threads.start(Thread.ofVirtual().name("one"), one);
+    Thread second = Threads.start(Thread.ofVirtual().name("other"), other);
     first.join();
     second.join();
   }
 
+  /** The same as a program in a table. */
+  static Map.Entry<String, Code> program(String name, Code one, Code other) {
+    return Map.entry(name, () -> run(one, other));
+  }
+
   /** Both do the same. */
-  static void run(Body body) throws InterruptedException {
+  static void run(Code body) throws InterruptedException {
     run(body, body);
   }
 
   /** Both count, each after it has entered and before it leaves. */
-  static void count(Body enter, Body leave) throws InterruptedException {
+  static void count(Code enter, Code leave) throws InterruptedException {
     Box box = new Box(0);
     run(() -> {
       enter.run();
@@ -50,7 +53,7 @@ final class Both {
   }
 
   /** One writes and gives a sign; the other writes when it has seen the sign. */
-  static void signal(Body sign, Callable<Boolean> isSeen) throws InterruptedException {
+  static void signal(Code sign, Callable<Boolean> isSeen) throws InterruptedException {
     Box box = new Box(0);
     run(
         () -> {
@@ -83,14 +86,12 @@ final class Both {
         });
   }
 
-  private static void quietly(Body body) {
-    try {
-      body.run();
-    } catch (InterruptedException e) {
-      Thread.currentThread().interrupt();
-    } catch (Exception e) {
-      throw new IllegalStateException(e);
-    }
+  /** The other one begins when time has passed. */
+  static void oneAfterOther(Code one, Code other) throws InterruptedException {
+    run(one, () -> {
+          later();
+          other.run();
+        });
   }
 
   /** Lets time pass, which is no edge. */

@@ -1,5 +1,7 @@
 package simulated.races;
 
+import simulated.Threads;
+import simulated.Threads.Code;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Exchanger;
@@ -17,11 +19,10 @@ import simulated.races.Both.Box;
  */
 public final class OrderedLocks {
 
-  private OrderedLocks() {}
+  private final Box box = new Box(0);
 
-  public static void lockWithAHash() throws Exception {
+  public void lockWithAHash() throws Exception {
     Object lock = new Object();
-    Box box = new Box(0);
     Both.run(() -> {
       synchronized (lock) {
         box.value += lock.hashCode() == 0 ? 1 : 2;
@@ -29,7 +30,7 @@ public final class OrderedLocks {
     });
   }
 
-  public static void tryLock() throws Exception {
+  public void tryLock() throws Exception {
     ReentrantLock lock = new ReentrantLock(true);
     Both.count(
         () -> {
@@ -41,9 +42,8 @@ public final class OrderedLocks {
   }
 
   /** A writer that goes on as a reader lets nobody write meanwhile. */
-  public static void downgradedLock() throws Exception {
+  public void downgradedLock() throws Exception {
     ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
-    Box box = new Box(0);
     Both.run(() -> {
       lock.writeLock().lock();
       box.value++;
@@ -54,10 +54,9 @@ public final class OrderedLocks {
     });
   }
 
-  public static void conditionOfWriteLock() throws Exception {
+  public void conditionOfWriteLock() throws Exception {
     ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
     Condition changed = lock.writeLock().newCondition();
-    Box box = new Box(0);
     Both.run(
         () -> {
           lock.writeLock().lock();
@@ -75,9 +74,8 @@ public final class OrderedLocks {
         });
   }
 
-  public static void convertedStamp() throws Exception {
+  public void convertedStamp() throws Exception {
     StampedLock lock = new StampedLock();
-    Box box = new Box(0);
     Both.run(() -> {
       long stamp = lock.readLock();
       while (box.value < 9) {
@@ -94,12 +92,12 @@ public final class OrderedLocks {
     });
   }
 
-  public static void semaphore() throws Exception {
+  public void semaphore() throws Exception {
     Semaphore one = new Semaphore(1);
     Both.count(() -> one.acquire(), () -> one.release());
   }
 
-  public static void latch() throws Exception {
+  public void latch() throws Exception {
     CountDownLatch done = new CountDownLatch(1);
     Both.signal(
         () -> done.countDown(),
@@ -110,7 +108,7 @@ public final class OrderedLocks {
   }
 
   /** The last to come does the action, and then all go on. */
-  public static void barrier() throws Exception {
+  public void barrier() throws Exception {
     int[] parts = new int[2];
     Box sum = new Box(0);
     CyclicBarrier barrier = new CyclicBarrier(2, () -> sum.value = parts[0] + parts[1]);
@@ -127,7 +125,7 @@ public final class OrderedLocks {
     }
   }
 
-  public static void phaser() throws Exception {
+  public void phaser() throws Exception {
     int[] each = new int[2];
     Phaser phases = new Phaser(2);
     Both.run(
@@ -142,7 +140,7 @@ public final class OrderedLocks {
         });
   }
 
-  public static void exchanger() throws Exception {
+  public void exchanger() throws Exception {
     Exchanger<Box> meeting = new Exchanger<>();
     Both.run(() -> meeting.exchange(new Box(1)).value++);
   }

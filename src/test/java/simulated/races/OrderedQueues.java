@@ -1,5 +1,8 @@
 package simulated.races;
 
+import static java.util.Map.entry;
+import simulated.Threads;
+import simulated.Threads.Code;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -33,8 +36,6 @@ import simulated.races.Both.Box;
 /** One hands something to the other by a collection for several threads. */
 public final class OrderedQueues {
 
-  private OrderedQueues() {}
-
   private static void by(BlockingQueue<Box> queue) throws Exception {
     Both.handOver(box -> queue.put(box), () -> queue.take());
   }
@@ -55,73 +56,29 @@ public final class OrderedQueues {
     Both.signal(() -> set.add("a"), () -> set.contains("a"));
   }
 
-  public static void linkedBlockingQueue() throws Exception {
-    by(new LinkedBlockingQueue<>());
-  }
-
-  public static void linkedBlockingDeque() throws Exception {
-    by(new LinkedBlockingDeque<>());
-  }
-
-  public static void arrayBlockingQueue() throws Exception {
-    by(new ArrayBlockingQueue<>(1));
-  }
-
-  public static void synchronousQueue() throws Exception {
-    by(new SynchronousQueue<>());
-  }
-
-  public static void transferQueue() throws Exception {
-    by(new LinkedTransferQueue<>());
-  }
-
-  public static void priorityBlockingQueue() throws Exception {
-    by(new PriorityBlockingQueue<>(1, (one, other) -> 0));
-  }
-
-  public static void concurrentLinkedQueue() throws Exception {
-    by(new ConcurrentLinkedQueue<>());
-  }
-
-  public static void concurrentLinkedDeque() throws Exception {
-    by(new ConcurrentLinkedDeque<>());
-  }
-
-  public static void concurrentHashMap() throws Exception {
-    by(new ConcurrentHashMap<>());
-  }
-
-  public static void skipListMap() throws Exception {
-    by(new ConcurrentSkipListMap<>());
-  }
-
-  public static void synchronizedMap() throws Exception {
-    by(Collections.synchronizedMap(new HashMap<>()));
-  }
-
-  public static void hashtable() throws Exception {
-    by(new Hashtable<>());
-  }
-
-  public static void vector() throws Exception {
-    by(new Vector<>());
-  }
-
-  public static void copyOnWrite() throws Exception {
-    by(new CopyOnWriteArrayList<>());
-  }
-
-  public static void skipListSet() throws Exception {
-    by(new ConcurrentSkipListSet<>());
-  }
-
-  public static void keySet() throws Exception {
-    by(ConcurrentHashMap.newKeySet());
+  public Map<String, Code> collections() {
+    return Map.ofEntries(
+entry("linkedBlockingQueue", () -> by(new LinkedBlockingQueue<>())),
+entry("linkedBlockingDeque", () -> by(new LinkedBlockingDeque<>())),
+entry("arrayBlockingQueue", () -> by(new ArrayBlockingQueue<>(1))),
+entry("synchronousQueue", () -> by(new SynchronousQueue<>())),
+entry("transferQueue", () -> by(new LinkedTransferQueue<>())),
+entry("priorityBlockingQueue", () -> by(new PriorityBlockingQueue<>(1, (one, other) -> 0))),
+entry("concurrentLinkedQueue", () -> by(new ConcurrentLinkedQueue<>())),
+entry("concurrentLinkedDeque", () -> by(new ConcurrentLinkedDeque<>())),
+entry("concurrentHashMap", () -> by(new ConcurrentHashMap<>())),
+entry("skipListMap", () -> by(new ConcurrentSkipListMap<>())),
+entry("synchronizedMap", () -> by(Collections.synchronizedMap(new HashMap<>()))),
+entry("hashtable", () -> by(new Hashtable<>())),
+entry("vector", () -> by(new Vector<>())),
+entry("copyOnWrite", () -> by(new CopyOnWriteArrayList<>())),
+entry("skipListSet", () -> by(new ConcurrentSkipListSet<>())),
+entry("keySet", () -> by(ConcurrentHashMap.newKeySet())));
   }
 
   private record Key(int first, String second) {}
 
-  public static void keysOfTheirOwn() throws Exception {
+  public void keysOfTheirOwn() throws Exception {
     Map<Key, Box> map = new ConcurrentHashMap<>();
     Both.handOver(box -> map.put(new Key(1, "a"), box), () -> map.get(new Key(1, "a")));
   }
@@ -145,12 +102,12 @@ public final class OrderedQueues {
     }
   }
 
-  public static void delayQueue() throws Exception {
+  public void delayQueue() throws Exception {
     DelayQueue<Ripe> queue = new DelayQueue<>();
     Both.handOver(box -> queue.add(new Ripe(box)), () -> queue.take().box);
   }
 
-  public static void drained() throws Exception {
+  public void drained() throws Exception {
     LinkedBlockingQueue<Box> queue = new LinkedBlockingQueue<>();
     Deque<Box> boxes = new ArrayDeque<>();
     Both.handOver(
@@ -161,7 +118,7 @@ public final class OrderedQueues {
         });
   }
 
-  public static void removedIsHandedOver() throws Exception {
+  public void removedIsHandedOver() throws Exception {
     Map<String, Box> map = new ConcurrentHashMap<>(Map.of("a", new Box(1)));
     Both.run(() -> {
       Box taken = map.remove("a");
@@ -173,7 +130,7 @@ public final class OrderedQueues {
   }
 
   /** Whoever computes the value of a key is its only owner meanwhile. */
-  public static void compute() throws Exception {
+  public void compute() throws Exception {
     Map<String, List<Integer>> lists = new ConcurrentHashMap<>();
     Both.run(() -> {
       for (int i = 0; i < 5; i++) {
@@ -191,7 +148,7 @@ public final class OrderedQueues {
   }
 
   /** Who replaces what nobody has replaced meanwhile goes on from there. */
-  public static void replace() throws Exception {
+  public void replace() throws Exception {
     Map<String, Box> latest = new ConcurrentHashMap<>(Map.of("a", new Box(0)));
     Both.run(() -> {
       for (int i = 0; i < 5; i++) {
@@ -204,7 +161,7 @@ public final class OrderedQueues {
     latest.values().forEach(box -> Math.abs(box.value));
   }
 
-  public static void computeIfAbsentThenLock() throws Exception {
+  public void computeIfAbsentThenLock() throws Exception {
     Map<String, Box> map = new ConcurrentHashMap<>();
     Both.run(() -> {
       Box box = map.computeIfAbsent("a", key -> new Box(0));
@@ -214,7 +171,7 @@ public final class OrderedQueues {
     });
   }
 
-  public static void iteration() throws Exception {
+  public void iteration() throws Exception {
     Map<String, Box> map = new ConcurrentHashMap<>();
     Both.run(
         () -> map.put("a", new Box(1)),
@@ -236,7 +193,7 @@ public final class OrderedQueues {
         });
   }
 
-  public static void iterationThatSeesLaterOnes() throws Exception {
+  public void iterationThatSeesLaterOnes() throws Exception {
     Map<Integer, Box> map = new ConcurrentHashMap<>(Map.of(1, new Box(1), 40, new Box(4)));
     Both.run(
         () -> {

@@ -1,5 +1,7 @@
 package simulated.races;
 
+import simulated.Threads;
+import simulated.Threads.Code;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -33,17 +35,16 @@ public final class OrderedThreads {
     void run(Runnable task) throws Exception;
   }
 
-  private OrderedThreads() {}
+  private final Box box = new Box(0);
 
   /** This thread writes, then a task does, then this thread again. */
-  private static void inTurn(Runner runner) throws Exception {
-    Box box = new Box(0);
+  private void inTurn(Runner runner) throws Exception {
     box.value++;
     runner.run(() -> box.value++);
     box.value++;
   }
 
-  public static void isAlive() throws Exception {
+  public void isAlive() throws Exception {
     inTurn(task -> {
       Thread thread = Thread.ofPlatform().start(task);
       while (thread.isAlive()) {
@@ -52,7 +53,7 @@ public final class OrderedThreads {
     });
   }
 
-  public static void stateOfThread() throws Exception {
+  public void stateOfThread() throws Exception {
     inTurn(task -> {
       Thread thread = Thread.ofVirtual().start(task);
       while (thread.getState() != Thread.State.TERMINATED) {
@@ -61,12 +62,12 @@ public final class OrderedThreads {
     });
   }
 
-  public static void timedJoin() throws Exception {
+  public void timedJoin() throws Exception {
     inTurn(task -> Thread.startVirtualThread(task).join(Duration.ofSeconds(5)));
   }
 
   /** The handler runs on the thread that has failed, before that ends. */
-  public static void uncaughtException() throws Exception {
+  public void uncaughtException() throws Exception {
     inTurn(task ->
         Thread.ofPlatform()
             .uncaughtExceptionHandler((who, thrown) -> task.run())
@@ -77,22 +78,22 @@ public final class OrderedThreads {
             .join());
   }
 
-  private static void inPool(ExecutorService pool, Runner runner) throws Exception {
+  private void inPool(ExecutorService pool, Runner runner) throws Exception {
     inTurn(runner);
     pool.close();
   }
 
-  public static void get() throws Exception {
+  public void get() throws Exception {
     ExecutorService pool = Executors.newFixedThreadPool(2);
     inPool(pool, task -> pool.submit(task).get());
   }
 
-  public static void timedGet() throws Exception {
+  public void timedGet() throws Exception {
     ExecutorService pool = Executors.newFixedThreadPool(1);
     inPool(pool, task -> pool.submit(task).get(5, TimeUnit.SECONDS));
   }
 
-  public static void isDone() throws Exception {
+  public void isDone() throws Exception {
     ExecutorService pool = Executors.newFixedThreadPool(1);
     inPool(
         pool,
@@ -104,17 +105,17 @@ public final class OrderedThreads {
         });
   }
 
-  public static void invokeAll() throws Exception {
+  public void invokeAll() throws Exception {
     ExecutorService pool = Executors.newCachedThreadPool();
     inPool(pool, task -> pool.invokeAll(List.of(Executors.callable(task))));
   }
 
-  public static void invokeAny() throws Exception {
+  public void invokeAny() throws Exception {
     ExecutorService pool = Executors.newVirtualThreadPerTaskExecutor();
     inPool(pool, task -> pool.invokeAny(List.of(Executors.callable(task))));
   }
 
-  public static void firstCompleted() throws Exception {
+  public void firstCompleted() throws Exception {
     ExecutorService pool = Executors.newCachedThreadPool();
     inPool(
         pool,
@@ -125,7 +126,7 @@ public final class OrderedThreads {
         });
   }
 
-  public static void closeOfPool() throws Exception {
+  public void closeOfPool() throws Exception {
     inTurn(task -> {
       try (ExecutorService pool = Executors.newFixedThreadPool(3)) {
         pool.submit(task);
@@ -133,7 +134,7 @@ public final class OrderedThreads {
     });
   }
 
-  public static void closeOfVirtualPool() throws Exception {
+  public void closeOfVirtualPool() throws Exception {
     inTurn(task -> {
       try (ExecutorService pool = Executors.newVirtualThreadPerTaskExecutor()) {
         pool.submit(task);
@@ -141,7 +142,7 @@ public final class OrderedThreads {
     });
   }
 
-  public static void singleThread() throws Exception {
+  public void singleThread() throws Exception {
     inTurn(task -> {
       try (ExecutorService one = Executors.newSingleThreadExecutor()) {
         for (int i = 0; i < 10; i++) {
@@ -151,7 +152,7 @@ public final class OrderedThreads {
     });
   }
 
-  public static void futureTask() throws Exception {
+  public void futureTask() throws Exception {
     inTurn(task -> {
       FutureTask<String> future = new FutureTask<>(task, "");
       Thread.startVirtualThread(future);
@@ -159,14 +160,14 @@ public final class OrderedThreads {
     });
   }
 
-  public static void delayedFuture() throws Exception {
+  public void delayedFuture() throws Exception {
     inTurn(task ->
         CompletableFuture.runAsync(
                 task, CompletableFuture.delayedExecutor(5, TimeUnit.MILLISECONDS))
             .get());
   }
 
-  public static void timeoutOfFuture() throws Exception {
+  public void timeoutOfFuture() throws Exception {
     inTurn(task ->
         new CompletableFuture<String>()
             .completeOnTimeout("late", 5, TimeUnit.MILLISECONDS)
@@ -174,7 +175,7 @@ public final class OrderedThreads {
             .get());
   }
 
-  public static void timer() throws Exception {
+  public void timer() throws Exception {
     inTurn(task -> {
       CountDownLatch done = new CountDownLatch(1);
       Timer timer = new Timer();
@@ -193,7 +194,7 @@ public final class OrderedThreads {
   }
 
   /** Each run of a periodic task comes after the one before it, on whichever thread. */
-  public static void periodicTask() throws Exception {
+  public void periodicTask() throws Exception {
     inTurn(task -> {
       CountDownLatch five = new CountDownLatch(5);
       try (ScheduledExecutorService pool = Executors.newScheduledThreadPool(3)) {
@@ -210,8 +211,7 @@ public final class OrderedThreads {
   }
 
   /** It gives itself to the pool again, and may find itself on another thread. */
-  public static void rescheduledTask() throws Exception {
-    Box box = new Box(0);
+  public void rescheduledTask() throws Exception {
     CountDownLatch isDone = new CountDownLatch(1);
     try (ScheduledExecutorService pool = Executors.newScheduledThreadPool(3)) {
       Runnable task =
@@ -232,7 +232,7 @@ public final class OrderedThreads {
     }
   }
 
-  public static void manyThreads() throws Exception {
+  public void manyThreads() throws Exception {
     int[] each = new int[400];
     for (int round = 0; round < 3; round++) {
       List<Thread> all = new ArrayList<>();
@@ -246,11 +246,9 @@ public final class OrderedThreads {
     }
   }
 
-  public static void interrupt() throws Exception {
-    Box box = new Box(0);
+  public void interrupt() throws Exception {
     Thread sleeper =
-        Thread.ofVirtual()
-            .start(() -> {
+        Threads.start(() -> {
               try {
                 Thread.sleep(1_000_000);
               } catch (InterruptedException e) {
@@ -263,11 +261,9 @@ public final class OrderedThreads {
     sleeper.join();
   }
 
-  public static void interruptedFlag() throws Exception {
-    Box box = new Box(0);
+  public void interruptedFlag() throws Exception {
     Thread loop =
-        Thread.ofVirtual()
-            .start(() -> {
+        Threads.start(() -> {
               while (!Thread.currentThread().isInterrupted()) {
                 Thread.onSpinWait();
               }
@@ -279,8 +275,7 @@ public final class OrderedThreads {
   }
 
   /** What stands before a cancellation comes before what its victim does about it. */
-  public static void cancelledTask() throws Exception {
-    Box box = new Box(0);
+  public void cancelledTask() throws Exception {
     try (ExecutorService pool = Executors.newSingleThreadExecutor()) {
       Future<?> task =
           pool.submit(() -> {
@@ -297,7 +292,7 @@ public final class OrderedThreads {
     box.value++;
   }
 
-  public static void parallelStream() {
+  public void parallelStream() {
     int[] squares = new int[50];
     IntStream.range(0, squares.length).parallel().forEach(i -> squares[i] = i * i);
     Arrays.stream(squares).sum();
@@ -309,7 +304,7 @@ public final class OrderedThreads {
   }
 
   /** As a replicated state machine does: who waits is found by a number. */
-  public static void futuresInAMap() throws Exception {
+  public void futuresInAMap() throws Exception {
     Map<Integer, CompletableFuture<Box>> waiting = new ConcurrentHashMap<>();
     LinkedBlockingQueue<Integer> started = new LinkedBlockingQueue<>();
     Both.run(
@@ -338,7 +333,7 @@ public final class OrderedThreads {
   }
 
   /** Each stage comes after those that it needs, on whichever thread it runs. */
-  public static void chainOfFutures() {
+  public void chainOfFutures() {
     Box left = new Box(0);
     Box right = new Box(0);
     counted(left)
@@ -349,7 +344,7 @@ public final class OrderedThreads {
     left.value++;
   }
 
-  public static void allOfFutures() {
+  public void allOfFutures() {
     int[] results = new int[5];
     CompletableFuture<?>[] all = new CompletableFuture<?>[results.length];
     for (int i = 0; i < all.length; i++) {
@@ -363,7 +358,7 @@ public final class OrderedThreads {
   }
 
   /** What an exception brings along. */
-  public static void failedFuture() {
+  public void failedFuture() {
     List<String> notes = new ArrayList<>();
     CompletableFuture<String> failed =
         CompletableFuture.supplyAsync(() -> {
@@ -378,7 +373,7 @@ public final class OrderedThreads {
     failed.handleAsync((value, thrown) -> notes.add("handled")).join();
   }
 
-  public static void failedTask() throws Exception {
+  public void failedTask() throws Exception {
     List<String> notes = new ArrayList<>();
     ExecutorService pool = Executors.newSingleThreadExecutor();
     Future<?> failing =
@@ -396,20 +391,20 @@ public final class OrderedThreads {
 
   private static final ScopedValue<Map<String, Integer>> REQUEST = ScopedValue.newInstance();
 
-  public static void scopedValue() {
+  public void scopedValue() {
     Map<String, Integer> map = new HashMap<>();
     ScopedValue.where(REQUEST, map).run(() -> REQUEST.get().put("a", 1));
     map.size();
   }
 
   /** Each thread has its own. */
-  public static void threadLocal() throws Exception {
+  public void threadLocal() throws Exception {
     ThreadLocal<List<Integer>> lists = ThreadLocal.withInitial(ArrayList::new);
     Both.run(() -> lists.get().add(1));
   }
 
   /** What a child gets from its parent was there before it was started. */
-  public static void inheritedThreadLocal() throws Exception {
+  public void inheritedThreadLocal() throws Exception {
     InheritableThreadLocal<Box> box = new InheritableThreadLocal<>();
     box.set(new Box(1));
     box.get().value++;

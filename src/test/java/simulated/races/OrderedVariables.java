@@ -1,5 +1,7 @@
 package simulated.races;
 
+import simulated.Threads;
+import simulated.Threads.Code;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.ArrayDeque;
@@ -49,74 +51,66 @@ public final class OrderedVariables {
   private volatile int state;
   private volatile Box box;
 
-  private OrderedVariables() {}
-
   // ---- A variable that tells the other thread
 
-  public static void volatileFlag() throws Exception {
-    OrderedVariables it = new OrderedVariables();
-    Both.signal(() -> it.isDone = true, () -> it.isDone);
+  public void volatileFlag() throws Exception {
+    Both.signal(() -> isDone = true, () -> isDone);
   }
 
-  public static void volatileStaticFlag() throws Exception {
+  public void volatileStaticFlag() throws Exception {
     isStaticDone = false;
     Both.signal(() -> isStaticDone = true, () -> isStaticDone);
   }
 
-  public static void atomicArray() throws Exception {
+  public void atomicArray() throws Exception {
     AtomicIntegerArray flags = new AtomicIntegerArray(3);
     Both.signal(() -> flags.set(1, 1), () -> flags.get(1) == 1);
   }
 
-  public static void varHandle() throws Exception {
-    OrderedVariables it = new OrderedVariables();
-    Both.signal(() -> PLAIN.setRelease(it, 1), () -> (int) PLAIN.getAcquire(it) == 1);
+  public void varHandle() throws Exception {
+    Both.signal(() -> PLAIN.setRelease(this, 1), () -> (int) PLAIN.getAcquire(this) == 1);
   }
 
-  public static void varHandleOfStatic() throws Exception {
+  public void varHandleOfStatic() throws Exception {
     STATIC.setVolatile(0);
     Both.signal(() -> STATIC.setRelease(1), () -> (int) STATIC.getAcquire() == 1);
   }
 
-  public static void varHandleLock() throws Exception {
-    OrderedVariables it = new OrderedVariables();
+  public void varHandleLock() throws Exception {
     Both.count(
         () -> {
-          while (!PLAIN.compareAndSet(it, 0, 1)) {
+          while (!PLAIN.compareAndSet(this, 0, 1)) {
             Thread.sleep(1);
           }
         },
-        () -> PLAIN.setVolatile(it, 0));
+        () -> PLAIN.setVolatile(this, 0));
   }
 
-  public static void fieldUpdaterAndField() throws Exception {
-    OrderedVariables it = new OrderedVariables();
-    Both.signal(() -> STATE.incrementAndGet(it), () -> it.state == 1);
+  public void fieldUpdaterAndField() throws Exception {
+    Both.signal(() -> STATE.incrementAndGet(this), () -> state == 1);
   }
 
-  public static void fieldAndFieldUpdater() throws Exception {
-    OrderedVariables it = new OrderedVariables();
-    Both.handOver(made -> it.box = made, () -> BOX.getAndSet(it, null));
+  public void fieldAndFieldUpdater() throws Exception {
+    Both.handOver(made -> box = made, () -> BOX.getAndSet(this, null));
   }
 
-  public static void volatileField() throws Exception {
-    OrderedVariables it = new OrderedVariables();
-    Both.handOver(made -> it.box = made, () -> it.box);
+  public void volatileField() throws Exception {
+    Both.handOver(made -> box = made, () -> box);
   }
 
-  public static void atomicReference() throws Exception {
+  public void atomicReference() throws Exception {
     AtomicReference<Box> slot = new AtomicReference<>();
     Both.handOver(made -> slot.set(made), () -> slot.get());
   }
 
-  public static void markedReference() throws Exception {
+  public void markedReference() throws Exception {
     AtomicMarkableReference<Box> latest = new AtomicMarkableReference<>(null, false);
     Both.handOver(
         made -> latest.set(made, true), () -> latest.isMarked() ? latest.getReference() : null);
   }
 
   /** The list itself is never changed: each change makes a new one. */
-  public static void replacedLists() throws Exception {
+  public void replacedLists() throws Exception {
     AtomicReference<List<Integer>> list = new AtomicReference<>(List.of());
     Both.run(() -> {
       for (int i = 0; i < 5; i++) {
@@ -130,7 +124,7 @@ public final class OrderedVariables {
     });
   }
 
-  public static void ticketsByAtomic() throws Exception {
+  public void ticketsByAtomic() throws Exception {
     int[] each = new int[8];
     AtomicInteger next = new AtomicInteger();
     Both.run(() -> {
@@ -141,7 +135,7 @@ public final class OrderedVariables {
   }
 
   /** Whoever counts down to zero owns what all have left. */
-  public static void lastOneOut() throws Exception {
+  public void lastOneOut() throws Exception {
     int[] parts = new int[2];
     AtomicInteger left = new AtomicInteger(2);
     Both.run(() -> leaves(parts, 0, left), () -> leaves(parts, 1, left));
@@ -154,18 +148,16 @@ public final class OrderedVariables {
     }
   }
 
-  public static void parkedUntilFlag() throws Exception {
+  public void parkedUntilFlag() throws Exception {
     AtomicBoolean isReady = new AtomicBoolean();
-    Box box = new Box(0);
     Thread waiting =
-        Thread.ofVirtual()
-            .start(() -> {
+        Threads.start(() -> {
               while (!isReady.get()) {
                 LockSupport.park();
               }
-              box.value++;
+              x++;
             });
-    box.value = 5;
+    x = 5;
     isReady.set(true);
     LockSupport.unpark(waiting);
     waiting.join();
@@ -173,45 +165,43 @@ public final class OrderedVariables {
 
   // ---- Different variables, or nobody writes
 
-  public static void otherFields() throws Exception {
-    OrderedVariables it = new OrderedVariables();
-    Both.run(() -> it.x++, () -> it.y++);
+  public void otherFields() throws Exception {
+    Both.run(() -> x++, () -> y++);
   }
 
-  public static void otherElements() throws Exception {
+  public void otherElements() throws Exception {
     int[] all = new int[3];
     Both.run(() -> all[1] = 1, () -> all[2]++);
   }
 
-  public static void otherElementsOfAList() throws Exception {
+  public void otherElementsOfAList() throws Exception {
     List<Integer> list = new ArrayList<>(List.of(1, 2));
     Both.run(() -> list.set(0, 3), () -> list.set(1, 5));
   }
 
-  public static void valueOfAKnownKey() throws Exception {
+  public void valueOfAKnownKey() throws Exception {
     Map<Integer, Integer> map = new HashMap<>(Map.of(1, 2, 3, 4));
     Both.run(() -> map.put(1, 4), () -> map.get(3));
   }
 
-  public static void twoReaders() throws Exception {
+  public void twoReaders() throws Exception {
     List<Integer> list = new ArrayList<>(List.of(1, 2));
-    OrderedVariables it = new OrderedVariables();
-    it.x = 3;
-    Both.run(() -> Thread.sleep(list.get(0) + list.size() + it.x));
+    x = 3;
+    Both.run(() -> Thread.sleep(list.get(0) + list.size() + x));
   }
 
-  public static void pollOfNothing() throws Exception {
+  public void pollOfNothing() throws Exception {
     Queue<String> empty = new ArrayDeque<>();
     Both.run(empty::poll);
   }
 
-  public static void viewsAreMadeOnly() throws Exception {
+  public void viewsAreMadeOnly() throws Exception {
     List<Integer> list = new ArrayList<>();
     List<List<Integer>> kept = List.of(list);
     Both.run(() -> list.add(1), () -> List.of(kept.get(0)));
   }
 
-  public static void finalFields() throws Exception {
+  public void finalFields() throws Exception {
     record Pair(List<Integer> list, int[] array) {}
     AtomicReference<Pair> slot = new AtomicReference<>();
     Both.run(
@@ -227,7 +217,7 @@ public final class OrderedVariables {
   }
 
   /** What was taken out of a list has nothing to do with the list any more. */
-  public static void listFromAList() throws Exception {
+  public void listFromAList() throws Exception {
     ReentrantLock lock = new ReentrantLock();
     List<List<Integer>> rows = new ArrayList<>(List.of(List.of(1, 2)));
     Both.run(
@@ -258,7 +248,7 @@ public final class OrderedVariables {
     }
   }
 
-  public static void tableOfAClass() throws Exception {
+  public void tableOfAClass() throws Exception {
     Both.run(() -> Names.BY_NUMBER.forEach((number, name) -> name.length()));
   }
 
@@ -269,7 +259,7 @@ public final class OrderedVariables {
     private final int[] values = {ordinal(), 2};
   }
 
-  public static void constantsOfAnEnum() throws Exception {
+  public void constantsOfAnEnum() throws Exception {
     Both.run(() -> Thread.sleep(Kind.ONE.values[1]), () -> Thread.sleep(Kind.ONE.values[0]));
   }
 
@@ -288,7 +278,7 @@ public final class OrderedVariables {
     }
   }
 
-  public static void printedUnderItsMonitor() throws Exception {
+  public void printedUnderItsMonitor() throws Exception {
     Account account = new Account();
     Both.run(
         () -> {

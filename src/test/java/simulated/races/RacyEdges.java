@@ -1,5 +1,7 @@
 package simulated.races;
 
+import simulated.Threads;
+import simulated.Threads.Code;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Callable;
@@ -18,126 +20,100 @@ public final class RacyEdges {
 
   private int x;
 
-  private RacyEdges() {}
-
   /** One writes and then does something; after it the other does the same and reads. */
-  private static void after(Both.Body does) throws Exception {
-    RacyEdges it = new RacyEdges();
-    Both.run(
+  private void after(Code does) throws Exception {
+    Both.oneAfterOther(
         () -> {
-          it.x = 1;
+          x = 1;
           does.run();
         },
         () -> {
-          Both.later();
           does.run();
-          it.x++;
+          x++;
         });
   }
 
-  public static void sleep() throws Exception {
-    after(() -> Thread.sleep(1));
-  }
-
-  public static void println() throws Exception {
-    after(() -> System.out.println("a"));
-  }
-
-  public static void random() throws Exception {
+  public Map<String, Code> calls() {
     Random random = new Random();
-    after(random::nextInt);
+    return Map.of(
+        "sleep", () -> after(() -> Thread.sleep(1)),
+        "println", () -> after(() -> System.out.println("a")),
+        "random", () -> after(random::nextInt),
+        "format", () -> after(() -> String.format("%d", 5).length()),
+        "trace", () -> after(() -> trace.Trace.log("a", "%d", 5)),
+        "nanoTime", () -> after(System::nanoTime));
   }
 
-  public static void format() throws Exception {
-    after(() -> String.format("%d", 5).length());
-  }
-
-  public static void trace() throws Exception {
-    after(() -> trace.Trace.log("a", "%d", 5));
-  }
-
-  public static void nanoTime() throws Exception {
-    after(System::nanoTime);
-  }
-
-  public static void unpark() throws Exception {
-    RacyEdges it = new RacyEdges();
+  public void unpark() throws Exception {
     Thread parked =
-        Thread.ofVirtual()
-            .start(() -> {
+        Threads.start(() -> {
               LockSupport.park();
-              it.x++;
+              x++;
             });
     Both.later();
-    it.x = 1;
+    x = 1;
     LockSupport.unpark(parked);
     parked.join();
   }
 
-  public static void otherKey() throws Exception {
-    RacyEdges it = new RacyEdges();
+  public void otherKey() throws Exception {
     Map<String, Integer> map = new ConcurrentHashMap<>();
-    Both.run(
+    Both.oneAfterOther(
         () -> {
-          it.x = 1;
+          x = 1;
           map.put("a", 1);
         },
         () -> {
-          Both.later();
           map.get("b");
-          it.x++;
+          x++;
         });
   }
 
-  public static void otherLock() throws Exception {
-    RacyEdges it = new RacyEdges();
+  public void otherLock() throws Exception {
     Object one = new Object();
     Object other = new Object();
     Both.run(
         () -> {
           synchronized (one) {
-            it.x++;
+            x++;
           }
         },
         () -> {
           synchronized (other) {
-            it.x++;
+            x++;
           }
         });
   }
 
-  public static void ownLockEach() throws Exception {
-    RacyEdges it = new RacyEdges();
+  public void ownLockEach() throws Exception {
     Both.run(() -> {
       ReentrantLock lock = new ReentrantLock();
       lock.lock();
-      it.x++;
+      x++;
       lock.unlock();
     });
   }
 
-  public static void lockOnlyToWrite() throws Exception {
-    RacyEdges it = new RacyEdges();
+  public void lockOnlyToWrite() throws Exception {
     Both.run(
         () -> {
-          synchronized (it) {
-            it.x = 1;
+          synchronized (this) {
+            x = 1;
           }
         },
-        () -> it.x++);
+        () -> x++);
   }
 
-  public static void writeUnderReadLock() throws Exception {
-    RacyEdges it = new RacyEdges();
+  public void writeUnderReadLock() throws Exception {
     ReadWriteLock lock = new ReentrantReadWriteLock();
     Both.run(() -> {
       lock.readLock().lock();
-      it.x++;
+      x++;
       lock.readLock().unlock();
     });
   }
 
-  public static void readLocksAfterEachOther() throws Exception {
+  public void readLocksAfterEachOther() throws Exception {
     ReadWriteLock lock = new ReentrantReadWriteLock();
     after(() -> {
       lock.readLock().lock();
@@ -145,100 +121,89 @@ public final class RacyEdges {
     });
   }
 
-  public static void failedTryLock() throws Exception {
-    RacyEdges it = new RacyEdges();
+  public void failedTryLock() throws Exception {
     ReentrantLock lock = new ReentrantLock();
-    Both.run(
+    Both.oneAfterOther(
         () -> {
           lock.lock();
-          it.x = 1;
+          x = 1;
           Thread.sleep(200);
           lock.unlock();
         },
         () -> {
-          Both.later();
           if (!lock.tryLock()) {
-            it.x++;
+            x++;
           }
         });
   }
 
-  public static void semaphoreForTwo() throws Exception {
-    RacyEdges it = new RacyEdges();
+  public void semaphoreForTwo() throws Exception {
     Semaphore two = new Semaphore(2);
-    Both.run(
+    Both.oneAfterOther(
         () -> {
           two.acquire();
           Thread.sleep(10);
-          it.x++;
+          x++;
           Thread.sleep(200);
           two.release();
         },
         () -> {
-          Both.later();
           two.acquire();
-          it.x++;
+          x++;
           two.release();
         });
   }
 
-  public static void submitWithoutGet() throws Exception {
-    RacyEdges it = new RacyEdges();
+  public void submitWithoutGet() throws Exception {
     try (ExecutorService pool = Executors.newFixedThreadPool(2)) {
-      pool.submit(() -> it.x++);
+      pool.submit(() -> x++);
       Both.later();
-      it.x++;
+      x++;
     }
   }
 
-  public static void twoTasksOfAPool() throws Exception {
-    RacyEdges it = new RacyEdges();
+  public void twoTasksOfAPool() throws Exception {
     try (ExecutorService pool = Executors.newFixedThreadPool(2)) {
       Callable<RacyEdges> counts =
           () -> {
-            it.x++;
+            x++;
             Both.later(); // so that it does not end before the other one begins
-            return it;
+            return this;
           };
       pool.submit(counts);
       pool.submit(counts);
     }
   }
 
-  public static void atomicOnlyCounts() throws Exception {
-    RacyEdges it = new RacyEdges();
+  public void atomicOnlyCounts() throws Exception {
     AtomicInteger count = new AtomicInteger();
     Both.run(
         () -> {
           count.incrementAndGet();
-          it.x++;
+          x++;
         },
-        () -> it.x++);
+        () -> x++);
   }
 
-  public static void threadNotJoined() throws Exception {
-    RacyEdges it = new RacyEdges();
-    Thread.ofVirtual().start(() -> it.x++);
+  public void threadNotJoined() throws Exception {
+    Thread.ofVirtual().start(() -> x++);
     Both.later();
-    it.x++;
+    x++;
   }
 
-  public static void platformThreadNotJoined() throws Exception {
-    RacyEdges it = new RacyEdges();
-    new Thread(() -> it.x++).start();
+  public void platformThreadNotJoined() throws Exception {
+    new Thread(() -> x++).start();
     Both.later();
-    it.x++;
+    x++;
   }
 
-  public static void timedJoinInVain() throws Exception {
-    RacyEdges it = new RacyEdges();
+  public void timedJoinInVain() throws Exception {
     Thread slow =
-        Thread.ofVirtual()
-            .start(() -> {
-              it.x++;
+        Threads.start(() -> {
+              x++;
               LockSupport.parkNanos(500_000_000);
             });
     slow.join(200);
-    it.x++;
+    x++;
   }
 }

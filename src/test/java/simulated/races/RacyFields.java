@@ -1,5 +1,10 @@
 package simulated.races;
 
+import java.util.Arrays;
+import java.util.Map;
+import static simulated.races.Both.program;
+import simulated.Threads;
+import simulated.Threads.Code;
 import java.util.List;
 import simulated.races.Both.Box;
 
@@ -17,148 +22,97 @@ public final class RacyFields {
   private volatile int[] volatileArray = new int[2];
   private final int[] elements = new int[3];
 
-  private RacyFields() {}
-
-  public static void twoWrites() throws Exception {
-    RacyFields it = new RacyFields();
-    Both.run(() -> it.x = 1, () -> it.x = 2);
+  public Map<String, Code> fields() {
+    class Above {
+      int y;
+    }
+    class Below extends Above {}
+    Below below = new Below();
+    List<Box> boxes = List.of(new Box(1));
+    return Map.ofEntries(
+        program("twoWrites", () -> x = 1, () -> x = 2),
+        program("increments", () -> x++, () -> x++),
+        program("longField", () -> wide = 1L << 40, () -> shown(wide)),
+        program("staticField", () -> shared++, () -> shared++),
+        program("fieldOfSuperclass", () -> below.y = 1, () -> below.y = 2),
+        program("listOfBoxes", () -> boxes.getFirst().value++, () -> shown(boxes.getFirst().value)));
   }
 
-  public static void writeAndRead() throws Exception {
-    RacyFields it = new RacyFields();
-    Both.run(() -> it.x = 1, () -> Both.later());
-    Both.run(() -> it.x = 2, () -> shown(it.x));
+  public Map<String, Code> arrays() {
+    int[][] table = new int[2][2];
+    int[] from = new int[4];
+    long[] all = new long[4];
+    return Map.ofEntries(
+        program("elementOfArray", () -> elements[1] = 1, () -> elements[1]++),
+        program("elementOfVolatileArray", () -> volatileArray[0] = 1, () -> shown(volatileArray[0])),
+        program("elementOfTwoDimensions", () -> table[1][1] = 1, () -> shown(table[1][1])),
+        program("arraycopy", () -> from[2] = 1, () -> System.arraycopy(from, 1, new int[4], 0, 3)),
+        program("arrayClone", () -> from[2] = 1, () -> shown(from.clone().length)),
+        program("arrayFill", () -> Arrays.fill(all, 1), () -> shown(all[3])),
+        program("captured", () -> from[0]++, () -> from[0]++));
   }
 
-  public static void increments() throws Exception {
-    RacyFields it = new RacyFields();
-    Both.run(() -> it.x++, () -> it.x++);
+  public void writeAndRead() throws Exception {
+    Both.run(() -> x = 1, () -> Both.later());
+    Both.run(() -> x = 2, () -> shown(x));
   }
 
-  public static void longField() throws Exception {
-    RacyFields it = new RacyFields();
-    Both.run(() -> it.wide = 1L << 40, () -> shown(it.wide));
-  }
-
-  public static void staticField() throws Exception {
-    Both.run(() -> shared++, () -> shared++);
-  }
-
-  public static void flagInLoop() throws Exception {
-    RacyFields it = new RacyFields();
+  public void flagInLoop() throws Exception {
     Both.run(
-        () -> it.isDone = true,
+        () -> isDone = true,
         () -> {
-          while (!it.isDone) {
+          while (!isDone) {
             Thread.sleep(1);
           }
         });
   }
 
-  public static void lazyInitialization() throws Exception {
-    RacyFields it = new RacyFields();
+  public void lazyInitialization() throws Exception {
     Both.run(() -> {
-      if (it.lazy == null) {
-        it.lazy = "made";
+      if (lazy == null) {
+        lazy = "made";
       }
     });
   }
 
-  public static void doubleChecked() throws Exception {
-    RacyFields it = new RacyFields();
-    Both.Body initializes =
+  public void doubleChecked() throws Exception {
+    Code initializes =
         () -> {
-          if (it.reference == null) {
-            synchronized (it) {
-              if (it.reference == null) {
-                it.reference = new Box(1);
+          if (reference == null) {
+            synchronized (this) {
+              if (reference == null) {
+                reference = new Box(1);
               }
             }
           }
-          shown(((Box) it.reference).value);
+          shown(((Box) reference).value);
         };
-    Both.run(
-        initializes,
-        () -> {
-          Both.later();
-          initializes.run();
-        });
+    Both.oneAfterOther(
+initializes, initializes);
   }
 
-  public static void unsafePublication() throws Exception {
-    RacyFields it = new RacyFields();
-    Both.run(
-        () -> it.reference = new Box(1),
+  public void unsafePublication() throws Exception {
+    Both.oneAfterOther(
+        () -> reference = new Box(1),
         () -> {
-          Both.later();
-          if (it.reference instanceof Box box) {
+          if (reference instanceof Box box) {
             shown(box.value);
           }
         });
   }
 
-  public static void writeAfterPublication() throws Exception {
-    RacyFields it = new RacyFields();
+  public void writeAfterPublication() throws Exception {
     Both.run(
         () -> {
-          it.isReady = true;
-          it.x = 1;
+          isReady = true;
+          x = 1;
         },
         () -> {
-          while (!it.isReady) {
+          while (!isReady) {
             Thread.sleep(1);
           }
-          it.x++;
+          x++;
         });
-  }
-
-  public static void elementOfArray() throws Exception {
-    RacyFields it = new RacyFields();
-    Both.run(() -> it.elements[1] = 1, () -> it.elements[1]++);
-  }
-
-  public static void elementOfVolatileArray() throws Exception {
-    RacyFields it = new RacyFields();
-    Both.run(() -> it.volatileArray[0] = 1, () -> shown(it.volatileArray[0]));
-  }
-
-  public static void elementOfTwoDimensions() throws Exception {
-    int[][] table = new int[2][2];
-    Both.run(() -> table[1][1] = 1, () -> shown(table[1][1]));
-  }
-
-  public static void arraycopy() throws Exception {
-    int[] from = new int[4];
-    Both.run(() -> from[2] = 1, () -> System.arraycopy(from, 1, new int[4], 0, 3));
-  }
-
-  public static void arrayClone() throws Exception {
-    int[] from = new int[4];
-    Both.run(() -> from[2] = 1, () -> shown(from.clone().length));
-  }
-
-  public static void arrayFill() throws Exception {
-    long[] all = new long[4];
-    Both.run(() -> java.util.Arrays.fill(all, 1), () -> shown(all[3]));
-  }
-
-  public static void captured() throws Exception {
-    int[] count = new int[1];
-    Both.run(() -> count[0]++);
-  }
-
-  public static void fieldOfSuperclass() throws Exception {
-    class Above {
-      int y;
-    }
-    class Below extends Above {}
-    Below it = new Below();
-    Both.run(() -> it.y = 1, () -> it.y = 2);
-  }
-
-  public static void listOfBoxes() throws Exception {
-    List<Box> boxes = List.of(new Box(1));
-    Both.run(() -> boxes.getFirst().value++, () -> shown(boxes.getFirst().value));
   }
 
   private static void shown(Object value) {

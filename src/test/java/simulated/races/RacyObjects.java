@@ -1,5 +1,7 @@
 package simulated.races;
 
+import simulated.Threads;
+import simulated.Threads.Code;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -22,8 +24,6 @@ import simulated.races.Both.Box;
 /** What is protected in part: a container but not its contents, one step but not the next. */
 public final class RacyObjects {
 
-  private RacyObjects() {}
-
   /** Each call locks the list; going through it is many calls. */
   private static void whileOneGoesThrough(List<Integer> list) throws Exception {
     Both.run(
@@ -38,15 +38,15 @@ public final class RacyObjects {
         });
   }
 
-  public static void synchronizedList() throws Exception {
+  public void synchronizedList() throws Exception {
     whileOneGoesThrough(Collections.synchronizedList(new ArrayList<>()));
   }
 
-  public static void vector() throws Exception {
+  public void vector() throws Exception {
     whileOneGoesThrough(new Vector<>());
   }
 
-  public static void streamOfSynchronizedMap() throws Exception {
+  public void streamOfSynchronizedMap() throws Exception {
     Map<Integer, Integer> map = Collections.synchronizedMap(new HashMap<>());
     Both.run(
         () -> {
@@ -57,35 +57,32 @@ public final class RacyObjects {
   }
 
   /** The map is made for several threads, the lists in it are not. */
-  public static void listInAConcurrentMap() throws Exception {
+  public void listInAConcurrentMap() throws Exception {
     ConcurrentHashMap<String, List<Integer>> lists = new ConcurrentHashMap<>();
     Both.run(() -> lists.computeIfAbsent("a", key -> new ArrayList<>()).add(1));
   }
 
-  public static void contentsOfCopyOnWriteList() throws Exception {
+  public void contentsOfCopyOnWriteList() throws Exception {
     CopyOnWriteArrayList<Box> boxes = new CopyOnWriteArrayList<>(List.of(new Box(1)));
     Both.run(() -> boxes.forEach(box -> box.value++));
   }
 
-  public static void changedAfterPublication() throws Exception {
+  public void changedAfterPublication() throws Exception {
     AtomicReference<List<Integer>> latest = new AtomicReference<>(List.of());
-    Both.run(
+    Both.oneAfterOther(
         () -> {
           List<Integer> list = new ArrayList<>();
           latest.set(list);
           list.add(1);
         },
-        () -> {
-          Both.later();
-          latest.get().size();
-        });
+        () -> latest.get().size());
   }
 
   /** A stream looks when it is used, and then the lock is free. */
-  public static void streamUsedAfterTheLock() throws Exception {
+  public void streamUsedAfterTheLock() throws Exception {
     List<Integer> list = new ArrayList<>(List.of(1, 2));
     ReentrantLock lock = new ReentrantLock();
-    Both.run(
+    Both.oneAfterOther(
         () -> {
           Stream<Integer> all;
           lock.lock();
@@ -96,21 +93,13 @@ public final class RacyObjects {
           }
           all.forEach(i -> {});
         },
-        () -> {
-          Both.later();
-          lock.lock();
-          try {
-            list.add(3);
-          } finally {
-            lock.unlock();
-          }
-        });
+        () -> Threads.locked(lock, () -> list.add(3)));
   }
 
-  public static void iteratorUsedAfterTheLock() throws Exception {
+  public void iteratorUsedAfterTheLock() throws Exception {
     Map<Integer, Integer> map = new TreeMap<>(Map.of(1, 2));
     ReentrantLock lock = new ReentrantLock();
-    Both.run(
+    Both.oneAfterOther(
         () -> {
           Iterator<Integer> all;
           lock.lock();
@@ -121,34 +110,19 @@ public final class RacyObjects {
           }
           all.next();
         },
-        () -> {
-          Both.later();
-          lock.lock();
-          try {
-            map.put(3, 4);
-          } finally {
-            lock.unlock();
-          }
-        });
+        () -> Threads.locked(lock, () -> map.put(3, 4)));
   }
 
   /** Such a map is changed by each look: the latest comes last. */
-  public static void mapInOrderOfAccess() throws Exception {
+  public void mapInOrderOfAccess() throws Exception {
     Map<String, Integer> latest = new LinkedHashMap<>(16, 0.75f, true);
     latest.put("a", 1);
     latest.put("b", 2);
     ReentrantReadWriteLock lock = new ReentrantReadWriteLock();
-    Both.run(() -> {
-      lock.readLock().lock();
-      try {
-        latest.get("a");
-      } finally {
-        lock.readLock().unlock();
-      }
-    });
+    Both.run(() -> Threads.locked(lock.readLock(), () -> latest.get("a")));
   }
 
-  public static void valueOfAnEntry() throws Exception {
+  public void valueOfAnEntry() throws Exception {
     Map<String, Integer> map = new HashMap<>(Map.of("a", 1));
     Both.run(
         () -> {
@@ -159,13 +133,13 @@ public final class RacyObjects {
         () -> map.get("a"));
   }
 
-  public static void enumMap() throws Exception {
+  public void enumMap() throws Exception {
     Map<TimeUnit, Integer> map = new EnumMap<>(TimeUnit.class);
     Both.run(() -> map.put(TimeUnit.DAYS, 1), () -> map.get(TimeUnit.DAYS));
   }
 
   /** The monitor is that of a number, and there is another one after each change. */
-  public static void monitorOfANumber() throws Exception {
+  public void monitorOfANumber() throws Exception {
     Counter counter = new Counter();
     Both.run(counter::increment, counter::increment);
   }
@@ -182,7 +156,7 @@ public final class RacyObjects {
   }
 
   /** It was still running when the time was up. */
-  public static void timedWaitInVain() throws Exception {
+  public void timedWaitInVain() throws Exception {
     Box box = new Box(0);
     ReentrantLock lock = new ReentrantLock();
     Both.run(

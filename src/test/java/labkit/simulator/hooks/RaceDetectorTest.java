@@ -1,5 +1,6 @@
 package labkit.simulator.hooks;
 
+import java.util.stream.IntStream;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -23,6 +24,8 @@ class RaceDetectorTest {
   private static final int STEPS = 60;
   private static final int VARIABLES = 4;
   private static final int SYNCS = 3;
+  private static final int LENGTH = 20;
+  private static final int STEPS_OF_ARRAY = 12;
 
   /** A run with so many threads that the places of the dead are given anew again and again. */
   private static final int LONG_RUN = 20_000;
@@ -46,6 +49,10 @@ class RaceDetectorTest {
 
   private static int site(int variable) {
     return new AccessSite("", "Some.java", variable, "Some", "run").register("v" + variable);
+  }
+
+  private static Access.Kind kind(boolean isWrite) {
+    return isWrite ? Access.Kind.WRITE : Access.Kind.READ;
   }
 
   private static ThreadState started(@Nullable ThreadState parent, int number) {
@@ -78,11 +85,7 @@ class RaceDetectorTest {
     ThreadState state = threads.get(thread);
     RaceDetector.resumed(state);
     VariableState used = variables.computeIfAbsent(variable, _ -> new VariableState());
-    if (isWrite) {
-      used.write(state, site(variable), null, -1);
-    } else {
-      used.read(state, site(variable), null, -1);
-    }
+    used.access(kind(isWrite), state, site(variable), null, -1);
     traces.access(thread, variable, isWrite);
   }
 
@@ -141,6 +144,44 @@ class RaceDetectorTest {
     assertThat(racy).isBetween(RUNS, VARIABLES * RUNS - RUNS / 2);
   }
 
+  /** The elements of an array that are kept as one race where they would if each were alone. */
+  @Test
+  void elementsRaceAsIfEachWereByItself() {
+    int racy = 0;
+    for (int seed = 0; seed < RUNS; seed++) {
+      RaceDetectorTest run = new RaceDetectorTest();
+      Random random = new Random(seed);
+      IndexedElements elements = new IndexedElements();
+      List.of(-1, 0, 0).forEach(run::start);
+      for (int i = 0; i < STEPS_OF_ARRAY; i++) {
+        int thread = random.nextInt(run.threads.size());
+        run.acquire(thread, 0);
+        run.accessElements(thread, elements, random);
+        if (random.nextInt(STEPS_OF_ARRAY) > 0) { // else what it has done is not told
+          run.release(thread, 0);
+        }
+      }
+      boolean isFound = !RaceDetector.races().isEmpty();
+      assertThat(isFound).as("seed %d", seed).isEqualTo(!run.traces.racy().isEmpty());
+      racy += isFound ? 1 : 0;
+    }
+    assertThat(racy).isBetween(RUNS / 5, RUNS * 4 / 5);
+  }
+
+  private void accessElements(int thread, IndexedElements elements, Random random) {
+    ThreadState state = threads.get(thread);
+    RaceDetector.resumed(state);
+    boolean isWrite = random.nextBoolean();
+    if (random.nextBoolean()) {
+      elements.all(kind(isWrite), state, site(0), null);
+      IntStream.range(0, LENGTH).forEach(index -> traces.access(thread, index, isWrite));
+    } else {
+      int index = random.nextInt(LENGTH);
+      elements.element(index).access(kind(isWrite), state, site(0), null, index);
+      traces.access(thread, index, isWrite);
+    }
+  }
+
   /** Each variable has a lock of its own: nothing races, whoever takes the place of whom. */
   @Test
   void makesNothingUpWhenPlacesAreGivenAnew() {
@@ -166,11 +207,7 @@ class RaceDetectorTest {
     SyncObject lock = syncs.computeIfAbsent(variable, _ -> new SyncObject());
     RaceDetector.resumed(thread);
     thread.acquire(lock);
-    if (random.nextBoolean()) {
-      used.write(thread, site(variable), null, -1);
-    } else {
-      used.read(thread, site(variable), null, -1);
-    }
+    used.access(kind(random.nextBoolean()), thread, site(variable), null, -1);
     thread.release(lock);
   }
 
@@ -190,10 +227,7 @@ class RaceDetectorTest {
 
   @Test
   void eachReaderIsComparedWithTheWriter() {
-    start(-1);
-    start(0);
-    start(0);
-    start(0);
+    List.of(-1, 0, 0, 0).forEach(this::start);
     access(0, 1, false);
     access(1, 1, false);
     release(0, 0);

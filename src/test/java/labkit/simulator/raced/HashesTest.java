@@ -1,42 +1,46 @@
 package labkit.simulator.raced;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
-import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
+import java.io.IOException;
 import java.util.List;
-import java.util.concurrent.TimeUnit;
-import labkit.runner.ChildProcess;
 import labkit.simulator.Simulation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import static org.assertj.core.api.Assertions.assertThat;
+import labkit.simulator.Samples;
 
 /** To look for races changes nothing: a seed gives the same run. */
 @Tag("long")
 class HashesTest {
 
+  private static final int SEEDS = 3;
+
+  /** Before each line: the programs print, too. */
+  private static final String LINE = "hash: ";
+
   @Test
   void areTheSameIfNobodyLooks() throws IOException, InterruptedException {
     assertThat(Simulation.whyNoRaces()).isEmpty();
-    List<String> printed =
-        printedByOther().lines().filter(line -> line.startsWith(HashesMain.LINE)).toList();
+    List<String> printed = Samples.printedInOtherJvm(HashesTest.class).filter(line -> line.startsWith(LINE)).toList();
     assertThat(printed.getFirst()).contains("started without -Dsimulator.races=true");
-    assertThat(printed.subList(1, printed.size()))
-        .hasSizeGreaterThan(400)
-        .containsExactlyElementsOf(HashesMain.hashes());
+    assertThat(printed.subList(1, printed.size())).hasSizeGreaterThan(400).containsExactlyElementsOf(hashes());
   }
 
-  private static String printedByOther() throws IOException, InterruptedException {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("@build/jvm.args", "@build/sim.args"));
-    command.addAll(List.of("-cp", System.getProperty("java.class.path")));
-    command.add(HashesMain.class.getName());
-    Process other = ChildProcess.of(command).redirectError(ProcessBuilder.Redirect.DISCARD).start();
-    String printed = new String(other.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    assertThat(other.waitFor(1, TimeUnit.MINUTES)).isTrue();
-    return printed;
+  public static void main(String[] arguments) {
+    System.out.println(LINE + Simulation.whyNoRaces().orElse("races are looked for"));
+    hashes().forEach(System.out::println);
+  }
+
+  /** The hash of each program and seed. */
+  private static List<String> hashes() {
+    List<String> lines = new ArrayList<>();
+    for (List<Class<?>> classes : List.of(Programs.RACY, Programs.ORDERED)) {
+      for (Programs.Program program : Programs.of(classes)) {
+        for (int seed = 1; seed <= SEEDS; seed++) {
+          lines.add(LINE + program + " " + seed + " " + program.run(seed).hash());
+        }
+      }
+    }
+    return lines;
   }
 }

@@ -32,8 +32,8 @@ class OtherThreadsTest {
     Thread busy = Thread.ofPlatform().daemon().start(this::lockAgainAndAgain);
     try {
       for (int seed = 1; seed <= SEEDS; seed++) {
-        for (String program : Programs.of(Programs.ORDERED.subList(0, 1))) {
-          assertThat(Programs.run(program, seed).races()).as(program).isEmpty();
+        for (Programs.Program program : Programs.of(Programs.ORDERED.subList(0, 1))) {
+          assertThat(program.run(seed).races()).as("%s", program).isEmpty();
         }
       }
     } finally {

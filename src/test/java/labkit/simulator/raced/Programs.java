@@ -1,74 +1,85 @@
 package labkit.simulator.raced;
 
-import java.lang.reflect.InvocationTargetException;
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
-import java.util.stream.Stream;
+import java.util.Map;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import labkit.simulator.Simulation;
 import labkit.simulator.SimulationOptions;
+import java.util.stream.Stream;
+import static org.assertj.core.api.Assertions.assertThat;
+import simulated.Threads.Code;
+import simulated.races.OrderedLocks;
+import simulated.races.OrderedQueues;
+import simulated.races.OrderedThreads;
+import simulated.races.OrderedVariables;
+import simulated.races.RacyCollections;
+import simulated.races.RacyEdges;
+import simulated.races.RacyFields;
+import simulated.races.RacyObjects;
+import simulated.Styles;
 
 /** The small programs of package simulated.races, ready to be run in this JVM. */
 final class Programs {
 
-  private static final String PACKAGE = "simulated.races.";
-
-  static final List<String> RACY =
-      List.of("RacyFields", "RacyCollections", "RacyObjects", "RacyEdges");
-  static final List<String> ORDERED =
-      List.of("OrderedLocks", "OrderedVariables", "OrderedQueues", "OrderedThreads");
+  static final List<Class<?>> RACY = List.of(RacyFields.class, RacyCollections.class, RacyObjects.class, RacyEdges.class);
+  static final List<Class<?>> ORDERED = List.of(OrderedLocks.class, OrderedVariables.class, OrderedQueues.class, OrderedThreads.class);
 
   static {
     Simulation.prepare(
-        Stream.concat(
-                Stream.of("simulated.Styles"),
-                Stream.concat(RACY.stream(), ORDERED.stream()).map(name -> PACKAGE + name))
-            .toArray(String[]::new));
+        Stream.of(List.of(Styles.class), RACY, ORDERED).flatMap(List::stream).map(Class::getName).toArray(String[]::new));
+  }
+
+  /**
+   * A program.
+   *
+   * @param row its name in the table that the method returns; empty if the method is the program
+   */
+  record Program(Method method, String row) {
+
+    /** Runs it; it must not fail. */
+    Simulation.Outcome run(long seed) {
+      Simulation.Outcome outcome =
+          Simulation.run(seed, SimulationOptions.DEFAULT, () -> {
+            if (call(method).get(row) instanceof Code code) {
+              code.run();
+            }
+          });
+      assertThat(outcome.failure()).as("%s, seed %d", this, seed).isNull();
+      return outcome;
+    }
+
+    @Override
+    public String toString() {
+      return method.getDeclaringClass().getSimpleName() + "." + method.getName() + " " + row;
+    }
   }
 
   private Programs() {}
 
-  /** All of these classes: class and method. */
-  static List<String> of(List<String> classes) {
-    List<String> names = new ArrayList<>();
-    for (String name : classes) {
-      Arrays.stream(type(name).getDeclaredMethods())
-          .filter(method -> Modifier.isPublic(method.getModifiers()))
-          .filter(method -> method.getParameterCount() == 0 && !method.isSynthetic())
-          .sorted(Comparator.comparing(Method::getName))
-          .forEach(method -> names.add(name + "." + method.getName()));
-    }
-    return names;
+  /** All of these classes, in a fixed order. */
+  static List<Program> of(List<Class<?>> classes) {
+    return classes.stream()
+        .flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
+        .filter(method -> Modifier.isPublic(method.getModifiers()) && !method.isSynthetic())
+        .flatMap(method -> rows(method).map(row -> new Program(method, row)))
+        .sorted(Comparator.comparing(Program::toString))
+        .toList();
   }
 
-  private static Class<?> type(String name) {
+  private static Stream<String> rows(Method method) {
+    return method.getReturnType() == Map.class ? call(method).keySet().stream().map(String::valueOf) : Stream.of("");
+  }
+
+  /** Calls a method on a new object; returns its table, if it has one. */
+  private static Map<?, ?> call(Method method) {
     try {
-      return Class.forName(PACKAGE + name);
-    } catch (ClassNotFoundException e) {
-      throw new IllegalArgumentException(e);
-    }
-  }
-
-  /** Runs one of them; it must not fail. */
-  static Simulation.Outcome run(String program, long seed) {
-    Simulation.Outcome outcome =
-        Simulation.run(seed, SimulationOptions.DEFAULT, () -> call(program));
-    if (outcome.failure() != null) {
-      throw new AssertionError(program + ", seed " + seed, outcome.failure());
-    }
-    return outcome;
-  }
-
-  /** Calls one of them. */
-  static void call(String program) throws Throwable {
-    String[] names = program.split("\\.", -1);
-    try {
-      type(names[0]).getMethod(names[1]).invoke(null);
-    } catch (InvocationTargetException e) {
-      throw e.getCause();
+      Object result = method.invoke(method.getDeclaringClass().getConstructor().newInstance());
+      return result instanceof Map<?, ?> table ? table : Map.of();
+    } catch (ReflectiveOperationException e) {
+      throw new IllegalStateException(method.getName(), e);
     }
   }
 }

@@ -1,5 +1,6 @@
 package labkit.simulator.raced;
 
+import labkit.simulator.raced.Programs.Program;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
@@ -19,32 +20,31 @@ class ProgramsTest {
 
   @ParameterizedTest
   @MethodSource
-  void racy(String program) {
+  void racy(Program program) {
     for (int seed = 1; seed <= SEEDS; seed++) {
-      assertThat(Programs.run(program, seed).races()).as("seed %d", seed).isNotEmpty();
+      assertThat(program.run(seed).races()).as("seed %d", seed).isNotEmpty();
     }
   }
 
-  static List<String> racy() {
+  static List<Program> racy() {
     return Programs.of(Programs.RACY);
   }
 
   @ParameterizedTest
   @MethodSource
-  void ordered(String program) {
+  void ordered(Program program) {
     for (int seed = 1; seed <= SEEDS; seed++) {
-      assertThat(Programs.run(program, seed).races()).as("seed %d", seed).isEmpty();
+      assertThat(program.run(seed).races()).as("seed %d", seed).isEmpty();
     }
   }
 
-  static List<String> ordered() {
+  static List<Program> ordered() {
     return Programs.of(Programs.ORDERED);
   }
 
   @ParameterizedTest
   @MethodSource
   void styles(String style) {
-    Programs.of(List.of()); // prepares
     for (int seed = 1; seed <= SEEDS_OF_A_STYLE; seed++) {
       Simulation.Outcome outcome =
           Simulation.run(seed, SimulationOptions.DEFAULT, () -> Styles.run(style));
@@ -53,6 +53,7 @@ class ProgramsTest {
   }
 
   static List<String> styles() {
-    return Styles.all().stream().map(Object::toString).toList();
+    Programs.of(List.of()); // prepares
+    return Styles.names();
   }
 }
