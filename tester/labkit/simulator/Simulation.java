@@ -88,12 +88,16 @@ public final class Simulation {
   }
 
   /**
-   * Initializes the code under test. Must be called once, before the first run.
+   * Initializes the code under test. Must be called before the first run, and again before runs of
+   * other code.
    *
    * @param rootClasses where each run begins; the code under test is what they refer to, directly
    *     or not
    */
   public static void prepare(String... rootClasses) {
+    if (isRunning()) {
+      return; // a static initializer has called this before, and each run repeats it
+    }
     if (!isAvailable()) {
       throw new IllegalStateException(
           "this JVM cannot simulate: start it with @build/sim.args in the project's folder");

@@ -41,6 +41,9 @@ public final class StaticState {
           "java.util.concurrent.atomic",
           "java.util.concurrent.locks");
 
+  /** The classes that simulations of this JVM have initialized, in this order. */
+  private static final List<Class<?>> INITIALIZED = new ArrayList<>();
+
   private final ClassLoader loader;
   private final List<String> roots;
   private final List<MethodHandle> initializers = new ArrayList<>();
@@ -55,8 +58,14 @@ public final class StaticState {
 
   /** Initializes the classes for the first time. */
   public void initialize() throws ClassNotFoundException {
-    Hooks.initializedEarly().forEach(this::initialized);
-    for (String name : reachable()) {
+    Hooks.initializedEarly().forEach(this::resetInEachRun);
+    Set<String> reachable = reachable();
+    for (Class<?> type : INITIALIZED) { // for other roots, which share classes with these
+      if (reachable.contains(type.getName())) {
+        resetInEachRun(type);
+      }
+    }
+    for (String name : reachable) {
       try {
         Class.forName(name, true, loader);
       } catch (LinkageError _) {
@@ -68,6 +77,11 @@ public final class StaticState {
 
   /** A static initializer has ended for the first time. */
   public void initialized(Class<?> type) {
+    INITIALIZED.add(type);
+    resetInEachRun(type);
+  }
+
+  private void resetInEachRun(Class<?> type) {
     try {
       Method initializer = type.getDeclaredMethod(StaticInitializerCopy.RESET);
       initializer.setAccessible(true);

@@ -74,4 +74,18 @@ assertThat(Samples.result(Escapes::environment))
     assertThat(outcome.difference().orElse("none"))
         .matches("event [\\d,]+: first .* at \\d+\\.\\d+ s; then .* at \\d+\\.\\d+ s");
   }
+
+  @Test
+  void classesThatAnEarlierPreparationHasInitializedAreReset() {
+    Simulation.prepare("simulated.Escapes");
+    Samples.runTwice(1, () -> Escapes.run("static counter"));
+  }
+
+  @Test
+  void aRunCanRepeatAStaticInitializerThatPrepares() {
+    Samples.runTwice(1, () -> {
+      Simulation.prepare("simulated.Escapes");
+      Escapes.run("static counter");
+    });
+  }
 }
