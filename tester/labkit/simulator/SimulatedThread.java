@@ -1,8 +1,5 @@
 package labkit.simulator;
 
-import labkit.simulator.hooks.HeldLocks;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.OptionalInt;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.Executor;
@@ -12,8 +9,8 @@ import java.util.concurrent.locks.LockSupport;
 import labkit.UserCode;
 import labkit.events.Caller;
 import labkit.events.ThreadSentence.ServerThread;
-import labkit.simulator.hooks.AccessContext;
 import labkit.simulator.hooks.Actor;
+import labkit.simulator.hooks.HeldLocks;
 import labkit.simulator.hooks.JdkInternals;
 import labkit.simulator.hooks.RaceDetector;
 import labkit.simulator.hooks.ThreadState;

@@ -2,8 +2,7 @@ package simulated;
 
 import static simulated.Threads.locked;
 import static simulated.Threads.together;
-import simulated.Threads.Code;
-import java.util.ArrayList;
+
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -12,6 +11,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.ReentrantLock;
+import simulated.Threads.Code;
 
 /**
  * Small programs with the mistakes that benchmarks of concurrency testing have (those of SCTBench,
@@ -208,8 +208,8 @@ public final class BuggyPrograms {
         () -> {
           if (ready.first == 0) {
             synchronized (signal) {
- signal.wait(); // the mistake: not in a loop
- }
+              signal.wait(); // the mistake: not in a loop
+            }
           }
         },
         () -> {

@@ -1,7 +1,5 @@
 package simulated;
 
-import java.util.concurrent.locks.Lock;
-import simulated.Threads.Code;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -10,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
@@ -24,6 +23,7 @@ import labrpc.Service;
 import raft.ApplyChannel;
 import raft.ApplyMsg;
 import raft.Persister;
+import simulated.Threads.Code;
 
 /** What threads on hosts do, and threads that wait for each other. */
 public final class HostSamples {
@@ -96,12 +96,12 @@ public final class HostSamples {
   public static long longestDelayMs() throws InterruptedException {
     long[] longest = {0};
     onHost(() -> {
-          for (int i = 0; i < 2000; i++) {
-            long before = System.nanoTime();
-            Threads.sleep(10);
-            longest[0] = Math.max(longest[0], (System.nanoTime() - before) / MS - 10);
-          }
-        });
+      for (int i = 0; i < 2000; i++) {
+        long before = System.nanoTime();
+        Threads.sleep(10);
+        longest[0] = Math.max(longest[0], (System.nanoTime() - before) / MS - 10);
+      }
+    });
     return longest[0];
   }
 
@@ -110,10 +110,10 @@ public final class HostSamples {
     long[] ofMachine = {0};
     long before = System.nanoTime();
     onHost(() -> {
-          long start = System.nanoTime();
-          Threads.sleep(10_000);
-          ofMachine[0] = System.nanoTime() - start;
-        });
+      long start = System.nanoTime();
+      Threads.sleep(10_000);
+      ofMachine[0] = System.nanoTime() - start;
+    });
     return Math.round(100.0 * ofMachine[0] / (System.nanoTime() - before));
   }
 
@@ -121,11 +121,11 @@ public final class HostSamples {
   public static long writesMs(int bytes) throws InterruptedException {
     long before = System.nanoTime();
     onHost(() -> {
-          Persister disk = new Persister();
-          for (int i = 0; i < 100; i++) {
-            disk.save(new byte[bytes], new byte[0]);
-          }
-        });
+      Persister disk = new Persister();
+      for (int i = 0; i < 100; i++) {
+        disk.save(new byte[bytes], new byte[0]);
+      }
+    });
     return (System.nanoTime() - before) / MS;
   }
 
@@ -180,14 +180,17 @@ public final class HostSamples {
     return found();
   }
 
-  private static void sendAll(ReentrantLock lock, ApplyChannel channel) throws InterruptedException {
+  private static void sendAll(ReentrantLock lock, ApplyChannel channel)
+      throws InterruptedException {
     lock.lock();
-    channel.send(new ApplyMsg.Command("x", 1));
-    channel.send(new ApplyMsg.Command("x", 2));
+    for (int index = 1; index < 3; index++) {
+      channel.send(new ApplyMsg.Command("x", index));
+    }
     lock.unlock();
   }
 
-  private static void receiveAll(ReentrantLock lock, ApplyChannel channel) throws InterruptedException {
+  private static void receiveAll(ReentrantLock lock, ApplyChannel channel)
+      throws InterruptedException {
     while (channel.receive().isPresent()) {
       lock.lock(); // as snapshot() does
       lock.unlock();
@@ -239,13 +242,13 @@ public final class HostSamples {
     network.enable("e", true);
     ReentrantLock lock = new ReentrantLock();
     onHost(() -> {
-          if (locked) {
-            lock.lock();
-          }
-          CompletableFuture.supplyAsync(
-                  () -> end.call("Echo.echo", new Echo.Text("x"), Echo.Text.class))
-              .join();
-        });
+      if (locked) {
+        lock.lock();
+      }
+      CompletableFuture.supplyAsync(
+              () -> end.call("Echo.echo", new Echo.Text("x"), Echo.Text.class))
+          .join();
+    });
     return found();
   }
 
@@ -260,7 +263,8 @@ public final class HostSamples {
     return Simulation.findings();
   }
 
-  private static void lockBoth(Lock lock, Lock then, CountDownLatch bothHold) throws InterruptedException {
+  private static void lockBoth(Lock lock, Lock then, CountDownLatch bothHold)
+      throws InterruptedException {
     lock.lock();
     meet(bothHold);
     then.lock();

@@ -1,6 +1,7 @@
 package simulated;
 
 import static simulated.Threads.startAndJoin;
+
 import java.util.List;
 
 /** Values that belong to a thread. */

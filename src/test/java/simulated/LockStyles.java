@@ -33,19 +33,19 @@ final class LockStyles {
     int[] commitAndApplied = new int[2];
     Thread applier =
         Threads.start(() -> {
-              lock.lock();
-              try {
-                while (commitAndApplied[1] < 10) {
-                  while (commitAndApplied[0] == commitAndApplied[1]) {
-                    moved.awaitUninterruptibly();
-                  }
-                  commitAndApplied[1]++;
-                  moved.signalAll();
-                }
-              } finally {
-                lock.unlock();
+          lock.lock();
+          try {
+            while (commitAndApplied[1] < 10) {
+              while (commitAndApplied[0] == commitAndApplied[1]) {
+                moved.awaitUninterruptibly();
               }
-            });
+              commitAndApplied[1]++;
+              moved.signalAll();
+            }
+          } finally {
+            lock.unlock();
+          }
+        });
     for (int i = 0; i < 10; i++) {
       lock.lock();
       try {

@@ -71,7 +71,8 @@ public final class LoopSamples {
         () -> isOverUnseen = true);
   }
 
-  private static List<String> findingsOf(Threads.Code loop, Runnable end) throws InterruptedException {
+  private static List<String> findingsOf(Threads.Code loop, Runnable end)
+      throws InterruptedException {
     Thread asking = HostSamples.start(Simulation.newHost("m"), loop);
     Thread.sleep(10_000);
     List<String> findings = HostSamples.found();

@@ -312,10 +312,10 @@ final class MonitorStyles {
     synchronized (lock) {
       enters =
           Threads.start(() -> {
-                synchronized (lock) {
-                  found.append(Thread.interrupted() ? "interrupted later" : "lost");
-                }
-              });
+            synchronized (lock) {
+              found.append(Thread.interrupted() ? "interrupted later" : "lost");
+            }
+          });
       Thread.sleep(10);
       enters.interrupt();
       Thread.sleep(10);
@@ -347,9 +347,9 @@ final class MonitorStyles {
   private static Object superNotifyAll() throws Exception {
     Gate gate = new Gate();
     Threads.start(() -> {
-          Threads.sleep(5);
-          gate.open();
-        });
+      Threads.sleep(5);
+      gate.open();
+    });
     return gate.pass();
   }
 }

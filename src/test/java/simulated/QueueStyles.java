@@ -55,13 +55,13 @@ final class QueueStyles {
     StringBuffer found = new StringBuffer();
     Thread taker =
         Threads.start(() -> {
-              String taken = null;
-              while (taken == null) { // a busy machine may keep the other thread for longer
-                Threads.sleep(5);
-                taken = queue.poll();
-              }
-              found.append(taken);
-            });
+          String taken = null;
+          while (taken == null) { // a busy machine may keep the other thread for longer
+            Threads.sleep(5);
+            taken = queue.poll();
+          }
+          found.append(taken);
+        });
     queue.transfer("taken ");
     taker.join();
     return found.append(queue.isEmpty());

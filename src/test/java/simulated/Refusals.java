@@ -1,6 +1,5 @@
 package simulated;
 
-import java.util.concurrent.Callable;
 import java.io.File;
 import java.io.FileInputStream;
 import java.io.PipedInputStream;
@@ -29,6 +28,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Scanner;
 import java.util.WeakHashMap;
+import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ForkJoinPool;

@@ -1,6 +1,7 @@
 package simulated;
 
 import static simulated.Threads.startAndJoin;
+
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.ThreadFactory;

@@ -1,9 +1,9 @@
 package simulated;
 
-import java.util.Arrays;
-import java.util.concurrent.locks.Lock;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
+import java.util.concurrent.locks.Lock;
 
 /** What the samples need often. */
 public final class Threads {

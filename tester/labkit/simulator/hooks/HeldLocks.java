@@ -2,9 +2,9 @@ package labkit.simulator.hooks;
 
 import java.util.ArrayList;
 import java.util.List;
-import org.jspecify.annotations.Nullable;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import org.jspecify.annotations.Nullable;
 
 /** What a thread holds: monitors and the exclusive locks of java.util.concurrent. */
 public final class HeldLocks {

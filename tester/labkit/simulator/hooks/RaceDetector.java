@@ -150,8 +150,7 @@ public final class RaceDetector {
    * @param held of the new thread, kept by the caller
    * @return the state of the new thread; null if races are not looked for
    */
-  public static @Nullable ThreadState started(
-      @Nullable ThreadState parent, HeldLocks held) {
+  public static @Nullable ThreadState started(@Nullable ThreadState parent, HeldLocks held) {
     if (current == null) {
       return null;
     }

@@ -1,6 +1,5 @@
 package labkit.simulator.hooks;
 
-import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /** The state of a thread in the detector: its own time, and what it knows of other threads. */

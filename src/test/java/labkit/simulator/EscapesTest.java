@@ -3,14 +3,10 @@ package labkit.simulator;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
-import labkit.runner.ChildProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -62,9 +58,9 @@ class EscapesTest {
 
   @Test
   void nothingTellsOfTheMachine() {
-assertThat(Samples.result(Escapes::environment))
-                .containsExactly(
-                    Map.of(), "null", "student", "none", "none", 25, 1L, false, Locale.US, "UTC");
+    assertThat(Samples.result(Escapes::environment))
+        .containsExactly(
+            Map.of(), "null", "student", "none", "none", 25, 1L, false, Locale.US, "UTC");
   }
 
   @Test
@@ -83,9 +79,11 @@ assertThat(Samples.result(Escapes::environment))
 
   @Test
   void aRunCanRepeatAStaticInitializerThatPrepares() {
-    Samples.runTwice(1, () -> {
-      Simulation.prepare("simulated.Escapes");
-      Escapes.run("static counter");
-    });
+    Samples.runTwice(
+        1,
+        () -> {
+          Simulation.prepare("simulated.Escapes");
+          Escapes.run("static counter");
+        });
   }
 }

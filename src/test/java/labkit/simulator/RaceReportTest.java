@@ -1,7 +1,5 @@
 package labkit.simulator;
 
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 import static labkit.simulator.hooks.Access.Kind.READ;
 import static labkit.simulator.hooks.Access.Kind.WRITE;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -17,12 +15,15 @@ import labkit.simulator.hooks.Actor;
 import labkit.simulator.hooks.DataRace;
 import labkit.simulator.hooks.TestActor;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** A report says where to take which lock. */
 class RaceReportTest {
 
   /** An access in a class, which Ticker.java:53 has called. */
-  private static DataRace.Side access(Kind kind, int server, String type, int line, String... locks) {
+  private static DataRace.Side access(
+      Kind kind, int server, String type, int line, String... locks) {
     Actor actor = new TestActor(7 + server, OptionalInt.of(server));
     AccessSite site = new AccessSite("Log.entries", type + ".java", line, "raft/" + type, "does");
     List<StackTraceElement> frames =
@@ -30,7 +31,9 @@ class RaceReportTest {
             new StackTraceElement("raft." + type, "does", "", 1),
             new StackTraceElement("raft.Ticker", "tick", "Ticker.java", 53));
     return new DataRace.Side(
-        new Access(kind, site, new AccessContext(actor, new Object[0])), List.of(locks), Optional.of(new DataRace.Stack(0, frames)));
+        new Access(kind, site, new AccessContext(actor, new Object[0])),
+        List.of(locks),
+        Optional.of(new DataRace.Stack(0, frames)));
   }
 
   /** The run was not repeated, so the stack of the first access is not known. */
@@ -42,7 +45,8 @@ class RaceReportTest {
   @Test
   void aHelperIsCalledWithTheLock() {
     assertThat(report(access(WRITE, 1, "Log", 119, "Raft.lock"), access(READ, 1, "Log", 48)))
-        .startsWith("data race: Log.entries (an ArrayList) of S1 is read without the lock that guards it")
+        .startsWith(
+            "data race: Log.entries (an ArrayList) of S1 is read without the lock that guards it")
         .contains("    called from Ticker.java:53 tick")
         .endsWith("  Hold Raft.lock at Ticker.java:53, too.");
   }
@@ -56,7 +60,10 @@ class RaceReportTest {
 
   @Test
   void twoLocksAreNone() {
-    List<String> lines = report(access(WRITE, 1, "Raft", 1, "Raft.lock"), access(WRITE, 1, "Raft", 2, "the monitor of a Raft"));
+    List<String> lines =
+        report(
+            access(WRITE, 1, "Raft", 1, "Raft.lock"),
+            access(WRITE, 1, "Raft", 2, "the monitor of a Raft"));
     assertThat(lines.getFirst()).endsWith("is guarded by two different locks");
     assertThat(lines.getLast()).isEqualTo("  Hold the same lock at both places.");
   }

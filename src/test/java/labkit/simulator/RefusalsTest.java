@@ -1,18 +1,16 @@
 package labkit.simulator;
 
-import simulated.Refusals.Refusal;
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.util.List;
 import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
-import java.util.stream.IntStream;
 import labkit.simulator.Simulation.Outcome;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import simulated.Refusals;
+import simulated.Refusals.Refusal;
 
 /** What cannot be simulated is refused at once, by its name, file and line; never silently real. */
 class RefusalsTest {
@@ -36,7 +34,9 @@ class RefusalsTest {
     assertThat(message.group(1)).isEqualTo(refusal.what());
     // Its own line; or that in the method below to which it refers.
     int found = Integer.parseInt(message.group(2));
-    assertThat(found == refusal.line() || found > Refusals.all().getLast().line()).as(failure.getMessage()).isTrue();
+    assertThat(found == refusal.line() || found > Refusals.all().getLast().line())
+        .as(failure.getMessage())
+        .isTrue();
   }
 
   @Test
@@ -65,5 +65,4 @@ class RefusalsTest {
               .matches("not supported in simulation: ForkJoinPool at Refusals.java:.*");
         });
   }
-
 }

@@ -1,16 +1,17 @@
 package labkit.simulator;
 
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.Callable;
-import labkit.runner.ChildProcess;
-import java.io.IOException;
-import java.util.List;
-import java.nio.file.Path;
-import java.util.Set;
-import java.nio.charset.StandardCharsets;
-import java.util.stream.Stream;
-import java.util.concurrent.TimeUnit;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.Callable;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.Stream;
+import labkit.runner.ChildProcess;
 import labkit.simulator.Simulation.Outcome;
 
 /** Runs samples of package simulated. Each test class prepares those that it needs. */
@@ -31,7 +32,9 @@ public final class Samples {
   /** The same with faults. Returns the body's result. */
   static <T> T result(long seed, Set<Fault> faults, Callable<T> body) {
     AtomicReference<T> result = new AtomicReference<>();
-    passed(seed, Simulation.runTwice(seed, new SimulationOptions(faults), () -> result.set(body.call())));
+    passed(
+        seed,
+        Simulation.runTwice(seed, new SimulationOptions(faults), () -> result.set(body.call())));
     return result.get();
   }
 
@@ -47,10 +50,12 @@ public final class Samples {
   }
 
   /** The lines that a program prints in a JVM that simulates, and does not look for races. */
-  public static Stream<String> printedInOtherJvm(Class<?> main) throws IOException, InterruptedException {
+  public static Stream<String> printedInOtherJvm(Class<?> main)
+      throws IOException, InterruptedException {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     String classPath = System.getProperty("java.class.path");
-    List<String> command = List.of(java, "@build/jvm.args", "@build/sim.args", "-cp", classPath, main.getName());
+    List<String> command =
+        List.of(java, "@build/jvm.args", "@build/sim.args", "-cp", classPath, main.getName());
     Process other = ChildProcess.of(command).redirectErrorStream(true).start();
     String printed = new String(other.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(other.waitFor(1, TimeUnit.MINUTES)).isTrue();

@@ -7,7 +7,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.Callable;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.LongStream;
 import labkit.events.Event;
 import labkit.events.ThreadSentence;
@@ -28,8 +27,7 @@ class SimulatedHostTest {
 
   @Test
   void aCrashStopsAllThreadsWhereTheyAre() {
-    assertThat(result(HostSamples::crash))
-        .containsExactly("word", "word", "word", "both stopped");
+    assertThat(result(HostSamples::crash)).containsExactly("word", "word", "word", "both stopped");
   }
 
   @Test
@@ -136,8 +134,7 @@ class SimulatedHostTest {
   void aLeakOfThreadsIsAnError() {
     assertThat(result(HostSamples::leakOfThreads))
         .isEqualTo("no more threads: 50,000 have not ended");
-    assertThat(result(HostSamples::leakOfBusyThreads))
-        .isEqualTo("no more threads: 3,000 are busy");
+    assertThat(result(HostSamples::leakOfBusyThreads)).isEqualTo("no more threads: 3,000 are busy");
   }
 
   @Test

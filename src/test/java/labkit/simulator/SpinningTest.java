@@ -43,7 +43,8 @@ class SpinningTest {
   @Test
   void aComputationTakesTheTimeOfItsRounds() {
     for (int seed = 0; seed < SEEDS; seed++) {
-      assertThat(result(seed, Set.of(), () -> LoopSamples.computationMs(1_000_000))).isBetween(5L, 9L);
+      assertThat(result(seed, Set.of(), () -> LoopSamples.computationMs(1_000_000)))
+          .isBetween(5L, 9L);
     }
   }
 

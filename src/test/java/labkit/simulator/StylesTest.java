@@ -1,6 +1,5 @@
 package labkit.simulator;
 
-import java.util.List;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import simulated.Styles;

@@ -1,9 +1,9 @@
 package simulated.races;
 
 import java.util.Map;
+import java.util.concurrent.Callable;
 import simulated.Threads;
 import simulated.Threads.Code;
-import java.util.concurrent.Callable;
 
 /** Two threads, and what they share. */
 final class Both {
@@ -88,7 +88,9 @@ final class Both {
 
   /** The other one begins when time has passed. */
   static void oneAfterOther(Code one, Code other) throws InterruptedException {
-    run(one, () -> {
+    run(
+        one,
+        () -> {
           later();
           other.run();
         });

@@ -1,7 +1,5 @@
 package simulated.races;
 
-import simulated.Threads;
-import simulated.Threads.Code;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.CyclicBarrier;
 import java.util.concurrent.Exchanger;

@@ -1,8 +1,7 @@
 package simulated.races;
 
 import static java.util.Map.entry;
-import simulated.Threads;
-import simulated.Threads.Code;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -31,6 +30,7 @@ import java.util.concurrent.LinkedTransferQueue;
 import java.util.concurrent.PriorityBlockingQueue;
 import java.util.concurrent.SynchronousQueue;
 import java.util.concurrent.TimeUnit;
+import simulated.Threads.Code;
 import simulated.races.Both.Box;
 
 /** One hands something to the other by a collection for several threads. */
@@ -58,22 +58,22 @@ public final class OrderedQueues {
 
   public Map<String, Code> collections() {
     return Map.ofEntries(
-entry("linkedBlockingQueue", () -> by(new LinkedBlockingQueue<>())),
-entry("linkedBlockingDeque", () -> by(new LinkedBlockingDeque<>())),
-entry("arrayBlockingQueue", () -> by(new ArrayBlockingQueue<>(1))),
-entry("synchronousQueue", () -> by(new SynchronousQueue<>())),
-entry("transferQueue", () -> by(new LinkedTransferQueue<>())),
-entry("priorityBlockingQueue", () -> by(new PriorityBlockingQueue<>(1, (one, other) -> 0))),
-entry("concurrentLinkedQueue", () -> by(new ConcurrentLinkedQueue<>())),
-entry("concurrentLinkedDeque", () -> by(new ConcurrentLinkedDeque<>())),
-entry("concurrentHashMap", () -> by(new ConcurrentHashMap<>())),
-entry("skipListMap", () -> by(new ConcurrentSkipListMap<>())),
-entry("synchronizedMap", () -> by(Collections.synchronizedMap(new HashMap<>()))),
-entry("hashtable", () -> by(new Hashtable<>())),
-entry("vector", () -> by(new Vector<>())),
-entry("copyOnWrite", () -> by(new CopyOnWriteArrayList<>())),
-entry("skipListSet", () -> by(new ConcurrentSkipListSet<>())),
-entry("keySet", () -> by(ConcurrentHashMap.newKeySet())));
+        entry("linkedBlockingQueue", () -> by(new LinkedBlockingQueue<>())),
+        entry("linkedBlockingDeque", () -> by(new LinkedBlockingDeque<>())),
+        entry("arrayBlockingQueue", () -> by(new ArrayBlockingQueue<>(1))),
+        entry("synchronousQueue", () -> by(new SynchronousQueue<>())),
+        entry("transferQueue", () -> by(new LinkedTransferQueue<>())),
+        entry("priorityBlockingQueue", () -> by(new PriorityBlockingQueue<>(1, (one, other) -> 0))),
+        entry("concurrentLinkedQueue", () -> by(new ConcurrentLinkedQueue<>())),
+        entry("concurrentLinkedDeque", () -> by(new ConcurrentLinkedDeque<>())),
+        entry("concurrentHashMap", () -> by(new ConcurrentHashMap<>())),
+        entry("skipListMap", () -> by(new ConcurrentSkipListMap<>())),
+        entry("synchronizedMap", () -> by(Collections.synchronizedMap(new HashMap<>()))),
+        entry("hashtable", () -> by(new Hashtable<>())),
+        entry("vector", () -> by(new Vector<>())),
+        entry("copyOnWrite", () -> by(new CopyOnWriteArrayList<>())),
+        entry("skipListSet", () -> by(new ConcurrentSkipListSet<>())),
+        entry("keySet", () -> by(ConcurrentHashMap.newKeySet())));
   }
 
   private record Key(int first, String second) {}

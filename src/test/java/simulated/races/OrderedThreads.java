@@ -1,7 +1,5 @@
 package simulated.races;
 
-import simulated.Threads;
-import simulated.Threads.Code;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Arrays;
@@ -25,6 +23,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import simulated.Threads;
 import simulated.races.Both.Box;
 
 /** What the start and the end of threads and tasks orders. */
@@ -249,12 +248,12 @@ public final class OrderedThreads {
   public void interrupt() throws Exception {
     Thread sleeper =
         Threads.start(() -> {
-              try {
-                Thread.sleep(1_000_000);
-              } catch (InterruptedException e) {
-                box.value++;
-              }
-            });
+          try {
+            Thread.sleep(1_000_000);
+          } catch (InterruptedException e) {
+            box.value++;
+          }
+        });
     Thread.sleep(5);
     box.value = 4;
     sleeper.interrupt();
@@ -264,11 +263,11 @@ public final class OrderedThreads {
   public void interruptedFlag() throws Exception {
     Thread loop =
         Threads.start(() -> {
-              while (!Thread.currentThread().isInterrupted()) {
-                Thread.onSpinWait();
-              }
-              box.value++;
-            });
+          while (!Thread.currentThread().isInterrupted()) {
+            Thread.onSpinWait();
+          }
+          box.value++;
+        });
     box.value = 4;
     loop.interrupt();
     loop.join();

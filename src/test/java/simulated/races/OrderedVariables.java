@@ -1,7 +1,5 @@
 package simulated.races;
 
-import simulated.Threads;
-import simulated.Threads.Code;
 import java.lang.invoke.MethodHandles;
 import java.lang.invoke.VarHandle;
 import java.util.ArrayDeque;
@@ -20,6 +18,7 @@ import java.util.concurrent.atomic.AtomicReferenceFieldUpdater;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.logging.Logger;
+import simulated.Threads;
 import simulated.races.Both.Box;
 
 /** Two threads that a variable orders, or that use different variables. */
@@ -152,11 +151,11 @@ public final class OrderedVariables {
     AtomicBoolean isReady = new AtomicBoolean();
     Thread waiting =
         Threads.start(() -> {
-              while (!isReady.get()) {
-                LockSupport.park();
-              }
-              x++;
-            });
+          while (!isReady.get()) {
+            LockSupport.park();
+          }
+          x++;
+        });
     x = 5;
     isReady.set(true);
     LockSupport.unpark(waiting);

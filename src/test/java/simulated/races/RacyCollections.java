@@ -1,8 +1,7 @@
 package simulated.races;
 
 import static simulated.races.Both.program;
-import simulated.Threads;
-import simulated.Threads.Code;
+
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -19,6 +18,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
+import simulated.Threads.Code;
 
 /** Collections that are not made for several threads, and are used by them. */
 public final class RacyCollections {
@@ -64,7 +64,10 @@ public final class RacyCollections {
         program("partOfAMap", () -> part.size(), () -> whole.put("b", 5)),
         program("linkedHashMap", () -> linked.remove("a"), () -> linked.forEach((_, _) -> {})),
         program("formatted", () -> map.put("a", 1), () -> String.format("%s of %d", map, 1)),
-        program("computeIfAbsent", () -> map.computeIfAbsent("a", _ -> 1), () -> map.computeIfAbsent("b", _ -> 2)));
+        program(
+            "computeIfAbsent",
+            () -> map.computeIfAbsent("a", _ -> 1),
+            () -> map.computeIfAbsent("b", _ -> 2)));
   }
 
   public Map<String, Code> others() {

@@ -1,7 +1,5 @@
 package simulated.races;
 
-import simulated.Threads;
-import simulated.Threads.Code;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.Callable;
@@ -14,6 +12,8 @@ import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
+import simulated.Threads;
+import simulated.Threads.Code;
 
 /** What looks as if it ordered two threads, and does not. */
 public final class RacyEdges {
@@ -47,9 +47,9 @@ public final class RacyEdges {
   public void unpark() throws Exception {
     Thread parked =
         Threads.start(() -> {
-              LockSupport.park();
-              x++;
-            });
+          LockSupport.park();
+          x++;
+        });
     Both.later();
     x = 1;
     LockSupport.unpark(parked);
@@ -200,9 +200,9 @@ public final class RacyEdges {
   public void timedJoinInVain() throws Exception {
     Thread slow =
         Threads.start(() -> {
-              x++;
-              LockSupport.parkNanos(500_000_000);
-            });
+          x++;
+          LockSupport.parkNanos(500_000_000);
+        });
     slow.join(200);
     x++;
   }

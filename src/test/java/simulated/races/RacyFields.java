@@ -1,11 +1,11 @@
 package simulated.races;
 
-import java.util.Arrays;
-import java.util.Map;
 import static simulated.races.Both.program;
-import simulated.Threads;
-import simulated.Threads.Code;
+
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
+import simulated.Threads.Code;
 import simulated.races.Both.Box;
 
 /** Fields and elements of arrays that race. */
@@ -35,7 +35,8 @@ public final class RacyFields {
         program("longField", () -> wide = 1L << 40, () -> shown(wide)),
         program("staticField", () -> shared++, () -> shared++),
         program("fieldOfSuperclass", () -> below.y = 1, () -> below.y = 2),
-        program("listOfBoxes", () -> boxes.getFirst().value++, () -> shown(boxes.getFirst().value)));
+        program(
+            "listOfBoxes", () -> boxes.getFirst().value++, () -> shown(boxes.getFirst().value)));
   }
 
   public Map<String, Code> arrays() {
@@ -44,7 +45,8 @@ public final class RacyFields {
     long[] all = new long[4];
     return Map.ofEntries(
         program("elementOfArray", () -> elements[1] = 1, () -> elements[1]++),
-        program("elementOfVolatileArray", () -> volatileArray[0] = 1, () -> shown(volatileArray[0])),
+        program(
+            "elementOfVolatileArray", () -> volatileArray[0] = 1, () -> shown(volatileArray[0])),
         program("elementOfTwoDimensions", () -> table[1][1] = 1, () -> shown(table[1][1])),
         program("arraycopy", () -> from[2] = 1, () -> System.arraycopy(from, 1, new int[4], 0, 3)),
         program("arrayClone", () -> from[2] = 1, () -> shown(from.clone().length)),
@@ -87,8 +89,7 @@ public final class RacyFields {
           }
           shown(((Box) reference).value);
         };
-    Both.oneAfterOther(
-initializes, initializes);
+    Both.oneAfterOther(initializes, initializes);
   }
 
   public void unsafePublication() throws Exception {

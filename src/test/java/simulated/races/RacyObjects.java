@@ -1,7 +1,5 @@
 package simulated.races;
 
-import simulated.Threads;
-import simulated.Threads.Code;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.EnumMap;
@@ -19,6 +17,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.stream.Stream;
+import simulated.Threads;
 import simulated.races.Both.Box;
 
 /** What is protected in part: a container but not its contents, one step but not the next. */

@@ -1,13 +1,14 @@
 package labkit.simulator.raced;
 
-import java.util.ArrayList;
+import static org.assertj.core.api.Assertions.assertThat;
+
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.List;
+import labkit.simulator.Samples;
 import labkit.simulator.Simulation;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import static org.assertj.core.api.Assertions.assertThat;
-import labkit.simulator.Samples;
 
 /** To look for races changes nothing: a seed gives the same run. */
 @Tag("long")
@@ -21,9 +22,12 @@ class HashesTest {
   @Test
   void areTheSameIfNobodyLooks() throws IOException, InterruptedException {
     assertThat(Simulation.whyNoRaces()).isEmpty();
-    List<String> printed = Samples.printedInOtherJvm(HashesTest.class).filter(line -> line.startsWith(LINE)).toList();
+    List<String> printed =
+        Samples.printedInOtherJvm(HashesTest.class).filter(line -> line.startsWith(LINE)).toList();
     assertThat(printed.getFirst()).contains("started without -Dsimulator.races=true");
-    assertThat(printed.subList(1, printed.size())).hasSizeGreaterThan(400).containsExactlyElementsOf(hashes());
+    assertThat(printed.subList(1, printed.size()))
+        .hasSizeGreaterThan(400)
+        .containsExactlyElementsOf(hashes());
   }
 
   public static void main(String[] arguments) {

@@ -1,15 +1,17 @@
 package labkit.simulator.raced;
 
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.Arrays;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
+import java.util.stream.Stream;
 import labkit.simulator.Simulation;
 import labkit.simulator.SimulationOptions;
-import java.util.stream.Stream;
-import static org.assertj.core.api.Assertions.assertThat;
+import simulated.Styles;
 import simulated.Threads.Code;
 import simulated.races.OrderedLocks;
 import simulated.races.OrderedQueues;
@@ -19,17 +21,22 @@ import simulated.races.RacyCollections;
 import simulated.races.RacyEdges;
 import simulated.races.RacyFields;
 import simulated.races.RacyObjects;
-import simulated.Styles;
 
 /** The small programs of package simulated.races, ready to be run in this JVM. */
 final class Programs {
 
-  static final List<Class<?>> RACY = List.of(RacyFields.class, RacyCollections.class, RacyObjects.class, RacyEdges.class);
-  static final List<Class<?>> ORDERED = List.of(OrderedLocks.class, OrderedVariables.class, OrderedQueues.class, OrderedThreads.class);
+  static final List<Class<?>> RACY =
+      List.of(RacyFields.class, RacyCollections.class, RacyObjects.class, RacyEdges.class);
+  static final List<Class<?>> ORDERED =
+      List.of(
+          OrderedLocks.class, OrderedVariables.class, OrderedQueues.class, OrderedThreads.class);
 
   static {
     Simulation.prepare(
-        Stream.of(List.of(Styles.class), RACY, ORDERED).flatMap(List::stream).map(Class::getName).toArray(String[]::new));
+        Stream.of(List.of(Styles.class), RACY, ORDERED)
+            .flatMap(List::stream)
+            .map(Class::getName)
+            .toArray(String[]::new));
   }
 
   /**
@@ -42,11 +49,14 @@ final class Programs {
     /** Runs it; it must not fail. */
     Simulation.Outcome run(long seed) {
       Simulation.Outcome outcome =
-          Simulation.run(seed, SimulationOptions.DEFAULT, () -> {
-            if (call(method).get(row) instanceof Code code) {
-              code.run();
-            }
-          });
+          Simulation.run(
+              seed,
+              SimulationOptions.DEFAULT,
+              () -> {
+                if (call(method).get(row) instanceof Code code) {
+                  code.run();
+                }
+              });
       assertThat(outcome.failure()).as("%s, seed %d", this, seed).isNull();
       return outcome;
     }
@@ -70,7 +80,9 @@ final class Programs {
   }
 
   private static Stream<String> rows(Method method) {
-    return method.getReturnType() == Map.class ? call(method).keySet().stream().map(String::valueOf) : Stream.of("");
+    return method.getReturnType() == Map.class
+        ? call(method).keySet().stream().map(String::valueOf)
+        : Stream.of("");
   }
 
   /** Calls a method on a new object; returns its table, if it has one. */

@@ -1,11 +1,11 @@
 package labkit.simulator.raced;
 
-import labkit.simulator.raced.Programs.Program;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import labkit.simulator.Simulation;
 import labkit.simulator.SimulationOptions;
+import labkit.simulator.raced.Programs.Program;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
