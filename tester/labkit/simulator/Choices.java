@@ -19,7 +19,7 @@ import java.util.function.ToIntFunction;
  *
  * <p>Threading: the running thread of the simulation.
  */
-final class Choices {
+public final class Choices {
 
   private static final long HOST = 3;
 

@@ -31,10 +31,12 @@ final class SimulatedWaits {
   private SimulatedWaits(SimulatedThreads threads) {
     this.threads = threads;
     for (SimulatedThread thread : threads.alive().toList()) {
-      if (thread.calls.served() instanceof Object rpc) {
+      Object rpc = thread.calls.served();
+      if (rpc != null) {
         serving.computeIfAbsent(rpc.toString(), _ -> new ArrayList<>(1)).add(thread);
       }
-      if (thread.calls.neglectedChannel() instanceof Object channel) {
+      Object channel = thread.calls.neglectedChannel();
+      if (channel != null) {
         busyReceivers.add(new BusyReceiver(thread, channel));
       }
     }
@@ -53,16 +55,20 @@ final class SimulatedWaits {
   }
 
   private Wait<SimulatedThread> waitOf(SimulatedThread thread) {
-    if (thread.wantedMonitor() instanceof SimulatedLocks.Monitor monitor) {
+    SimulatedLocks.Monitor monitor = thread.wantedMonitor();
+    if (monitor != null) {
       return new Wait<>(thread, What.MONITOR, null, monitor.owner);
     }
-    if (thread.ownerOfWantedLock() instanceof Thread owner) {
+    Thread owner = thread.ownerOfWantedLock();
+    if (owner != null) {
       return new Wait<>(thread, What.LOCK, null, threads.find(owner).orElse(null));
     }
-    if (thread.calls.sendingTo() instanceof Object channel) {
+    Object channel = thread.calls.sendingTo();
+    if (channel != null) {
       return new Wait<>(thread, What.RECEIVER, null, busyReceiverOf(channel));
     }
-    return thread.calls.awaited() instanceof Object rpc
+    Object rpc = thread.calls.awaited();
+    return rpc != null
         ? new Wait<>(thread, What.REPLY, null, handlerOf(rpc))
         : new Wait<>(thread, What.OTHER, null, null);
   }

@@ -50,7 +50,7 @@ public final class HappensBeforeHooks {
 
   // ---- locks for one writer or several readers
 
-  /** A writer has entered: it learns what earlier writers knew, as a reader does, and readers. */
+  /** A writer has entered: unlike a reader, it learns what earlier readers knew, too. */
   public static void writerEnters(Object lock) {
     acquire(lock);
     ThreadState thread = active();

@@ -218,9 +218,9 @@ public final class ConcurrencyRewriter {
         HookEmitter.call(code.storeLocal(kind, free).dup(), "release");
         code.loadLocal(kind, free);
       }
-      case InvokeInstruction call when edgeOf(call) instanceof String edge -> {
+      case InvokeInstruction call when edgeOf(call) != null -> {
         HookEmitter.Arguments arguments = new HookEmitter.Arguments(code, call.typeSymbol(), free);
-        HookEmitter.call(arguments.load(0), edge);
+        HookEmitter.call(arguments.load(0), String.valueOf(edgeOf(call)));
         arguments.loadAll();
       }
       default -> {}

@@ -117,29 +117,26 @@ public final class JdkRewriter {
 
   private static void call(CodeBuilder code, String owner, InvokeInstruction call) {
     String called = call.owner().asInternalName() + "." + call.name().stringValue();
-    switch (called) {
-      case "java/lang/System.identityHashCode" ->
-          HookEmitter.call(
-              code, owner.equals("java/lang/Enum") ? "hashOfEnum" : "identityHashCode");
-      case "java/lang/System.nanoTime" ->
-          HookEmitter.call(
-              code, owner.equals("java/util/Random") ? "nanoTimeForSeed" : "nanoTimeInJdk");
-      case "java/lang/System.currentTimeMillis" -> HookEmitter.call(code, "currentTimeMillis");
-      case "jdk/internal/misc/VM.getNanoTimeAdjustment" ->
-          HookEmitter.call(code.dup2().with(call), "nanosSince");
-      default -> {
-        if (owner.equals("java/lang/Object") && called.equals("java/lang/Class.getName")) {
-          HookEmitter.call(code, "getName");
-        } else if (SEED_COUNTERS.contains(called) && drawsSeeds(owner)) {
-          MethodTypeDesc type = call.typeSymbol().insertParameterTypes(0, call.owner().asSymbol());
-          HookEmitter.find("nextSeed", type).orElseThrow().call(code);
-        } else {
-          if (called.equals("java/lang/Object.hashCode") && call.opcode() == Opcode.INVOKEVIRTUAL) {
-            HookEmitter.call(code.dup(), "mayHash");
-          }
-          code.with(call);
-        }
-      }
+    if (called.equals("java/lang/System.identityHashCode")) {
+      HookEmitter.call(code, owner.equals("java/lang/Enum") ? "hashOfEnum" : "identityHashCode");
+    } else if (called.equals("java/lang/Object.hashCode")
+        && call.opcode() == Opcode.INVOKEVIRTUAL) {
+      HookEmitter.call(code.dup(), "mayHash");
+      code.with(call);
+    } else if (called.equals("java/lang/Class.getName") && owner.equals("java/lang/Object")) {
+      HookEmitter.call(code, "getName");
+    } else if (called.equals("java/lang/System.nanoTime")) {
+      boolean isSeed = owner.equals("java/util/Random");
+      HookEmitter.call(code, isSeed ? "nanoTimeForSeed" : "nanoTimeInJdk");
+    } else if (called.equals("java/lang/System.currentTimeMillis")) {
+      HookEmitter.call(code, "currentTimeMillis");
+    } else if (called.equals("jdk/internal/misc/VM.getNanoTimeAdjustment")) {
+      HookEmitter.call(code.dup2().with(call), "nanosSince");
+    } else if (SEED_COUNTERS.contains(called) && drawsSeeds(owner)) {
+      MethodTypeDesc type = call.typeSymbol().insertParameterTypes(0, call.owner().asSymbol());
+      HookEmitter.find("nextSeed", type).orElseThrow().call(code);
+    } else {
+      code.with(call);
     }
   }
 
