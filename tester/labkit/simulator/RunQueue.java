@@ -24,20 +24,27 @@ final class RunQueue {
   /** How often a thread that loses its turn loses its priority, too, if there are priorities. */
   private static final double DEMOTED_SHARE = 0.25;
 
-  /** What the queue keeps for each thread. */
-  static final class State {
+  /**
+   * What the queue keeps for each thread. A superclass, not a field: to find a place, the queue
+   * looks at thousands of threads, and a second object for each makes that much slower.
+   */
+  abstract static class Queued extends Chooser {
 
-    private double rank;
-    private boolean hasRank;
-    private boolean wasPreempted;
-    private double weight = 1;
-    private long turnId;
+    double rank;
+    boolean hasRank;
+    boolean wasPreempted;
+    double weight = 1;
+    long turnId;
 
     /** Until its turn ends. */
-    private int stepsLeft;
+    int stepsLeft;
 
     /** Small at first, or short threads would never be preempted. */
-    private double meanTurn = 1;
+    double meanTurn = 1;
+
+    Queued(long key) {
+      super(key);
+    }
   }
 
   private final Choices choices;
@@ -87,9 +94,9 @@ final class RunQueue {
     }
     drawTurn(thread);
     if (parameters.policy() == SchedulingPolicy.PRIORITIES) {
-      thread.queued.rank = drawOnce(thread, TYPICAL_RANK);
+      thread.rank = drawOnce(thread, TYPICAL_RANK);
     } else if (parameters.policy() == SchedulingPolicy.WEIGHTS) {
-      thread.queued.weight = StrictMath.pow(MOST_WEIGHT, drawOnce(thread, TYPICAL_RANK));
+      thread.weight = StrictMath.pow(MOST_WEIGHT, drawOnce(thread, TYPICAL_RANK));
     }
   }
 
@@ -125,8 +132,8 @@ final class RunQueue {
 
   /** A thread that has lost its turn must not be the next one again, unless it is the only one. */
   private int firstPlace(SimulatedThread thread) {
-    boolean hasLost = thread.queued.wasPreempted && !threads.isEmpty();
-    thread.queued.wasPreempted = false;
+    boolean hasLost = thread.wasPreempted && !threads.isEmpty();
+    thread.wasPreempted = false;
     return hasLost ? 1 : 0;
   }
 
@@ -135,30 +142,30 @@ final class RunQueue {
     int first = firstPlace(thread);
     double others = 0;
     for (int place = first; place < threads.size(); place++) {
-      others += threads.get(place).queued.weight;
+      others += threads.get(place).weight;
     }
     double unit = HashRandom.unit(choices.value(id));
     for (int place = first; place < threads.size(); place++) {
-      double share = thread.queued.weight / (thread.queued.weight + others);
+      double share = thread.weight / (thread.weight + others);
       if (unit < share) {
         return place;
       }
       unit = (unit - share) / (1 - share);
-      others -= threads.get(place).queued.weight;
+      others -= threads.get(place).weight;
     }
     return threads.size();
   }
 
   private void addByRank(SimulatedThread thread, long id) {
-    if (thread.queued.hasRank) { // drawn when it lost its turn
-      thread.queued.hasRank = false;
+    if (thread.hasRank) { // drawn when it lost its turn
+      thread.hasRank = false;
       threads.add(placeByRank(thread), thread);
       return;
     }
-    thread.queued.rank = HashRandom.unit(choices.value(id));
+    thread.rank = HashRandom.unit(choices.value(id));
     int place = placeByRank(thread);
     if (place < threads.size() && !choices.may(thread, id, ChoiceKind.ORDER, place)) {
-      thread.queued.rank = threads.getLast().queued.rank;
+      thread.rank = threads.getLast().rank;
       place = threads.size();
     }
     threads.add(place, thread);
@@ -167,7 +174,7 @@ final class RunQueue {
   /** The place behind all threads of a lower or the same rank. */
   private int placeByRank(SimulatedThread thread) {
     int place = threads.size();
-    while (place > 0 && threads.get(place - 1).queued.rank > thread.queued.rank) {
+    while (place > 0 && threads.get(place - 1).rank > thread.rank) {
       place--;
     }
     return place;
@@ -177,8 +184,8 @@ final class RunQueue {
    * A thread has yielded without waiting: it goes behind all others, so that it cannot starve them.
    */
   void hasYielded(SimulatedThread thread) {
-    thread.queued.rank = ++lowestRank;
-    thread.queued.hasRank = true;
+    thread.rank = ++lowestRank;
+    thread.hasRank = true;
   }
 
   // ---- turns
@@ -190,12 +197,12 @@ final class RunQueue {
    *     {@link #NOT_PREEMPTED}: it does not lose it
    */
   long preemptionNanos(SimulatedThread thread) {
-    if (--thread.queued.stepsLeft > 0) {
+    if (--thread.stepsLeft > 0) {
       return NOT_PREEMPTED;
     }
-    long id = thread.queued.turnId;
+    long id = thread.turnId;
     long hash = choices.value(id);
-    double stallShare = thread.queued.meanTurn / parameters.stepsPerStall();
+    double stallShare = thread.meanTurn / parameters.stepsPerStall();
     drawTurn(thread);
     if (HashRandom.unit(HashRandom.mix(hash, 1)) < stallShare) {
       long nanos = parameters.stallNanos(HashRandom.unit(HashRandom.mix(hash, 2)));
@@ -209,11 +216,11 @@ final class RunQueue {
   }
 
   private void drawTurn(SimulatedThread thread) {
-    State state = thread.queued;
-    state.turnId = thread.next(ChoiceKind.YIELD);
-    state.meanTurn = Math.min(parameters.stepsPerTurn(), state.meanTurn * parameters.turnGrowth());
-    double steps = HashRandom.exponential(choices.value(state.turnId)) * (state.meanTurn - 0.5);
-    state.stepsLeft = 1 + (int) Math.min(Integer.MAX_VALUE - 1, steps);
+    thread.turnId = thread.next(ChoiceKind.YIELD);
+    thread.meanTurn =
+        Math.min(parameters.stepsPerTurn(), thread.meanTurn * parameters.turnGrowth());
+    double steps = HashRandom.exponential(choices.value(thread.turnId)) * (thread.meanTurn - 0.5);
+    thread.stepsLeft = 1 + (int) Math.min(Integer.MAX_VALUE - 1, steps);
   }
 
   private long preemptForAny(SimulatedThread thread, long id) {
@@ -221,21 +228,20 @@ final class RunQueue {
     if (!othersWait || !choices.may(thread, id, ChoiceKind.YIELD, 0)) {
       return NOT_PREEMPTED;
     }
-    thread.queued.wasPreempted = true;
+    thread.wasPreempted = true;
     return 0;
   }
 
   private long preemptByPriority(SimulatedThread thread, long id, double unit) {
     boolean isDemoted = unit < DEMOTED_SHARE;
-    double rank = isDemoted ? lowestRank + 1 : thread.queued.rank;
-    boolean loses =
-        timers.areDue() || (!threads.isEmpty() && threads.getFirst().queued.rank < rank);
+    double rank = isDemoted ? lowestRank + 1 : thread.rank;
+    boolean loses = timers.areDue() || (!threads.isEmpty() && threads.getFirst().rank < rank);
     boolean isAdverse = isDemoted || loses;
     if (!isAdverse
         || !choices.may(thread, id, isDemoted ? ChoiceKind.PRIORITY : ChoiceKind.YIELD, 0)) {
       return NOT_PREEMPTED;
     }
-    thread.queued.rank = rank;
+    thread.rank = rank;
     lowestRank = Math.max(lowestRank, rank);
     return loses ? 0 : NOT_PREEMPTED;
   }
@@ -243,13 +249,13 @@ final class RunQueue {
   /** Its next event gets a random rank, as those of the others have: the lowest runs next. */
   private long preemptByEvent(SimulatedThread thread, long id, double rank) {
     boolean loses =
-        (!threads.isEmpty() && threads.getFirst().queued.rank < rank)
+        (!threads.isEmpty() && threads.getFirst().rank < rank)
             || (timers.areDue() && rank > TYPICAL_RANK);
     if (!loses || !choices.may(thread, id, ChoiceKind.YIELD, 0)) {
       return NOT_PREEMPTED;
     }
-    thread.queued.rank = rank;
-    thread.queued.hasRank = true;
+    thread.rank = rank;
+    thread.hasRank = true;
     return 0;
   }
 }

@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * A thread of a simulation. It is also the scheduler of its one virtual thread: when that thread
  * can go on, the JDK submits its continuation here.
  */
-final class SimulatedThread extends Chooser implements Executor, Actor, WaitGraph.Node {
+final class SimulatedThread extends RunQueue.Queued implements Executor, Actor, WaitGraph.Node {
 
   private static final int NOT_ASKED = -1;
 
@@ -38,7 +38,6 @@ final class SimulatedThread extends Chooser implements Executor, Actor, WaitGrap
 
   final KitCalls calls;
   final HeldLocks held = new HeldLocks(this);
-  final RunQueue.State queued = new RunQueue.State();
 
   /** Tells whether the thread only polls. */
   final PollingDetector polling = new PollingDetector();
