@@ -8,6 +8,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.locks.Lock;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
 import java.util.stream.Stream;
@@ -22,6 +23,7 @@ import labrpc.Service;
 import raft.ApplyChannel;
 import raft.ApplyMsg;
 import raft.Persister;
+import simulated.Threads.Code;
 
 /** What threads on hosts do, and threads that wait for each other. */
 public final class HostSamples {
@@ -38,17 +40,16 @@ public final class HostSamples {
         .toList();
   }
 
-  /** Runs code on a thread of a host, and waits for its end. */
-  private static void on(SimulatedHost host, Runnable code) throws InterruptedException {
-    start(host, code).join();
+  /** Runs code on a thread of a new host, and waits for its end. */
+  static void onHost(Code code) throws InterruptedException {
+    start(Simulation.newHost("m"), code).join();
   }
 
-  static Thread start(SimulatedHost host, Runnable code) {
-    return Thread.ofVirtual()
-        .start(() -> {
-          host.adoptCurrentThread();
-          code.run();
-        });
+  static Thread start(SimulatedHost host, Code code) {
+    return Threads.start(() -> {
+      host.adoptCurrentThread();
+      code.run();
+    });
   }
 
   /** A thread that is to write one word each 10 ms, on a host that crashes after 35 ms. */
@@ -81,67 +82,50 @@ public final class HostSamples {
 
   /** A thread that a thread of a host starts, and that sleeps for 50 ms first. */
   private static Thread startedFrom(SimulatedHost host, Runnable code) throws InterruptedException {
+    Runnable later =
+        () -> {
+          Threads.sleep(50);
+          code.run();
+        };
     List<Thread> started = new ArrayList<>();
-    on(
-        host,
-        () ->
-            started.add(
-                Thread.ofPlatform()
-                    .start(() -> {
-                      Threads.sleep(50);
-                      code.run();
-                    })));
+    start(host, () -> started.add(Thread.ofPlatform().start(later))).join();
     return started.getFirst();
   }
 
   /** How much later than asked for a thread of a host wakes up from short sleeps, at worst. */
   public static long longestDelayMs() throws InterruptedException {
-    SimulatedHost host = Simulation.newHost("m");
     long[] longest = {0};
-    on(
-        host,
-        () -> {
-          for (int i = 0; i < 2000; i++) {
-            long before = System.nanoTime();
-            Threads.sleep(10);
-            longest[0] = Math.max(longest[0], (System.nanoTime() - before) / MS - 10);
-          }
-        });
+    onHost(() -> {
+      for (int i = 0; i < 2000; i++) {
+        long before = System.nanoTime();
+        Threads.sleep(10);
+        longest[0] = Math.max(longest[0], (System.nanoTime() - before) / MS - 10);
+      }
+    });
     return longest[0];
   }
 
   /** How much a host's clock shows in percent of the test's, while it sleeps for ten seconds. */
   public static long clockPercent() throws InterruptedException {
-    SimulatedHost host = Simulation.newHost("m");
     long[] ofMachine = {0};
     long before = System.nanoTime();
-    on(
-        host,
-        () -> {
-          long start = System.nanoTime();
-          Threads.sleep(10_000);
-          ofMachine[0] = System.nanoTime() - start;
-        });
+    onHost(() -> {
+      long start = System.nanoTime();
+      Threads.sleep(10_000);
+      ofMachine[0] = System.nanoTime() - start;
+    });
     return Math.round(100.0 * ofMachine[0] / (System.nanoTime() - before));
-  }
-
-  /** How long a hundred small writes take on a host. */
-  public static long writesMs() throws InterruptedException {
-    return writesMs(1);
   }
 
   /** How long a hundred writes of so many bytes take. */
   public static long writesMs(int bytes) throws InterruptedException {
-    SimulatedHost host = Simulation.newHost("m");
     long before = System.nanoTime();
-    on(
-        host,
-        () -> {
-          Persister disk = new Persister();
-          for (int i = 0; i < 100; i++) {
-            disk.save(new byte[bytes], new byte[0]);
-          }
-        });
+    onHost(() -> {
+      Persister disk = new Persister();
+      for (int i = 0; i < 100; i++) {
+        disk.save(new byte[bytes], new byte[0]);
+      }
+    });
     return (System.nanoTime() - before) / MS;
   }
 
@@ -190,35 +174,26 @@ public final class HostSamples {
     ReentrantLock lock = new ReentrantLock();
     ApplyChannel channel = new ApplyChannel();
     SimulatedHost host = Simulation.newHost("m");
-    Thread applier = start(host, () -> sendAll(lock, channel));
-    applier.setName("applier");
-    Thread service = start(host, () -> receiveAll(lock, channel));
-    service.setName("service");
+    start(host, () -> sendAll(lock, channel)).setName("applier");
+    start(host, () -> receiveAll(lock, channel)).setName("service");
     Thread.sleep(Duration.ofSeconds(5));
     return found();
   }
 
-  private static void sendAll(ReentrantLock lock, ApplyChannel channel) {
+  private static void sendAll(ReentrantLock lock, ApplyChannel channel)
+      throws InterruptedException {
     lock.lock();
-    try {
-      for (int index = 1; index < 3; index++) {
-        channel.send(new ApplyMsg.Command("x", index));
-      }
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
-    } finally {
-      lock.unlock();
+    for (int index = 1; index < 3; index++) {
+      channel.send(new ApplyMsg.Command("x", index));
     }
+    lock.unlock();
   }
 
-  private static void receiveAll(ReentrantLock lock, ApplyChannel channel) {
-    try {
-      while (channel.receive().isPresent()) {
-        lock.lock(); // as snapshot() does
-        lock.unlock();
-      }
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
+  private static void receiveAll(ReentrantLock lock, ApplyChannel channel)
+      throws InterruptedException {
+    while (channel.receive().isPresent()) {
+      lock.lock(); // as snapshot() does
+      lock.unlock();
     }
   }
 
@@ -232,13 +207,9 @@ public final class HostSamples {
     return Simulation.inDemand().stream().map(found -> found.what().text()).toList();
   }
 
-  private static void receiveOne(ApplyChannel channel) {
-    try {
-      if (channel.receive().isPresent()) {
-        new CountDownLatch(1).await();
-      }
-    } catch (InterruptedException e) {
-      throw new IllegalStateException(e);
+  private static void receiveOne(ApplyChannel channel) throws InterruptedException {
+    if (channel.receive().isPresent()) {
+      new CountDownLatch(1).await();
     }
   }
 
@@ -270,16 +241,14 @@ public final class HostSamples {
     network.connect("e", "s");
     network.enable("e", true);
     ReentrantLock lock = new ReentrantLock();
-    on(
-        Simulation.newHost("m"),
-        () -> {
-          if (locked) {
-            lock.lock();
-          }
-          CompletableFuture.supplyAsync(
-                  () -> end.call("Echo.echo", new Echo.Text("x"), Echo.Text.class))
-              .join();
-        });
+    onHost(() -> {
+      if (locked) {
+        lock.lock();
+      }
+      CompletableFuture.supplyAsync(
+              () -> end.call("Echo.echo", new Echo.Text("x"), Echo.Text.class))
+          .join();
+    });
     return found();
   }
 
@@ -288,25 +257,17 @@ public final class HostSamples {
     ReentrantLock lock = new ReentrantLock();
     ReentrantLock other = new ReentrantLock();
     CountDownLatch bothHold = new CountDownLatch(2);
-    lockBoth(Simulation.newHost("four", 4), "first", lock, other, bothHold);
-    lockBoth(Simulation.newHost("two", 2), "second", other, lock, bothHold);
+    start(Simulation.newHost("four", 4), () -> lockBoth(lock, other, bothHold)).setName("first");
+    start(Simulation.newHost("two", 2), () -> lockBoth(other, lock, bothHold)).setName("second");
     Thread.sleep(Duration.ofSeconds(5));
     return Simulation.findings();
   }
 
-  private static void lockBoth(
-      SimulatedHost host,
-      String name,
-      ReentrantLock lock,
-      ReentrantLock then,
-      CountDownLatch latch) {
-    Threads.start(() -> {
-      host.adoptCurrentThread();
-      Thread.currentThread().setName(name);
-      lock.lock();
-      meet(latch);
-      then.lock();
-    });
+  private static void lockBoth(Lock lock, Lock then, CountDownLatch bothHold)
+      throws InterruptedException {
+    lock.lock();
+    meet(bothHold);
+    then.lock();
   }
 
   private static void meet(CountDownLatch latch) throws InterruptedException {

@@ -311,12 +311,11 @@ final class MonitorStyles {
     Thread enters;
     synchronized (lock) {
       enters =
-          Thread.ofVirtual()
-              .start(() -> {
-                synchronized (lock) {
-                  found.append(Thread.interrupted() ? "interrupted later" : "lost");
-                }
-              });
+          Threads.start(() -> {
+            synchronized (lock) {
+              found.append(Thread.interrupted() ? "interrupted later" : "lost");
+            }
+          });
       Thread.sleep(10);
       enters.interrupt();
       Thread.sleep(10);
@@ -347,11 +346,10 @@ final class MonitorStyles {
 
   private static Object superNotifyAll() throws Exception {
     Gate gate = new Gate();
-    Thread.ofVirtual()
-        .start(() -> {
-          Threads.sleep(5);
-          gate.open();
-        });
+    Threads.start(() -> {
+      Threads.sleep(5);
+      gate.open();
+    });
     return gate.pass();
   }
 }

@@ -54,15 +54,14 @@ final class QueueStyles {
     LinkedTransferQueue<String> queue = new LinkedTransferQueue<>();
     StringBuffer found = new StringBuffer();
     Thread taker =
-        Thread.ofVirtual()
-            .start(() -> {
-              String taken = null;
-              while (taken == null) { // a busy machine may keep the other thread for longer
-                Threads.sleep(5);
-                taken = queue.poll();
-              }
-              found.append(taken);
-            });
+        Threads.start(() -> {
+          String taken = null;
+          while (taken == null) { // a busy machine may keep the other thread for longer
+            Threads.sleep(5);
+            taken = queue.poll();
+          }
+          found.append(taken);
+        });
     queue.transfer("taken ");
     taker.join();
     return found.append(queue.isEmpty());

@@ -1,6 +1,5 @@
 package simulated;
 
-import java.util.List;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Timeout;
@@ -20,7 +19,7 @@ class StylesInRealTimeTest {
   private static final int TRIES = 5;
 
   @ParameterizedTest
-  @MethodSource
+  @MethodSource("simulated.Styles#all")
   @Timeout(value = 60, unit = TimeUnit.SECONDS)
   void hasItsOutcome(Style style) throws Exception {
     for (int i = 1; i < TRIES; i++) {
@@ -32,9 +31,5 @@ class StylesInRealTimeTest {
       }
     }
     style.run();
-  }
-
-  static List<Style> hasItsOutcome() {
-    return Styles.all();
   }
 }

@@ -10,9 +10,12 @@ import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The detector says of made-up runs what the definition of a race says. */
 class RaceDetectorTest {
@@ -21,6 +24,8 @@ class RaceDetectorTest {
   private static final int STEPS = 60;
   private static final int VARIABLES = 4;
   private static final int SYNCS = 3;
+  private static final int LENGTH = 20;
+  private static final int STEPS_OF_ARRAY = 12;
 
   /** A run with so many threads that the places of the dead are given anew again and again. */
   private static final int LONG_RUN = 20_000;
@@ -43,12 +48,15 @@ class RaceDetectorTest {
   }
 
   private static int site(int variable) {
-    return AccessSite.register(
-        new AccessSite("v" + variable, "Some.java", variable, "Some", "run"));
+    return new AccessSite("", "Some.java", variable, "Some", "run").register("v" + variable);
+  }
+
+  private static Access.Kind kind(boolean isWrite) {
+    return isWrite ? Access.Kind.WRITE : Access.Kind.READ;
   }
 
   private static ThreadState started(@Nullable ThreadState parent, int number) {
-    return requireNonNull(RaceDetector.started(parent, new TestActor(number), List.of()));
+    return requireNonNull(RaceDetector.started(parent, new HeldLocks(new TestActor(number))));
   }
 
   private int start(int parent) {
@@ -77,11 +85,7 @@ class RaceDetectorTest {
     ThreadState state = threads.get(thread);
     RaceDetector.resumed(state);
     VariableState used = variables.computeIfAbsent(variable, _ -> new VariableState());
-    if (isWrite) {
-      used.write(state, site(variable), null, -1);
-    } else {
-      used.read(state, site(variable), null, -1);
-    }
+    used.access(kind(isWrite), state, site(variable), null, -1);
     traces.access(thread, variable, isWrite);
   }
 
@@ -140,6 +144,44 @@ class RaceDetectorTest {
     assertThat(racy).isBetween(RUNS, VARIABLES * RUNS - RUNS / 2);
   }
 
+  /** The elements of an array that are kept as one race where they would if each were alone. */
+  @Test
+  void elementsRaceAsIfEachWereByItself() {
+    int racy = 0;
+    for (int seed = 0; seed < RUNS; seed++) {
+      RaceDetectorTest run = new RaceDetectorTest();
+      Random random = new Random(seed);
+      IndexedElements elements = new IndexedElements();
+      List.of(-1, 0, 0).forEach(run::start);
+      for (int i = 0; i < STEPS_OF_ARRAY; i++) {
+        int thread = random.nextInt(run.threads.size());
+        run.acquire(thread, 0);
+        run.accessElements(thread, elements, random);
+        if (random.nextInt(STEPS_OF_ARRAY) > 0) { // else what it has done is not told
+          run.release(thread, 0);
+        }
+      }
+      boolean isFound = !RaceDetector.races().isEmpty();
+      assertThat(isFound).as("seed %d", seed).isEqualTo(!run.traces.racy().isEmpty());
+      racy += isFound ? 1 : 0;
+    }
+    assertThat(racy).isBetween(RUNS / 5, RUNS * 4 / 5);
+  }
+
+  private void accessElements(int thread, IndexedElements elements, Random random) {
+    ThreadState state = threads.get(thread);
+    RaceDetector.resumed(state);
+    boolean isWrite = random.nextBoolean();
+    if (random.nextBoolean()) {
+      elements.all(kind(isWrite), state, site(0), null);
+      IntStream.range(0, LENGTH).forEach(index -> traces.access(thread, index, isWrite));
+    } else {
+      int index = random.nextInt(LENGTH);
+      elements.element(index).access(kind(isWrite), state, site(0), null, index);
+      traces.access(thread, index, isWrite);
+    }
+  }
+
   /** Each variable has a lock of its own: nothing races, whoever takes the place of whom. */
   @Test
   void makesNothingUpWhenPlacesAreGivenAnew() {
@@ -165,11 +207,7 @@ class RaceDetectorTest {
     SyncObject lock = syncs.computeIfAbsent(variable, _ -> new SyncObject());
     RaceDetector.resumed(thread);
     thread.acquire(lock);
-    if (random.nextBoolean()) {
-      used.write(thread, site(variable), null, -1);
-    } else {
-      used.read(thread, site(variable), null, -1);
-    }
+    used.access(kind(random.nextBoolean()), thread, site(variable), null, -1);
     thread.release(lock);
   }
 
@@ -189,10 +227,7 @@ class RaceDetectorTest {
 
   @Test
   void eachReaderIsComparedWithTheWriter() {
-    start(-1);
-    start(0);
-    start(0);
-    start(0);
+    List.of(-1, 0, 0, 0).forEach(this::start);
     access(0, 1, false);
     access(1, 1, false);
     release(0, 0);
@@ -207,7 +242,7 @@ class RaceDetectorTest {
     start(-1);
     access(0, 1, true);
     RaceDetector.resumed(threads.get(0));
-    Object published = RaceDetector.published();
+    SyncObject published = RaceDetector.published();
     access(0, 2, true);
     int handler = start(0);
     RaceDetector.resumed(threads.get(handler));
@@ -225,7 +260,7 @@ class RaceDetectorTest {
     int caller = start(0);
     access(0, 1, true);
     RaceDetector.resumed(threads.get(0));
-    Object published = RaceDetector.published();
+    SyncObject published = RaceDetector.published();
     access(caller, 3, true);
     RaceDetector.resumed(threads.get(caller));
     RaceDetector.joins(published);
@@ -235,5 +270,19 @@ class RaceDetectorTest {
     access(0, 2, true);
     access(caller, 2, true);
     assertThat(found()).containsExactly(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(ints = {25, 26, 27})
+  void knowsTheseReleasesOfTheJdk(int release) {
+    assertThat(RaceDetector.whyNot(release)).isEmpty();
+  }
+
+  @Test
+  void saysWhichReleaseToInstallAndHowToChooseIt() {
+    assertThat(RaceDetector.whyNot(28))
+        .hasValue(
+            "JDK 28 cannot look for races: install JDK 25 and type make"
+                + " JAVA_HOME=/folder/of/that/jdk ...");
   }
 }
