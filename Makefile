@@ -97,8 +97,8 @@ long-kit-tests: LEFT_OUT := -Dgroups=long -Dleft.out=soak
 all-kit-tests long-kit-tests: RACED := raced
 # The execution in pom.xml to which the class belongs.
 IS_IN = $(wildcard $(TEST:%=src/test/java/labkit/simulator/$(1)%.java))
-EXECUTION = $(or $(if $(call IS_IN),simulated),$(if $(call IS_IN,raced/),raced),$(if $(filter KitBroken%,$(TEST)),broken),default-test)
-RUNS = $(if $(TEST),$(EXECUTION),default-test simulated broken $(RACED))
+EXECUTION = $(or $(if $(call IS_IN)$(filter KitBroken%,$(TEST)),simulated),$(if $(call IS_IN,raced/),raced),default-test)
+RUNS = $(if $(TEST),$(EXECUTION),default-test simulated $(RACED))
 kit-tests long-kit-tests all-kit-tests: target/tests.list
 	@printf '%s\n' $(LAB_TESTS:src/test/java/%=%) >target/lab-tests
 	@rm -rf target/surefire-reports target/handouts && \

@@ -16,8 +16,8 @@ import labkit.checker.KvInput;
 import labkit.checker.KvOutput;
 import labkit.checker.OverlappingCalls;
 import labkit.checker.RunCondition;
-import labkit.cluster.RunSettings.Traces;
 import labkit.events.Harm;
+import labkit.events.Traces;
 
 /**
  * What the clients of a key/value service have asked and got. It must be linearizable: there is an

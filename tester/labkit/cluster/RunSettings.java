@@ -9,7 +9,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.cluster.environment.AttackPlan;
-import labkit.events.EventLog;
+import labkit.events.Traces;
 import labkit.script.ScriptFile;
 
 /**
@@ -32,28 +32,6 @@ public record RunSettings(
     Duration limit,
     Optional<AttackPlan> attack,
     Optional<ScriptFile> script) {
-
-  /** What a run leaves beside its verdict. */
-  public enum Traces {
-    /** The events for the page, and the history of the clients as a file. */
-    KEPT(EventLog.Use.READ),
-    /** The same without monitors, and without the code positions of the events. */
-    SKETCHED(EventLog.Use.SKETCHED),
-    /** Only what the monitors of the events find wrong first. */
-    WATCHED(EventLog.Use.WATCHED),
-    /** Nothing: there are many runs, and any of them can be repeated. */
-    NONE(EventLog.Use.NONE);
-
-    private final EventLog.Use events;
-
-    Traces(EventLog.Use events) {
-      this.events = events;
-    }
-
-    public EventLog.Use events() {
-      return events;
-    }
-  }
 
   public static final Duration LIMIT = Duration.ofSeconds(120);
 

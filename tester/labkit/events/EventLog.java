@@ -29,22 +29,8 @@ public final class EventLog {
 
   private static volatile @Nullable Supplier<EventListener> listeners;
 
-  /** Who uses the events of a run. */
-  public enum Use {
-    /** A listener sees the events during the run, and they can be read after it. */
-    READ,
-    /**
-     * The events can be read after the run. No listener sees them, and they have no code positions.
-     */
-    SKETCHED,
-    /** Only a listener sees the events; none are kept. */
-    WATCHED,
-    /** No events are recorded. */
-    NONE
-  }
-
   private final LongSupplier clock;
-  private final Use use;
+  private final Traces traces;
   private final @Nullable EventListener listener;
   private final AtomicLong next = new AtomicLong();
   private final AtomicLong moves = new AtomicLong();
@@ -59,18 +45,18 @@ public final class EventLog {
 
   /** Creates a log for later reading. The clock tells nanoseconds since the start of the test. */
   public EventLog(LongSupplier clock) {
-    this(clock, Use.READ, null);
+    this(clock, Traces.KEPT, null);
   }
 
-  public EventLog(LongSupplier clock, Use use) {
-    this(clock, use, use == Use.READ || use == Use.WATCHED ? listeners : null);
+  public EventLog(LongSupplier clock, Traces traces) {
+    this(clock, traces, traces == Traces.KEPT || traces == Traces.WATCHED ? listeners : null);
   }
 
-  private EventLog(LongSupplier clock, Use use, @Nullable Supplier<EventListener> maker) {
+  private EventLog(LongSupplier clock, Traces traces, @Nullable Supplier<EventListener> maker) {
     this.clock = clock;
-    this.use = use;
+    this.traces = traces;
     listener = maker == null ? null : maker.get();
-    isOn = use != Use.NONE;
+    isOn = traces != Traces.NONE;
   }
 
   /** Gives a new listener to each log that is created from now on. */
@@ -85,7 +71,7 @@ public final class EventLog {
 
   /** Whether the events can be read after the run. */
   public boolean isKept() {
-    return use == Use.READ || use == Use.SKETCHED;
+    return traces == Traces.KEPT || traces == Traces.SKETCHED;
   }
 
   /** All that the listener has found: sure violations first, then suspicions. */
@@ -236,7 +222,7 @@ public final class EventLog {
    * not kept.
    */
   public @Nullable CodePosition here() {
-    return isOn && use == Use.READ ? CodePosition.here() : null;
+    return isOn && traces == Traces.KEPT ? CodePosition.here() : null;
   }
 
   private void put(Event event, @Nullable CodePosition position) {

@@ -14,6 +14,7 @@ import java.util.stream.Stream;
 import labkit.cluster.ProcessMode;
 import labkit.cluster.ProcessMode.Which;
 import labkit.cluster.RunSettings;
+import labkit.events.Traces;
 import labkit.runner.execution.FailureArtifacts;
 import labkit.runner.execution.FailureArtifacts.Drawn;
 import labkit.runner.execution.SimulatedTestExecutor.Runs;
@@ -364,7 +365,7 @@ public final class Flags {
     return new WorkerSetup(
         testClass,
         its,
-        isSweep() ? its.tracesOfMany() : RunSettings.Traces.KEPT,
+        isSweep() ? its.tracesOfMany() : Traces.KEPT,
         RunSettings.topics(trace),
         new FailureArtifacts(
             isSweep() ? Drawn.NONE : drawn,

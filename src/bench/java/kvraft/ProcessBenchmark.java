@@ -12,8 +12,8 @@ import labkit.cluster.Cluster.Net;
 import labkit.cluster.ProcessMode;
 import labkit.cluster.ProcessMode.Which;
 import labkit.cluster.RunSettings;
-import labkit.cluster.RunSettings.Traces;
 import labkit.cluster.TestRun;
+import labkit.events.Traces;
 
 /**
  * What it costs that servers are processes: how long a restart takes while clients go on, and an

@@ -18,6 +18,7 @@ import labkit.cluster.Cluster.Net;
 import labkit.cluster.Outcome;
 import labrpc.ClientEnd;
 import org.assertj.core.api.AbstractThrowableAssert;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import raft.Persister;
 import raft.RaftPeer;
@@ -35,6 +36,11 @@ class KitBrokenKvTest {
         }
         return reply;
       });
+
+  @BeforeAll
+  static void prepare() {
+    Outcome.prepare(KitBrokenKvTest.class);
+  }
 
   @Test
   void catchesAServerThatExecutesAPutTwice() {

@@ -7,7 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import labkit.cluster.ProcessMode;
-import labkit.cluster.RunSettings;
+import labkit.events.Traces;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.FailureArtifacts;
 import labkit.runner.workers.ChoiceList;
@@ -66,7 +66,7 @@ record FailureScript(
         new WorkerSetup(
             testClass,
             WorkerSetup.Monitors.of(testClass),
-            RunSettings.Traces.KEPT,
+            Traces.KEPT,
             Set.of(),
             new FailureArtifacts(FailureArtifacts.Drawn.FAILED, page.toString(), Messages.SHORT),
             ProcessMode.NONE,

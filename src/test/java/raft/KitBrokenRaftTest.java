@@ -14,6 +14,7 @@ import labkit.cluster.CheckFailedError;
 import labkit.cluster.Outcome;
 import labkit.cluster.TestRun;
 import labkit.cluster.raft.RaftCluster;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 
 /** The course's tests must fail on a Raft that is broken, and say why. */
@@ -49,6 +50,11 @@ class KitBrokenRaftTest {
         return change.apply(me, super.state(me));
       }
     };
+  }
+
+  @BeforeAll
+  static void prepare() {
+    Outcome.prepare(KitBrokenRaftTest.class);
   }
 
   @Test

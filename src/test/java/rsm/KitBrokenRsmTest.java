@@ -7,6 +7,7 @@ import java.util.function.BiFunction;
 import java.util.function.Supplier;
 import labkit.cluster.Outcome;
 import org.assertj.core.api.AbstractThrowableAssert;
+import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import raft.RaftPeer;
 import rsm.Counter.IncRep;
@@ -34,6 +35,11 @@ class KitBrokenRsmTest {
       }
       return last;
     }
+  }
+
+  @BeforeAll
+  static void prepare() {
+    Outcome.prepare(KitBrokenRsmTest.class);
   }
 
   @Test

@@ -3,7 +3,6 @@ package labkit.cluster.environment;
 import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadInfo;
 import java.lang.reflect.Field;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.LinkedHashMap;
 import java.util.Map;
@@ -14,6 +13,7 @@ import java.util.function.Predicate;
 import labkit.simulator.WaitGraph;
 import labkit.simulator.WaitGraph.Wait;
 import labkit.simulator.WaitGraph.What;
+import labkit.simulator.hooks.KitMethod;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,11 +59,12 @@ final class LockWaits {
       Thread holder = ownerOf(lock);
       return new Wait<>(owned, What.LOCK, lock, find(other -> other == holder));
     }
-    if (isIn(thread, "labrpc.PendingCall", "awaitReply")) {
+    StackTraceElement[] stack = thread.getStackTrace();
+    if (KitMethod.AWAIT_REPLY.isIn(stack)) {
       Thread handler = rpcs.map(open -> open.handlerFor(thread)).orElse(null);
       return new Wait<>(owned, What.REPLY, blocker, find(other -> other == handler));
     }
-    What what = isIn(thread, "raft.ApplyChannel", "send") ? What.RECEIVER : What.OTHER;
+    What what = KitMethod.SEND.isIn(stack) ? What.RECEIVER : What.OTHER;
     return new Wait<>(owned, what, blocker, null);
   }
 
@@ -91,12 +92,6 @@ final class LockWaits {
     OwnedThread holder =
         info == null ? null : find(other -> other.threadId() == info.getLockOwnerId());
     return new Wait<>(owned, What.MONITOR, null, holder);
-  }
-
-  private static boolean isIn(Thread thread, String className, String method) {
-    return Arrays.stream(thread.getStackTrace())
-        .anyMatch(frame ->
-            frame.getClassName().equals(className) && frame.getMethodName().equals(method));
   }
 
   private static @Nullable Field ownerField() {

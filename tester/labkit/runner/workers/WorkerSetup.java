@@ -9,7 +9,7 @@ import java.util.Set;
 import labkit.Lab;
 import labkit.cluster.ProcessMode;
 import labkit.cluster.RunSettings;
-import labkit.cluster.RunSettings.Traces;
+import labkit.events.Traces;
 import labkit.runner.execution.FailureArtifacts;
 import labkit.runner.execution.SimulatedTestExecutor.Runs;
 import labkit.script.ScriptFile;

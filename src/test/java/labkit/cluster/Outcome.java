@@ -8,7 +8,7 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.Optional;
 import java.util.Set;
-import labkit.cluster.RunSettings.Traces;
+import labkit.events.Traces;
 import labkit.simulator.Simulation;
 import labkit.simulator.SimulationOptions;
 
@@ -19,6 +19,13 @@ import labkit.simulator.SimulationOptions;
  * @param output what it printed
  */
 public record Outcome(Optional<Throwable> failure, String output) {
+
+  /** A test class calls this first if it is run in a JVM that can simulate. */
+  public static void prepare(Class<?> testClass) {
+    if (Simulation.isAvailable()) {
+      Simulation.prepare(testClass.getName(), Outcome.class.getName());
+    }
+  }
 
   /** Runs a test to its end. */
   public static Outcome of(TestRun.Body body) {
@@ -60,26 +67,14 @@ public record Outcome(Optional<Throwable> failure, String output) {
 
   private static void execute(RunSettings settings, TestRun.Body body) throws Throwable {
     TestRun.Body test = () -> TestRun.execute("a lab test", settings, body);
-    if (Simulation.isAvailable()) {
-      InSimulation.execute(settings.seed(), test);
-    } else {
+    if (!Simulation.isAvailable()) {
       test.run();
+      return;
     }
-  }
-
-  /** Loaded only in a JVM that can simulate. */
-  private static final class InSimulation {
-
-    static {
-      Simulation.prepare(
-          "raft.KitBrokenRaftTest", "rsm.KitBrokenRsmTest", "kvraft.KitBrokenKvTest");
-    }
-
-    static void execute(long seed, TestRun.Body test) throws Throwable {
-      Throwable failure = Simulation.run(seed, SimulationOptions.DEFAULT, test::run).failure();
-      if (failure != null) {
-        throw failure;
-      }
+    Throwable failure =
+        Simulation.run(settings.seed(), SimulationOptions.DEFAULT, test::run).failure();
+    if (failure != null) {
+      throw failure;
     }
   }
 

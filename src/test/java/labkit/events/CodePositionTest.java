@@ -42,7 +42,7 @@ class CodePositionTest {
 
   @Test
   void nobodyLooksForItWhereNobodyReadsTheEvents() {
-    EventLog watched = new EventLog(() -> 0, EventLog.Use.WATCHED);
+    EventLog watched = new EventLog(() -> 0, Traces.WATCHED);
     Students.save(() -> assertThat(watched.here()).isNull());
   }
 

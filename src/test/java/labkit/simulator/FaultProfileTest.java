@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.EnumSet;
 import java.util.Set;
 import labkit.cluster.RunSettings;
-import labkit.cluster.RunSettings.Traces;
+import labkit.events.Traces;
 import labkit.runner.execution.SimulatedTestExecutor;
 import labkit.runner.execution.SimulatedTestExecutor.Runs;
 import org.junit.jupiter.api.Test;

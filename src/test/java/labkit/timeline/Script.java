@@ -12,6 +12,7 @@ import labkit.events.EventLog;
 import labkit.events.MessageJson;
 import labkit.events.RecordedEvent;
 import labkit.events.RecordedRun;
+import labkit.events.Traces;
 
 /**
  * A run that was made up: each line is an event, a millisecond after the one before. Requests and
@@ -31,8 +32,8 @@ public final class Script {
     log = new EventLog(() -> now);
   }
 
-  private Script(EventLog.Use use) {
-    log = new EventLog(() -> now, use);
+  private Script(Traces traces) {
+    log = new EventLog(() -> now, traces);
   }
 
   /** The number of the RPC that was sent last. */
@@ -42,7 +43,7 @@ public final class Script {
 
   /** One that is watched by whoever watches new logs. */
   public static Script watched() {
-    return new Script(EventLog.Use.READ);
+    return new Script(Traces.KEPT);
   }
 
   public RecordedRun recording() {
