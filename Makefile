@@ -26,9 +26,14 @@ ALL_SEEDS := 1-5
 # `make test` records no caches for later runs: it is over before they pay.
 test: export AOT :=
 test: STYLES :=
-test: kit-tests simulated smoke
+test: smoke-while-compiling kit-tests simulated
 
-.PHONY: test test-all all-kit-tests long-kit-tests simulated smoke realtime pictures scenarios kit-tests checker-soak grade handout freeze lint format
+# Tests in real time mostly wait, and the compiler uses one core. The pipe carries nothing: it runs both at once, and
+# Ctrl-C ends both. If the tests do not compile, kit-tests fails.
+smoke-while-compiling: target/kit.jar
+	@$(AGAIN) target/tests.list | $(AGAIN) smoke
+
+.PHONY: test test-all all-kit-tests long-kit-tests simulated smoke smoke-while-compiling realtime pictures scenarios kit-tests checker-soak grade handout freeze lint format
 
 # ---- Files that are made from runs: the pictures of the manual, or the one that PICTURE names, and what the kit's own
 # tests expect of scripts and of made-up runs.
