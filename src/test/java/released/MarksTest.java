@@ -57,8 +57,9 @@ class MarksTest {
 
   private GradeCommand.Said merge(Path marks) throws IOException, InterruptedException {
     GradeCommand.Said said = GradeCommand.run(folder, "merge", marks.toString());
-    // Files that a failed merge has not touched would be the same, too.
-    assertThat(said.status()).as(said.err()).isZero();
+    // Files that a failed merge has not touched would be the same, too. 1: some were rejected.
+    assertThat(said.status()).as(said.err()).isIn(0, 1);
+    assertThat(said.err()).isEmpty();
     return said;
   }
 
