@@ -74,7 +74,8 @@ class SkeletonTest {
         + "|the job is not complete after 100 s: .*",
     "kvsrv1, kvsrv.KvSrvTest, .*ErrNoKey.*|Wrong version 0 expect 1",
     "shardkv, shardkv.ShardKvTest, .*ErrNoKey.*|Static wrong ShardConfig.*"
-        + "|concurrentClerk: joinGroups failed: .*|history is not linearizable: impossible answer|group 2 has not joined|no server of group 1 has answered .*",
+        + "|concurrentClerk: joinGroups failed: .*|history is not linearizable: impossible answer|group 2 has not joined|no server of group 1 has answered .*"
+        + "|group 1 has no leader after 30 s",
   })
   void failsEveryTestWithItsLabsMessage(String lab, String testClass, String messages)
       throws ClassNotFoundException {

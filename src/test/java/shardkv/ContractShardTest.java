@@ -118,9 +118,7 @@ class ContractShardTest extends ShardTestSolution {
   private static void restart(ShardTestCluster cluster, int group) throws InterruptedException {
     cluster.cluster().group(group).crashAll();
     cluster.cluster().group(group).startAll();
-    while (cluster.leaderOf(group).isEmpty()) {
-      Thread.sleep(10);
-    }
+    cluster.awaitLeader(group);
   }
 
   /** What happens to a group just before it gets a request. */
