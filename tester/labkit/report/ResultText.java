@@ -57,6 +57,7 @@ final class ResultText {
               firstWrong(timeline).map(wrong -> "passed, but " + wrong.headline()).orElse("passed");
           case INTERRUPTED ->
               "interrupted" + firstLine(summary.reason()).map(": "::concat).orElse("");
+          case SKIPPED -> summary.reason();
           case FAILED -> cause(timeline).or(() -> reason(timeline, summary)).orElse("failed");
         });
   }

@@ -97,12 +97,24 @@ final class Console {
   }
 
   /** Prints the overall result; any test that is still running has ended. */
-  synchronized void ended(boolean failed, double elapsedSeconds) {
-    line(failed ? "FAIL" : "PASS");
-    String word = failed ? "FAIL" : "ok  ";
-    line(String.format(Locale.ROOT, "%s\t%s\t%.3fs", word, packageName, elapsedSeconds));
+  synchronized void ended(Result result, double elapsedSeconds) {
+    line(result.name());
+    line(String.format(Locale.ROOT, "%s\t%s\t%.3fs", result.summary, packageName, elapsedSeconds));
     test = null;
-    event(failed ? "fail" : "pass", elapsedSeconds, null);
+    event(result.name().toLowerCase(Locale.ROOT), elapsedSeconds, null);
+  }
+
+  /** The result of a whole command, with the word that {@code go test} prints before a package. */
+  enum Result {
+    PASS("ok  "),
+    FAIL("FAIL"),
+    SKIP("?   ");
+
+    private final String summary;
+
+    Result(String summary) {
+      this.summary = summary;
+    }
   }
 
   /** From now on only the calling thread can print: the process is about to end. */

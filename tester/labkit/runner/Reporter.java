@@ -21,6 +21,9 @@ abstract sealed class Reporter implements Worker.Listener permits TestProgress, 
   boolean failed;
   boolean hasPassed;
 
+  /** Whether a test ran and found that it does not apply, as opposed to being disabled. */
+  boolean hasInapplicableRun;
+
   Reporter(Flags flags, Console console) {
     this.flags = flags;
     this.console = console;
@@ -64,6 +67,11 @@ abstract sealed class Reporter implements Worker.Listener permits TestProgress, 
   /** Whether anything has failed; after {@link #runEnded}, also if something has not run. */
   synchronized boolean failed() {
     return failed;
+  }
+
+  /** Prints the overall result. If nothing applied, nothing has passed and nothing is wrong. */
+  final synchronized void printResult(double seconds) {
+    console.ended(failed ? Console.Result.FAIL : hasPassed ? Console.Result.PASS : Console.Result.SKIP, seconds);
   }
 
   void line(String line) {

@@ -14,7 +14,9 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import labkit.GivenPackages;
+import java.util.stream.Stream;
 import labkit.Lab;
+import labkit.script.ScriptFile;
 import labkit.runner.execution.TestMethod;
 import org.apache.commons.text.similarity.LevenshteinDistance;
 
@@ -42,7 +44,21 @@ record Suite(String testClass, List<TestMethod> all, List<TestMethod> asked, Lis
   }
 
   static Suite of(Flags flags, List<TestMethod> all) {
-    return of(flags, all, GivenPackages.usedBy(Path.of(""), flags.variables).keySet());
+    Suite suite = of(flags, all, GivenPackages.usedBy(Path.of(""), flags.variables).keySet());
+    List<String> notes = Stream.concat(suite.notes.stream(), suite.editedScripts()).toList();
+    return new Suite(suite.testClass, all, suite.asked, notes);
+  }
+
+  /** Script tests ignore the files in scripts/, which surprises anyone who has just edited one. */
+  private Stream<String> editedScripts() {
+    return asked.stream()
+        .filter(test -> ScriptFile.isScriptTest(test.name()))
+        .map(TestMethod::packageName)
+        .distinct()
+        .flatMap(labPackage -> ScriptFile.editedCopies(labPackage).stream())
+        .map(file ->
+            "note: %s has been edited, but its test runs the original; SCRIPT=%s runs your version"
+                .formatted(file, file));
   }
 
   /**

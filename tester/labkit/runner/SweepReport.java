@@ -1,6 +1,7 @@
 package labkit.runner;
 
 import java.util.LinkedHashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -71,6 +72,7 @@ final class SweepReport extends Reporter {
     tally(run).ended(run.seed(), result);
     long start = Objects.requireNonNull(startNanosOfRuns.remove(run), "it had not started");
     hasPassed |= result.kind() == TaskResult.Kind.PASSED;
+    hasInapplicableRun |= result.kind() == TaskResult.Kind.SKIPPED; // disabled tests get no runs
     if (result.isFailure()) {
       failed = true;
       console.seedFailed(run.test(), run.seed(), secondsSince(start), result.theFailure().lines());
@@ -96,7 +98,8 @@ final class SweepReport extends Reporter {
     } else {
       console.testStarted(tally.test.name());
     }
-    List<String> warnings = tally.warningLines();
+    List<String> warnings = new ArrayList<>(tally.skipLines());
+    warnings.addAll(tally.warningLines());
     if (flags.verbose || tally.failed > 0 || !warnings.isEmpty()) {
       console.line(tally.line(nameWidth));
     }
@@ -160,7 +163,7 @@ final class SweepReport extends Reporter {
   @Override
   synchronized void runEnded() {
     isOver = true;
-    failed |= !open.isEmpty() || !hasPassed; // what was not run has not passed
+    failed |= !open.isEmpty() || !(hasPassed || hasInapplicableRun); // what was not run has not passed
     reportOpen();
     progressLine.clear();
     if (shortened > 0) {
@@ -170,7 +173,7 @@ final class SweepReport extends Reporter {
               : "note: of %d failed tests only the first failure is shown; run one of them alone to see all"
                   .formatted(shortened));
     }
-    console.ended(failed, secondsSince(startNanos));
+    printResult(secondsSince(startNanos));
   }
 
   private String whatRuns() {

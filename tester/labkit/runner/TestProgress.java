@@ -3,6 +3,8 @@ package labkit.runner;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.List;
 import java.util.Locale;
 import labkit.runner.RunList.Run;
@@ -30,6 +32,7 @@ final class TestProgress extends Reporter {
   // Guarded by this.
   private final Deque<String> remembered = new ArrayDeque<>();
   private final ShownFailures shown = new ShownFailures();
+  private final Set<String> disabled = new HashSet<>();
   private @Nullable XmlReport xml;
   private @Nullable Run running;
   private long runningSinceNanos;
@@ -42,6 +45,7 @@ final class TestProgress extends Reporter {
   @Override
   synchronized void runStarted(Suite suite) {
     super.runStarted(suite);
+    suite.asked().stream().filter(test -> test.disabled() != null).forEach(test -> disabled.add(test.name()));
     xml = flags.xml == null ? null : new XmlReport(flags.xml, suite, flags.seed);
   }
 
@@ -112,9 +116,15 @@ final class TestProgress extends Reporter {
             yield "PASS";
           }
           case SKIPPED -> {
-            if (flags.verbose && !StringUtils.isEmpty(result.skipped())) {
+            boolean isInapplicable = !disabled.contains(ended.test());
+            hasInapplicableRun |= isInapplicable;
+            if (isInapplicable) {
+              String test = flags.verbose ? "" : ended.test() + " ";
+              console.line("    %sdoes not apply: %s".formatted(test, result.skipped()));
+            } else if (flags.verbose && !StringUtils.isEmpty(result.skipped())) {
               console.line("    " + result.skipped());
             }
+            result.details().files().forEach(console::line);
             yield "SKIP";
           }
           case FAILED, ENDED -> {
@@ -152,14 +162,14 @@ final class TestProgress extends Reporter {
 
   @Override
   synchronized void runEnded() {
-    if (!hasPassed && !failed) {
+    if (!hasPassed && !hasInapplicableRun && !failed) {
       failed = true;
       console.line("testing: warning: no test has passed: all were skipped");
     }
     if (!flags.json) {
       shown.note().forEach(console::line);
     }
-    console.ended(failed, flags.sim ? simulatedSeconds : secondsSince(startNanos));
+    printResult(flags.sim ? simulatedSeconds : secondsSince(startNanos));
   }
 
   /** Other programs get all lines of all failures. */

@@ -42,6 +42,8 @@ final class TestTally {
   /** Notes of seeds that have failed. One that all of them have may tell why. */
   private final Map<String, Group> notesOfFailures = new HashMap<>();
 
+  private final Map<String, Group> skipReasons = new HashMap<>();
+
   private long passed;
   private long skipped;
   long failed;
@@ -107,7 +109,10 @@ final class TestTally {
         passed++;
         add(result.warnings().stream(), seed, warnings);
       }
-      case SKIPPED -> skipped++;
+      case SKIPPED -> {
+        skipped++;
+        add(Stream.ofNullable(result.skipped()), seed, skipReasons);
+      }
       case FAILED, ENDED -> {
         failed++;
         Failure failure = result.theFailure();
@@ -209,6 +214,20 @@ final class TestTally {
             lines.add(
                 "    note in each failed seed: " + StringUtils.abbreviate(note, LONGEST_NOTE)));
     return lines;
+  }
+
+  /** Why the test did not apply to some seeds, the earliest seeds first. */
+  List<String> skipLines() {
+    return skipReasons.values().stream()
+        .sorted(Comparator.comparingLong(Group::first))
+        .limit(MOST_WARNINGS_SHOWN)
+        .map(group ->
+            "    does not apply in %s (first: %d): %s"
+                .formatted(
+                    count(group.count, "seed"),
+                    group.first(),
+                    StringUtils.abbreviate(group.lines.getFirst(), LONGEST_NOTE)))
+        .toList();
   }
 
   /** What was wrong in seeds that have passed, the most frequent first. */

@@ -17,6 +17,13 @@ public sealed interface Action {
 
   // ---- all labs
 
+  /**
+   * An action that cannot be carried out makes the run inapplicable instead of failing it, provided
+   * that the solution still makes progress. Graded scripts use this: a correct solution need not
+   * get into the situation that a script is about.
+   */
+  record SkipIfUnreachable() implements Setting, OfNetwork {}
+
   /** Time, and the network. */
   sealed interface OfNetwork extends Action {}
 
@@ -35,6 +42,15 @@ public sealed interface Action {
    */
   record Disturb(String method, Party from, int to, Disturbance how) implements OfNetwork {}
 
+  /** Every {@link HoldReply} and {@link HoldCopy} has caught its message. */
+  record ExpectHeld() implements OfNetwork {}
+
+  /** The held messages arrive. */
+  record DeliverHeld() implements OfNetwork {}
+
+  /** A request between the two was sent since the last line that is not a condition. */
+  record ExpectCalled(Party from, int to) implements OfNetwork {}
+
   /** A sender of requests. */
   record Party(boolean isClient, int number) {}
 
@@ -52,6 +68,12 @@ public sealed interface Action {
 
   /** The request arrives, and later once more. */
   record Repeat(Duration after) implements Disturbance {}
+
+  /** The request is handled, and its reply waits for {@link DeliverHeld}. */
+  record HoldReply() implements Disturbance {}
+
+  /** The request arrives, and a duplicate waits for {@link DeliverHeld}. */
+  record HoldCopy() implements Disturbance {}
 
   // ---- replicated servers
 
@@ -93,6 +115,9 @@ public sealed interface Action {
   record Elect(int server) implements OfServers, OfGroups {}
 
   record ExpectLeader(int server, boolean isOne) implements OfServers, OfGroups {}
+
+  /** The server's persisted Raft state contains the command. */
+  record ExpectPersisted(int server, String command) implements OfServers {}
 
   /** All servers run and reach each other again, and agree on something new. */
   record ExpectAgreement() implements OfServers, OfGroups {}
@@ -139,6 +164,9 @@ public sealed interface Action {
 
   /** The last thing that a client has asked is answered, by a value or the name of an error. */
   record ExpectAnswer(int client, String answer) implements OfClients {}
+
+  /** Like {@link ExpectAnswer}, for an operation with two legal outcomes. */
+  record ExpectEitherAnswer(int client, String answer, String other) implements OfClients {}
 
   record ExpectWaiting(int client) implements OfClients {}
 

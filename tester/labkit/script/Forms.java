@@ -1,7 +1,10 @@
 package labkit.script;
 
 import java.util.Collection;
+import java.util.Comparator;
 import java.util.List;
+import java.util.function.ToIntFunction;
+import java.util.stream.Stream;
 import java.util.Locale;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
@@ -36,6 +39,20 @@ public record Forms(String lab, List<Syntax> all) {
         Syntax.ALL.stream()
             .filter(syntax -> isKnown.test(syntax.action()))
             .map(syntax -> haveRaft ? syntax : syntax.withClient())
+            .toList());
+  }
+
+  /** The forms that begin with one verb, spelled with another. */
+  Forms withVerb(String verb, String other) {
+    return new Forms(
+        lab,
+        all.stream()
+            .filter(syntax -> syntax.verb().equals(verb))
+            .map(syntax ->
+                new Syntax(
+                    other + syntax.form().substring(verb.length()),
+                    other + syntax.example().substring(verb.length()),
+                    syntax.maker()))
             .toList());
   }
 
@@ -78,10 +95,10 @@ public record Forms(String lab, List<Syntax> all) {
   }
 
   private String advice(String verb) {
-    return all.stream()
-        .map(Syntax::verb)
-        .filter(known -> DISTANCE.apply(verb.toLowerCase(Locale.ROOT), known) <= 2)
-        .findFirst()
+    ToIntFunction<String> distance = known -> DISTANCE.apply(verb.toLowerCase(Locale.ROOT), known);
+    return Stream.concat(all.stream().map(Syntax::verb), Stream.of(LineReader.AWAIT))
+        .filter(known -> distance.applyAsInt(known) <= 2)
+        .min(Comparator.comparingInt(distance))
         .map("do you mean '%s'?"::formatted)
         .orElseGet(() ->
             "a line begins with "

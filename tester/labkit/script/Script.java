@@ -2,7 +2,6 @@ package labkit.script;
 
 import java.time.Duration;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Collection;
 import java.util.List;
 import java.util.Optional;
@@ -32,10 +31,6 @@ public record Script(String name, int servers, List<Line> lines) {
   private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
   private static final int LONGEST_PROBLEM = 400;
   private static final String FORMAT_WORD = "format";
-  private static final String TRY = "try";
-  private static final String EXPECT = "expect";
-  private static final Pattern COMMENT = Pattern.compile("(^|\\s)#.*");
-  private static final String BLANKS = "[\\s\u00A0]+"; // pages and word processors write the last
 
   public Script {
     lines = List.copyOf(lines);
@@ -47,8 +42,20 @@ public record Script(String name, int servers, List<Line> lines) {
    * @param number its place in the file; the first line is 1
    * @param text without comments
    * @param mayFail whether the script goes on if the action cannot be carried out
+   * @param timeout how long to wait for a condition; zero if it must hold at once
    */
-  public record Line(int number, String text, Action action, boolean mayFail) {}
+  public record Line(
+      int number, String text, Action action, boolean mayFail, Role role, Duration timeout) {}
+
+  /** What it means when a line does not succeed. */
+  public enum Role {
+    /** An action: the situation that the script is about was not reached. */
+    ACTION,
+    /** A condition to wait for: the situation was not reached, as with an action. */
+    AWAIT,
+    /** A condition that must hold: the solution is wrong. */
+    EXPECT
+  }
 
   /** The line that sets something; empty if there is none. */
   public <S extends Setting> Optional<S> setting(Class<S> type) {
@@ -73,7 +80,7 @@ public record Script(String name, int servers, List<Line> lines) {
     boolean isFirst = true;
     for (String whole : file.text().lines().toList()) {
       number++;
-      List<String> words = words(whole);
+      List<String> words = LineReader.words(whole);
       if (words.isEmpty()) {
         continue;
       }
@@ -81,8 +88,8 @@ public record Script(String name, int servers, List<Line> lines) {
         if (words.getFirst().equals(FORMAT_WORD)) {
           checkFormat(words, isFirst);
         } else {
-          boolean mayFail = words.getFirst().equals(TRY);
-          Action action = forms.action(mayFail ? tried(words) : words, servers, groups);
+          Line line = new LineReader(forms, servers, groups).read(number, words);
+          Action action = line.action();
           checkPlace(action, lines);
           if (action instanceof Servers(int count)) {
             servers = atMost(MOST_SERVERS, count, "servers");
@@ -91,7 +98,7 @@ public record Script(String name, int servers, List<Line> lines) {
           } else if (action instanceof Wait(Duration time)) {
             waits = checked(waits.plus(time));
           }
-          lines.add(new Line(number, String.join(" ", words), action, mayFail));
+          lines.add(line);
         }
         if (lines.size() > MOST_LINES) {
           throw new ScriptException("a script has at most %d lines".formatted(MOST_LINES));
@@ -109,21 +116,6 @@ public record Script(String name, int servers, List<Line> lines) {
       throw new ScriptException(file.name() + " has no line that does anything");
     }
     return new Script(file.name(), servers, lines);
-  }
-
-  /** The words of a line without its comment. */
-  static List<String> words(String line) {
-    return Arrays.stream(COMMENT.matcher(line).replaceFirst("").split(BLANKS))
-        .filter(word -> !word.isEmpty())
-        .toList();
-  }
-
-  /** The words after "try". */
-  private static List<String> tried(List<String> words) throws ScriptException {
-    if (words.size() == 1 || words.get(1).equals(EXPECT)) {
-      throw new ScriptException("write an action after 'try', such as 'try submit S0 x'");
-    }
-    return words.subList(1, words.size());
   }
 
   private static void checkFormat(List<String> words, boolean isFirst) throws ScriptException {

@@ -6,7 +6,13 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import org.apache.commons.lang3.Strings;
 import java.util.stream.Stream;
 import labkit.SourceText;
 
@@ -25,71 +31,103 @@ public record ScriptFile(String name, String text) {
   /** Far more than anybody writes. */
   private static final int MOST_BYTES = 100_000;
 
+  /** Windows ignores case, and Notepad and browsers append {@code .txt}. */
+  private static final Pattern SCRIPT_NAME = Pattern.compile("(?is)[^.].*\\.play(\\.txt)?");
+
+  private static final Pattern DOCUMENT_NAME =
+      Pattern.compile("(?is)[^.~].*\\.play\\.(rtf|docx?|odt|html?|pdf)");
+
   /**
-   * Reads the file that a user has typed, all scripts in a folder, or the script of that name that
-   * the kit brings.
+   * Reads a script file, or all scripts in a folder. A bare name that is neither is looked up among
+   * the lab's scripts; a path never is, so that a typo in it cannot run some other script.
    *
    * @param labPackage the lab whose scripts are looked at
    */
   public static List<ScriptFile> find(Path typed, String labPackage) throws ScriptException {
-    Path given = FOLDER.resolve(labPackage);
-    String name = String.valueOf(typed.getFileName());
-    for (Path place : List.of(typed, given.resolve(name), given.resolve(name + ENDING))) {
-      if (Files.isRegularFile(place)) {
-        return List.of(of(place));
-      }
+    Path bundled = FOLDER.resolve(labPackage);
+    boolean isBareName = typed.getParent() == null;
+    if (Files.isRegularFile(typed)) {
+      return List.of(of(typed));
     }
-    if (Files.isDirectory(typed)) {
+    Optional<Path> inLab = isBareName ? completed(bundled.resolve(typed)) : Optional.empty();
+    if (inLab.isEmpty() && Files.isDirectory(typed)) {
       return allIn(typed);
     }
-    String all = String.join(", ", namesIn(given));
+    Optional<Path> file = inLab.isPresent() ? inLab : completed(typed);
+    if (file.isPresent()) {
+      return List.of(of(file.get()));
+    }
+    String names =
+        filesIn(bundled, SCRIPT_NAME).stream()
+            .map(script -> Strings.CS.removeEnd(nameOf(script), ENDING))
+            .collect(Collectors.joining(", "));
     throw new ScriptException(
         "There is no script %s%s"
-            .formatted(typed, all.isEmpty() ? "" : "; those in %s are %s".formatted(given, all)));
+            .formatted(typed, names.isEmpty() ? "" : "; %s has %s".formatted(bundled, names)));
+  }
+
+  /** The file at this path, whose ending may have been left out. */
+  private static Optional<Path> completed(Path path) {
+    return Stream.of("", ENDING, ENDING + ".txt", ".txt", ".PLAY")
+        .map(ending -> Path.of(path + ending))
+        .filter(Files::isRegularFile)
+        .findFirst();
   }
 
   private static List<ScriptFile> allIn(Path folder) throws ScriptException {
+    List<Path> documents = filesIn(folder, DOCUMENT_NAME);
+    if (!documents.isEmpty()) {
+      throw new ScriptException(
+          "%s is not plain text; save it as a text file whose name ends with %s"
+              .formatted(documents.getFirst(), ENDING));
+    }
     List<ScriptFile> all = new ArrayList<>();
     int characters = 0;
-    for (String name : namesIn(folder)) {
-      ScriptFile script = of(folder.resolve(name + ENDING));
-      all.add(script);
-      characters += script.text.length();
+    for (Path file : filesIn(folder, SCRIPT_NAME)) {
+      all.add(of(file));
+      characters += all.getLast().text.length();
+      if (characters > MOST_BYTES) {
+        throw new ScriptException(
+            "the scripts in %s have more than %d characters in total; split the folder"
+                .formatted(folder, MOST_BYTES));
+      }
     }
-    if (all.isEmpty() || characters > MOST_BYTES) {
-      throw new ScriptException(
-          all.isEmpty()
-              ? "%s has no scripts, whose names end with %s".formatted(folder, ENDING)
-              : "the scripts in %s have more than %d characters".formatted(folder, MOST_BYTES));
+    if (all.isEmpty()) {
+      throw new ScriptException("%s has no scripts, whose names end with %s".formatted(folder, ENDING));
     }
     return all;
   }
 
-  private static List<String> namesIn(Path folder) throws ScriptException {
+  /** The patterns leave out hidden files, such as macOS metadata and Emacs locks. */
+  private static List<Path> filesIn(Path folder, Pattern name) throws ScriptException {
     if (!Files.isDirectory(folder)) {
       return List.of();
     }
     try (Stream<Path> files = Files.list(folder)) {
       return files
-          .map(file -> String.valueOf(file.getFileName()))
-          .filter(name -> name.endsWith(ENDING))
-          .map(name -> name.substring(0, name.length() - ENDING.length()))
-          .sorted()
+          .filter(file -> name.matcher(nameOf(file)).matches() && !Files.isDirectory(file))
+          .sorted(Comparator.comparing(file -> Strings.CS.removeEnd(nameOf(file), ENDING)))
           .toList();
     } catch (IOException e) {
       throw unreadable(folder, e);
     }
   }
 
+  private static String nameOf(Path file) {
+    return Objects.toString(file.getFileName(), "");
+  }
+
   /** Reads a file in any encoding in which editors save. */
   public static ScriptFile of(Path file) throws ScriptException {
-    String name = file.getFileName() == null ? "" : file.getFileName().toString();
     try {
+      if (!Files.isRegularFile(file)) { // reading a named pipe would block
+        throw new ScriptException(file + " cannot be read: it is a broken link or not a file");
+      }
       if (Files.size(file) > MOST_BYTES) {
         throw new ScriptException(
             "%s has more than %d bytes: it is no script".formatted(file, MOST_BYTES));
       }
-      return new ScriptFile(name, SourceText.of(Files.readAllBytes(file)).text());
+      return new ScriptFile(nameOf(file), SourceText.of(Files.readAllBytes(file)).text());
     } catch (IOException e) {
       throw unreadable(file, e);
     }
@@ -100,7 +138,7 @@ public record ScriptFile(String name, String text) {
    * the test by trying something out in the file.
    */
   public static ScriptFile ofKit(String labPackage, String name) {
-    String path = "/%s/%s/%s%s".formatted(FOLDER, labPackage, name, ENDING);
+    String path = resourceOf(labPackage, name);
     try (InputStream file = ScriptFile.class.getResourceAsStream(path)) {
       if (file == null) {
         throw new IllegalArgumentException("the kit has no script " + path);
@@ -111,13 +149,39 @@ public record ScriptFile(String name, String text) {
     }
   }
 
+  /** The files in a lab's folder whose steps differ from the kit's script of the same name. */
+  public static List<Path> editedCopies(String labPackage) {
+    try {
+      List<Path> edited = new ArrayList<>();
+      for (Path file : filesIn(FOLDER.resolve(labPackage), SCRIPT_NAME)) {
+        String name = Strings.CS.removeEnd(nameOf(file), ENDING);
+        if (ScriptFile.class.getResource(resourceOf(labPackage, name)) != null
+            && !of(file).actions().equals(ofKit(labPackage, name).actions())) {
+          edited.add(file);
+        }
+      }
+      return edited;
+    } catch (ScriptException _) {
+      return List.of(); // the tests do not need these files
+    }
+  }
+
+  private static String resourceOf(String labPackage, String name) {
+    return "/%s/%s/%s%s".formatted(FOLDER, labPackage, name, ENDING);
+  }
+
   /** The lines that do something, without comments. */
   public List<String> actions() {
     return text.lines()
-        .map(Script::words)
+        .map(LineReader::words)
         .filter(words -> !words.isEmpty())
         .map(words -> String.join(" ", words))
         .toList();
+  }
+
+  /** Whether a test runs one of the kit's scripts. */
+  public static boolean isScriptTest(String test) {
+    return test.startsWith("TestScript");
   }
 
   /** The name of the test that runs it. */

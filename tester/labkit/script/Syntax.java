@@ -42,6 +42,14 @@ import labkit.script.Action.SetNetwork;
 import labkit.script.Action.Submit;
 import labkit.script.Action.Submitted;
 import labkit.script.Action.TakeSnapshot;
+import labkit.script.Action.DeliverHeld;
+import labkit.script.Action.ExpectCalled;
+import labkit.script.Action.ExpectEitherAnswer;
+import labkit.script.Action.ExpectHeld;
+import labkit.script.Action.ExpectPersisted;
+import labkit.script.Action.HoldCopy;
+import labkit.script.Action.HoldReply;
+import labkit.script.Action.SkipIfUnreachable;
 import labkit.script.Action.Wait;
 
 /**
@@ -94,6 +102,21 @@ public record Syntax(String form, String example, Maker maker) {
               "repeat AppendEntries from S0 to S2 after 0.5",
               v -> new Disturb(v.word(), v.sender(), v.server(), new Repeat(v.seconds()))),
           new Syntax(
+              "hold reply to METHOD from SENDER to SERVER",
+              "hold reply to RequestVote from S0 to S2",
+              v -> new Disturb(v.word(), v.sender(), v.server(), new HoldReply())),
+          new Syntax(
+              "hold copy of METHOD from SENDER to SERVER",
+              "hold copy of AppendEntries from S0 to S2",
+              v -> new Disturb(v.word(), v.sender(), v.server(), new HoldCopy())),
+          new Syntax("expect held messages", "expect held messages", _ -> new ExpectHeld()),
+          new Syntax("deliver held messages", "deliver held messages", _ -> new DeliverHeld()),
+          new Syntax(
+              "expect SENDER has called SERVER",
+              "expect C0 has called S0",
+              v -> new ExpectCalled(v.sender(), v.server())),
+          new Syntax("skip if unreachable", "skip if unreachable", _ -> new SkipIfUnreachable()),
+          new Syntax(
               "partition SIDE...", "partition S0 S1 | S2 S3 S4", v -> new Partition(v.sides())),
           new Syntax("heal", "heal", _ -> new Heal()),
           new Syntax("crash SERVER...", "crash S0 S1", v -> new Crash(v.servers())),
@@ -120,6 +143,10 @@ public record Syntax(String form, String example, Maker maker) {
               "expect S1 has not applied x",
               v -> new ExpectNotApplied(v.server(), v.word())),
           new Syntax(
+              "expect SERVER has persisted COMMAND",
+              "expect S1 has persisted x",
+              v -> new ExpectPersisted(v.server(), v.word())),
+          new Syntax(
               "expect SERVER has answered COMMAND",
               "expect S0 has answered x",
               v -> new ExpectSubmit(v.server(), v.word(), Submitted.ANSWERED)),
@@ -140,6 +167,10 @@ public record Syntax(String form, String example, Maker maker) {
               "expect CLIENT got ANSWER",
               "expect C0 got v",
               v -> new ExpectAnswer(v.client(), v.word())),
+          new Syntax(
+              "expect CLIENT got ANSWER or ANSWER",
+              "expect C0 got OK or ErrMaybe",
+              v -> new ExpectEitherAnswer(v.client(), v.word(), v.word())),
           new Syntax("expect CLIENT waits", "expect C0 waits", v -> new ExpectWaiting(v.client())),
           new Syntax("maxraftstate BYTES", "maxraftstate 1000", v -> new MaxRaftState(v.count())),
           new Syntax(

@@ -29,7 +29,9 @@ public record RunSummary(
   public enum Result {
     PASSED,
     FAILED,
-    INTERRUPTED
+    INTERRUPTED,
+    /** The test does not apply to this solution. */
+    SKIPPED
   }
 
   public RunSummary {

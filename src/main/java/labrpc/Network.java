@@ -212,6 +212,20 @@ public final class Network {
     faultsOfRpcs.put(rpc, fault);
   }
 
+  /** Whether the reply to this RPC has left its server and is being held back. */
+  public boolean isReplyHeld(long rpc) {
+    PendingCall call = waiting.get(rpc);
+    return call != null && call.isReplyHeld();
+  }
+
+  /** Lets the reply to this RPC arrive without further delay, if its caller still waits for it. */
+  public void deliverHeldReply(long rpc) {
+    PendingCall call = waiting.get(rpc);
+    if (call != null) {
+      call.deliverHeldReply();
+    }
+  }
+
   /** The fault of an RPC that leaves now. */
   RpcFault takeFault(long rpc) {
     RpcFault fault = faultsOfRpcs.isEmpty() ? null : faultsOfRpcs.remove(rpc);

@@ -49,8 +49,11 @@ final class PendingCall implements Runnable {
 
   private final CountDownLatch callerMayGo = new CountDownLatch(1);
 
-  /** Open when nobody can receive a reply any more, not even one that was held back. */
-  private final CountDownLatch abandoned = new CountDownLatch(1);
+  /** Opens when the wait for a held reply ends early: it is delivered now, or abandoned. */
+  private final CountDownLatch holdEnds = new CountDownLatch(1);
+
+  /** Written before {@link #holdEnds} opens. */
+  private boolean isDeliveredEarly;
 
   PendingCall(
       long number,
@@ -94,7 +97,18 @@ final class PendingCall implements Runnable {
   /** Ends the caller's wait in any case: its end has been deleted, or the network closed. */
   void abandon() {
     release();
-    abandoned.countDown();
+    holdEnds.countDown();
+  }
+
+  /** Whether the reply has left the server and is being held back. */
+  boolean isReplyHeld() {
+    return outcome.get() instanceof Arrived arrived && arrived.isHeldBack();
+  }
+
+  /** Lets a held reply arrive now. */
+  void deliverHeldReply() {
+    isDeliveredEarly = true;
+    holdEnds.countDown();
   }
 
   /** Waits for the reply; null if there will be none. */
@@ -116,7 +130,7 @@ final class PendingCall implements Runnable {
     if (!arrived.isHeldBack()) {
       return true;
     }
-    if (abandoned.await(arrived.afterMs, TimeUnit.MILLISECONDS)) {
+    if (holdEnds.await(arrived.afterMs, TimeUnit.MILLISECONDS) && !isDeliveredEarly) {
       tellLost(Loss.CUT);
       return false;
     }

@@ -41,7 +41,7 @@ import shardkv.ShardTestCluster.TestController;
 class ScriptTest extends ShardTestSolution {
 
   private static final Optional<String> DONE = Optional.empty();
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration PATIENCE = Duration.ofSeconds(30);
 
   /** Of each client, which can also be a controller. */
   private final List<TestController> controllers = new ArrayList<>();

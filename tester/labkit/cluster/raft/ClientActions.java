@@ -12,6 +12,7 @@ import labkit.cluster.TestRun;
 import labkit.cluster.clients.RecordedStore;
 import labkit.script.Action;
 import labkit.script.Action.ExpectAnswer;
+import labkit.script.Action.ExpectEitherAnswer;
 import labkit.script.Action.ExpectWaiting;
 import labkit.script.Action.Get;
 import labkit.script.Action.Put;
@@ -128,6 +129,10 @@ public final class ClientActions<S extends RecordedStore> {
       }
       case ExpectAnswer(int client, String answer) ->
           client(client).got(answer) ? DONE : Optional.of(client(client).words(client));
+      case ExpectEitherAnswer(int client, String answer, String other) ->
+          client(client).got(answer) || client(client).got(other)
+              ? DONE
+              : Optional.of(client(client).words(client));
       case ExpectWaiting(int client) ->
           client(client).isWaiting() ? DONE : Optional.of(client(client).words(client));
     };

@@ -27,7 +27,14 @@ final class Election {
   /** The same for later steps: the server's thread may have been held up. */
   private static final Duration SLOW_STEP_TAKES = Duration.ofMillis(1);
 
-  private static final int MOST_STEPS = 500;
+  /**
+   * Until this step most steps stay quick. Otherwise the heartbeats of a live leader would reset a
+   * long election timeout before it expires.
+   */
+  private static final int MOSTLY_QUICK_STEPS = 600;
+
+  private static final int SLOW_STEP_EVERY = 25;
+  private static final int MOST_STEPS = 1000;
   private static final int STEPS_TO_TERM = 10;
 
   /** Longer than it takes to get votes; shorter than election timeouts. */
@@ -58,7 +65,7 @@ final class Election {
   }
 
   boolean leads() {
-    return target.state(server).filter(RaftState::isLeader).isPresent();
+    return network.messageKinds.observeRole(target, server);
   }
 
   private int term() {
@@ -77,7 +84,9 @@ final class Election {
     AtomicInteger asked = network.countVoteRequestsOf(id, term);
     for (int step = 1; step <= MOST_STEPS; step++) {
       target.servers().hasten(server, STEP);
-      Thread.sleep(step <= QUICK_STEPS ? STEP_TAKES : SLOW_STEP_TAKES);
+      boolean isQuick =
+          step <= QUICK_STEPS || (step <= MOSTLY_QUICK_STEPS && step % SLOW_STEP_EVERY != 0);
+      Thread.sleep(isQuick ? STEP_TAKES : SLOW_STEP_TAKES);
       // The messages of some solutions do not tell what they are. And an election that was under
       // way may have made it the leader.
       if (asked.get() > 0 || (step % STEPS_TO_TERM == 0 && (term() > term || leads()))) {

@@ -25,6 +25,14 @@ import labkit.script.Action.LoseRequest;
 import labkit.script.Action.Repeat;
 import labkit.script.Action.SetNetwork;
 import labkit.script.Action.Wait;
+import labkit.script.Action.DeliverHeld;
+import labkit.script.Action.ExpectCalled;
+import labkit.script.Action.ExpectHeld;
+import labkit.script.Action.HoldCopy;
+import labkit.script.Action.HoldReply;
+import labkit.script.Action.Party;
+import labkit.script.Action.SkipIfUnreachable;
+
 import labkit.simulator.Simulation;
 import labkit.timeline.RaftMessage;
 import labrpc.RpcFault;
@@ -38,7 +46,10 @@ import org.jspecify.annotations.Nullable;
  */
 public final class NetworkActions {
 
+  final MessageKinds messageKinds = new MessageKinds();
+
   private final Cluster cluster;
+  private final HeldMessages held;
 
   /** Those that have not happened yet. Guarded by this. */
   private final List<Disturb> waiting = new ArrayList<>();
@@ -58,7 +69,7 @@ public final class NetworkActions {
      * them it may also send an answer, or what a client wants.
      */
     boolean asksForVote(Request request) {
-      RaftMessage message = message(request);
+      RaftMessage message = MessageKinds.read(request);
       if (message.kind == RaftMessage.Kind.OTHER) {
         others.add(request.to());
         return others.size() > 1;
@@ -68,16 +79,8 @@ public final class NetworkActions {
     }
   }
 
-  /** Whether servers have sent requests, and whether one of them was known as a Raft's. */
-  private volatile boolean haveSent;
-
-  private volatile boolean areKnown;
-
-  /** Whether a server has asked for votes without a new term. */
-  private volatile boolean havePreVotes;
-
-  /** The names of the requests that clients have sent, in small letters. */
-  private final Set<String> ofClients = ConcurrentHashMap.newKeySet();
+  /** Who has called whom since the script's last action. */
+  private final Set<ExpectCalled> calls = ConcurrentHashMap.newKeySet();
 
   private volatile Duration roundTrip = Duration.ZERO;
 
@@ -86,6 +89,7 @@ public final class NetworkActions {
 
   public NetworkActions(Cluster cluster) {
     this.cluster = cluster;
+    held = new HeldMessages(cluster);
     cluster.watchRequests(this::leaves);
   }
 
@@ -97,7 +101,18 @@ public final class NetworkActions {
         roundTrip = time.multipliedBy(2);
       }
       case SetNetwork(boolean isReliable) -> cluster.network().reliable(isReliable);
-      case Disturb disturb -> add(disturb);
+      case Disturb disturb -> {
+        messageKinds.refreshRole(disturb.from());
+        add(disturb);
+      }
+      case ExpectHeld() -> {
+        return firstWaitingHold().map(NetworkActions::notSent).or(held::whatIsMissing);
+      }
+      case DeliverHeld() -> held.deliver();
+      case ExpectCalled call -> {
+        return calls.contains(call) ? Optional.empty() : Optional.of("it has sent no such request");
+      }
+      case SkipIfUnreachable() -> {}
     }
     return Optional.empty();
   }
@@ -105,6 +120,33 @@ public final class NetworkActions {
   /** Something happens to the next request that fits. */
   private synchronized void add(Disturb disturb) {
     waiting.add(disturb);
+  }
+
+  private synchronized Optional<Disturb> firstWaitingHold() {
+    return waiting.stream().filter(NetworkActions::isHold).findFirst();
+  }
+
+  private static boolean isHold(Disturb rule) {
+    return rule.how() instanceof HoldReply || rule.how() instanceof HoldCopy;
+  }
+
+  private static String notSent(Disturb rule) {
+    return "%s%d has sent no %s to S%d"
+        .formatted(rule.from().isClient() ? "C" : "S", rule.from().number(), rule.method(), rule.to());
+  }
+
+  /** Called before each action: {@link ExpectCalled} is about what follows it. */
+  void forgetCalls() {
+    calls.clear();
+  }
+
+  /** Ends everything that the script has done to the network, except partitions. */
+  void stopDisturbing() {
+    synchronized (this) {
+      waiting.clear();
+    }
+    held.deliver();
+    cluster.network().reliable(true);
   }
 
   /** Whether something has not happened yet. */
@@ -132,32 +174,11 @@ public final class NetworkActions {
     onlySender = null;
   }
 
-  /**
-   * Whether the solution has other names for its requests, so that no script can name them: its
-   * servers send some, and none tells what it is, or its clients send some, and none is a Put.
-   */
-  boolean isNameless(Disturb rule) {
-    return rule.from().isClient()
-        ? !ofClients.isEmpty() && !ofClients.contains(rule.method().toLowerCase(Locale.ROOT))
-        : haveSent && !areKnown;
-  }
-
-  /** Whether servers ask for votes before they begin a term (thesis, 9.6). */
-  boolean havePreVotes() {
-    return havePreVotes;
-  }
-
   private void leaves(Request request) {
-    if (request.from().kind() == Caller.Kind.SERVER && !areKnown) {
-      areKnown = message(request).kind != RaftMessage.Kind.OTHER;
-      haveSent = true;
-    }
-    if (request.from().kind() == Caller.Kind.CLIENT) {
-      ofClients.add(nameOf(request).toLowerCase(Locale.ROOT));
-    }
+    messageKinds.observe(request);
+    calls.add(new ExpectCalled(senderOf(request), request.to()));
     Candidate asked = candidate;
     if (asked != null && isOf(request, asked.server) && asked.asksForVote(request)) {
-      havePreVotes |= !message(request).isVote();
       asked.requests.incrementAndGet();
     }
     Integer only = onlySender;
@@ -180,10 +201,6 @@ public final class NetworkActions {
     return roundTrip;
   }
 
-  private static RaftMessage message(Request request) {
-    return RaftMessage.of(request.method(), MessageJson.whole(request.bytes()));
-  }
-
   private synchronized Optional<Disturb> next(Request request) {
     for (Iterator<Disturb> rules = waiting.iterator(); rules.hasNext(); ) {
       Disturb rule = rules.next();
@@ -195,17 +212,16 @@ public final class NetworkActions {
     return Optional.empty();
   }
 
-  private static String nameOf(Request request) {
-    return request.method().substring(request.method().lastIndexOf('.') + 1);
+  private static Party senderOf(Request request) {
+    return new Party(request.from().kind() != Caller.Kind.SERVER, request.from().number());
   }
 
-  private static boolean fits(Disturb rule, Request request) {
-    Caller.Kind kind = rule.from().isClient() ? Caller.Kind.CLIENT : Caller.Kind.SERVER;
-    return request.from().kind() == kind
-        && request.from().number() == rule.from().number()
+  private boolean fits(Disturb rule, Request request) {
+    return senderOf(request).equals(rule.from())
         && request.to() == rule.to()
-        && (nameOf(request).equalsIgnoreCase(rule.method())
-            || message(request).kind.paperName.equalsIgnoreCase(rule.method()));
+        && (isHold(rule)
+            ? messageKinds.isExactly(rule.method(), request)
+            : messageKinds.matches(rule.method(), request));
   }
 
   private void disturb(Request request, Disturb rule) {
@@ -215,22 +231,12 @@ public final class NetworkActions {
       case DelayReply(var time) -> fail(request, new RpcFault(RpcFault.Kind.HOLDS_REPLY, time));
       case DelayRequest(var time) -> {
         fail(request, new RpcFault(RpcFault.Kind.LOSES_REQUEST));
-        arrivesAfter(time, request);
+        held.deliverCopyAfter(time, request);
       }
-      case Repeat(var after) -> arrivesAfter(after, request);
+      case Repeat(var after) -> held.deliverCopyAfter(after, request);
+      case HoldReply() -> held.holdReply(request);
+      case HoldCopy() -> held.holdCopy(request);
     }
-  }
-
-  private void arrivesAfter(Duration time, Request request) {
-    Callable<Request> bring =
-        () -> {
-          Thread.sleep(time);
-          cluster
-              .network()
-              .arrivesLate(request.endName(), request.server(), request.method(), request.bytes());
-          return request;
-        };
-    var _ = cluster.run().fork("brings a late request", bring);
   }
 
   private void fail(Request request, RpcFault fault) {

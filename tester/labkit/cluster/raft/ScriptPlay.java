@@ -8,7 +8,17 @@ import labkit.script.Action;
 import labkit.script.Script;
 import labkit.script.Script.Line;
 import labkit.script.ScriptException;
-import labkit.script.ScriptFile;
+import java.math.BigDecimal;
+import java.time.Duration;
+import labkit.script.Script.Role;
+import labkit.script.Action.Disturb;
+import labkit.script.Action.ExpectAgreement;
+import labkit.script.Action.ExpectAnswer;
+import labkit.script.Action.ExpectEitherAnswer;
+import labkit.script.Action.ExpectSubmit;
+import labkit.script.Action.ExpectWaiting;
+import labkit.script.Action.SkipIfUnreachable;
+import labkit.script.Action.Submitted;
 import org.opentest4j.TestAbortedException;
 
 /** Runs the script of the current test, one line after another. */
@@ -28,6 +38,11 @@ public final class ScriptPlay {
 
   /** The line of the script is the place to look at. */
   private static final StackTraceElement[] NO_FRAMES = {};
+
+  // The next line should follow a condition closely, but a long wait should stay cheap.
+  private static final Duration QUICK_POLL = Duration.ofMillis(1);
+  private static final Duration QUICK_POLLS_FOR = Duration.ofMillis(500);
+  private static final Duration SLOW_POLL = Duration.ofMillis(10);
 
   private final TestRun run = TestRun.current();
   private final Script script;
@@ -62,54 +77,126 @@ public final class ScriptPlay {
    * @param performer carries out what is not about time and the network
    */
   public void run(NetworkActions network, Performer performer) throws InterruptedException {
+    Performer all =
+        action ->
+            switch (action) {
+              case Action.Setting _ -> Optional.empty(); // the cluster was made with it
+              case Action.OfNetwork ofNetwork -> network.perform(ofNetwork);
+              default -> performer.perform(action);
+            };
     for (Line line : script.lines()) {
       run.events().add(new Event.ScriptLine(line.number(), line.text()));
-      Optional<String> problem =
-          switch (line.action()) {
-            case Action.Setting _ -> Optional.empty(); // the cluster was made with it
-            case Action.OfNetwork ofNetwork -> network.perform(ofNetwork);
-            default -> performer.perform(line.action());
-          };
+      run.setScriptLine(place(line));
+      if (line.role() == Role.ACTION) {
+        network.forgetCalls();
+      }
+      Optional<String> problem = perform(line, all);
       if (problem.isPresent() && !line.mayFail()) {
-        end(line, problem.get(), network);
+        end(line, problem.get(), network, all);
         return;
       }
       problem.ifPresent(run::step);
     }
     for (Line line : script.lines()) {
       if (!line.mayFail() && network.isWaiting(line.action())) {
-        end(line, "no such request was sent after this line", network);
+        end(line, "no such request was sent after this line", network, all);
         return;
       }
     }
   }
 
-  /** The solution does not do what a line says. That is a failure, unless a test does not suit. */
-  private void end(Line line, String problem, NetworkActions network) {
-    Optional<Line> nameless =
-        script.lines().stream()
-            .filter(each ->
-                each.action() instanceof Action.Disturb disturb && network.isNameless(disturb))
-            .findFirst();
-    boolean isTest = !run.name().equals(script.name().replace(ScriptFile.ENDING, ""));
-    if (isTest && nameless.isPresent()) {
-      // A Raft may send all its messages by one method, and a clerk need not call a Put so.
-      run.events().doesNotApply("this solution has other names for its messages");
-    } else if (isTest
-        && line.action() instanceof Action.ExpectLeader(int _, boolean isOne)
-        && !isOne
-        && network.havePreVotes()) {
-      // Who gets no pre-votes stays a candidate of the earlier term, and may still win that.
-      run.events().doesNotApply("this solution asks for votes before it begins a term");
-    } else {
-      throw nameless
-          .map(first -> failure(first, "no request has this name; write that of your own method"))
-          .orElseGet(() -> failure(line, problem));
+  /** Repeats a condition until it holds, can no longer hold, or runs out of time. */
+  private static Optional<String> perform(Line line, Performer performer)
+      throws InterruptedException {
+    if (line.timeout().isZero()) {
+      return performer.perform(line.action());
+    }
+    long start = System.nanoTime();
+    while (true) {
+      boolean isFinal = isAnswered(line.action(), performer);
+      Optional<String> problem = performer.perform(line.action());
+      if (problem.isEmpty() || isFinal) {
+        return problem;
+      }
+      Duration waited = Duration.ofNanos(System.nanoTime() - start);
+      if (waited.compareTo(line.timeout()) >= 0) {
+        String seconds = BigDecimal.valueOf(line.timeout().toMillis(), 3).stripTrailingZeros().toPlainString();
+        return problem.map(found -> "%s after %s s".formatted(found, seconds));
+      }
+      Thread.sleep(waited.compareTo(QUICK_POLLS_FOR) < 0 ? QUICK_POLL : SLOW_POLL);
     }
   }
 
+  /** Whether the condition is about a call that has returned, so waiting would change nothing. */
+  private static boolean isAnswered(Action condition, Performer performer)
+      throws InterruptedException {
+    Action stillWaits =
+        switch (condition) {
+          case ExpectAnswer expected -> new ExpectWaiting(expected.client());
+          case ExpectEitherAnswer expected -> new ExpectWaiting(expected.client());
+          case ExpectSubmit expected ->
+              new ExpectSubmit(expected.server(), expected.command(), Submitted.WAITS);
+          default -> null;
+        };
+    return stillWaits != null && performer.perform(stillWaits).isPresent();
+  }
+
+  /** A line has not succeeded: the test fails, or the script does not apply to this solution. */
+  private void end(Line line, String problem, NetworkActions network, Performer performer)
+      throws InterruptedException {
+    if (script.setting(SkipIfUnreachable.class).isEmpty()) {
+      throw failure(line, problem);
+    }
+    if (line.role() != Role.EXPECT) {
+      skip(line, problem, network, performer);
+    } else if (mayHaveHitAnotherRequest(line, network) && isAnswered(line.action(), performer)) {
+      skip(line, problem + ", but the clerk's RPCs have custom names", network, performer);
+    } else {
+      throw failure(line, problem);
+    }
+  }
+
+  /** A line above names a clerk's request, and which request that is could only be guessed. */
+  private boolean mayHaveHitAnotherRequest(Line line, NetworkActions network) {
+    return network.messageKinds.hasCustomClientMethods()
+        && script.lines().stream()
+            .takeWhile(earlier -> earlier.number() < line.number())
+            .anyMatch(earlier -> earlier.action() instanceof Disturb rule && rule.from().isClient());
+  }
+
+  /**
+   * A solution that is stuck reaches no situation at all, and must not get off for that. So the run
+   * is skipped only if the servers agree once every fault is healed.
+   */
+  private void skip(Line line, String problem, NetworkActions network, Performer performer)
+      throws InterruptedException {
+    run.step("the situation was not reached; healing all faults");
+    network.stopDisturbing();
+    if (network.messageKinds.hasRaftGroups()) {
+      Optional<String> stuck = checkAgreement(performer);
+      if (stuck.isPresent()) {
+        throw failure(line, "%s; then, with all faults healed, %s".formatted(problem, stuck.get()));
+      }
+    }
+    run.events().doesNotApply("could not set up %s: %s".formatted(place(line), problem));
+  }
+
+  private static Optional<String> checkAgreement(Performer performer) throws InterruptedException {
+    try {
+      return performer.perform(new ExpectAgreement());
+    } catch (CheckFailedError e) {
+      if (e.isUnsafe()) {
+        throw e;
+      }
+      return Optional.of(String.valueOf(e.getMessage()));
+    }
+  }
+
+  private String place(Line line) {
+    return "%s:%d: %s".formatted(script.name(), line.number(), line.text());
+  }
+
   private CheckFailedError failure(Line line, String problem) {
-    return new CheckFailedError(
-        "%s:%d: %s: %s".formatted(script.name(), line.number(), line.text(), problem), NO_FRAMES);
+    return new CheckFailedError("%s: %s".formatted(place(line), problem), NO_FRAMES);
   }
 }

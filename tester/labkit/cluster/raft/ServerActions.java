@@ -1,5 +1,9 @@
 package labkit.cluster.raft;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.regex.Pattern;
+import labrpc.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +21,7 @@ import labkit.script.Action.Crash;
 import labkit.script.Action.Elect;
 import labkit.script.Action.ExpectAgreement;
 import labkit.script.Action.ExpectLeader;
+import labkit.script.Action.ExpectPersisted;
 import labkit.script.Action.Heal;
 import labkit.script.Action.Partition;
 import labkit.script.Action.Pause;
@@ -43,6 +48,7 @@ public final class ServerActions {
   public ServerActions(List<? extends RaftGroup> targets, NetworkActions network) {
     this.network = network;
     targets.forEach(target -> groups.put(target.servers().number(), target));
+    network.messageKinds.watch(targets);
   }
 
   /** Does what a line says; see {@link ScriptPlay.Performer}. */
@@ -62,8 +68,18 @@ public final class ServerActions {
       case Elect(int id) -> election(id).elect();
       case ExpectLeader(int id, boolean isOne) ->
           election(id).leads() == isOne ? DONE : Optional.of(leaders(groupOf(id)));
+      case ExpectPersisted(int id, String command) -> expectPersisted(id, command);
       case ExpectAgreement() -> agree();
     };
+  }
+
+  /** Commands can be of any class, so in practice Raft persists them as JSON, with Codec. */
+  private Optional<String> expectPersisted(int id, String command) {
+    byte[] state = groupOf(id).servers().copyOfDisk(ServerId.numberOf(id)).readRaftState();
+    Pattern asValue = Pattern.compile(Pattern.quote(new String(Json.encode(command), UTF_8)) + "(?!:)");
+    return asValue.matcher(new String(state, UTF_8)).find()
+        ? DONE
+        : Optional.of("the persisted state of S%d does not contain it".formatted(id));
   }
 
   private RaftGroup groupOf(int id) {

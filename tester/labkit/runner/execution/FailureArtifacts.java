@@ -61,8 +61,10 @@ public record FailureArtifacts(Drawn drawn, @Nullable String file, Messages mess
 
   /** Writes the page and the log, if they are wanted, and says where they are. */
   public List<String> write(RunSummary summary, Optional<SimilarRun> similarRun) {
-    boolean isWanted =
-        areOfAll() || (drawn == Drawn.FAILED && summary.result() != RunSummary.Result.PASSED);
+    boolean hasFailed =
+        summary.result() == RunSummary.Result.FAILED
+            || summary.result() == RunSummary.Result.INTERRUPTED;
+    boolean isWanted = areOfAll() || (drawn == Drawn.FAILED && hasFailed);
     Optional<RecordedRun> recording = recording();
     // A simulated thread cannot do all of this.
     if (!isWanted || recording.isEmpty() || Simulation.isRunning()) {

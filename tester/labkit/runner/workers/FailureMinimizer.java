@@ -174,10 +174,27 @@ final class FailureMinimizer {
 
   private FailureExplanation needsNone(long itsSeed) {
     String suffix = itsSeed == seed ? "" : ", as seed " + itsSeed + " shows";
-    return FailureExplanation.of(
-        "the failure does not depend on timing or lost messages" + suffix,
-        itsSeed,
-        ChoiceList.NONE);
+    String verdict = "the failure needs no injected delay or lost message" + suffix;
+    return new FailureExplanation(verdict, List.of(), otherSeeds(itsSeed), itsSeed, ChoiceList.NONE);
+  }
+
+  /** A seed also fixes the solution's own random numbers, so other seeds may well pass. */
+  private List<String> otherSeeds(long itsSeed) {
+    if (!budget.equals(Budget.PATIENT)) {
+      return List.of();
+    }
+    long failing =
+        LongStream.range(itsSeed, itsSeed + COMPARED_SEEDS)
+            .takeWhile(_ -> !isOver())
+            .mapToObj(next -> run(next, AllowedChoices.NONE, ChoiceRecorder.IDENTITIES, NO_LIMIT))
+            .filter(result -> result.failure().isPresent())
+            .count();
+    if (isOver()) {
+      return List.of();
+    }
+    String advice =
+        failing < COMPARED_SEEDS ? ", so it depends on random numbers such as election timeouts" : "";
+    return List.of("%d of %d seeds fail without them%s".formatted(failing, COMPARED_SEEDS, advice));
   }
 
   private FailureExplanation explained(long itsSeed, List<AdverseChoice> smallest) {
@@ -244,10 +261,15 @@ final class FailureMinimizer {
 
   private Optional<Result> failing(long itsSeed, AllowedChoices allowed, ChoiceRecorder recorder) {
     long nanos = Math.max(LEAST_LIMIT.toNanos(), (long) (first.time().toNanos() * PATIENCE));
-    Result result = test.run(itsSeed, allowed, recorder, Duration.ofNanos(nanos));
+    return Optional.of(run(itsSeed, allowed, recorder, Duration.ofNanos(nanos)))
+        .filter(it -> it.failure().equals(first.failure()));
+  }
+
+  private Result run(long itsSeed, AllowedChoices allowed, ChoiceRecorder recorder, Duration limit) {
+    Result result = test.run(itsSeed, allowed, recorder, limit);
     runs++;
     switches += result.switches();
-    return Optional.of(result).filter(it -> it.failure().equals(first.failure()));
+    return result;
   }
 
   private boolean isOver() {

@@ -9,6 +9,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
+import labkit.events.EventLog;
 import labkit.events.TestOutput;
 import labkit.events.Traces;
 import labkit.events.Violation;
@@ -92,6 +93,9 @@ final class TaskReport {
     } else if (outcome.skipped() == null) {
       kind = Kind.PASSED;
       details = Details.of(List.of(), files(summary(Result.PASSED, "", List.of(), replay())));
+    } else if (LatestRun.log().flatMap(EventLog::whyItDoesNotApply).isPresent()) {
+      String why = "does not apply: " + outcome.skipped();
+      details = Details.of(List.of(), files(summary(Result.SKIPPED, why, List.of(), replay())));
     }
     return new TaskResult(
         task.number(),

@@ -53,7 +53,7 @@ class SimulatedRunTest {
             """
             seed 7: Fatal: server 7 lost an entry
                 Seeded.java:22
-                why: the failure does not depend on timing or lost messages
+                why: the failure needs no injected delay or lost message
                 replay: make SIM=1 FAULTS=pause,one-way SEED=7 ONLY=none\
              RUN="-run '^TestFailsInSomeSeeds$'" rsm1
                 with all choices: make SIM=1 FAULTS=pause,one-way SEED=7\

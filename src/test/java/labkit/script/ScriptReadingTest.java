@@ -17,6 +17,7 @@ import labkit.script.Action.Elect;
 import labkit.script.Action.Partition;
 import labkit.script.Action.Submit;
 import labkit.script.Action.Wait;
+import labkit.script.Script.Role;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -60,8 +61,8 @@ class ScriptReadingTest {
     Path file = Files.write(folder.resolve("a.play"), bytes);
     assertThat(Script.parse(ScriptFile.of(file)).lines())
         .containsExactly(
-            new Script.Line(2, "elect S1", new Elect(1), false),
-            new Script.Line(4, "submit S1 größer", new Submit(1, "größer"), false));
+            new Script.Line(2, "elect S1", new Elect(1), false, Role.ACTION, Duration.ZERO),
+            new Script.Line(4, "submit S1 größer", new Submit(1, "größer"), false, Role.ACTION, Duration.ZERO));
   }
 
   @ParameterizedTest
@@ -134,7 +135,7 @@ class ScriptReadingTest {
     assertThatThrownBy(() -> parse("heal\n".repeat(2001))).hasMessageContaining("2000 lines");
     assertThatThrownBy(() -> parse("# nothing")).hasMessageContaining("no line that does anything");
     assertThatThrownBy(() -> ScriptFile.find(Path.of("no-such"), "raft"))
-        .hasMessageContaining("There is no script no-such; those in scripts/raft are")
+        .hasMessageContaining("There is no script no-such; scripts/raft has")
         .hasMessageContaining("figure-8");
   }
 

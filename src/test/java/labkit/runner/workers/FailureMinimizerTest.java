@@ -28,7 +28,7 @@ class FailureMinimizerTest {
 
     FailureExplanation why = FailureMinimizer.of(test, SEED, Budget.SHORT);
 
-    assertThat(why.verdict()).isEqualTo("the failure does not depend on timing or lost messages");
+    assertThat(why.verdict()).isEqualTo("the failure needs no injected delay or lost message");
     assertThat(why.only()).isEqualTo("none");
     assertThat(test.runs).isEqualTo(2);
   }

@@ -1,0 +1,73 @@
+package labkit.cluster.raft;
+
+import java.time.Duration;
+import java.util.Optional;
+import java.util.Queue;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import labkit.cluster.Cluster;
+import labkit.cluster.environment.NetworkRecorder.Request;
+import labrpc.RpcFault;
+
+/**
+ * The messages that a script keeps in the network, to deliver them at a bad moment.
+ *
+ * <p>Threading: any thread.
+ */
+final class HeldMessages {
+
+  /** Longer than any test. */
+  private static final Duration UNTIL_DELIVERED = Duration.ofHours(1);
+
+  private final Cluster cluster;
+  private final Queue<Request> withHeldReply = new ConcurrentLinkedQueue<>();
+  private final Queue<Request> copies = new ConcurrentLinkedQueue<>();
+
+  HeldMessages(Cluster cluster) {
+    this.cluster = cluster;
+  }
+
+  void holdReply(Request request) {
+    cluster.network().fail(request.rpc(), new RpcFault(RpcFault.Kind.HOLDS_REPLY, UNTIL_DELIVERED));
+    withHeldReply.add(request);
+  }
+
+  void holdCopy(Request request) {
+    copies.add(request);
+  }
+
+  /** Names the first reply that is to be held and has not left its server. */
+  Optional<String> whatIsMissing() {
+    return withHeldReply.stream()
+        .filter(request -> !cluster.network().isReplyHeld(request.rpc()))
+        .findFirst()
+        .map(request -> "S%d has not replied to %s".formatted(request.to(), request.method()));
+  }
+
+  void deliver() {
+    for (Request request = withHeldReply.poll(); request != null; request = withHeldReply.poll()) {
+      cluster.network().deliverHeldReply(request.rpc());
+    }
+    for (Request request = copies.poll(); request != null; request = copies.poll()) {
+      deliverCopy(request);
+    }
+  }
+
+  void deliverCopyAfter(Duration delay, Request request) {
+    var _ =
+        cluster
+            .run()
+            .fork(
+                "brings a late request",
+                () -> {
+                  Thread.sleep(delay);
+                  deliverCopy(request);
+                  return request;
+                });
+  }
+
+  private void deliverCopy(Request request) {
+    cluster
+        .network()
+        .arrivesLate(request.endName(), request.server(), request.method(), request.bytes());
+  }
+}

@@ -1,0 +1,146 @@
+package labkit.cluster.raft;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import labkit.cluster.RaftGroup;
+import labkit.cluster.environment.NetworkRecorder.Request;
+import labkit.events.Caller;
+import labkit.events.MessageJson;
+import labkit.events.ServerId;
+import labkit.script.Action.Party;
+import labkit.timeline.RaftMessage;
+import labkit.timeline.RaftMessage.Kind;
+import labrpc.json.Json;
+import raft.RaftState;
+
+/**
+ * Decides whether a request is the one that a script names. A solution may give its RPCs and fields
+ * any names; then the sender's role tells what a request is.
+ *
+ * <p>Threading: any thread, but only the script's thread may ask a server for its role. A sender
+ * may hold its lock while the network reports its request.
+ */
+final class MessageKinds {
+
+  private static final Set<String> STORE_OPERATIONS = Set.of("get", "put");
+
+  private final Map<Integer, RaftGroup> groups = new ConcurrentHashMap<>();
+
+  /** What each server's getState() said last, by {@link ServerId}. */
+  private final Map<Integer, Boolean> isLeader = new ConcurrentHashMap<>();
+
+  /** The kinds that this solution names as the paper does; these are never guessed. */
+  private final Set<Kind> named = ConcurrentHashMap.newKeySet();
+
+  /** The methods that clients have called, in lower case. */
+  private final Set<String> clientMethods = ConcurrentHashMap.newKeySet();
+
+  /** The method of the first request between servers, which can only have asked for a vote. */
+  private volatile String voteMethod = "";
+
+  static RaftMessage read(Request request) {
+    return RaftMessage.of(request.method(), MessageJson.whole(request.bytes()));
+  }
+
+  void watch(List<? extends RaftGroup> raftGroups) {
+    raftGroups.forEach(group -> groups.put(group.servers().number(), group));
+  }
+
+  /** Whether the lab's servers run Raft. */
+  boolean hasRaftGroups() {
+    return !groups.isEmpty();
+  }
+
+  /** Asks a server whether it leads, and remembers the answer. */
+  boolean observeRole(RaftGroup group, int server) {
+    boolean leads = group.state(server).filter(RaftState::isLeader).isPresent();
+    isLeader.put(group.servers().id(server), leads);
+    return leads;
+  }
+
+  /** Updates the role of a sender whose requests may have to be guessed. */
+  void refreshRole(Party sender) {
+    RaftGroup group = sender.isClient() ? null : groups.get(ServerId.groupOf(sender.number()));
+    if (group != null && !named.contains(Kind.APPEND_ENTRIES)) {
+      boolean _ = observeRole(group, ServerId.numberOf(sender.number()));
+    }
+  }
+
+  /** Called for every request, before it is matched. */
+  void observe(Request request) {
+    if (request.from().kind() != Caller.Kind.SERVER) {
+      if (request.from().number() != Caller.TESTER) {
+        clientMethods.add(methodOf(request));
+      }
+    } else if (!named.contains(Kind.APPEND_ENTRIES)) {
+      if (named.isEmpty()) {
+        voteMethod = request.method();
+      }
+      named.add(read(request).kind);
+    }
+  }
+
+  /** Whether clients send requests, but none that is called get or put. */
+  boolean hasCustomClientMethods() {
+    return !clientMethods.isEmpty() && STORE_OPERATIONS.stream().noneMatch(clientMethods::contains);
+  }
+
+  /** Whether a request has this name in the solution or in the paper. */
+  boolean matches(String name, Request request) {
+    if (methodOf(request).equalsIgnoreCase(name)) {
+      return true;
+    }
+    return request.from().kind() == Caller.Kind.SERVER
+        ? kindOf(request).paperName.equalsIgnoreCase(name)
+        : hasCustomClientMethods() && STORE_OPERATIONS.contains(name.toLowerCase(Locale.ROOT));
+  }
+
+  /** The same, except that a pre-vote is not a RequestVote even if one method handles both. */
+  boolean isExactly(String name, Request request) {
+    return matches(name, request)
+        && !(read(request).isPreVote() && Kind.REQUEST_VOTE.paperName.equalsIgnoreCase(name));
+  }
+
+  private Kind kindOf(Request request) {
+    Kind kind = read(request).kind;
+    if (kind != Kind.OTHER) {
+      return kind;
+    }
+    Kind guess = guess(request);
+    return named.contains(guess) ? Kind.OTHER : guess;
+  }
+
+  /** In Figure 2, candidates send only RequestVote, and leaders send everything else. */
+  private Kind guess(Request request) {
+    int sender = request.from().number();
+    String json = new String(request.bytes(), UTF_8);
+    if (carriesSnapshotOf(sender, json)) {
+      return Kind.INSTALL_SNAPSHOT;
+    }
+    // The role may have changed since it was observed; a list of entries is a second clue.
+    boolean wasLeader = isLeader.getOrDefault(sender, false);
+    boolean hasList = json.contains("[");
+    boolean isFromLeader =
+        request.method().equals(voteMethod) ? wasLeader && hasList : wasLeader || hasList;
+    return isFromLeader ? Kind.APPEND_ENTRIES : Kind.REQUEST_VOTE;
+  }
+
+  private boolean carriesSnapshotOf(int sender, String json) {
+    RaftGroup group = groups.get(ServerId.groupOf(sender));
+    byte[] snapshot =
+        group == null
+            ? new byte[0]
+            : group.servers().copyOfDisk(ServerId.numberOf(sender)).readSnapshot();
+    return snapshot.length > 0 && json.contains(new String(Json.encode(snapshot), UTF_8));
+  }
+
+  private static String methodOf(Request request) {
+    String method = request.method();
+    return method.substring(method.lastIndexOf('.') + 1).toLowerCase(Locale.ROOT);
+  }
+}

@@ -1,0 +1,88 @@
+package labkit.script;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.List;
+import java.util.regex.Pattern;
+import labkit.script.Action.ExpectAgreement;
+import labkit.script.Script.Line;
+import labkit.script.Script.Role;
+
+/**
+ * Reads one line of a script: its words, and the modifiers {@code try}, {@code await} and {@code
+ * within} around one of the {@link Forms}.
+ *
+ * @param servers how many there are in group 0
+ * @param groups how many other groups there are
+ */
+record LineReader(Forms forms, int servers, int groups) {
+
+  static final String AWAIT = "await";
+
+  private static final String TRY = "try";
+  private static final String EXPECT = "expect";
+  private static final String WITHIN = "within";
+
+  private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration MAX_TIMEOUT = Duration.ofSeconds(60);
+
+  /** Text pasted from a web page or a word processor has spaces of many widths. */
+  private static final Pattern SPACES = Pattern.compile("[\\s\\p{Z}\\x85]+");
+
+  /** It also has invisible characters. Only the joiners are kept: some words need them. */
+  private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cf}&&[^\\x{200C}\\x{200D}]]");
+
+  private static final Pattern OUTER_JOINERS =
+      Pattern.compile("^[\\x{200C}\\x{200D}]++|(?<![\\x{200C}\\x{200D}])[\\x{200C}\\x{200D}]++$");
+
+  /** The words of a line without its comment. */
+  static List<String> words(String line) {
+    return Arrays.stream(SPACES.split(INVISIBLE.matcher(line).replaceAll("")))
+        .map(word -> OUTER_JOINERS.matcher(word).replaceAll(""))
+        .filter(word -> !word.isEmpty())
+        .takeWhile(word -> !word.startsWith("#"))
+        .toList();
+  }
+
+  Line read(int number, List<String> allWords) throws ScriptException {
+    String text = String.join(" ", allWords);
+    List<String> words = new ArrayList<>(allWords);
+    boolean mayFail = words.getFirst().equals(TRY);
+    if (mayFail) {
+      words.removeFirst();
+      if (words.isEmpty() || words.getFirst().equals(EXPECT)) {
+        throw new ScriptException("write an action after 'try', such as 'try submit S0 x'");
+      }
+    }
+    Role role =
+        switch (words.getFirst()) {
+          case EXPECT -> Role.EXPECT;
+          case AWAIT -> Role.AWAIT;
+          default -> Role.ACTION;
+        };
+    Duration timeout = role == Role.AWAIT ? AWAIT_TIMEOUT : Duration.ZERO;
+    if (role != Role.ACTION && words.size() > 2 && words.get(words.size() - 2).equals(WITHIN)) {
+      timeout = timeout(words.removeLast());
+      words.removeLast();
+    }
+    Action action = role == Role.AWAIT ? awaited(words) : forms.action(words, servers, groups);
+    if (action instanceof ExpectAgreement && !timeout.isZero()) {
+      throw new ScriptException("write just 'expect agreement'; it has its own time limit");
+    }
+    return new Line(number, text, action, mayFail, role, timeout);
+  }
+
+  /** Anything that can be expected can be awaited. */
+  private Action awaited(List<String> words) throws ScriptException {
+    return forms.withVerb(EXPECT, AWAIT).action(words, servers, groups);
+  }
+
+  private Duration timeout(String word) throws ScriptException {
+    Duration timeout = new LineValues(List.of(word), servers, groups).seconds();
+    if (timeout.compareTo(MAX_TIMEOUT) > 0) {
+      throw new ScriptException("'within' allows at most %d s".formatted(MAX_TIMEOUT.toSeconds()));
+    }
+    return timeout;
+  }
+}
