@@ -65,6 +65,12 @@ public final class Simulation {
   /** The system property that lets racing reads find old values, too. */
   public static final String STALE = "simulator.stale";
 
+  /**
+   * The system property that holds the seed during a run. The kit's drawn solution takes its design
+   * from it. A graded solution cannot read it, because the verifier refuses system properties.
+   */
+  public static final String SEED = "simulator.seed";
+
   private static @Nullable StaticState statics;
   private static volatile @Nullable Scheduler current;
 
@@ -155,6 +161,7 @@ public final class Simulation {
     AtomicReference<@Nullable Throwable> failure = new AtomicReference<>();
     Thread.UncaughtExceptionHandler handler = Thread.getDefaultUncaughtExceptionHandler();
     Properties properties = (Properties) System.getProperties().clone();
+    System.setProperty(SEED, Long.toString(seed));
     if (whyNoRaces().isEmpty()) {
       RaceDetector.begin(earlier);
     }
