@@ -7,7 +7,7 @@ include build/kit.mk
 include build/bench.mk
 
 # The program need not know the variables of this file.
-OWN := ALL_SEEDS FINISHED HANDOUTS IN_TURN ISOLATION KEY LAST_SEED LEFT_OUT MB MISTAKE N OF OUT PART PARTS PICTURE PLAN RACES_IN SHOW STYLES \
+OWN := ALL_SEEDS DESIGN_LABS FINISHED HANDOUTS IN_TURN ISOLATION KEY LAST_SEED LEFT_OUT MB MISTAKE N OF OUT PART PARTS PICTURE PLAN RACES_IN SHOW STYLES \
   SUBMISSIONS TEST TEST_SEEDS VARIANT WHY WITH
 GRADE_TYPED := $(LAB_TYPED)
 LAB_TYPED := $(filter-out $(OWN),$(LAB_TYPED))
@@ -220,6 +220,34 @@ $(TABLES): target/solution.files
 	@$(call FRESH,target/tables/$@,@target/solution.files $(LAB_TESTS) src/test/java/$(subst .,/,$(TABLE)).java)
 	@exec $(call RUN_FRESH,target/tables/$@,$(TABLE) -j $(or $(J),1) $(if $(LAST_SEED),-seeds $(LAST_SEED)) \
 	  $(if $(OF),-of $(OF)) $(if $(WITH),-tests '$(WITH)') $(if $(WHY),-why) $(if $(FINISHED),-finished) $(TABLE_FLAGS))
+
+# ---- A correct solution whose design is drawn from the seed of each run; see docs/internals/mistakes.md.
+
+DRAWN := src/test/fixtures/drawn
+DESIGN_SEEDS := $(or $(SEEDS),$(if $(SEED),$(SEED)-$(SEED)),1-20)
+DESIGN_LABS := kvsrv1 lock1 torture2 raft1 torture3 rsm1 kvraft1 torture4 shardkv torture5
+# The default plan has all script and contract tests, and the torture tests that tests.txt puts in a part.
+DESIGN_TESTS = Script|Contract$(shell sed -n 's/^\(Test[A-Za-z0-9]*\) in .*/|\1$$/p' \
+  tester/labkit/grader/marks/tests.txt | tr -d '\n')
+
+.PHONY: designs quick-designs show-designs
+
+# Goes on after a lab has failed, so that one long run reports everything.
+designs: target/kit.jar
+	@failed=; for lab in $(DESIGN_LABS); do \
+	  $(AGAIN) SOLUTION=$(DRAWN) SEEDS=$(DESIGN_SEEDS) SEED= RUN='-run $(DESIGN_TESTS)' $$lab || failed="$$failed $$lab"; \
+	done; \
+	[ -z "$$failed" ] || { echo "Drawn designs have failed in$$failed. make SEED=N show-designs prints design N."; exit 1; }
+
+# The sample for CI. A seed of Lab 5 costs as much as several of the other labs.
+quick-designs:
+	@$(AGAIN) SEEDS=1-3 DESIGN_LABS='$(filter-out shardkv torture5,$(DESIGN_LABS))' designs
+	@$(AGAIN) SEEDS=1-1 DESIGN_LABS='shardkv torture5' designs
+
+show-designs: target/kit.jar
+	@$(call FRESH,target/designs,$$(find $(DRAWN) -name '*.java') src/test/java/correct/DesignPrinter.java)
+	@exec $(call RUN_FRESH,target/designs,correct.DesignPrinter $(DESIGN_SEEDS) \
+	  $(notdir $(patsubst %/Design.java,%,$(wildcard $(DRAWN)/*/Design.java))))
 
 # ---- Compares the checkers on N random histories, which depend on SEED.
 
