@@ -20,6 +20,9 @@ final class ServerStateBuilder {
   private final int me;
   private final ServerRole firstRole;
 
+  /** If not, {@link #last} is only a lower bound, and is reported as unknown. */
+  private final boolean isLogVisible;
+
   /** See {@link SavedSnapshot#saved}. */
   private final Map<Integer, Integer> made;
 
@@ -69,7 +72,8 @@ final class ServerStateBuilder {
   boolean isCutOff;
 
   /** A server of which nothing is known yet, and that has this role when it starts. */
-  ServerStateBuilder(int me, ServerRole firstRole, Map<Integer, Integer> made) {
+  ServerStateBuilder(int me, ServerRole firstRole, boolean isLogVisible, Map<Integer, Integer> made) {
+    this.isLogVisible = isLogVisible;
     this.me = me;
     this.firstRole = firstRole;
     this.made = made;
@@ -82,7 +86,7 @@ final class ServerStateBuilder {
         term,
         votedFor,
         first,
-        last,
+        isLogVisible ? last : UNKNOWN,
         commit,
         told,
         applied,
@@ -94,7 +98,7 @@ final class ServerStateBuilder {
 
   /** See {@link ServerStates#log}. */
   String log(int mostRuns) {
-    if (last < 0 || snapshot.mostCovered() < 0) {
+    if (!isLogVisible || last < 0 || snapshot.mostCovered() < 0) {
       return "";
     }
     String runs = log.runs(snapshot.mostCovered() + 1, last, mostRuns);

@@ -18,6 +18,7 @@ public final class ServerStates {
   private final List<Integer> all;
 
   private final Set<Integer> withoutLog;
+  private final boolean areLogsVisible;
   private final Map<Integer, ServerStateBuilder> servers = new HashMap<>();
 
   /** By server: the end of the time whose events the log has dropped. */
@@ -33,6 +34,7 @@ public final class ServerStates {
     rpcs = timeline.rpcs();
     all = timeline.servers();
     withoutLog = timeline.groupsWithoutLog();
+    areLogsVisible = !UnreadMessages.hideLogs(rpcs);
     all.forEach(server -> servers.put(server, newServer(server)));
     timeline
         .recording()
@@ -42,7 +44,7 @@ public final class ServerStates {
   }
 
   private ServerStateBuilder newServer(int id) {
-    return new ServerStateBuilder(id, haveLog(id) ? ServerRole.FOLLOWER : ServerRole.RUNNING, made);
+    return new ServerStateBuilder(id, haveLog(id) ? ServerRole.FOLLOWER : ServerRole.RUNNING, areLogsVisible, made);
   }
 
   /** The ids of all servers, in order. */

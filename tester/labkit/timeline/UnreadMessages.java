@@ -26,6 +26,14 @@ public final class UnreadMessages {
     return ofRaft(timeline).or(() -> ofMoves(timeline));
   }
 
+  /** Whether servers send requests that may carry entries, and none says where these belong. */
+  static boolean hideLogs(RecordedRpcs rpcs) {
+    return rpcs.all().stream().map(RecordedRpc::request).noneMatch(it -> it.before >= 0)
+        && rpcs.all().stream()
+            .map(RecordedRpc::request)
+            .anyMatch(it -> it.kind == RaftMessage.Kind.OTHER || (it.isAppend() && it.entries() > 0));
+  }
+
   /** The same about the requests that move shards in Lab 5. */
   static Optional<String> ofMoves(Timeline timeline) {
     String methods =

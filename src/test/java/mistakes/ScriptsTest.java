@@ -161,6 +161,28 @@ class ScriptsTest {
     assertThat(script.inReference()).isEmpty();
   }
 
+  /** A quarter of the drawn designs name neither RPCs nor fields as the paper does. */
+  @Test
+  @Tag("long")
+  void scriptsThatNameMessagesApplyWhateverTheSolutionCallsThem() throws Exception {
+    TypedCommand.Printed said =
+        TypedCommand.run(
+            "make SOLUTION=src/test/fixtures/drawn SEEDS=1-20"
+                + " RUN='-run Script(LateVote|OldEntries|LateSnapshot)' raft1");
+    assertThat(said.text().lines().filter(line -> line.contains("20 seeds  20 passed")))
+        .as(said.text())
+        .hasSize(3);
+  }
+
+  @Test
+  @Tag("long")
+  void aSolutionThatMakesNoProgressFailsInsteadOfBeingSkipped() throws Exception {
+    TypedCommand.Printed said =
+        TypedCommand.run("make SOLUTION=src/skeleton/java SCRIPT=minority raft1");
+    assertThat(said.status()).isNotZero();
+    assertThat(said.text()).contains("minority.play:4: elect S0", "--- FAIL").doesNotContain("SKIP");
+  }
+
   static Stream<Path> solutions() {
     return Stream.concat(
         Stream.of(Base.REFERENCE, Base.MONITORS, Base.EXECUTORS).map(Base::root),

@@ -42,6 +42,19 @@ class SweepReportTest {
   }
 
   @Test
+  void neitherPassesNorFailsIfNoRunApplies() {
+    begin("TestX");
+    run("TestX", 1, TaskResult.of(1, TaskResult.Kind.SKIPPED, "S0 stepped down", null, 5));
+    run("TestX", 2, TaskResult.of(1, TaskResult.Kind.SKIPPED, "S0 stepped down", null, 5));
+
+    assertThat(end())
+        .contains("0 passed  2 skipped")
+        .contains("    does not apply in 2 seeds (first: 1): S0 stepped down\nSKIP\n")
+        .doesNotContain("PASS", "FAIL");
+    assertThat(report.failed()).isFalse();
+  }
+
+  @Test
   void failsIfItsOwnThreadDies() throws InterruptedException {
     begin("TestX");
     run("TestX", 1, PASSED);

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ScriptReadingTest {
 
@@ -82,6 +83,10 @@ class ScriptReadingTest {
           partition S0 S1 S2     ; a partition has two sides or more, with a | between them
           submit S0 "a b"        ; a word has no quotes, and no blanks in it: "a
           try expect S1 leads    ; write an action after 'try', such as 'try submit S0 x'
+          await                  ; 'await' is not understood
+          await agreement        ; write just 'expect agreement'
+          await S0 leads within 61 ; 'within' allows at most 60 s
+          expect S0 leads within x ; 'x' is not a number of seconds
           format 2               ; this script has format 2, and this kit reads format 1
           servers 10             ; there are at most 9 servers
           join C0 G2             ; 'G2' is no group: a line such as 'groups 2' makes them
@@ -112,6 +117,78 @@ class ScriptReadingTest {
             action -> action instanceof Action.OfNetwork || action instanceof Action.OfClients);
     assertThatThrownBy(() -> Script.parse(new ScriptFile("a.play", line.strip()), forms))
         .hasMessageContaining(problem.strip());
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "expect S1 leads,            EXPECT, 0",
+    "expect S1 leads within 2.5, EXPECT, 2500",
+    "await S1 leads,             AWAIT,  10000",
+    "try await S1 leads within 1, AWAIT, 1000"
+  })
+  void aConditionCanHaveATimeout(String text, Role role, long timeoutMs) throws ScriptException {
+    Script.Line line = parse(text).lines().getFirst();
+    assertThat(line.action()).isEqualTo(new Action.ExpectLeader(1, true));
+    assertThat(line.role()).isEqualTo(role);
+    assertThat(line.timeout()).isEqualTo(Duration.ofMillis(timeoutMs));
+  }
+
+  @Test
+  void modifiersAreStillValidAsValues() throws ScriptException {
+    assertThat(parse("expect S1 has applied within at 2").lines().getFirst().action())
+        .isEqualTo(new Action.ExpectApplied(1, "within", 2));
+    assertThat(parse("put C0 await within 5").lines().getFirst().action())
+        .isEqualTo(new Action.Put(0, "await", "within", 5));
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "submit\u00A0S1\u202Fx\u00A0# comment",
+        "\u3000submit\u2003S1 x\u200B",
+        "\uFEFFsub\u00ADmit \u200ES1 x\u200D",
+        "submit S1 x # a comment with\u2028a line separator"
+      })
+  void readsTextPastedFromAWebPage(String line) throws ScriptException {
+    assertThat(parse(line).lines().getFirst().action()).isEqualTo(new Submit(1, "x"));
+  }
+
+  @Test
+  void aFolderRunsScriptsAsWindowsNamesThemAndIgnoresHiddenFiles()
+      throws IOException, ScriptException {
+    for (String name : List.of("a.play", "B.PLAY", "c.play.txt", "._a.play", "a.play~", "x.md")) {
+      Files.writeString(folder.resolve(name), "heal");
+    }
+    Files.createSymbolicLink(folder.resolve(".#a.play"), Path.of("nowhere"));
+    Files.createDirectory(folder.resolve("old.play"));
+    assertThat(ScriptFile.find(folder, "raft"))
+        .extracting(ScriptFile::name)
+        .containsExactly("B.PLAY", "a.play", "c.play.txt");
+
+    Files.writeString(folder.resolve("d.play.rtf"), "{\\rtf1 heal}");
+    assertThatThrownBy(() -> ScriptFile.find(folder, "raft"))
+        .hasMessageContaining("d.play.rtf is not plain text");
+  }
+
+  @Test
+  void onlyABareNameFallsBackToTheBundledScripts() throws ScriptException {
+    assertThat(ScriptFile.find(Path.of("minority"), "raft")).hasSize(1);
+    assertThat(ScriptFile.find(Path.of("scripts/raft/minority"), "raft")).hasSize(1);
+    for (String path : List.of("no/such/minority.play", "./minority", "/minority.play")) {
+      assertThatThrownBy(() -> ScriptFile.find(Path.of(path), "raft"))
+          .hasMessageStartingWith("There is no script " + path);
+    }
+  }
+
+  @Test
+  void everyBundledScriptSkipsIfUnreachable() throws IOException, ScriptException {
+    try (Stream<Path> files = Files.walk(Path.of("scripts"))) {
+      for (Path file : files.filter(Files::isRegularFile).toList()) {
+        assertThat(Script.parse(ScriptFile.of(file)).setting(Action.SkipIfUnreachable.class))
+            .as("%s", file)
+            .isPresent();
+      }
+    }
   }
 
   @Test

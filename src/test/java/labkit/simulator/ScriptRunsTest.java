@@ -13,6 +13,8 @@ import labkit.script.ScriptException;
 import labkit.script.ScriptFile;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs scripts on the reference solution as a program does that shows their runs. */
 class ScriptRunsTest {
@@ -108,6 +110,84 @@ class ScriptRunsTest {
         .filter(entry -> entry.number() < end)
         .map(entry -> entry.nanos() + " " + entry.event())
         .toList();
+  }
+
+  @Test
+  void aConditionWithATimeoutEndsAsSoonAsItHolds() throws ScriptException {
+    ScriptRun run = run("elect S0\nsubmit S0 x\nexpect S0 has applied x at 1 within 5");
+    assertThat(run.failure()).isEmpty();
+    LineRun condition = run.lines().getLast();
+    assertThat(condition.toNanos() - condition.fromNanos()).isBetween(1L, 50_000_000L);
+  }
+
+  @Test
+  void aMissedDeadlineFailsEvenIfUnreachableSituationsAreSkipped() throws ScriptException {
+    ScriptRun run = run("skip if unreachable\nelect S0\nexpect S1 leads within 0.5");
+    assertThat(run.failure().orElseThrow().reason())
+        .isEqualTo("a.play:3: expect S1 leads within 0.5: S0 leads term 1 after 0.5 s");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"await S1 leads within 1", "submit S1 x", "lose InstallSnapshot from S0 to S1"})
+  void anUnreachableSituationFailsUnlessTheScriptAsksToSkip(String line) throws ScriptException {
+    String script = "elect S0\ncrash S2\n" + line;
+    assertThat(run(script).failure()).isPresent();
+
+    ScriptRun skipped = run("skip if unreachable\n" + script);
+    assertThat(skipped.failure()).isEmpty();
+    assertThat(skipped.recording().log().whyItDoesNotApply().orElseThrow())
+        .startsWith("could not set up a.play:4: " + line);
+  }
+
+  @Test
+  void aHeldReplyArrivesOnlyWhenItIsDelivered() throws ScriptException {
+    ScriptRun run =
+        run(
+            """
+            partition S0 S1 | S2
+            hold reply to RequestVote from S0 to S1
+            campaign S0
+            await held messages
+            partition S0 | S1 | S2
+            wait 0.1
+            expect S0 does not lead
+            deliver held messages
+            expect S0 leads within 0.01
+            """);
+    assertThat(run.failure()).isEmpty();
+  }
+
+  @Test
+  void aHeldCopyArrivesAgain() throws ScriptException {
+    ScriptRun run =
+        run(
+            """
+            elect S0
+            hold copy of AppendEntries from S0 to S1
+            await held messages
+            deliver held messages
+            wait 0.01
+            """);
+    assertThat(run.recording().log().entries())
+        .filteredOn(entry -> entry.event() instanceof Event.CameAgain)
+        .hasSize(1);
+  }
+
+  @Test
+  void seesWhatIsPersistedAndWhoHasCalled() throws ScriptException {
+    String cutOff = "elect S0\npartition S0 S1 | S2\nsubmit S0 x\n";
+    assertThat(run(cutOff + "await S1 has persisted x\nexpect S0 has called S1").failure())
+        .isEmpty();
+    assertThat(run(cutOff + "await S2 has persisted x within 1").failure()).isPresent();
+    assertThat(run(cutOff + "expect S0 has persisted term").failure()).isPresent();
+    assertThat(run(cutOff + "await S1 has called S0 within 1").failure()).isPresent();
+  }
+
+  @Test
+  void aScriptThatRunsOutOfTimeNamesItsLine() throws ScriptException {
+    ScriptRun run = run("crash S0 S1 S2\n" + "try await S0 leads within 50\n".repeat(3));
+    assertThat(run.failure().orElseThrow().reason()).contains("120 seconds", "a.play:4:");
   }
 
   @Test
