@@ -24,7 +24,7 @@ public interface KvClerk extends VersionedStore {
    *
    * @return OK if the value was stored; ErrNoKey or ErrVersion if it surely was not; ErrMaybe in
    *     place of these two if the Put was sent more than once: an earlier request may have stored
-   *     the value, or may still be on its way, also after ErrNoKey
+   *     the value. After ErrNoKey, a clerk may return either ErrNoKey or ErrMaybe
    */
   @Override
   Err put(String key, String value, long version);

@@ -3,12 +3,14 @@ package kvraft;
 import static labkit.cluster.Expect.expect;
 
 import java.time.Duration;
-import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import kvraft.rpc.Err;
+import labkit.cluster.ClientConnections;
 import labkit.cluster.Cluster.Net;
 import labkit.cluster.LabTest;
-import labkit.cluster.clients.PlannedLosses.Loss;
+import labkit.cluster.clients.Await;
+import labkit.cluster.clients.RecordedStore;
+import labkit.cluster.clients.Rounds;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
@@ -85,10 +87,10 @@ class ContractKvTest {
                   .formatted(WITHOUT_LEADER.toSeconds(), requests, SERVERS, MOST_REQUESTS));
     }
     kv.servers().connectAll();
-    for (int poll = 0; poll < 1000 && !put.isDone(); poll++) {
-      Thread.sleep(10);
-    }
-    expect(put.isDone(), "a clerk did not return within 10 s after all servers were connected");
+    expect(
+        Await.until(KvCluster.OPERATION_LIMIT, put::isDone),
+        "a clerk did not return within %d s after all servers were connected",
+        KvCluster.OPERATION_LIMIT.toSeconds());
     kv.checkHistory();
     kv.cluster().end();
   }
@@ -109,8 +111,7 @@ class ContractKvTest {
   }
 
   // The same for a store that has no key yet, and for one with a huge value: after a restart, and
-  // on a
-  // server that gets the snapshot from its leader.
+  // on a server that gets the snapshot from its leader.
   @Test
   void TestContractExtremes4C() throws InterruptedException {
     OneLeaderTestScenarios.checkExtremes(
@@ -120,24 +121,51 @@ class ContractKvTest {
         "Test contract, not the course's (4C): an empty store, a huge value");
   }
 
-  // Promise (put() of KvClerk): it tells the truth, also if a snapshot has replaced the log, and
-  // all
-  // servers have restarted, since the Put was executed and its reply lost.
+  // Promise (put() of KvClerk): it tells the truth even if the Put's reply was lost, and before the
+  // retry a snapshot has replaced the log and all servers have restarted.
   @Test
-  void TestContractLostReply4C() {
+  void TestContractLostReply4C() throws Exception {
     KvCluster kv = new KvCluster(server(), clerk(), SERVERS, Net.RELIABLE, 1000);
     kv.cluster().begin("Test contract, not the course's (4C): a lost reply before a snapshot");
-    RelayedTestClerk clerk = RelayedTestClerk.make(kv);
+    ClientConnections connections = kv.makeConnections();
+    RecordedStore clerk = kv.recorded(connections.client(), kv.makeClerk(connections));
     RecordedClerk other = kv.makeClerk();
-    for (int round = 0; round < 3; round++) {
+    boolean wasReplyLost = false;
+    for (int round : Rounds.upTo(3)) {
       String key = "k" + round;
-      clerk.recorded().get(key); // the next request goes to the leader
-      clerk.losses().begin(List.of(Loss.REPLY), () -> snapshotAndRestart(kv, other));
-      clerk.recorded().put(key, "mine", 0);
+      clerk.get(key); // finds the leader, and opens a session if the clerk needs one
+      loseReplies(kv, connections, true);
+      CompletableFuture<Err> put =
+          kv.cluster().run().fork("writer", () -> clerk.put(key, "mine", 0));
+      wasReplyLost |= awaitKey(other, key);
+      connections.disconnect();
+      snapshotAndRestart(kv, other);
+      loseReplies(kv, connections, false);
+      connections.connect();
+      put.get();
       other.get(key);
     }
     kv.checkHistory();
+    if (!wasReplyLost) {
+      kv.cluster().run().events().doesNotApply("this clerk sends no Put while it gets no replies");
+    }
     kv.cluster().end();
+  }
+
+  private static void loseReplies(KvCluster kv, ClientConnections client, boolean areLost) {
+    kv.servers().all().forEach(i -> client.lose(kv.servers().serverName(i), false, areLost));
+  }
+
+  /** Whether another client's Put creates the key in time. */
+  private static boolean awaitKey(RecordedClerk reader, String key) throws InterruptedException {
+    long deadline = System.nanoTime() + KvCluster.OPERATION_LIMIT.toNanos();
+    while (reader.get(key).err() != Err.OK) {
+      if (System.nanoTime() - deadline >= 0) {
+        return false;
+      }
+      Thread.sleep(50);
+    }
+    return true;
   }
 
   private static void snapshotAndRestart(KvCluster kv, RecordedClerk client) {

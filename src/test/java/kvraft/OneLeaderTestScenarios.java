@@ -122,21 +122,26 @@ final class OneLeaderTestScenarios {
   // ---- scenarios
 
   private void checkVersions() throws NewLeaderException {
-    String key = prefix + "a";
-    get(key, Err.ErrNoKey, "", 0);
+    // A rejected Put names a version that its key never reaches. Otherwise a duplicate that is still
+    // in flight, from a clerk that hedges, could be executed later.
+    String missing = prefix + "missing";
+    get(missing, Err.ErrNoKey, "", 0);
     // Only version 0 makes a key.
-    put(key, "early", 3, Err.ErrNoKey);
-    put(key, "early", 1, Err.ErrNoKey);
-    put(key, "early", LARGE, Err.ErrNoKey);
-    get(key, Err.ErrNoKey, "", 0);
-    put(key, "one", 0, Err.OK);
-    get(key, Err.OK, "one", 1);
+    put(missing, "early", 3, Err.ErrNoKey);
+    put(missing, "early", 1, Err.ErrNoKey);
+    put(missing, "early", LARGE, Err.ErrNoKey);
+    get(missing, Err.ErrNoKey, "", 0);
+    String once = prefix + "once";
+    put(once, "one", 0, Err.OK);
+    get(once, Err.OK, "one", 1);
     // A Put that comes again finds another version, and changes nothing.
-    put(key, "one", 0, Err.ErrVersion);
-    put(key, "late", 2, Err.ErrVersion);
-    put(key, "late", 7, Err.ErrVersion);
-    put(key, "late", LARGE + 1, Err.ErrVersion);
-    get(key, Err.OK, "one", 1);
+    put(once, "one", 0, Err.ErrVersion);
+    put(once, "late", 2, Err.ErrVersion);
+    put(once, "late", 7, Err.ErrVersion);
+    put(once, "late", LARGE + 1, Err.ErrVersion);
+    get(once, Err.OK, "one", 1);
+    String key = prefix + "a";
+    put(key, "one", 0, Err.OK);
     put(key, "two", 1, Err.OK);
     put(key, "two", 1, Err.ErrVersion);
     get(key, Err.OK, "two", 2);
@@ -241,7 +246,8 @@ final class OneLeaderTestScenarios {
   private void put(String key, String value, long version, Err err) throws NewLeaderException {
     clerk.losses().begin(List.of(), () -> {});
     Err answer = clerk.recorded().put(key, value, version);
-    boolean isInDoubt = answer == Err.ErrMaybe && err != Err.OK && clerk.losses().requests() > 1;
+    // The Gets that follow show whether such a Put was executed.
+    boolean isInDoubt = answer == Err.ErrMaybe && clerk.losses().hasRetried();
     check(
         answer == err || isInDoubt,
         "Put(\"%s\", %s, version %d): expected %s, got %s",

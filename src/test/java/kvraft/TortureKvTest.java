@@ -18,6 +18,7 @@ import labkit.cluster.Cluster.Net;
 import labkit.cluster.LabTest;
 import labkit.cluster.clients.PutCounts;
 import labkit.cluster.clients.PutLoop;
+import labkit.cluster.clients.Rounds;
 import labkit.cluster.environment.CrashPoints.Moment;
 import labkit.cluster.environment.CrashPoints.Watch;
 import org.junit.jupiter.api.Test;
@@ -63,7 +64,7 @@ class TortureKvTest {
     Random random = kv.cluster().run().random();
     RecordedClerk clerk = kv.makeClerk();
     long version = clerk.putAtLeastOnce(KEY, "first", 0);
-    for (int round = 0; round < READ_ROUNDS; round++) {
+    for (int round : Rounds.upTo(READ_ROUNDS)) {
       version =
           random.nextInt(3) > 0
               ? readFromOldLeader(kv, clerk, version, random)
@@ -125,10 +126,11 @@ class TortureKvTest {
   private static void awaitEnd(CompletableFuture<?> operation)
       throws InterruptedException, ExecutionException {
     try {
-      operation.get(10, TimeUnit.SECONDS);
+      operation.get(KvCluster.OPERATION_LIMIT.toSeconds(), TimeUnit.SECONDS);
     } catch (TimeoutException _) {
       throw CheckFailedError.fatal(
-          "an operation did not complete within 10 s after a majority was back");
+          "an operation did not complete within %d s after a majority was back",
+          KvCluster.OPERATION_LIMIT.toSeconds());
     }
   }
 
@@ -194,7 +196,8 @@ class TortureKvTest {
         kv.cluster()
             .run()
             .fork("clients", () -> kv.runClients(3, CLIENTS_RUN, new PutLoop(3, keys, random)));
-    while (!clients.isDone()) {
+    // Faults may come faster than a solution elects leaders, so they cannot wait for the clients.
+    while (!clients.isDone() && Rounds.isTimeLeft()) {
       switch (random.nextInt(4)) {
         case 0 -> kv.servers().partitionAtRandom();
         case 1 -> bringOldRequests(kv, random);
@@ -206,8 +209,9 @@ class TortureKvTest {
       Thread.sleep(400 + random.nextInt(600));
     }
     kv.cluster().network().reliable(true);
+    PutCounts puts = clients.get();
     if (keys.size() == 1) {
-      checkNumberOfPuts(kv, keys.getFirst(), clients.get());
+      checkNumberOfPuts(kv, keys.getFirst(), puts);
     }
     kv.checkHistory();
     kv.cluster().end();

@@ -151,11 +151,13 @@ class ContractStoreTest {
     expect(!put.isDone(), "a Put returned %s, though no server had answered", put.getNow(null));
     expect(!get.isDone(), "a Get returned %s, though no server had answered", get.getNow(null));
     connections.forEach(ClientConnections::connect);
+    // A clerk that has two requests in flight may see the second one rejected first.
     expect(
-        put.get() == Err.OK,
+        put.get() == Err.OK || put.get() == Err.ErrMaybe,
         "no request of a Put had arrived for %d s; then the clerk returned %s, expected OK",
         silence.toSeconds(),
         put.get());
+    writer.checkGet("key", "new", 2);
     get.get();
     store.checkHistory();
     store.cluster().end();

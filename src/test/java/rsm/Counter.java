@@ -29,6 +29,7 @@ final class Counter implements StateMachine {
 
   // Guarded by this: the reader thread of the replica changes it, the test looks.
   private int n;
+  private int restored;
 
   @Override
   public synchronized Object doOp(@Nullable Object req) {
@@ -56,6 +57,7 @@ final class Counter implements StateMachine {
     }
     try {
       n = Codec.decode(snapshot, Snapshot.class).n;
+      restored = n;
     } catch (IllegalArgumentException e) {
       throw CheckFailedError.fatal(
           "restore was called with bytes that snapshot() did not make: %s", e);
@@ -64,5 +66,12 @@ final class Counter implements StateMachine {
 
   synchronized int value() {
     return n;
+  }
+
+  /** The value for a message, with the snapshot that it goes back to. */
+  synchronized String describe() {
+    return restored == 0
+        ? String.valueOf(n)
+        : "%d (%d from a snapshot, %d since)".formatted(n, restored, n - restored);
   }
 }

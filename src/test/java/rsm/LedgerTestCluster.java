@@ -17,6 +17,7 @@ import labkit.cluster.Cluster;
 import labkit.cluster.Cluster.Net;
 import labkit.cluster.ServerFactory.Replica;
 import labkit.cluster.ServerGroup;
+import labkit.cluster.clients.Await;
 import labkit.cluster.raft.AttackTarget;
 import labkit.cluster.raft.Attacker;
 import labkit.processes.remote.ServerPrograms;
@@ -37,10 +38,11 @@ final class LedgerTestCluster implements AttackTarget {
 
   static final int SERVERS = 3;
 
-  /** So long after all is well again a submit may still wait. */
+  /** How long submits may wait and replicas may lag after all faults end; lab4.md states it. */
   private static final Duration RETURNS_WITHIN = Duration.ofSeconds(5);
 
   private static final Duration ELECTION = Duration.ofSeconds(10);
+  private static final Duration RIGGED_ELECTION = Duration.ofSeconds(4);
   private static final int MOST_LEADERS = 5;
   private static final Duration POLL = Duration.ofMillis(2);
 
@@ -107,11 +109,11 @@ final class LedgerTestCluster implements AttackTarget {
     return servers().ask(server, () -> members.get(server).raft.getState());
   }
 
-  private boolean isLeader(int server) {
+  boolean isLeader(int server) {
     return state(server).filter(RaftState::isLeader).isPresent();
   }
 
-  private int term(int server) {
+  int term(int server) {
     return state(server).map(RaftState::term).orElse(0);
   }
 
@@ -143,10 +145,7 @@ final class LedgerTestCluster implements AttackTarget {
   /** Makes a server the leader: only it reaches the others. Whether it leads in time. */
   boolean makeLeader(int server) throws InterruptedException {
     servers().star(server, allBut(server));
-    for (int poll = 0; poll < 2000 && !isLeader(server); poll++) {
-      Thread.sleep(POLL);
-    }
-    return isLeader(server);
+    return Await.until(RIGGED_ELECTION, () -> isLeader(server));
   }
 
   // ---- submits
@@ -191,13 +190,17 @@ final class LedgerTestCluster implements AttackTarget {
         server);
   }
 
-  /** How it can be taken for the operation of a server. */
+  /** Why a server may have mistaken this operation for the one that it was waiting for. */
   private String ofAnother(int number, int server) {
     return waiting.stream()
-        .filter(submit -> submit.number == number && submit.server != server)
+        .filter(submit -> submit.number == number)
         .findFirst()
         .map(submit ->
-            ", which server %d had begun: Rsm does not tell them apart".formatted(submit.server))
+            submit.server == server
+                ? ", which the same server had begun: each Op needs an id of its own, also across"
+                    + " terms and restarts"
+                : ", which server %d had begun: Rsm does not tell them apart"
+                    .formatted(submit.server))
         .orElse("");
   }
 
@@ -251,10 +254,8 @@ final class LedgerTestCluster implements AttackTarget {
     for (int i = 0; i < commands; i++) {
       last = submit(server);
     }
-    for (long limit = System.nanoTime() + time.toNanos();
-        !isExecuted(last) && System.nanoTime() < limit; ) {
-      Thread.sleep(POLL);
-    }
+    int awaited = last;
+    Await.until(time, () -> isExecuted(awaited));
   }
 
   private Waiting last(int number) {
@@ -262,22 +263,19 @@ final class LedgerTestCluster implements AttackTarget {
   }
 
   private static boolean returns(Waiting submit, Duration time) throws InterruptedException {
-    for (long limit = System.nanoTime() + time.toNanos();
-        !submit.result.isDone() && System.nanoTime() < limit; ) {
-      Thread.sleep(POLL);
-    }
-    return submit.result.isDone();
+    return Await.until(time, submit.result::isDone);
   }
 
   /** Does a submit wait for as long as its server leads, though no majority is in reach? */
   void checkPatience(Duration patience) throws InterruptedException {
     int leader = awaitLeader();
-    int term = term(leader);
     allBut(leader).forEach(servers()::disconnect);
+    Optional<RaftState> before = state(leader).filter(RaftState::isLeader);
+    int term = before.map(RaftState::term).orElse(0);
     int number = submit(leader);
     Thread.sleep(patience);
     Optional<SubmitResult> answer = answerOf(number);
-    if (answer.isPresent() && isLeader(leader) && term(leader) == term) {
+    if (answer.isPresent() && before.isPresent() && state(leader).equals(before)) {
       throw CheckFailedError.fatal(
           "submit(%d) to server %d returned %s without a majority, and the server leads term %d as"
               + " before: %s",
@@ -304,6 +302,11 @@ final class LedgerTestCluster implements AttackTarget {
     return members.get(server).ledger.numbers();
   }
 
+  /** From now on the service takes its time in doOp and in snapshot. */
+  void slowDownService() {
+    book.slowDown();
+  }
+
   boolean isExecuted(int number) {
     return book.placeOf(number) > 0;
   }
@@ -326,14 +329,6 @@ final class LedgerTestCluster implements AttackTarget {
       }
     }
     waiting.clear();
-  }
-
-  /** Waits until all replicas have executed all that any has; whether they have, in time. */
-  private boolean awaitAgreement() throws InterruptedException {
-    for (int poll = 0; poll < 2500 && !allHave(book.size()); poll++) {
-      Thread.sleep(POLL);
-    }
-    return allHave(book.size());
   }
 
   private boolean allHave(int operations) {
@@ -365,7 +360,7 @@ final class LedgerTestCluster implements AttackTarget {
     int term = newestTerm();
     submitUntilDone();
     checkAllReturn();
-    boolean agree = awaitAgreement();
+    boolean agree = Await.until(RETURNS_WITHIN, () -> allHave(book.size()));
     if (!agree && newestTerm() == term) {
       throw CheckFailedError.fatal(
           "%d operations were executed, but 5 s later %s",

@@ -6,6 +6,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.ThreadOwner;
 import org.jspecify.annotations.Nullable;
@@ -49,6 +51,12 @@ final class LedgerTestService implements StateMachine {
     private final List<Integer> numbers = new ArrayList<>();
     private final Map<Integer, Integer> places = new HashMap<>();
 
+    private volatile boolean isSlow;
+
+    void slowDown() {
+      isSlow = true;
+    }
+
     /** A replica has executed an operation as its n-th one. */
     synchronized void check(int server, int place, int number) {
       // What a server has executed so far is what the book has up to there.
@@ -86,13 +94,20 @@ final class LedgerTestService implements StateMachine {
     }
   }
 
+  private static final long SLOW_OPERATION_NANOS = 3_000_000;
+  private static final long SLOW_SNAPSHOT_NANOS = 5_000_000;
+
   private final int server;
   private final Book book;
   private final ThreadOwner owner = ThreadOwner.current();
   private final AtomicBoolean busy = new AtomicBoolean();
+  private final AtomicInteger snapshotsInProgress = new AtomicInteger();
 
   /** Guarded by this: the reader thread changes it, the test looks. */
   private final List<Integer> numbers = new ArrayList<>();
+
+  /** Guarded by this: whether nothing was executed since the last restore. */
+  private boolean isJustRestored;
 
   LedgerTestService(int server, Book book) {
     this.server = server;
@@ -109,21 +124,51 @@ final class LedgerTestService implements StateMachine {
           "server %d calls DoOp before its last call of DoOp has returned", server);
     }
     int place = add(number);
+    pauseIfSlow(SLOW_OPERATION_NANOS);
     busy.set(false);
     return new Added(number, place);
   }
 
   private synchronized int add(int number) {
-    numbers.add(number);
     if (!owner.isGone()) {
-      book.check(server, numbers.size(), number);
+      checkSnapshots(number);
+      book.check(server, numbers.size() + 1, number);
     }
+    isJustRestored = false;
+    numbers.add(number);
     return numbers.size();
   }
 
+  /** Checks what the next operation reveals about a snapshot that is being taken or was restored. */
+  private void checkSnapshots(int number) {
+    if (snapshotsInProgress.get() > 0) {
+      throw CheckFailedError.fatal(
+          "server %d executed an operation while another thread was taking a snapshot, so the"
+              + " snapshot may not match its index: take snapshots in the reader thread",
+          server);
+    }
+    int place = book.placeOf(number);
+    if (isJustRestored && place > 0 && place != numbers.size() + 1) {
+      throw CheckFailedError.unsafe(
+          "server %d restored a snapshot that holds %d operations, and then executed the %s one%s:"
+              + " the snapshot does not match the index that Raft has for it",
+          server, numbers.size(), Book.ordinal(place), place <= numbers.size() ? " again" : "");
+    }
+  }
+
   @Override
-  public synchronized byte[] snapshot() {
-    return Codec.encode(new Snapshot(numbers));
+  public byte[] snapshot() {
+    snapshotsInProgress.incrementAndGet();
+    pauseIfSlow(SLOW_SNAPSHOT_NANOS);
+    byte[] snapshot = Codec.encode(new Snapshot(numbers()));
+    snapshotsInProgress.decrementAndGet();
+    return snapshot;
+  }
+
+  private void pauseIfSlow(long nanos) {
+    if (book.isSlow) {
+      LockSupport.parkNanos(nanos);
+    }
   }
 
   @Override
@@ -142,6 +187,7 @@ final class LedgerTestService implements StateMachine {
     }
     numbers.clear();
     numbers.addAll(restored);
+    isJustRestored = true;
   }
 
   synchronized List<Integer> numbers() {

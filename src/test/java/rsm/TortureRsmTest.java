@@ -3,6 +3,7 @@ package rsm;
 import java.time.Duration;
 import java.util.List;
 import labkit.cluster.LabTest;
+import labkit.cluster.clients.Rounds;
 import labkit.cluster.environment.CrashPoints.Moment;
 import labkit.cluster.environment.CrashPoints.Watch;
 import labkit.cluster.raft.HighTerms;
@@ -19,7 +20,6 @@ public class TortureRsmTest {
   private static final int NO_SNAPSHOTS = -1;
   private static final int SHORT_LOG = 600;
   private static final int ROUNDS = 20;
-  private static final Duration TORTURE = Duration.ofSeconds(70);
   private static final Duration LONG_WAIT = Duration.ofSeconds(12);
   private static final Duration HEARTBEAT = Duration.ofMillis(150);
 
@@ -56,8 +56,7 @@ public class TortureRsmTest {
   }
 
   private static void torment(LedgerTestCluster ledgers, int rounds) throws InterruptedException {
-    long end = System.nanoTime() + TORTURE.toNanos();
-    for (int round = 0; round < rounds && System.nanoTime() < end; round++) {
+    for (int _ : Rounds.upTo(rounds)) {
       int leader = ledgers.awaitLeader();
       switch (ledgers.random().nextInt(4)) {
         case 0 -> overtake(ledgers, leader);

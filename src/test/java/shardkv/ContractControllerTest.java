@@ -3,15 +3,24 @@ package shardkv;
 import static labkit.cluster.Expect.expect;
 import static shardkv.ShardTestSteps.FIRST_GROUP;
 
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
 import java.util.Optional;
+import java.util.Random;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.IntStream;
 import labkit.cluster.ClientConnections;
 import labkit.cluster.Cluster.Net;
 import labkit.cluster.LabTest;
+import labkit.cluster.clients.Await;
 import labkit.cluster.clients.RequestRelay;
+import labkit.cluster.clients.Rounds;
 import labkit.events.Harm;
 import org.junit.jupiter.api.Test;
+import shardkv.StoreTestInterlude.Fate;
 
 /**
  * Not the course's, but run with its tests: what {@link ShardController} promises and no other test
@@ -22,8 +31,8 @@ class ContractControllerTest extends ShardTestSolution {
 
   private static final int THIRD = 3;
 
-  /** More than a controller needs for the change of a configuration. */
-  private static final int MOST_REQUESTS = 30;
+  /** At how many of its requests a controller is stopped, if there is time for all. */
+  private static final int MAX_STOPS = 30;
 
   /** Enough to store the next configuration and to freeze some shards. */
   private static final int SOME_REQUESTS = 6;
@@ -31,7 +40,8 @@ class ContractControllerTest extends ShardTestSolution {
   /** How often a new controller asks the store before it moves shards, and some more. */
   private static final int READS = 4;
 
-  private static final int PATIENCE_SECONDS = 20;
+  /** A controller has stored the next configuration by then; lab5.md states it. */
+  private static final Duration TIME_TO_STORE = Duration.ofSeconds(1);
 
   // Promise (initController): whatever request of a change was a controller's last, another one
   // completes the change: all keys are there, no group keeps a copy, and the next change can begin.
@@ -44,15 +54,14 @@ class ContractControllerTest extends ShardTestSolution {
     ShardTestCluster cluster = steps.cluster();
     cluster.startGroup(SECOND);
     cluster.startGroup(THIRD);
-    for (int requests = 0; requests < MOST_REQUESTS; requests++) {
+    List<Integer> stops = drawStops(steps);
+    for (int round : Rounds.upTo(stops.size())) {
+      int requests = stops.get(round);
       StepTestLog log = new StepTestLog();
       ShardConfig before = steps.query();
       changeInPart(cluster, before, SECOND, requests, log);
       ClientConnections connections = cluster.makeConnections();
-      cluster
-          .makeController(connections, log.around(it -> it.sendBy(connections)).over(connections))
-          .controller()
-          .initController();
+      recover(cluster, connections, log.around(it -> it.sendBy(connections)));
       ShardConfig after = steps.query();
       steps.checkShards();
       checkDeleted(steps, log, after);
@@ -64,6 +73,42 @@ class ContractControllerTest extends ShardTestSolution {
           requests + 1);
     }
     end(steps);
+  }
+
+  /**
+   * The numbers of requests after which to stop a controller, in random order. They range over a
+   * whole change of this solution, so a slow one is stopped everywhere, too, given enough seeds.
+   */
+  private static List<Integer> drawStops(ShardTestSteps steps) {
+    ShardTestCluster cluster = steps.cluster();
+    ClientConnections connections = cluster.makeConnections();
+    AtomicInteger requests = new AtomicInteger();
+    RequestRelay counting =
+        request -> {
+          requests.incrementAndGet();
+          return request.sendBy(connections);
+        };
+    // The first change also waits for group 2 to elect a leader, so only the second one is counted.
+    joinOrLeave(steps.controller(), steps.query(), SECOND);
+    joinOrLeave(
+        cluster.makeController(connections, counting.over(connections)).controller(),
+        steps.query(),
+        SECOND);
+    // Few requests go to the store, at the beginning and at the end, but each of them matters.
+    int count = Math.max(requests.get(), 1);
+    List<Integer> stops = new ArrayList<>(IntStream.range(0, count).boxed().toList());
+    Random random = cluster.cluster().run().random();
+    while (stops.size() > MAX_STOPS) {
+      stops.remove(random.nextInt(READS, stops.size() - READS));
+    }
+    Collections.shuffle(stops, random);
+    return stops;
+  }
+
+  /** A new controller, whose requests take this way, completes what another one has begun. */
+  private static void recover(
+      ShardTestCluster cluster, ClientConnections connections, RequestRelay way) {
+    cluster.makeController(connections, way.over(connections)).controller().initController();
   }
 
   /** A controller lets a group join or leave, and is cut off after this number of requests. */
@@ -122,14 +167,13 @@ class ContractControllerTest extends ShardTestSolution {
     ShardTestCluster cluster = steps.cluster();
     cluster.startGroup(SECOND);
     cluster.startGroup(THIRD);
-    for (int read = 1; read <= READS; read++) {
+    for (int round : Rounds.upTo(READS)) {
       changeInPart(cluster, steps.query(), SECOND, SOME_REQUESTS, new StepTestLog());
       ClientConnections connections = cluster.makeConnections();
-      cluster
-          .makeController(
-              connections, slowStore(connections, read, () -> goOn(cluster)).over(connections))
-          .controller()
-          .initController();
+      StoreTestInterlude way =
+          new StoreTestInterlude(connections, round + 1, Fate.DELAYED_REPLY, () -> goOn(cluster));
+      recover(cluster, connections, way);
+      way.end();
       cluster.makeController().controller().initController();
       steps.checkShards();
     }
@@ -143,25 +187,6 @@ class ContractControllerTest extends ShardTestSolution {
     changeInPart(cluster, ShardTestSteps.query(other), THIRD, SOME_REQUESTS, new StepTestLog());
   }
 
-  /** What others do while a reply is on its way. */
-  @FunctionalInterface
-  private interface Others {
-    void run() throws InterruptedException;
-  }
-
-  /** The way of a controller's requests, on which one reply from the store takes long. */
-  private static RequestRelay slowStore(
-      ClientConnections connections, int slowReply, Others others) {
-    AtomicInteger repliesLeft = new AtomicInteger(slowReply);
-    return request -> {
-      byte[] reply = request.sendBy(connections);
-      if (StepTestLog.isToStore(request) && repliesLeft.decrementAndGet() == 0) {
-        others.run();
-      }
-      return reply;
-    };
-  }
-
   // Promise (changeConfigTo): it changes nothing if another controller was first, also if the
   // request that was to store its own configuration was lost.
   @Test
@@ -173,36 +198,25 @@ class ContractControllerTest extends ShardTestSolution {
     ShardTestCluster cluster = steps.cluster();
     cluster.startGroup(SECOND);
     cluster.startGroup(THIRD);
-    for (int lost = 1; lost <= READS; lost++) {
+    for (int round : Rounds.upTo(READS)) {
       if (!steps.query().isMember(SECOND)) {
         check(ShardTestSteps.joinStarted(steps.controller(), SECOND), "group 2 does not join");
       }
       ShardConfig before = steps.query();
       ClientConnections connections = cluster.makeConnections();
-      RequestRelay way =
-          losing(
+      StoreTestInterlude way =
+          new StoreTestInterlude(
               connections,
-              lost,
+              round + 1,
+              Fate.LOST_REQUEST,
               () -> joinOrLeave(cluster.makeController().controller(), before, THIRD));
       joinOrLeave(
           cluster.makeController(connections, way.over(connections)).controller(), before, SECOND);
+      way.end();
       cluster.makeController().controller().initController();
       steps.checkShards();
     }
     end(steps);
-  }
-
-  /** The way of a controller's requests, on which one to the store is lost while others act. */
-  private static RequestRelay losing(
-      ClientConnections connections, int lostRequest, Others others) {
-    AtomicInteger requestsLeft = new AtomicInteger(lostRequest);
-    return request -> {
-      if (StepTestLog.isToStore(request) && requestsLeft.decrementAndGet() == 0) {
-        others.run();
-        return null;
-      }
-      return request.sendBy(connections);
-    };
   }
 
   // Promise (changeConfigTo): it returns if another controller was first, also if that one is gone
@@ -216,7 +230,8 @@ class ContractControllerTest extends ShardTestSolution {
     ShardTestCluster cluster = steps.cluster();
     cluster.startGroup(SECOND);
     cluster.startGroup(THIRD);
-    for (int requests = 1; requests < MOST_REQUESTS; requests += SOME_REQUESTS) {
+    for (int round : Rounds.upTo(MAX_STOPS / SOME_REQUESTS)) {
+      int requests = 1 + round * SOME_REQUESTS;
       ShardConfig before = steps.query();
       changeInPart(cluster, before, SECOND, requests, new StepTestLog());
       ShardController second = cluster.makeController().controller();
@@ -249,14 +264,20 @@ class ContractControllerTest extends ShardTestSolution {
     ShardTestCluster cluster = steps.cluster();
     cluster.startGroup(SECOND);
     cluster.cluster().group(SECOND).crashAll();
-    ShardTestCluster.TestController slow = cluster.makeController();
+    ClientConnections connections = cluster.makeConnections();
+    StepTestLog log = new StepTestLog();
+    ShardTestCluster.TestController slow =
+        cluster.makeController(
+            connections, log.around(it -> it.sendBy(connections)).over(connections));
     ShardConfig before = steps.query();
     CompletableFuture<Boolean> change =
         cluster
             .cluster()
             .run()
             .fork("controller A", () -> joinOrLeave(slow.controller(), before, SECOND));
-    Thread.sleep(500);
+    Thread.sleep(TIME_TO_STORE);
+    Await.until(
+        Duration.ofSeconds(PATIENCE_SECONDS), () -> change.isDone() || log.hasStepAt(SECOND));
     slow.connections().disconnect();
     cluster.cluster().group(SECOND).startAll();
     steps.controller().initController();

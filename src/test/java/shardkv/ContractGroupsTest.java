@@ -12,6 +12,7 @@ import labkit.cluster.ProcessMode;
 import labkit.cluster.ServerGroup;
 import labkit.cluster.TestRun;
 import labkit.cluster.clients.RecordedStore;
+import labkit.cluster.clients.Rounds;
 import org.junit.jupiter.api.Test;
 
 /**
@@ -22,15 +23,13 @@ import org.junit.jupiter.api.Test;
 class ContractGroupsTest extends ShardTestSolution {
 
   private static final int THIRD = 3;
-  private static final int PATIENCE_SECONDS = 20;
   private static final Duration SILENCE = Duration.ofSeconds(3);
 
   /** In a simulation it costs little to wait. */
   private static final Duration LONG_SILENCE = Duration.ofSeconds(30);
 
   // Promise (VersionedStore, changeConfigTo): clerks and controllers wait for a group that is
-  // silent,
-  // however long that takes. First all its servers are down; then they run, but have no majority.
+  // silent, however long that takes. First all its servers are down; then they run, but have no majority.
   @Test
   void TestContractSilence5A() throws Exception {
     ShardTestSteps steps =
@@ -107,7 +106,7 @@ class ContractGroupsTest extends ShardTestSolution {
     // A server that is a process is told the number in its name.
     boolean haveOtherNames =
         cluster.cluster().run().settings().processes().which() == ProcessMode.Which.NONE;
-    for (Guest guest :
+    List<Guest> guests =
         haveOtherNames
             ? List.of(
                 new Guest(SECOND, SECOND),
@@ -115,7 +114,9 @@ class ContractGroupsTest extends ShardTestSolution {
                 new Guest(SECOND, THIRD),
                 new Guest(THIRD, SECOND),
                 new Guest(THIRD, THIRD))
-            : List.of(new Guest(SECOND, SECOND), new Guest(SECOND, SECOND))) {
+            : List.of(new Guest(SECOND, SECOND), new Guest(SECOND, SECOND));
+    for (int round : Rounds.upTo(guests.size())) {
+      Guest guest = guests.get(round);
       ShardConfig before = steps.query();
       List<String> servers = cluster.startGroup(guest.number, guest.servers);
       steps.controller().changeConfigTo(before.join(guest.number, servers));

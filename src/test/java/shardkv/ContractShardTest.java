@@ -3,13 +3,16 @@ package shardkv;
 import static shardkv.ShardTestSteps.FIRST_GROUP;
 
 import java.util.Optional;
+import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import labkit.cluster.ClientConnections;
 import labkit.cluster.Cluster.Net;
 import labkit.cluster.LabTest;
 import labkit.cluster.ServerGroup;
+import labkit.cluster.clients.RelaySteps;
 import labkit.cluster.clients.RequestRelay;
+import labkit.cluster.clients.Rounds;
 import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Test;
 
@@ -130,6 +133,7 @@ class ContractShardTest extends ShardTestSolution {
   /** Each fault comes after twice as many requests as the one before, so that a change ends. */
   private static RequestRelay disturbed(
       ShardTestCluster cluster, ClientConnections connections, Fault fault) {
+    RelaySteps faults = new RelaySteps();
     AtomicInteger requests = new AtomicInteger();
     AtomicInteger next = new AtomicInteger(cluster.cluster().run().random().nextInt(1, 6));
     return request -> {
@@ -140,7 +144,7 @@ class ContractShardTest extends ShardTestSolution {
         boolean isToLeader = cluster.leaderOf(group).equals(Optional.of(server));
         if (isToLeader && requests.incrementAndGet() == next.get()) {
           next.set(3 * next.get() + 1);
-          fault.occur(group, server);
+          RelaySteps.await(faults.add(Executors.callable(() -> fault.occur(group, server))));
         }
       }
       return request.sendBy(connections);
@@ -158,7 +162,7 @@ class ContractShardTest extends ShardTestSolution {
     MovingTestKeys keys = new MovingTestKeys(steps);
     StepTestLog log = new StepTestLog();
     keys.writeAndRead();
-    for (int i = 0; i < CHANGES; i++) {
+    for (int _ : Rounds.upTo(CHANGES)) {
       log = again == Again.OF_ALL_CHANGES ? log : new StepTestLog();
       keys.learn();
       ClientConnections connections = cluster.makeConnections();

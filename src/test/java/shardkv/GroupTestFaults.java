@@ -6,6 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import labkit.cluster.ServerGroup;
+import labkit.cluster.clients.Rounds;
 
 /** Faults within groups, one after another, while clients and controllers work. */
 final class GroupTestFaults {
@@ -35,14 +36,15 @@ final class GroupTestFaults {
     faults = cluster.cluster().run().fork("faults", this::disturb);
   }
 
-  /** Returns when all groups are well. */
+  /** Returns when all groups run, and the network loses nothing any more. */
   void end() throws InterruptedException, ExecutionException {
     isOver.set(true);
     faults.get();
   }
 
   private boolean disturb() throws InterruptedException {
-    while (!isOver.get()) {
+    // Faults may come faster than a solution recovers, so they cannot wait for the controllers.
+    while (!isOver.get() && Rounds.isTimeLeft()) {
       Thread.sleep(random.nextInt(LONGEST_PAUSE_MS));
       int group = 1 + random.nextInt(groups);
       ServerGroup servers = cluster.cluster().group(group);
@@ -69,6 +71,7 @@ final class GroupTestFaults {
         }
       }
     }
+    cluster.cluster().network().reliable(true);
     return true;
   }
 }

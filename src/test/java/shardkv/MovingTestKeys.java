@@ -1,11 +1,14 @@
 package shardkv;
 
-import java.util.HashMap;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
-import kvraft.rpc.GetReply;
+import labkit.cluster.TestRun;
 import labkit.cluster.clients.RecordedStore;
 
 /**
@@ -21,9 +24,9 @@ final class MovingTestKeys {
   private final ShardTestSteps steps;
 
   /** By key: a clerk that has last asked before the change. */
-  private final Map<String, RecordedStore> oldClerks = new HashMap<>();
+  private final Map<String, RecordedStore> oldClerks = new ConcurrentHashMap<>();
 
-  private int writes;
+  private final AtomicInteger writes = new AtomicInteger();
 
   MovingTestKeys(ShardTestSteps steps) {
     this.steps = steps;
@@ -38,27 +41,46 @@ final class MovingTestKeys {
   }
 
   /** Lets new clerks learn the configuration. */
-  void learn() {
-    for (String key : ONE_OF_EACH_SHARD) {
+  void learn() throws InterruptedException, ExecutionException {
+    forEachKey(key -> {
       RecordedStore clerk = steps.cluster().makeClerk();
-      clerk.get(key);
+      steps.awaitServed(key, () -> clerk.get(key));
       oldClerks.put(key, clerk);
-    }
+    });
   }
 
   /** Lets each of these clerks write, and a new one read. Some group must serve each key. */
   void writeAndRead() throws InterruptedException, ExecutionException {
-    RecordedStore reader = steps.cluster().makeClerk();
-    for (String key : ONE_OF_EACH_SHARD) {
-      steps.awaitServed(key, () -> write(oldClerks.getOrDefault(key, reader), key));
+    forEachKey(key -> {
+      RecordedStore reader = steps.cluster().makeClerk();
+      RecordedStore writer = oldClerks.getOrDefault(key, reader);
+      // The reader looks the version up, so that the Put is the old clerk's first request.
+      steps.awaitServed(
+          key, () -> writer.put(key, "value " + writes.incrementAndGet(), reader.get(key).version()));
       steps.awaitServed(key, () -> reader.get(key));
-    }
+    });
   }
 
-  private GetReply write(RecordedStore writer, String key) {
-    // The version is that of a client which has just read it. The clerk itself asks nobody before.
-    GetReply found = steps.cluster().makeClerk().get(key);
-    writer.put(key, "value " + ++writes, found.version());
-    return found;
+  @FunctionalInterface
+  private interface KeyTask {
+    void run(String key) throws InterruptedException, ExecutionException;
+  }
+
+  /** Works on all keys at once: a new clerk may take a second to find its leader. */
+  private void forEachKey(KeyTask task) throws InterruptedException, ExecutionException {
+    TestRun run = steps.cluster().cluster().run();
+    List<CompletableFuture<String>> tasks = new ArrayList<>();
+    for (String key : ONE_OF_EACH_SHARD) {
+      tasks.add(
+          run.fork(
+              "client of " + key,
+              () -> {
+                task.run(key);
+                return key;
+              }));
+    }
+    for (CompletableFuture<String> each : tasks) {
+      each.get();
+    }
   }
 }

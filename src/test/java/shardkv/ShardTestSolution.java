@@ -26,6 +26,9 @@ abstract class ShardTestSolution {
   static final int NO_SNAPSHOTS = -1;
   static final int SECOND = 2;
 
+  /** How long a call may take once the groups that it needs are healthy; lab5.md states it. */
+  static final int PATIENCE_SECONDS = 20;
+
   private static final int VALUE = 20;
 
   /** In a simulation: clients run for up to a minute, and shards move only now and then. */

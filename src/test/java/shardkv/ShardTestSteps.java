@@ -1,6 +1,7 @@
 package shardkv;
 
 import static java.util.concurrent.TimeUnit.SECONDS;
+import static shardkv.ShardTestSolution.PATIENCE_SECONDS;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -34,7 +35,6 @@ final class ShardTestSteps {
   private static final Duration AFTER_CHANGE = Duration.ofMillis(200);
   private static final Duration SILENCE = Duration.ofSeconds(2);
   private static final long POLL_MS = 10;
-  private static final int PATIENCE_SECONDS = 20;
 
   private final ShardTestCluster cluster;
   private final TestController controller;

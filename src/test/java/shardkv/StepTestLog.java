@@ -45,6 +45,12 @@ final class StepTestLog {
     return List.copyOf(steps);
   }
 
+  /** Whether a request to this group has ended, with or without a reply. */
+  synchronized boolean hasStepAt(int group) {
+    List<String> servers = ShardTestCluster.serversOf(group);
+    return steps.stream().anyMatch(step -> servers.contains(step.request.server()));
+  }
+
   synchronized Optional<Step> any(Random random) {
     return steps.isEmpty()
         ? Optional.empty()

@@ -15,6 +15,7 @@ import labkit.cluster.LabTest;
 import labkit.cluster.clients.PutCounts;
 import labkit.cluster.clients.PutLoop;
 import labkit.cluster.clients.RecordedStore;
+import labkit.cluster.clients.Rounds;
 import org.junit.jupiter.api.Test;
 import shardkv.ShardTestCluster.TestController;
 
@@ -68,7 +69,7 @@ class TortureShardTest extends ShardTestSolution {
     List<StoppingTestServers> late = new ArrayList<>();
     StepTestLog log = new StepTestLog();
     List<CompletableFuture<Boolean>> changes = new ArrayList<>();
-    for (int round = 0; round < ROUNDS; round++) {
+    for (int _ : Rounds.upTo(ROUNDS)) {
       ClientConnections connections = cluster.makeConnections();
       StoppingTestServers servers =
           new StoppingTestServers(connections, random.nextInt(MOST_REQUESTS));
@@ -165,7 +166,7 @@ class TortureShardTest extends ShardTestSolution {
     putAndGet(before, key);
     List<StoppingTestServers> late = new ArrayList<>();
     StepTestLog log = new StepTestLog();
-    for (int round = 0; round < 2 * ROUNDS; round++) {
+    for (int _ : Rounds.upTo(2 * ROUNDS)) {
       RecordedStore now = cluster.makeClerk();
       now.get(key);
       ClientConnections connections = cluster.makeConnections();

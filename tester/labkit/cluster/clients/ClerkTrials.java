@@ -113,17 +113,19 @@ public final class ClerkTrials {
 
   /** Returns false if it proves nothing. */
   private boolean isPutRight(Case each) {
-    KvInput.Put put = prepare(each.key);
     int before = term.getAsInt();
+    KvInput.Put put = prepare(each.key);
     AtomicBoolean isExecuted = new AtomicBoolean();
     losses.begin(each.losses, () -> interfere(each.other, put, isExecuted));
     Err err = clerk.put(put.key(), put.value(), put.version());
-    int requests = losses.requests();
     boolean isAnswered = losses.replies() > 0;
+    losses.end();
+    boolean hasRetried = err == Err.ErrMaybe ? losses.hasRetried() : losses.requests() > 1;
+    int requests = losses.requests();
     if (each.other == Other.NOTHING) {
       isExecuted.set(isExecuted(put));
     }
-    Set<Err> right = right(each, isExecuted.get(), requests);
+    Set<Err> right = right(each, isExecuted.get(), hasRetried);
     if (term.getAsInt() != before) {
       return false;
     }
@@ -169,13 +171,13 @@ public final class ClerkTrials {
     return found.version() == put.version() + 1 && found.value().equals(MINE);
   }
 
-  /** What the clerk may say: the truth; and if it has asked more than once, that it is in doubt. */
-  private static Set<Err> right(Case each, boolean isExecuted, int requests) {
+  /** The clerk may always return the truth, and ErrMaybe if a retry can have been rejected. */
+  private Set<Err> right(Case each, boolean isExecuted, boolean hasRetried) {
     if (isExecuted) {
-      return each.losses.contains(REPLY) ? EnumSet.of(Err.OK, Err.ErrMaybe) : EnumSet.of(Err.OK);
+      return hasRetried && losses.isReplyMissed() ? EnumSet.of(Err.OK, Err.ErrMaybe) : EnumSet.of(Err.OK);
     }
     Err truth = each.key == Key.IS_MISSING ? Err.ErrNoKey : Err.ErrVersion;
-    return requests > 1 ? EnumSet.of(truth, Err.ErrMaybe) : EnumSet.of(truth);
+    return hasRetried ? EnumSet.of(truth, Err.ErrMaybe) : EnumSet.of(truth);
   }
 
   private static String shown(List<Loss> losses, int requests) {
@@ -201,6 +203,7 @@ public final class ClerkTrials {
   private void checkGet(String key, GetReply expected, List<Loss> lost) {
     losses.begin(lost, () -> {});
     GetReply reply = clerk.get(key);
+    losses.end();
     expect(
         losses.replies() > 0,
         "Get(\"%s\"): the clerk said %s before a server had answered",

@@ -1,14 +1,20 @@
 package labkit.cluster.clients;
 
+import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executors;
 import labkit.cluster.ClientConnections;
 import org.jspecify.annotations.Nullable;
 
 /**
  * The connections of a client for which the network loses what a test has planned. What was not
  * planned arrives.
+ *
+ * <p>Threading: any thread. A client may have several requests in flight; those that the plan
+ * affects are sent one at a time, and later ones wait for them.
  */
 public final class PlannedLosses implements RequestRelay {
 
@@ -18,13 +24,21 @@ public final class PlannedLosses implements RequestRelay {
     REPLY
   }
 
+  /** How long a request may take to leave after the client has decided to send it. */
+  private static final Duration SEND_DELAY = Duration.ofSeconds(1);
+
+  private static final Runnable NOTHING = () -> {};
+
   private final ClientConnections connections;
+  private final RelaySteps steps = new RelaySteps();
 
   // Guarded by this.
   private final Deque<Loss> plan = new ArrayDeque<>();
-  private Runnable beforeSecond = () -> {};
+  private Runnable beforeSecond = NOTHING;
   private int requests;
   private int replies;
+  private int inFlight;
+  private boolean isReplyMissed;
   private String lastAnswered = "";
 
   /** Relays the requests that a client sends over these connections. */
@@ -36,7 +50,8 @@ public final class PlannedLosses implements RequestRelay {
    * Plans the next operation of the client.
    *
    * @param losses those of its first requests
-   * @param beforeItAsksAgain runs before the second request is sent
+   * @param beforeItAsksAgain runs on a thread of the test, after the first request has ended and
+   *     before the second one is sent
    */
   public synchronized void begin(List<Loss> losses, Runnable beforeItAsksAgain) {
     plan.clear();
@@ -44,11 +59,42 @@ public final class PlannedLosses implements RequestRelay {
     beforeSecond = beforeItAsksAgain;
     requests = 0;
     replies = 0;
+    isReplyMissed = false;
+  }
+
+  /** Ends the plan when the operation has returned, and waits for what it has set off. */
+  public void end() {
+    synchronized (this) {
+      plan.clear();
+      beforeSecond = NOTHING;
+    }
+    steps.all().join();
   }
 
   /** How many requests the client has sent since {@link #begin}. */
   public synchronized int requests() {
     return requests;
+  }
+
+  /**
+   * Whether the client has sent more than one request since {@link #begin}. One that sends from
+   * several threads may return before the last of them has run, so this waits before it says no.
+   */
+  public boolean hasRetried() {
+    try {
+      return Await.until(SEND_DELAY, () -> requests() > 1);
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt(); // the test is over
+      return true;
+    }
+  }
+
+  /**
+   * Whether a request may have been executed without the client knowing: its reply was lost, or the
+   * client did not wait for it before it sent the next one.
+   */
+  public synchronized boolean isReplyMissed() {
+    return isReplyMissed;
   }
 
   /** How many replies it has got since then. */
@@ -63,24 +109,42 @@ public final class PlannedLosses implements RequestRelay {
 
   @Override
   public byte @Nullable [] relay(Request request) throws InterruptedException {
-    Runnable first;
     Loss loss;
+    CompletableFuture<?> turn;
     synchronized (this) {
       requests++;
-      first = requests == 2 ? beforeSecond : () -> {};
+      isReplyMissed |= inFlight > 0;
+      inFlight++;
       loss = plan.poll();
+      if (requests == 2 && beforeSecond != NOTHING) {
+        steps.add(Executors.callable(beforeSecond));
+      }
+      turn = loss == null ? steps.all() : steps.add(() -> sendAndLose(request, loss));
     }
-    first.run();
-    connections.lose(request.server(), loss == Loss.REQUEST, loss == Loss.REPLY);
-    byte[] reply = request.sendBy(connections);
-    if (reply != null) {
-      answered(request.server());
+    byte[] reply = null;
+    try {
+      RelaySteps.await(turn);
+      reply = loss == null ? request.sendBy(connections) : null;
+      return reply;
+    } finally {
+      onEnded(request.server(), reply != null, loss);
     }
-    return reply;
   }
 
-  private synchronized void answered(String server) {
-    replies++;
-    lastAnswered = server;
+  private Loss sendAndLose(Request request, Loss loss) throws InterruptedException {
+    connections.lose(request.server(), loss == Loss.REQUEST, loss == Loss.REPLY);
+    request.sendBy(connections);
+    connections.lose(request.server(), false, false);
+    return loss;
+  }
+
+  private synchronized void onEnded(String server, boolean isAnswered, @Nullable Loss loss) {
+    inFlight--;
+    if (isAnswered) {
+      replies++;
+      lastAnswered = server;
+    } else {
+      isReplyMissed |= loss != Loss.REQUEST;
+    }
   }
 }

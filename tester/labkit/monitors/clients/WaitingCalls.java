@@ -43,6 +43,9 @@ public final class WaitingCalls {
   /** By client and server: the last request. */
   private final Map<Integer, Map<Integer, ClientExchange>> asked = new HashMap<>();
 
+  /** The clients that the test has cut off from all servers. They are supposed to wait. */
+  private final Set<Integer> cutOff = new HashSet<>();
+
   private final ClientExchange.Joiner requests = new ClientExchange.Joiner();
   private final RunningServers servers = new RunningServers();
   private final ShardMoves shards;
@@ -67,6 +70,13 @@ public final class WaitingCalls {
       case Event.Sent _ ->
           request.ifPresent(
               it -> asked.computeIfAbsent(it.client, _ -> new TreeMap<>()).put(it.server, it));
+      case Event.Reaches(int client, List<Integer> reached, boolean areAll) -> {
+        if (areAll || !reached.isEmpty()) {
+          cutOff.remove(client);
+        } else {
+          cutOff.add(client);
+        }
+      }
       default -> {}
     }
     servers.take(entry.event(), entry.nanos());
@@ -78,7 +88,7 @@ public final class WaitingCalls {
     // Of nested calls the outer one says more: release(), not the Put in it.
     List<Call> waiting =
         calls.values().stream()
-            .filter(call -> clients.add(call.client))
+            .filter(call -> !cutOff.contains(call.client) && clients.add(call.client))
             .filter(call -> nanos - call.nanos > LONG_NANOS)
             .toList();
     return waiting.stream().findFirst().map(call -> sentence(call, waiting.size() - 1));

@@ -36,6 +36,7 @@ import labkit.events.ServerId;
  * S1 makes a snapshot of 90 bytes up to 3; S1 applies 1 put x a 0, get y
  * at 1.5; wait 0.1; partition S0 | S1 S2; script elect S1; the test goes on
  * C1 calls submit(7) to S1; C1 returns OK       from its innermost call
+ * C1 disconnects; C1 reconnects                 the test cuts it off from all servers, or ends that
  * group 1 begins; group 1 leaves                S100, S101 and S102
  * 30 times every 0.1 s: S0 sends S1 t1 {50-i}+0: refused; S0 leads t1
  * </pre>
@@ -157,6 +158,8 @@ public final class MadeUpRun {
         script.call(server, key.matches() ? key.group(1) : "", what);
         calls.add(new Event.Called(server, script.lastOperation(), "", what));
       }
+      case "disconnects" -> script.add(new Event.Reaches(server, List.of(), false));
+      case "reconnects" -> script.add(new Event.Reaches(server, List.of(), true));
       case "returns" -> returns(server, what);
       case "moves" -> {
         String[] move = what.split(" ", -1);

@@ -1,0 +1,53 @@
+package labkit.cluster.clients;
+
+import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import labkit.cluster.TestRun;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs what a {@link RequestRelay} does in the middle of a client's operation: one step at a time,
+ * on threads of the test.
+ *
+ * <p>The thread that sent the request must not run such a step. A client with timeouts may
+ * interrupt that thread, or retry on another one and return while the step still runs.
+ *
+ * <p>Threading: any thread.
+ */
+public final class RelaySteps {
+
+  private final TestRun run = TestRun.current();
+
+  /** Guarded by this. */
+  private CompletableFuture<?> last = CompletableFuture.completedFuture(true);
+
+  /** Adds a step, which begins when the earlier ones have ended. */
+  public synchronized <T extends @Nullable Object> CompletableFuture<T> add(Callable<T> step) {
+    CompletableFuture<?> previous = last;
+    CompletableFuture<T> result =
+        run.fork(
+            "relay",
+            () -> {
+              previous.get();
+              return step.call();
+            });
+    last = result;
+    return result;
+  }
+
+  /** Completes when all steps added so far have ended. */
+  public synchronized CompletableFuture<?> all() {
+    return last;
+  }
+
+  /** Waits for a step. An interrupt ends the wait, but not the step. */
+  public static <T extends @Nullable Object> T await(CompletableFuture<T> step)
+      throws InterruptedException {
+    try {
+      return step.get();
+    } catch (ExecutionException e) {
+      throw new IllegalStateException("a step that throws fails the test instead", e);
+    }
+  }
+}

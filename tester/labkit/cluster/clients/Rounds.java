@@ -1,0 +1,45 @@
+package labkit.cluster.clients;
+
+import java.time.Duration;
+import java.util.Iterator;
+import java.util.NoSuchElementException;
+import labkit.cluster.RunSettings;
+import labkit.cluster.TestRun;
+
+/**
+ * Repeats a scenario as often as the test's time allows. The lab texts bound each operation, not
+ * their sum, so a slow but correct solution gets fewer rounds instead of running out of time.
+ */
+public final class Rounds {
+
+  /** The other half is for the round in progress and for the final checks. */
+  private static final Duration BUDGET = RunSettings.LIMIT.dividedBy(2);
+
+  private Rounds() {}
+
+  /** Whether the calling thread's test may still begin a round or inject a fault. */
+  public static boolean isTimeLeft() {
+    return TestRun.current().events().nowNanos() < BUDGET.toNanos();
+  }
+
+  /** Counts from 0 to at most {@code count - 1}. The first round runs in any case. */
+  public static Iterable<Integer> upTo(int count) {
+    return () ->
+        new Iterator<>() {
+          private int round;
+
+          @Override
+          public boolean hasNext() {
+            return round < count && (round == 0 || isTimeLeft());
+          }
+
+          @Override
+          public Integer next() {
+            if (round == count) {
+              throw new NoSuchElementException();
+            }
+            return round++;
+          }
+        };
+  }
+}
