@@ -4,9 +4,7 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.net.InetAddress;
 import java.net.UnknownHostException;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
@@ -14,6 +12,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import labkit.AtomicFile;
 import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
 import labkit.runner.workers.TaskResult;
@@ -94,9 +93,7 @@ final class XmlReport {
   private void write() {
     Path file = seed == firstSeed ? firstFile : numbered(firstFile, seed - firstSeed + 1);
     try {
-      Path whole = Files.createTempFile(file.toAbsolutePath().getParent(), "report", ".tmp");
-      Files.writeString(whole, toXml());
-      Files.move(whole, file, StandardCopyOption.REPLACE_EXISTING, StandardCopyOption.ATOMIC_MOVE);
+      AtomicFile.write(file, toXml());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

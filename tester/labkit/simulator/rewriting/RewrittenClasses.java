@@ -1,6 +1,5 @@
 package labkit.simulator.rewriting;
 
-import java.io.BufferedOutputStream;
 import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -11,7 +10,6 @@ import java.net.URI;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -19,6 +17,7 @@ import java.util.TreeMap;
 import java.util.jar.JarEntry;
 import java.util.jar.JarFile;
 import java.util.stream.Stream;
+import labkit.AtomicFile;
 import labkit.KitJar;
 
 /**
@@ -74,18 +73,17 @@ public final class RewrittenClasses {
     Map<String, byte[]> classes = new TreeMap<>();
     addJdk(classes);
     addKit(classes);
-    Path fresh = FILE.resolveSibling("simulated." + ProcessHandle.current().pid());
-    try (DataOutputStream out =
-        new DataOutputStream(new BufferedOutputStream(Files.newOutputStream(fresh)))) {
-      out.writeUTF(origin());
-      out.writeInt(classes.size());
-      for (Map.Entry<String, byte[]> type : classes.entrySet()) {
-        out.writeUTF(type.getKey());
-        out.writeInt(type.getValue().length);
-        out.write(type.getValue());
-      }
+    AtomicFile.write(FILE, out -> write(classes, new DataOutputStream(out)));
+  }
+
+  private static void write(Map<String, byte[]> classes, DataOutputStream out) throws IOException {
+    out.writeUTF(origin());
+    out.writeInt(classes.size());
+    for (Map.Entry<String, byte[]> type : classes.entrySet()) {
+      out.writeUTF(type.getKey());
+      out.writeInt(type.getValue().length);
+      out.write(type.getValue());
     }
-    Files.move(fresh, FILE, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
   }
 
   private static void addJdk(Map<String, byte[]> classes) throws IOException {

@@ -3,6 +3,7 @@ package labkit.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import javax.xml.XMLConstants;
@@ -68,6 +69,14 @@ class XmlReportTest {
     assertThat(suite.getAttribute("failures")).isEqualTo("1");
     assertThat(suite.getAttribute("errors")).isEqualTo("3");
     assertThat(suite.getAttribute("skipped")).isEqualTo("2");
+  }
+
+  @Test
+  void hasThePermissionsOfAnyNewFile() throws Exception {
+    begin("TestBasic4A");
+
+    assertThat(Files.getPosixFilePermissions(folder.resolve("report.xml")))
+        .isEqualTo(Files.getPosixFilePermissions(Files.createFile(folder.resolve("other"))));
   }
 
   private XmlReport begin(String... names) {

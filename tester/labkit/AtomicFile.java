@@ -1,0 +1,48 @@
+package labkit;
+
+import java.io.BufferedOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.nio.file.StandardOpenOption;
+import java.util.concurrent.ThreadLocalRandom;
+
+/**
+ * Replaces a file atomically: readers see the old contents or the new, and a write that fails
+ * leaves the old file intact and no temporary file behind.
+ */
+public final class AtomicFile {
+
+  private AtomicFile() {}
+
+  /** Writes the new contents of a file. */
+  @FunctionalInterface
+  public interface Contents {
+    void writeTo(OutputStream out) throws IOException;
+  }
+
+  /** Writes a string as UTF-8. */
+  public static void write(Path file, String text) throws IOException {
+    write(file, out -> out.write(text.getBytes(StandardCharsets.UTF_8)));
+  }
+
+  /** The file gets the permissions of any new file. Its folder must exist. */
+  public static void write(Path file, Contents contents) throws IOException {
+    // Files.createTempFile would make the file readable by its owner only.
+    Path temporary =
+        file.resolveSibling(".%x.tmp".formatted(ThreadLocalRandom.current().nextLong()));
+    try {
+      try (OutputStream out =
+          new BufferedOutputStream(
+              Files.newOutputStream(temporary, StandardOpenOption.CREATE_NEW))) {
+        contents.writeTo(out);
+      }
+      Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);
+    } finally {
+      Files.deleteIfExists(temporary);
+    }
+  }
+}
