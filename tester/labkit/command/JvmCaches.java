@@ -84,21 +84,30 @@ final class JvmCaches {
     return isUpToDate("lab") ? List.of("-XX:AOTCache=" + cache("lab")) : List.of();
   }
 
+  /**
+   * The options that make a JVM record a cache without machine code. Machine code is specific to
+   * the CPU that recorded it, and can crash the JVM once the folder is used on another machine, as
+   * a shared home directory is.
+   */
+  static List<String> recordingOptions(Path cache) {
+    return List.of(
+        "-XX:+IgnoreUnrecognizedVMOptions", // a later JDK may drop a diagnostic option
+        "-XX:+UnlockDiagnosticVMOptions",
+        "-XX:-AOTAdapterCaching",
+        "-XX:-AOTStubCaching",
+        "-XX:AOTCacheOutput=" + cache);
+  }
+
   /** Records all caches, unless another process does so. */
   static void record() throws IOException, InterruptedException {
     if (!begin()) {
       return;
     }
     try {
-      Path program = RECORDING.resolve("lab");
-      run(OwnProcess.command(List.of("-XX:AOTCacheOutput=" + program), List.of("train")));
+      run(OwnProcess.command(recordingOptions(RECORDING.resolve("lab")), List.of("train")));
       List<String> node = OwnProcess.jvm();
-      node.addAll(
-          List.of(
-              "-cp",
-              OwnProcess.classPath(),
-              "labkit.processes.NodeCommand",
-              RECORDING.resolve("node").toString()));
+      node.addAll(List.of("-cp", OwnProcess.classPath(), "labkit.processes.NodeCommand"));
+      node.addAll(recordingOptions(RECORDING.resolve("node")));
       run(node);
       for (String name : NAMES) {
         Path recorded = RECORDING.resolve(name);
@@ -150,15 +159,13 @@ final class JvmCaches {
       // Most of the compiler has been loaded all the same.
     }
     Locale.setDefault(Locale.US);
+    List<String> flags = new ArrayList<>(List.of("-class-path", OwnProcess.classPath()));
+    for (String option : recordingOptions(RECORDING.resolve("run"))) {
+      flags.addAll(List.of("-worker", option));
+    }
+    flags.add(WorkerAotTraining.class.getName());
     Main.run(
-        Flags.parse(
-            Map.of("VIS_FILE", RECORDING.resolve("page.html").toString()),
-            List.of(
-                "-class-path",
-                OwnProcess.classPath(),
-                "-worker",
-                "-XX:AOTCacheOutput=" + RECORDING.resolve("run"),
-                WorkerAotTraining.class.getName())),
+        Flags.parse(Map.of("VIS_FILE", RECORDING.resolve("page.html").toString()), flags),
         Main.Steps.NONE);
   }
 }

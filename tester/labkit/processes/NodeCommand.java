@@ -65,7 +65,7 @@ public final class NodeCommand {
           "-ea");
 
   /** The library that {@code codec} uses; see {@link #ordered}. */
-  private static final String CODEC_LIBRARY = ".*/gson-[^/]*[.]jar";
+  private static final String CODEC_LIBRARY = ".*[/\\\\]gson-[^/\\\\]*[.]jar";
 
   private static final Path CACHE = Path.of("target", "node.aot");
 
@@ -139,15 +139,15 @@ public final class NodeCommand {
   /**
    * Records the classes that a node loads in an AOT cache, so that later nodes start faster.
    *
-   * @param arguments the file of the cache
+   * @param arguments the JVM options that record the cache
    */
   public static void main(String[] arguments) throws IOException, InterruptedException {
     List<String> command = begin();
     List<String> places =
         List.of(System.getProperty("java.class.path").split(File.pathSeparator, -1));
+    command.addAll(List.of(arguments));
     command.addAll(
         List.of(
-            "-XX:AOTCacheOutput=" + arguments[0],
             "-cp",
             String.join(File.pathSeparator, ofTheKit(places)),
             "labkit.processes.NodeAotTraining"));

@@ -1,0 +1,37 @@
+package labkit.command;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import labkit.runner.ChildProcess;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+@Tag("long")
+class JvmCachesTest {
+
+  @Test
+  void aRecordedCacheHoldsNoMachineCode(@TempDir Path folder) throws Exception {
+    Path cache = folder.resolve("version.aot");
+    java(JvmCaches.recordingOptions(cache));
+
+    assertThat(java(List.of("-XX:AOTMode=on", "-XX:AOTCache=" + cache, "-Xlog:aot+codecache*")))
+        .doesNotContainPattern("Loaded \\d+ AOT code entries");
+  }
+
+  private static String java(List<String> options) throws IOException, InterruptedException {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(options);
+    command.add("-version");
+    Process process = ChildProcess.of(command).redirectErrorStream(true).start();
+    String output = new String(process.getInputStream().readAllBytes(), UTF_8);
+    assertThat(process.waitFor()).as(output).isZero();
+    return output;
+  }
+}
