@@ -31,7 +31,7 @@ final class LastEvents {
 
   private static final int COLUMNS = 100;
   private static final int MOST_SHARDS = 2;
-  private static final Pattern SHARD = Pattern.compile("\\bshard (\\d+)");
+  private static final Pattern SHARD = Pattern.compile("\\bshard (\\d{1,9})\\b");
 
   /** The kinds of lines. Lines of one kind can be folded. */
   private enum Kind {
@@ -59,6 +59,7 @@ final class LastEvents {
 
   private final Timeline timeline;
   private final TextLog log;
+  private final PartitionEnds partitionEnds;
 
   /** The operations that the checker's explanation mentions, or else those without an answer. */
   private final Set<Integer> operations = new HashSet<>();
@@ -76,6 +77,7 @@ final class LastEvents {
     conflict = CommandConflict.of(timeline);
     refusals = RepeatedRejections.of(timeline).longest();
     log = new TextLog(timeline, new EventFormatter(timeline));
+    partitionEnds = new PartitionEnds(timeline);
     chooseOperations(timeline.untilFailure());
     chooseShards();
   }
@@ -166,8 +168,10 @@ final class LastEvents {
       case Event.Started _ -> line(Kind.LIFE, "starts", entry);
       case Event.Crashed _ -> line(Kind.LIFE, "crashes", entry);
       case Event.Ended _ -> line(Kind.LIFE, "ends", entry);
-      case Event.Parted(List<List<Integer>> sides) ->
-          line(Kind.PARTITION, sides.size() > 1 ? "partitions" : "heals", entry);
+      case Event.Parted(List<List<Integer>> sides) -> {
+        boolean isHealed = sides.size() <= 1 && !partitionEnds.isByCrash(entry);
+        yield line(Kind.PARTITION, isHealed ? "heals" : "partitions", entry);
+      }
       case Event.NetworkSet _ -> line(Kind.NETWORK, "changes of the network", entry);
       case Event.Called called when operations.contains(called.operation()) ->
           line(Kind.OPERATION, "calls", entry);

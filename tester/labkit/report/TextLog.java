@@ -43,10 +43,12 @@ final class TextLog {
 
   private final EventFormatter words;
   private final ServerStates servers;
+  private final PartitionEnds partitionEnds;
 
   TextLog(Timeline timeline, EventFormatter words) {
     this.words = words;
     servers = new ServerStates(timeline);
+    partitionEnds = new PartitionEnds(timeline);
   }
 
   static void write(
@@ -97,7 +99,9 @@ final class TextLog {
 
   /** What happened, with what the state of the server tells of it. */
   String what(RecordedEvent entry) {
-    return words.of(entry.event(), entry.event().lane().map(servers::of));
+    return partitionEnds
+        .describe(entry)
+        .orElseGet(() -> words.of(entry.event(), entry.event().lane().map(servers::of)));
   }
 
   /** The line of an event with this description. */

@@ -209,6 +209,7 @@ final class TraceEvents {
 
   private void test() throws IOException {
     EventFormatter words = new EventFormatter(timeline);
+    PartitionEnds partitionEnds = new PartitionEnds(timeline);
     for (RecordedEvent entry : timeline.entries()) {
       switch (entry.event()) {
         case Event.Step _,
@@ -220,7 +221,10 @@ final class TraceEvents {
             Event.Judged _ ->
             instant(TEST, entry.micros(), words.of(entry.event()));
         case Event.Parted _, Event.NetworkSet _ ->
-            instant(NETWORK, entry.micros(), words.of(entry.event()));
+            instant(
+                NETWORK,
+                entry.micros(),
+                partitionEnds.describe(entry).orElseGet(() -> words.of(entry.event())));
         default -> {}
       }
     }

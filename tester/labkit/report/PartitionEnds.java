@@ -1,0 +1,46 @@
+package labkit.report;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import labkit.events.Event;
+import labkit.events.RecordedEvent;
+import labkit.timeline.EventFormatter;
+import labkit.timeline.Timeline;
+
+/**
+ * Tells a partition that was healed from one whose other side went down. {@link Event.Parted} lists
+ * only running servers, so it has a single side in both cases.
+ */
+final class PartitionEnds {
+
+  private final Set<RecordedEvent> byCrash = new HashSet<>();
+
+  PartitionEnds(Timeline timeline) {
+    Map<Integer, List<List<Integer>>> sidesByGroup = new HashMap<>();
+    for (RecordedEvent entry : timeline.entries()) {
+      if (entry.event() instanceof Event.Parted parted) {
+        List<List<Integer>> before = sidesByGroup.put(parted.group(), parted.sides());
+        // Healing joins sides; a crash leaves the last side as it was.
+        if (before != null && parted.sides().size() == 1 && before.containsAll(parted.sides())) {
+          byCrash.add(entry);
+        }
+      }
+    }
+  }
+
+  /** Whether the event says that one side of a partition is left because the others are down. */
+  boolean isByCrash(RecordedEvent entry) {
+    return entry.event() instanceof Event.Parted && byCrash.contains(entry);
+  }
+
+  /** Describes such an event; empty for any other. */
+  Optional<String> describe(RecordedEvent entry) {
+    return entry.event() instanceof Event.Parted(List<List<Integer>> sides) && isByCrash(entry)
+        ? Optional.of("partition: " + EventFormatter.sides(sides) + " | the other servers are down")
+        : Optional.empty();
+  }
+}
