@@ -32,10 +32,10 @@ public final class OperationText {
   private static final int SHOWN_CHARACTERS = 40;
 
   private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
-  private static final Pattern SUBMIT = Pattern.compile("submit\\((.*)\\) to S(\\d+)");
-  private static final Pattern TO_SERVER = Pattern.compile("(?s).*\\) to S(\\d+)");
+  private static final Pattern SUBMIT = Pattern.compile("submit\\((.*)\\) to S(\\d{1,9})");
+  private static final Pattern TO_SERVER = Pattern.compile("(?s).*\\) to S(\\d{1,9})");
   private static final Pattern LOCK = Pattern.compile("(?s)(acquire|release)\\(\"(.*)\"\\)");
-  private static final Pattern GROUP = Pattern.compile("G(-?\\d+)");
+  private static final Pattern GROUP = Pattern.compile("G(-?\\d{1,9})\\b");
   private static final Pattern CONFIGURATION =
       Pattern.compile("(?:initConfig|changeConfigTo)\\(\\d+:(.*)\\)");
 

@@ -89,6 +89,11 @@ final class AllMonitors {
     return all;
   }
 
+  /** Whether other monitors rely on what it has learned, and so cannot go on without it. */
+  static boolean isUsedByOthers(Monitor monitor) {
+    return monitor instanceof AppliedOperations || monitor instanceof RequestNumbers;
+  }
+
   /** Calling only these saves time: most monitors need only a few kinds of events. */
   static List<Monitor> thatOverride(String method, List<Monitor> monitors) {
     return monitors.stream()

@@ -26,6 +26,7 @@ public final class ClusterMonitors implements EventListener {
   private static final int ALL_GROUPS = -1;
 
   private final MonitorRunner.Pace pace;
+  private final MonitorRunner.FailureHandler onFailure;
   private final MonitorRunner first;
   private final TreeMap<Integer, MonitorRunner> groups = new TreeMap<>();
 
@@ -48,9 +49,15 @@ public final class ClusterMonitors implements EventListener {
   /** Those that have seen the last event. */
   private Collection<MonitorRunner> latest;
 
+  /** Creates monitors whose exceptions reach the caller; see {@link GuardedMonitors}. */
   public ClusterMonitors(MonitorRunner.Pace pace) {
+    this(pace, MonitorRunner.FailureHandler.RETHROW);
+  }
+
+  ClusterMonitors(MonitorRunner.Pace pace, MonitorRunner.FailureHandler onFailure) {
     this.pace = pace;
-    first = new MonitorRunner(pace);
+    this.onFailure = onFailure;
+    first = new MonitorRunner(pace, onFailure);
     latest = List.of(first);
     groups.put(0, first);
   }
@@ -81,7 +88,7 @@ public final class ClusterMonitors implements EventListener {
 
   private void add(int group) {
     remove(group);
-    MonitorRunner added = new MonitorRunner(pace);
+    MonitorRunner added = new MonitorRunner(pace, onFailure);
     treatments.forEach(added::take);
     groups.put(group, added);
     groups.values().forEach(MonitorRunner::isNotAlone);

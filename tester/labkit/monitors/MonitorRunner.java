@@ -1,8 +1,10 @@
 package labkit.monitors;
 
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import labkit.events.Caller;
 import labkit.events.Event;
@@ -26,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MonitorRunner implements EventListener {
 
+  private static final Monitor SWITCHED_OFF = new Monitor() {};
+
   private final ClusterFacts facts = new ClusterFacts();
   private final FactsFromMessages messages = new FactsFromMessages(facts);
   private final CommandReader commands = new CommandReader();
@@ -45,7 +49,15 @@ public final class MonitorRunner implements EventListener {
   private final List<Monitor> applied;
   private final List<Monitor> event;
 
+  private final FailureHandler onFailure;
+
+  /** Creates monitors whose exceptions reach the caller. */
   public MonitorRunner(Pace pace) {
+    this(pace, FailureHandler.RETHROW);
+  }
+
+  MonitorRunner(Pace pace, FailureHandler onFailure) {
+    this.onFailure = onFailure;
     List<Monitor> all = AllMonitors.of(facts, pace);
     sent = AllMonitors.thatOverride("sent", all);
     unread = AllMonitors.thatOverride("unread", all);
@@ -62,10 +74,40 @@ public final class MonitorRunner implements EventListener {
     HELD_UP
   }
 
+  /** Learns of a monitor that threw, and that receives no more events. */
+  @FunctionalInterface
+  interface FailureHandler {
+
+    FailureHandler RETHROW =
+        (monitor, thrown) -> {
+          throw new IllegalStateException(monitor.getClass().getSimpleName() + " threw", thrown);
+        };
+
+    void monitorThrew(Monitor monitor, Throwable thrown);
+  }
+
   /** There are other groups, too. */
   void isNotAlone() {
-    Stream.of(sent, unread, delivered, answered, arrived, applied, event)
-        .forEach(monitors -> monitors.removeIf(Monitor::needsOnlyGroup));
+    subscribers().forEach(monitors -> monitors.removeIf(Monitor::needsOnlyGroup));
+  }
+
+  private Stream<List<Monitor>> subscribers() {
+    return Stream.of(sent, unread, delivered, answered, arrived, applied, event);
+  }
+
+  private void tell(List<Monitor> monitors, Consumer<Monitor> call) {
+    for (Monitor monitor : monitors) {
+      try {
+        call.accept(monitor);
+      } catch (RuntimeException | Error thrown) {
+        if (AllMonitors.isUsedByOthers(monitor)) {
+          throw thrown;
+        }
+        // Replaced rather than removed, because this loop is iterating over one of the lists.
+        subscribers().forEach(list -> Collections.replaceAll(list, monitor, SWITCHED_OFF));
+        onFailure.monitorThrew(monitor, thrown);
+      }
+    }
   }
 
   @Override
@@ -89,7 +131,7 @@ public final class MonitorRunner implements EventListener {
       case Event.NetworkSet(Event.Treatment how, boolean isOn) -> facts.treats(how, isOn);
       default -> {}
     }
-    event.forEach(monitor -> monitor.event(entry.event()));
+    tell(event, monitor -> monitor.event(entry.event()));
     if (entry.event() instanceof Event.SnapshotApplied(int server, int index) && server >= 0) {
       facts.peer(server).appliesSnapshot(index);
     }
@@ -122,7 +164,7 @@ public final class MonitorRunner implements EventListener {
     if (rpc.isLeaders()) {
       messages.leads(rpc, sender);
     }
-    this.sent.forEach(monitor -> monitor.sent(rpc, sender));
+    tell(this.sent, monitor -> monitor.sent(rpc, sender));
     messages.sent(rpc, sender);
   }
 
@@ -150,7 +192,7 @@ public final class MonitorRunner implements EventListener {
   }
 
   private void tellUnread(RaftExchange rpc) {
-    unread.forEach(monitor -> monitor.unread(facts.peer(rpc.from), facts.peer(rpc.to)));
+    tell(unread, monitor -> monitor.unread(facts.peer(rpc.from), facts.peer(rpc.to)));
   }
 
   /** The network delivers a copy of a request. No reply to it reaches the sender. */
@@ -176,7 +218,7 @@ public final class MonitorRunner implements EventListener {
     }
     ServerFacts receiver = facts.peer(rpc.to);
     messages.comes(rpc, receiver);
-    delivered.forEach(monitor -> monitor.delivered(rpc, receiver));
+    tell(delivered, monitor -> monitor.delivered(rpc, receiver));
     messages.delivered(rpc, receiver);
   }
 
@@ -194,7 +236,7 @@ public final class MonitorRunner implements EventListener {
       return;
     }
     rpc.answer(reply);
-    answered.forEach(monitor -> monitor.answered(rpc, receiver));
+    tell(answered, monitor -> monitor.answered(rpc, receiver));
     messages.answered(rpc, receiver);
   }
 
@@ -206,7 +248,7 @@ public final class MonitorRunner implements EventListener {
     ServerFacts sender = facts.peer(rpc.from);
     if (sender.isUp && rpc.senderStarts == sender.starts) {
       messages.arrived(rpc, sender);
-      arrived.forEach(monitor -> monitor.arrived(rpc, sender));
+      tell(arrived, monitor -> monitor.arrived(rpc, sender));
     }
   }
 
@@ -224,7 +266,7 @@ public final class MonitorRunner implements EventListener {
     }
     ServerFacts known = facts.peer(server);
     LogCommand read = commands.read(command);
-    applied.forEach(monitor -> monitor.applied(known, index, read));
+    tell(applied, monitor -> monitor.applied(known, index, read));
     known.applies(index);
   }
 }

@@ -63,8 +63,8 @@ final class ServerSuspicions {
         looksBack(server, exception);
       } else if (exception.contains("Index") && index.find()) {
         Matcher size = SIZE.matcher(exception);
-        int at = Integer.parseInt(index.group(1));
-        int length = size.find() ? Integer.parseInt(size.group(1)) : UNKNOWN;
+        int at = clamped(index.group(1));
+        int length = size.find() ? clamped(size.group(1)) : UNKNOWN;
         if (isOfServers(at, length) || exception.contains("StringIndexOutOfBounds")) {
           return;
         }
@@ -74,6 +74,11 @@ final class ServerSuspicions {
           looksBeyond(server, at, length, exception);
         }
       }
+    }
+
+    /** The solution writes the message, so the number can have any length. */
+    private static int clamped(String digits) {
+      return (int) Double.parseDouble(digits);
     }
 
     /**

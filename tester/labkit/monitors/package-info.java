@@ -8,7 +8,7 @@
  * such as {@link labkit.monitors.VoteRules}, find what no correct run does; those called
  * Suspicions, what a correct run hardly ever does.
  *
- * <p>Called by {@link labkit.events.EventLog}.
+ * <p>Called by {@link labkit.events.EventLog}, through {@link labkit.monitors.GuardedMonitors}.
  */
 @NullMarked
 package labkit.monitors;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import labkit.Lab;
+import labkit.monitors.GuardedMonitors;
 import labkit.runner.execution.SimulatedTestExecutor.Runs;
 import labkit.runner.execution.TestMethod;
 import labkit.runner.workers.ReplayLine;
@@ -127,7 +128,17 @@ final class TestProcess implements AutoCloseable {
       otherCpu = otherCpu.plus(before); // that of its last run went with it
       worker.close();
     }
+    result.ifPresent(TestProcess::requireWorkingMonitors);
     return result.orElseGet(() -> TaskResult.ended(task.number(), worker.whyItDied()));
+  }
+
+  /** Users only get a note about a monitor that threw, but the kit's own tests must fail. */
+  private static void requireWorkingMonitors(TaskResult result) {
+    for (String warning : result.warnings()) {
+      if (warning.startsWith(GuardedMonitors.NOTE)) {
+        throw new IllegalStateException(warning);
+      }
+    }
   }
 
   /** All that its runs have cost, without the start of processes. */

@@ -17,6 +17,12 @@ public final class RaftExchange extends RaftMessage {
   /** A message that brings no more than a few numbers is shorter. */
   private static final int BYTES_WITHOUT_ENTRIES = 200;
 
+  /**
+   * The monitors keep logs in arrays, so a wild prevLogIndex would exhaust the heap. Entries beyond
+   * this index count as unknown; no test comes close to it.
+   */
+  private static final int MAX_TRACKED_INDEX = 500_000;
+
   private static final RaftReply NO_REPLY =
       new RaftReply(
           Kind.OTHER,
@@ -109,7 +115,7 @@ public final class RaftExchange extends RaftMessage {
 
   /** Whether the indices and terms of its entries are known. */
   public boolean tellsLog() {
-    return isAppend() && before >= 0 && areEntriesWhole;
+    return isAppend() && before >= 0 && before <= MAX_TRACKED_INDEX && areEntriesWhole;
   }
 
   /** The index of the last entry that it brings or confirms; -1 if unknown. */

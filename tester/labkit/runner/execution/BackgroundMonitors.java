@@ -11,7 +11,7 @@ import labkit.events.EventListener;
 import labkit.events.EventLog;
 import labkit.events.RecordedEvent;
 import labkit.events.Violation;
-import labkit.monitors.ClusterMonitors;
+import labkit.monitors.GuardedMonitors;
 import labkit.monitors.MonitorRunner;
 
 /**
@@ -47,7 +47,7 @@ final class BackgroundMonitors implements EventListener {
 
   static void watchTests() {
     EventLog.watchWith(
-        () -> new BackgroundMonitors(new ClusterMonitors(MonitorRunner.Pace.STEADY)));
+        () -> new BackgroundMonitors(new GuardedMonitors(MonitorRunner.Pace.STEADY)));
   }
 
   @Override

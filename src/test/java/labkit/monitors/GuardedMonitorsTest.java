@@ -1,0 +1,65 @@
+package labkit.monitors;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.util.ArrayList;
+import java.util.List;
+import labkit.events.Event;
+import labkit.events.EventListener;
+import labkit.events.RecordedEvent;
+import labkit.events.Violation;
+import org.junit.jupiter.api.Test;
+
+/** The malformed events here stand in for bugs in monitors. */
+@SuppressWarnings("NullAway")
+class GuardedMonitorsTest {
+
+  private static final Event BREAKS_ONE_MONITOR = new Event.Threw(0, null);
+  private static final Event BREAKS_SHARED_CODE = new Event.NetworkSet(null, true);
+
+  private final List<String> notes = new ArrayList<>();
+
+  private List<String> violationsIn(Event... events) {
+    GuardedMonitors monitors = new GuardedMonitors(MonitorRunner.Pace.STEADY, notes::add);
+    show(monitors, events);
+    return monitors.violations().stream().map(Violation::headline).toList();
+  }
+
+  private static void show(EventListener monitors, Event... events) {
+    for (int i = 0; i < events.length; i++) {
+      monitors.take(new RecordedEvent(i, i, events[i], null));
+    }
+  }
+
+  private static Event violation(String headline) {
+    return new Event.RuleBroken(headline, List.of(0));
+  }
+
+  @Test
+  void aMonitorThatThrowsIsSwitchedOffAndTheOthersGoOn() {
+    assertThat(violationsIn(BREAKS_ONE_MONITOR, BREAKS_ONE_MONITOR, violation("late")))
+        .containsExactly("late");
+    assertThat(notes)
+        .singleElement()
+        .asString()
+        .startsWith(GuardedMonitors.NOTE + "its monitor FailedLookups")
+        .contains("NullPointerException");
+  }
+
+  @Test
+  void anExceptionInSharedCodeSwitchesAllOffAndKeepsEarlierViolations() {
+    assertThat(violationsIn(violation("early"), BREAKS_SHARED_CODE, violation("late")))
+        .containsExactly("early");
+    assertThat(notes).singleElement().asString().startsWith(GuardedMonitors.NOTE + "its monitors");
+  }
+
+  @Test
+  void theKitsOwnTestsSeeTheException() {
+    EventListener unguarded = new ClusterMonitors(MonitorRunner.Pace.STEADY);
+
+    assertThatThrownBy(() -> show(unguarded, BREAKS_ONE_MONITOR))
+        .hasMessage("FailedLookups threw")
+        .hasCauseInstanceOf(NullPointerException.class);
+  }
+}

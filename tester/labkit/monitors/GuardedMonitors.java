@@ -1,0 +1,108 @@
+package labkit.monitors;
+
+import java.util.List;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import labkit.events.EventListener;
+import labkit.events.OneLine;
+import labkit.events.RecordedEvent;
+import labkit.events.RecordedRun;
+import labkit.events.TestOutput;
+import labkit.events.Violation;
+
+/**
+ * The monitors of a test, guarded so that a bug in one of them cannot fail the test or its report.
+ *
+ * <p>A monitor that throws is switched off for the rest of the run, with a note. If the exception
+ * comes from code that monitors share, all are switched off: they could otherwise report false
+ * violations based on half-updated facts. Violations found earlier are kept.
+ *
+ * <p>The kit's own tests use {@link ClusterMonitors} directly, which lets the exception through.
+ */
+public final class GuardedMonitors implements EventListener {
+
+  /** How the note about a monitor that threw begins. */
+  public static final String NOTE = "note: the kit switched off ";
+
+  private final Consumer<String> notes;
+  private final EventListener monitors;
+  private volatile boolean isOff;
+
+  /** Creates monitors whose notes appear in the output and the result of the running test. */
+  public GuardedMonitors(MonitorRunner.Pace pace) {
+    this(pace, GuardedMonitors::addToRun);
+  }
+
+  GuardedMonitors(MonitorRunner.Pace pace, Consumer<String> notes) {
+    this.notes = notes;
+    monitors =
+        new ClusterMonitors(
+            pace,
+            (monitor, thrown) ->
+                notes.accept(note("its monitor " + monitor.getClass().getSimpleName(), thrown)));
+  }
+
+  private static void addToRun(String note) {
+    RecordedRun.latest().ifPresent(run -> run.log().warn(note));
+    TestOutput.print(note);
+  }
+
+  private static String note(String what, Throwable thrown) {
+    return "%s%s for the rest of this run, which does not affect the result: %s"
+        .formatted(NOTE, what, OneLine.of(thrown.toString()));
+  }
+
+  @Override
+  public void take(RecordedEvent entry) {
+    if (isOff) {
+      return;
+    }
+    try {
+      monitors.take(entry);
+    } catch (RuntimeException | Error thrown) {
+      switchOff(thrown);
+    }
+  }
+
+  @Override
+  public void end() {
+    monitors.end();
+  }
+
+  @Override
+  public List<Violation> latest() {
+    return isOff ? List.of() : ask(monitors::latest, List.of());
+  }
+
+  @Override
+  public List<RecordedEvent> lasting() {
+    return ask(monitors::lasting, List.of());
+  }
+
+  @Override
+  public Optional<String> whoWaits() {
+    return isOff ? Optional.empty() : ask(monitors::whoWaits, Optional.empty());
+  }
+
+  @Override
+  public List<Violation> violations() {
+    return ask(monitors::violations, List.of());
+  }
+
+  private <T> T ask(Supplier<T> question, T fallback) {
+    try {
+      return question.get();
+    } catch (RuntimeException | Error thrown) {
+      switchOff(thrown);
+      return fallback;
+    }
+  }
+
+  private void switchOff(Throwable thrown) {
+    if (!isOff) {
+      isOff = true;
+      notes.accept(note("its monitors", thrown));
+    }
+  }
+}
