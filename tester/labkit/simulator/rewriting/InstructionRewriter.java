@@ -11,6 +11,7 @@ import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.classfile.instruction.InvokeDynamicInstruction;
 import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.LabelTarget;
+import java.lang.classfile.instruction.LineNumber;
 import java.lang.classfile.instruction.MonitorInstruction;
 import java.lang.classfile.instruction.NewObjectInstruction;
 import java.lang.constant.ClassDesc;
@@ -21,6 +22,7 @@ import java.lang.constant.DynamicCallSiteDesc;
 import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
+import labkit.MethodReferences;
 import labkit.simulator.hooks.RandomHooks;
 import labkit.simulator.rewriting.HookEmitter.Hook;
 
@@ -32,13 +34,20 @@ final class InstructionRewriter implements CodeTransform {
       RandomHooks.SeededSecureRandom.class.describeConstable().orElseThrow();
 
   private final ClassFiles classes;
+  private final MethodReferences references;
   private final boolean isKit;
   private final boolean yieldsAfter;
 
   /** The labels that were passed already: a jump to one of them ends an iteration of a loop. */
   private final Set<Label> passed = new HashSet<>();
 
-  InstructionRewriter(RewrittenClass type) {
+  private int line;
+
+  /**
+   * @param references collects the methods that replace method references in this class
+   */
+  InstructionRewriter(RewrittenClass type, MethodReferences references) {
+    this.references = references;
     classes = type.classes();
     isKit = type.isKit();
     yieldsAfter = type.yieldsAfter();
@@ -50,6 +59,10 @@ final class InstructionRewriter implements CodeTransform {
       case LabelTarget target -> {
         passed.add(target.label());
         code.with(target);
+      }
+      case LineNumber number -> {
+        line = number.line();
+        code.with(number);
       }
       case BranchInstruction jump when !isKit && passed.contains(jump.target()) -> {
         HookEmitter.call(code, "backEdge");
@@ -121,7 +134,7 @@ final class InstructionRewriter implements CodeTransform {
   }
 
   private void withYields(CodeBuilder code, InvokeInstruction call) {
-    if (!isKit && HookedCalls.isSynchronizer(call)) {
+    if (!isKit && HookedCalls.isSynchronizer(classes, call)) {
       HookEmitter.call(code, "mayYield");
       mayYieldAfter(code.with(call));
     } else if (yieldsAfter && HookedCalls.isOfCollection(call)) {
@@ -167,9 +180,19 @@ final class InstructionRewriter implements CodeTransform {
             HookedCalls.hook(classes, method).<ConstantDesc>map(Hook::asHandle).orElse(method);
       }
     }
-    code.invokedynamic(
+    DynamicCallSiteDesc site =
         DynamicCallSiteDesc.of(
-            lambda.bootstrapMethod(), lambda.name().stringValue(), lambda.typeSymbol(), arguments));
+            lambda.bootstrapMethod(), lambda.name().stringValue(), lambda.typeSymbol(), arguments);
+    InvokeDynamicInstruction hooked =
+        InvokeDynamicInstruction.of(code.constantPool().invokeDynamicEntry(site));
+    references.write(code, hooked, line, this::yieldingBody);
+  }
+
+  /** The JVM would call the method directly, with no place for other threads to run. */
+  private Optional<MethodReferences.Body> yieldingBody(DirectMethodHandleDesc method) {
+    return !isKit && HookedCalls.isAtomicAccess(classes, method)
+        ? Optional.of((code, call, _) -> withYields(code, call))
+        : Optional.empty();
   }
 
   private static String nameOf(DirectMethodHandleDesc method) {

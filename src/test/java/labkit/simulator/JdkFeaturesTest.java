@@ -1,0 +1,49 @@
+package labkit.simulator;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.HashSet;
+import java.util.Set;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+import simulated.LambdaNames;
+import simulated.LostUpdates;
+
+/** Parts of the JDK that libraries use more often than solutions do. */
+class JdkFeaturesTest {
+
+  private static final int SEEDS = 30;
+
+  @BeforeAll
+  static void prepare() {
+    Simulation.prepare("simulated.LostUpdates", "simulated.LambdaNames");
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {
+        "VarHandle",
+        "array VarHandle",
+        "MethodHandle",
+        "field updater",
+        "atomic array",
+        "subclass",
+        "method reference"
+      })
+  void threadsSwitchBetweenAtomicAccesses(String style) {
+    Set<Integer> counts = new HashSet<>();
+    for (int seed = 1; seed <= SEEDS; seed++) {
+      Samples.runTwice(seed, () -> counts.add(LostUpdates.count(style)));
+    }
+
+    assertThat(counts).containsExactlyInAnyOrder(1, 2);
+  }
+
+  @Test
+  void theNameOfALambdaHasItsUsualFormWithAFixedAddress() {
+    assertThat(Samples.result(LambdaNames::all))
+        .containsOnly("simulated.LambdaNames$$Lambda/0x0000000000000000");
+  }
+}

@@ -1,0 +1,32 @@
+package labkit.simulator.rewriting;
+
+import labkit.RemoteThrowable;
+import labkit.UserCode;
+import labkit.events.OneLine;
+
+/**
+ * A class under test that could not be initialized before the first run.
+ *
+ * @param thrown what its static initializer threw, or why the JVM rejected the class
+ */
+public record FailedInitializer(String className, Throwable thrown) {
+
+  static FailedInitializer of(String className, LinkageError error) {
+    Throwable cause = error instanceof ExceptionInInitializerError ? error.getCause() : null;
+    return new FailedInitializer(className, RemoteThrowable.tame(cause == null ? error : cause));
+  }
+
+  /** Whether the class comes from a jar that the solution brings along. */
+  public boolean isInLibrary() {
+    return !UserCode.jarOf(className).isEmpty();
+  }
+
+  /** One line with the class, the exception and where it was thrown. */
+  public String describe() {
+    return "the static initialization of %s failed%s: %s"
+        .formatted(
+            className,
+            UserCode.innermostIn(thrown.getStackTrace()).map(place -> " at " + place).orElse(""),
+            OneLine.of(thrown.toString()));
+  }
+}
