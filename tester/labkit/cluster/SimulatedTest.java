@@ -4,6 +4,8 @@ import java.lang.reflect.Constructor;
 import java.lang.reflect.InvocationTargetException;
 import java.lang.reflect.Method;
 import java.util.Arrays;
+import java.util.Optional;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** Runs a test inside a simulation. It does not use JUnit, which is not simulated. */
@@ -32,10 +34,20 @@ public final class SimulatedTest {
   private static Method method(Class<?> testClass, String test, boolean runsScript)
       throws NoSuchMethodException {
     boolean isTest = // a script may have the name of any other method
-        Arrays.stream(testClass.getDeclaredMethods())
-            .filter(method -> method.isAnnotationPresent(Test.class))
-            .anyMatch(method -> method.getName().equals(test));
-    return testClass.getDeclaredMethod(runsScript && !isTest ? METHOD_OF_SCRIPTS : test);
+        find(testClass, test).filter(method -> method.isAnnotationPresent(Test.class)).isPresent();
+    String name = runsScript && !isTest ? METHOD_OF_SCRIPTS : test;
+    return find(testClass, name)
+        .orElseThrow(() -> new NoSuchMethodException(testClass.getName() + "." + name + "()"));
+  }
+
+  /** The method without parameters that a class declares, or inherits from a class or interface. */
+  private static Optional<Method> find(Class<?> testClass, String name) {
+    Stream<Method> declared =
+        Stream.<Class<?>>iterate(testClass, type -> type != Object.class, Class::getSuperclass)
+            .flatMap(type -> Arrays.stream(type.getDeclaredMethods()));
+    return Stream.concat(declared, Arrays.stream(testClass.getMethods()))
+        .filter(method -> method.getName().equals(name) && method.getParameterCount() == 0)
+        .findFirst();
   }
 
   private static void invoke(Method method, Object test) throws Throwable {

@@ -1,8 +1,5 @@
 package labkit.runner.execution;
 
-import java.lang.reflect.Method;
-import java.util.Arrays;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
@@ -10,7 +7,9 @@ import labkit.cluster.LabTest;
 import labkit.cluster.RunSettings;
 import labkit.cluster.SimulatedTest;
 import labkit.events.EventLog;
-import labkit.monitors.ClusterMonitors;
+import labkit.events.RecordedRun;
+import labkit.events.TestOutput;
+import labkit.monitors.GuardedMonitors;
 import labkit.monitors.MonitorRunner;
 import labkit.script.Action;
 import labkit.script.Script;
@@ -19,8 +18,8 @@ import labkit.script.ScriptFile;
 import labkit.simulator.ScheduleParameters.FaultProfile;
 import labkit.simulator.Simulation;
 import labkit.simulator.SimulationOptions;
+import labkit.simulator.rewriting.StaticState;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
 
 /** Runs tests in simulations. One at a time: a process has one simulation. */
 public final class SimulatedTestExecutor implements TestExecutor {
@@ -30,6 +29,8 @@ public final class SimulatedTestExecutor implements TestExecutor {
     /** The two runs must be the same. */
     TWICE
   }
+
+  private static final int MAX_INITIALIZER_NOTES = 3;
 
   private final Class<?> testClass;
   private final SimulationOptions options;
@@ -46,7 +47,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
     this.testClass = testClass;
     this.options = options;
     this.runs = runs;
-    EventLog.watchWith(() -> new ClusterMonitors(pace()));
+    EventLog.watchWith(() -> new GuardedMonitors(pace()));
   }
 
   /** Faults delay servers, as scripts can do, and the monitors must not report that. */
@@ -71,12 +72,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
   }
 
   private static Stream<TestMethod> testsOf(Class<?> type) {
-    List<String> order = TestClasses.methodNames(type);
-    return Arrays.stream(type.getDeclaredMethods())
-        .filter(method -> method.isAnnotationPresent(Test.class))
-        .map(Method::getName)
-        .sorted(Comparator.comparingInt(order::indexOf))
-        .map(name -> TestMethod.of(type, name));
+    return TestClasses.testMethods(type).stream().map(test -> TestMethod.of(type, test.getName()));
   }
 
   @Override
@@ -130,8 +126,11 @@ public final class SimulatedTestExecutor implements TestExecutor {
     Class<?> type = TestClasses.having(test, testClass);
     isRepetition = true;
     try {
-      return Simulation.run(
-          settings.seed(), withFaultProfile(type, others), body(type, test, settings));
+      Simulation.Outcome run =
+          Simulation.run(
+              settings.seed(), withFaultProfile(type, others), body(type, test, settings));
+      noteFailedInitializers(run);
+      return run;
     } finally {
       isRepetition = false;
     }
@@ -159,7 +158,24 @@ public final class SimulatedTestExecutor implements TestExecutor {
     if (!run.races().isEmpty()) {
       run = withMoreRaces(settings.seed(), conditions, run, body);
     }
+    noteFailedInitializers(run);
     return new TestOutcome(null, run.failure(), run.virtualTime(), run.hash());
+  }
+
+  /**
+   * Classes are initialized before the first run, so the run itself sees only a {@link
+   * NoClassDefFoundError}. A library often has classes that fail this way and are never used, so
+   * those are mentioned only if the run failed.
+   */
+  private static void noteFailedInitializers(Simulation.Outcome run) {
+    StaticState.failedInitializers().stream()
+        .filter(failed -> run.failure() != null || !failed.isInLibrary())
+        .limit(MAX_INITIALIZER_NOTES)
+        .map(failed -> "note: " + failed.describe())
+        .forEach(note -> {
+          RecordedRun.latest().ifPresent(recorded -> recorded.log().warn(note));
+          TestOutput.print(note);
+        });
   }
 
   /** Repeats the run, which shows more of its races now that their places are known. */

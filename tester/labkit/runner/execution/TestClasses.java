@@ -3,26 +3,24 @@ package labkit.runner.execution;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
-import java.lang.annotation.Annotation;
 import java.lang.classfile.ClassFile;
-import java.lang.reflect.AnnotatedElement;
-import java.lang.reflect.Member;
 import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
-import java.util.Set;
 import java.util.stream.Stream;
+import labkit.CodeOrigin;
 import labkit.cluster.LabTest;
 import labkit.cluster.raft.PlaysScript;
 import labkit.script.ScriptFile;
 import org.apache.commons.lang3.StringUtils;
-import org.junit.jupiter.api.Disabled;
-import org.junit.jupiter.api.DisplayName;
 import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Tags;
 import org.junit.jupiter.api.Test;
+import org.junit.platform.commons.support.AnnotationSupport;
+import org.junit.platform.commons.support.HierarchyTraversalMode;
 
 /**
  * The classes that are run together: the given one, and those that its {@link LabTest} names. No
@@ -31,9 +29,15 @@ import org.junit.jupiter.api.Test;
 public final class TestClasses {
 
   private static final String QUICK = "quick";
-  private static final String JUNIT = "org.junit.jupiter.";
-  private static final Set<Class<? extends Annotation>> SIMULATED =
-      Set.of(Test.class, Disabled.class, DisplayName.class, Tag.class, Tags.class);
+
+  /** Cached, because a sweep looks up a test for each of its runs. */
+  private static final ClassValue<List<Method>> TEST_METHODS =
+      new ClassValue<>() {
+        @Override
+        protected List<Method> computeValue(Class<?> type) {
+          return findTestMethods(type);
+        }
+      };
 
   private TestClasses() {}
 
@@ -54,29 +58,68 @@ public final class TestClasses {
     }
   }
 
+  /** The class that declares or inherits a test. */
   static Class<?> having(String test, Class<?> testClass) {
-    return of(testClass).stream()
-        .filter(type -> methodNames(type).contains(test))
+    List<Class<?>> classes = of(testClass);
+    return classes.stream()
+        .filter(type -> testMethod(type, test).isPresent())
         .findFirst()
+        // Other kinds of tests, such as parameterized ones, which run only in real time.
+        .or(() -> classes.stream().filter(type -> methodNames(type).contains(test)).findFirst())
         .orElse(testClass);
+  }
+
+  /** The {@code @Test} methods of a class, inherited ones first, each in source order. */
+  static List<Method> testMethods(Class<?> type) {
+    return TEST_METHODS.get(type);
+  }
+
+  static Optional<Method> testMethod(Class<?> type, String name) {
+    return testMethods(type).stream().filter(method -> method.getName().equals(name)).findFirst();
+  }
+
+  /** Uses JUnit's own search, so that overriding and interfaces work as they do in real time. */
+  private static List<Method> findTestMethods(Class<?> type) {
+    List<String> order = methodNames(type);
+    return AnnotationSupport.findAnnotatedMethods(type, Test.class, HierarchyTraversalMode.TOP_DOWN)
+        .stream()
+        .filter(method -> method.getDeclaringClass() == type || isInherited(method))
+        .sorted(Comparator.comparingInt(method -> order.indexOf(method.getName())))
+        .toList();
+  }
+
+  private static boolean isInherited(Method test) {
+    return !Modifier.isPrivate(test.getModifiers()) && !Modifier.isStatic(test.getModifiers());
+  }
+
+  /** A class and its supertypes outside the JDK, supertypes first. */
+  static List<Class<?>> hierarchy(Class<?> type) {
+    Stream<Class<?>> supertypes =
+        Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
+            .filter(supertype -> CodeOrigin.of(supertype.getName()) != CodeOrigin.JDK)
+            .flatMap(supertype -> hierarchy(supertype).stream());
+    return Stream.concat(supertypes, Stream.of(type)).distinct().toList();
   }
 
   /** The script that a test runs; empty if it has a plan of its own. */
   static Optional<ScriptFile> script(Class<?> type, String test) {
-    return Arrays.stream(type.getDeclaredMethods())
-        .filter(method -> method.getName().equals(test))
-        .flatMap(method -> Stream.ofNullable(method.getAnnotation(PlaysScript.class)))
-        .findFirst()
-        .map(script -> ScriptFile.ofKit(type.getPackageName(), script.value()));
+    return testMethod(type, test)
+        .flatMap(method ->
+            Optional.ofNullable(method.getAnnotation(PlaysScript.class))
+                .map(script ->
+                    ScriptFile.ofKit(method.getDeclaringClass().getPackageName(), script.value())));
   }
 
-  /** In the order of the source file, which the class file has and reflection does not. */
+  /** Inherited ones first, each in source order, which a class file has and reflection does not. */
   static List<String> methodNames(Class<?> type) {
-    String file = type.getName().substring(type.getPackageName().length() + 1) + ".class";
+    return hierarchy(type).stream().flatMap(TestClasses::declaredMethodNames).toList();
+  }
+
+  private static Stream<String> declaredMethodNames(Class<?> type) {
+    String file = "/" + type.getName().replace('.', '/') + ".class";
     try (InputStream in = type.getResourceAsStream(file)) {
       return ClassFile.of().parse(in.readAllBytes()).methods().stream()
-          .map(method -> method.methodName().stringValue())
-          .toList();
+          .map(method -> method.methodName().stringValue());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -90,7 +133,7 @@ public final class TestClasses {
   public static List<TestMethod> quickFirst(Class<?> testClass, List<TestMethod> tests) {
     List<String> quick =
         of(testClass).stream()
-            .flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
+            .flatMap(type -> testMethods(type).stream())
             .filter(TestClasses::isQuick)
             .map(Method::getName)
             .toList();
@@ -120,37 +163,6 @@ public final class TestClasses {
 
   /** Why a test class cannot be simulated, which is done without JUnit; empty if it can. */
   public static Optional<String> whyNotSimulated(Class<?> testClass) {
-    return of(testClass).stream()
-        .flatMap(TestClasses::withSuperclasses)
-        .flatMap(TestClasses::elements)
-        .flatMap(element ->
-            Arrays.stream(element.getDeclaredAnnotations())
-                .map(Annotation::annotationType)
-                .filter(type -> type.getName().startsWith(JUNIT) && !SIMULATED.contains(type))
-                .map(type ->
-                    "%s has @%s: only plain @Test methods can be simulated; run this class in real time"
-                        .formatted(nameOf(element), type.getSimpleName())))
-        .findFirst();
-  }
-
-  private static Stream<Class<?>> withSuperclasses(Class<?> testClass) {
-    return Stream.iterate(testClass, type -> type != Object.class, Class::getSuperclass);
-  }
-
-  private static Stream<AnnotatedElement> elements(Class<?> type) {
-    return Stream.of(
-            new AnnotatedElement[] {type},
-            type.getDeclaredClasses(),
-            type.getDeclaredFields(),
-            type.getDeclaredMethods())
-        .flatMap(Arrays::stream);
-  }
-
-  private static String nameOf(AnnotatedElement element) {
-    return switch (element) {
-      case Member member -> member.getDeclaringClass().getName() + "." + member.getName();
-      case Class<?> type -> type.getName();
-      default -> element.toString();
-    };
+    return SimulationLimits.firstViolation(of(testClass));
   }
 }

@@ -1,9 +1,12 @@
 package labkit.runner.execution;
 
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
 import java.util.Arrays;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Disabled;
+import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
  * One test.
@@ -15,14 +18,16 @@ public record TestMethod(String packageName, String name, @Nullable String disab
 
   /** The test of this name, with the reason that {@code @Disabled} gives on it or its class. */
   static TestMethod of(Class<?> testClass, String name) {
+    Stream<Method> methods =
+        Stream.concat(
+            TestClasses.testMethod(testClass, name).stream(),
+            Arrays.stream(testClass.getDeclaredMethods())
+                .filter(method -> method.getName().equals(name)));
     return new TestMethod(
         testClass.getPackageName(),
         name,
-        Stream.concat(
-                Arrays.stream(testClass.getDeclaredMethods())
-                    .filter(method -> method.getName().equals(name)),
-                Stream.of(testClass))
-            .flatMap(element -> Stream.ofNullable(element.getAnnotation(Disabled.class)))
+        Stream.<AnnotatedElement>concat(methods.limit(1), Stream.of(testClass))
+            .flatMap(element -> AnnotationSupport.findAnnotation(element, Disabled.class).stream())
             .map(Disabled::value)
             .findFirst()
             .orElse(null));

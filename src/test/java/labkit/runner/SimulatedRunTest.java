@@ -3,7 +3,9 @@ package labkit.runner;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import fixtures.Aborts;
+import fixtures.BrokenInitializer;
 import fixtures.Hiding;
+import fixtures.Inheriting;
 import fixtures.NotPlain;
 import fixtures.Seeded;
 import java.nio.file.Files;
@@ -182,6 +184,31 @@ class SimulatedRunTest {
     assertThat(Child.startSimulated(Aborts.class).verdicts())
         .hasSize(3)
         .allMatch(line -> line.startsWith("--- FAIL: "));
+  }
+
+  @Tag("long")
+  @Test
+  void runsInheritedTestsAsRealTimeDoes() {
+    List<String> simulated = Child.startSimulated(Inheriting.Derived.class).verdicts();
+
+    assertThat(simulated)
+        .map(verdict -> verdict.replaceAll(" \\(.*", ""))
+        .containsExactly(
+            "--- FAIL: TestOfSuperclass",
+            "--- PASS: TestOverridden",
+            "--- SKIP: TestDisabled",
+            "--- FAIL: TestOfInterface");
+    assertThat(Child.start(Inheriting.Derived.class).verdicts()).isEqualTo(simulated);
+  }
+
+  @Tag("long")
+  @Test
+  void reportsWhatAStaticInitializerThrew() {
+    Child.startSimulated(BrokenInitializer.class)
+        .assertPasses()
+        .contains(
+            "note: the static initialization of fixtures.BrokenInitializer$Settings failed at"
+                + " BrokenInitializer.java:11: java.lang.NumberFormatException");
   }
 
   // ---- What cannot be simulated

@@ -1,0 +1,37 @@
+package labkit.runner.execution;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import fixtures.NeedingJUnit;
+import labkit.Lab;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Whatever JUnit would run and a simulation would skip makes the simulation refuse the class. */
+class SimulationLimitsTest {
+
+  @ParameterizedTest
+  @CsvSource({
+    "LifecycleOfInterface, Checks.check has @AfterEach",
+    "InheritsRepetition, Repeats.TestTwice has @RepeatedTest",
+    "InheritsParameterized, Parameterized.TestEach has @ParameterizedTest",
+    "InheritsNested, Inner has @Nested",
+    "ComposedAnnotation, setUp has @BeforeEach",
+    "MethodParameter, TestInformed has parameters",
+    "ConstructorParameter, ConstructorParameter has parameters",
+    "SameNameTwice, both have a test TestShared",
+  })
+  void refuses(String name, String reason) throws ClassNotFoundException {
+    Class<?> type = Class.forName(NeedingJUnit.class.getName() + "$" + name);
+
+    assertThat(TestClasses.whyNotSimulated(type).orElseThrow()).contains(reason);
+  }
+
+  @Test
+  void acceptsEveryLab() throws Exception {
+    for (Lab lab : Lab.all()) {
+      assertThat(TestClasses.whyNotSimulated(Class.forName(lab.testClass()))).isEmpty();
+    }
+  }
+}

@@ -1,0 +1,116 @@
+package labkit.runner.execution;
+
+import java.lang.annotation.Annotation;
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Member;
+import java.lang.reflect.Method;
+import java.util.Arrays;
+import java.util.HashMap;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import labkit.cluster.LabTest;
+import org.junit.jupiter.api.Disabled;
+import org.junit.jupiter.api.DisplayName;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Tags;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Finds what a simulation would have to skip. Simulated tests run without JUnit, so a class that
+ * needs JUnit is refused; otherwise it could fail in real time and pass when simulated.
+ */
+final class SimulationLimits {
+
+  private static final String JUNIT = "org.junit.jupiter.";
+  private static final String USE_REAL_TIME =
+      ": only plain @Test methods can be simulated; run this class in real time";
+  private static final Set<Class<? extends Annotation>> SUPPORTED =
+      Set.of(Test.class, Disabled.class, DisplayName.class, Tag.class, Tags.class, LabTest.class);
+
+  private SimulationLimits() {}
+
+  /** The first reason why these classes cannot be simulated together; empty if they can. */
+  static Optional<String> firstViolation(List<Class<?>> classes) {
+    return classes.stream()
+        .flatMap(type -> Stream.concat(unsupportedAnnotations(type), unresolvedParameters(type)))
+        .findFirst()
+        .map(problem -> problem + USE_REAL_TIME)
+        .or(() -> duplicateName(classes));
+  }
+
+  private static Stream<String> unsupportedAnnotations(Class<?> testClass) {
+    return TestClasses.hierarchy(testClass).stream()
+        .flatMap(SimulationLimits::elements)
+        .flatMap(element ->
+            annotationsOf(element).stream()
+                .filter(type -> type.getName().startsWith(JUNIT))
+                .map(type -> "%s has @%s".formatted(nameOf(element), type.getSimpleName())));
+  }
+
+  private static Stream<AnnotatedElement> elements(Class<?> type) {
+    return Stream.of(
+            new AnnotatedElement[] {type},
+            type.getDeclaredClasses(),
+            type.getDeclaredFields(),
+            type.getDeclaredMethods())
+        .flatMap(Arrays::stream);
+  }
+
+  /** All but the supported ones, including those that a composed annotation stands for. */
+  private static Set<Class<?>> annotationsOf(AnnotatedElement element) {
+    Set<Class<?>> found = new LinkedHashSet<>();
+    addAnnotations(element, found);
+    return found;
+  }
+
+  private static void addAnnotations(AnnotatedElement element, Set<Class<?>> found) {
+    for (Annotation annotation : element.getAnnotations()) {
+      Class<? extends Annotation> type = annotation.annotationType();
+      if (!SUPPORTED.contains(type) && found.add(type)) {
+        addAnnotations(type, found);
+      }
+    }
+  }
+
+  /** JUnit would supply the arguments, such as a {@code TestInfo}. */
+  private static Stream<String> unresolvedParameters(Class<?> type) {
+    List<Method> tests = TestClasses.testMethods(type);
+    boolean needsArguments =
+        !tests.isEmpty()
+            && Arrays.stream(type.getDeclaredConstructors())
+                .allMatch(constructor -> constructor.getParameterCount() > 0);
+    return needsArguments
+        ? Stream.of("the constructor of " + type.getName() + " has parameters")
+        : tests.stream()
+            .filter(test -> test.getParameterCount() > 0)
+            .map(test -> nameOf(test) + " has parameters");
+  }
+
+  /** A run names its test without the class, so only one of two such tests would ever run. */
+  private static Optional<String> duplicateName(List<Class<?>> classes) {
+    Map<String, Class<?>> owners = new HashMap<>();
+    for (Class<?> type : classes) {
+      for (Method test : TestClasses.testMethods(type)) {
+        Class<?> other = owners.put(test.getName(), type);
+        if (other != null) {
+          return Optional.of(
+              "%s and %s both have a test %s: tests that run together need different names"
+                  .formatted(other.getName(), type.getName(), test.getName()));
+        }
+      }
+    }
+    return Optional.empty();
+  }
+
+  private static String nameOf(AnnotatedElement element) {
+    return switch (element) {
+      case Member member -> member.getDeclaringClass().getName() + "." + member.getName();
+      case Class<?> type -> type.getName();
+      default -> element.toString();
+    };
+  }
+}
