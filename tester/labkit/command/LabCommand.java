@@ -59,6 +59,9 @@ public final class LabCommand {
   }
 
   public static void main(String[] arguments) throws InterruptedException {
+    // WSL 2 relays only IPv4 sockets to Windows, so the playground needs one. The JDK reads this
+    // property once, when the first file or socket channel is opened, so it must come first.
+    System.setProperty("java.net.preferIPv4Stack", "true");
     Locale.setDefault(Locale.Category.FORMAT, Locale.US); // javac may speak the user's language
     try {
       requireProject();

@@ -36,9 +36,10 @@ final class Play {
 
   /** Runs until the user ends the process. */
   void run() throws IOException, InterruptedException {
-    ScriptFolder scripts =
-        new ScriptFolder(run.lab().name(), run.lab().testPackage(), run.program(), typedScript());
-    try (PlayServer server = new PlayServer(solution, scripts)) {
+    Path folder = Path.of("scripts", run.lab().testPackage());
+    ScriptFolder scripts = new ScriptFolder(run.lab().name(), folder, run.program(), typedScript());
+    Drafts drafts = new Drafts(FILES.resolve("drafts").resolve(run.lab().testPackage()));
+    try (PlayServer server = new PlayServer(solution, scripts, drafts)) {
       System.out.println("Your cluster is at " + server.address() + " until you press Ctrl-C.");
       open(server.address());
       while (true) {

@@ -9,28 +9,32 @@ import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
 import java.io.IOException;
 import java.io.InputStream;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.regex.Pattern;
 import labkit.command.CurrentSolution.Shown;
+import labkit.command.ScriptFolder.SaveResult;
 import labkit.report.RunPage;
-import labkit.script.ScriptException;
 import labkit.script.ScriptFile;
 import org.apache.commons.lang3.RandomStringUtils;
+import org.apache.commons.lang3.StringUtils;
 
 /**
- * Serves the page to the browser of this computer alone. Its address has a secret, and a request
- * must name this server as its host: so neither other pages nor other users reach a solution.
+ * Serves the playground on the IPv4 loopback address. A secret in the URL keeps out the other users
+ * of this machine, and {@link RequestOrigin} keeps out other web sites.
  */
 final class PlayServer implements AutoCloseable {
 
   private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
   private static final int SECRET_CHARACTERS = 24;
-  private static final int MOST_BYTES = 200_000;
+  private static final String LOOPBACK = "127.0.0.1";
   private static final long LONGEST_WAIT_MILLIS = 20_000;
   private static final Pattern VERSION = Pattern.compile("[0-9]{1,9}");
   private static final String POLICY =
@@ -41,9 +45,13 @@ final class PlayServer implements AutoCloseable {
   private static final int BAD_REQUEST = 400;
   private static final int FORBIDDEN = 403;
   private static final int NOT_FOUND = 404;
+  private static final int METHOD_NOT_ALLOWED = 405;
+  private static final int CONTENT_TOO_LARGE = 413;
+  private static final int INTERNAL_ERROR = 500;
 
   private final CurrentSolution solution;
   private final ScriptFolder scripts;
+  private final Drafts drafts;
   private final HttpServer server;
   private final String secret = RandomStringUtils.secure().nextAlphanumeric(SECRET_CHARACTERS);
 
@@ -52,16 +60,20 @@ final class PlayServer implements AutoCloseable {
 
   /** What the page asks for, by the last part of its address. */
   private final Map<String, Answer> answers =
-      Map.of(
-          "", _ -> new Reply(OK, "text/html", resource("play.html")),
-          "play.css", _ -> new Reply(OK, "text/css", resource("play.css")),
-          "play.js", _ -> new Reply(OK, "text/javascript", resource("play.js")),
-          "edit.js", _ -> new Reply(OK, "text/javascript", resource("edit.js")),
-          "run.html", _ -> new Reply(OK, "text/html", RunPage.html(latest)),
-          "lesson", this::lesson,
-          "solution", this::awaitSolution,
-          "run", this::run,
-          "save", this::save);
+      Map.ofEntries(
+          Map.entry("", file("text/html", "play.html")),
+          Map.entry("play.css", file("text/css", "play.css")),
+          Map.entry("play.js", file("text/javascript", "play.js")),
+          Map.entry("edit.js", file("text/javascript", "edit.js")),
+          Map.entry("drafts.js", file("text/javascript", "drafts.js")),
+          Map.entry("files.js", file("text/javascript", "files.js")),
+          Map.entry("run.html", _ -> new Reply(OK, "text/html", RunPage.html(latest))),
+          Map.entry("lesson", this::lesson),
+          Map.entry("solution", this::awaitSolution),
+          Map.entry("drafts", this::recentDrafts),
+          Map.entry("draft", posted(Drafts.MAX_BYTES, this::storeDraft)),
+          Map.entry("run", posted(ScriptFolder.MAX_SCRIPT_BYTES, (_, script) -> run(script))),
+          Map.entry("save", posted(ScriptFolder.MAX_SCRIPT_BYTES, this::save)));
 
   /** A part of the page, or something that it asks for. */
   @FunctionalInterface
@@ -69,13 +81,20 @@ final class PlayServer implements AutoCloseable {
     Reply to(HttpExchange request) throws IOException, InterruptedException;
   }
 
+  /** Answers a request that carries a script. */
+  @FunctionalInterface
+  private interface ScriptAnswer {
+    Reply to(HttpExchange request, String script) throws IOException;
+  }
+
   private record Reply(int status, String type, String text) {}
 
   /** Starts the server at any free port. */
-  PlayServer(CurrentSolution solution, ScriptFolder scripts) throws IOException {
+  PlayServer(CurrentSolution solution, ScriptFolder scripts, Drafts drafts) throws IOException {
     this.solution = solution;
     this.scripts = scripts;
-    server = HttpServer.create(new InetSocketAddress(InetAddress.getLoopbackAddress(), 0), 0);
+    this.drafts = drafts;
+    server = HttpServer.create(new InetSocketAddress(InetAddress.ofLiteral(LOOPBACK), 0), 0);
     server.createContext("/", this::handle);
     server.setExecutor(Executors.newVirtualThreadPerTaskExecutor());
     server.start();
@@ -83,11 +102,8 @@ final class PlayServer implements AutoCloseable {
 
   /** What is typed into a browser. */
   URI address() {
-    return URI.create("http://%s/%s/".formatted(host(), secret));
-  }
-
-  private String host() {
-    return "127.0.0.1:" + server.getAddress().getPort();
+    return URI.create(
+        "http://%s:%d/%s/".formatted(LOOPBACK, server.getAddress().getPort(), secret));
   }
 
   @Override
@@ -100,6 +116,10 @@ final class PlayServer implements AutoCloseable {
   private void handle(HttpExchange exchange) throws IOException {
     try (exchange) {
       Reply reply = reply(exchange);
+      // A browser that is still sending would report a broken connection instead of the reply.
+      if (reply.status == CONTENT_TOO_LARGE) {
+        exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
+      }
       byte[] bytes = reply.text.getBytes(UTF_8);
       Headers headers = exchange.getResponseHeaders();
       headers.set("Content-Type", reply.type + "; charset=utf-8");
@@ -116,21 +136,41 @@ final class PlayServer implements AutoCloseable {
     }
   }
 
-  private Reply reply(HttpExchange exchange) throws IOException, InterruptedException {
+  private Reply reply(HttpExchange exchange) throws InterruptedException {
     String path = exchange.getRequestURI().getPath();
     String prefix = "/" + secret + "/";
-    if (!isFromPage(exchange) || !path.startsWith(prefix)) {
-      return refused(FORBIDDEN, "Open the address that the command has printed.");
+    if (!RequestOrigin.isPlayground(exchange.getRequestHeaders()) || !path.startsWith(prefix)) {
+      return refused(
+          FORBIDDEN,
+          "Open the whole address that the command printed, including the part after the port.");
     }
     Answer answer = answers.get(path.substring(prefix.length()));
-    return answer == null ? refused(NOT_FOUND, "There is no such page.") : answer.to(exchange);
+    try {
+      return answer == null ? refused(NOT_FOUND, "There is no such page.") : answer.to(exchange);
+    } catch (IOException | RuntimeException e) {
+      // Without a reply, the playground would report that the command has ended.
+      return refused(INTERNAL_ERROR, "The request failed: " + e);
+    }
   }
 
-  /** Another page could have this server's address under a name of its own. */
-  private boolean isFromPage(HttpExchange exchange) {
-    String origin = exchange.getRequestHeaders().getFirst("Origin");
-    return host().equals(exchange.getRequestHeaders().getFirst("Host"))
-        && (origin == null || origin.equals("http://" + host()));
+  private static Answer file(String type, String name) {
+    return _ -> new Reply(OK, type, resource(name));
+  }
+
+  /** Passes on the whole script or refuses it: a truncated one could pass, or be saved, wrongly. */
+  private static Answer posted(int maxBytes, ScriptAnswer answer) {
+    return request -> {
+      if (!request.getRequestMethod().equals("POST")) {
+        request.getResponseHeaders().set("Allow", "POST");
+        return refused(METHOD_NOT_ALLOWED, "Send the script with POST.");
+      }
+      byte[] body = request.getRequestBody().readNBytes(maxBytes + 1);
+      return body.length > maxBytes
+          ? refused(
+              CONTENT_TOO_LARGE,
+              "The script is too large: the limit is %,d bytes.".formatted(maxBytes))
+          : answer.to(request, new String(body, UTF_8));
+    };
   }
 
   private static Reply refused(int status, String why) {
@@ -142,12 +182,7 @@ final class PlayServer implements AutoCloseable {
   }
 
   private static String query(HttpExchange request) {
-    return String.valueOf(request.getRequestURI().getQuery());
-  }
-
-  /** The text that was sent; a longer one is cut, and no script. */
-  private static String body(HttpExchange request) throws IOException {
-    return new String(request.getRequestBody().readNBytes(MOST_BYTES), UTF_8);
+    return Objects.requireNonNullElse(request.getRequestURI().getQuery(), "");
   }
 
   private static String resource(String name) throws IOException {
@@ -162,11 +197,20 @@ final class PlayServer implements AutoCloseable {
   // ---- What the page asks for
 
   private Reply lesson(HttpExchange request) {
-    try {
-      return json(scripts.lesson(solution.forms()));
-    } catch (ScriptException e) {
-      return refused(BAD_REQUEST, String.valueOf(e.getMessage()));
+    return json(scripts.lesson(solution.forms()));
+  }
+
+  private Reply recentDrafts(HttpExchange request) {
+    return json(drafts.recent());
+  }
+
+  private Reply storeDraft(HttpExchange request, String script) throws IOException {
+    String id = query(request);
+    if (!Drafts.isId(id)) {
+      return refused(BAD_REQUEST, "The id of a draft has lowercase letters, digits and hyphens.");
     }
+    drafts.store(new Drafts.Draft(id, script));
+    return json(id);
   }
 
   /** Answers as soon as the solution is another than the one that the page knows. */
@@ -177,15 +221,21 @@ final class PlayServer implements AutoCloseable {
         : refused(BAD_REQUEST, "No version is named.");
   }
 
-  private Reply save(HttpExchange request) throws IOException {
-    return json(scripts.save(query(request), body(request)));
+  /** Each tab sends back the ETag of its last save, so that it cannot overwrite another tab's. */
+  private Reply save(HttpExchange request, String script) {
+    Optional<String> known =
+        Optional.ofNullable(request.getRequestHeaders().getFirst("If-Match"))
+            .map(tag -> StringUtils.substringBetween(tag, "\""));
+    SaveResult result = scripts.save(query(request), script, known);
+    result.revision().ifPresent(tag -> request.getResponseHeaders().set("ETag", '"' + tag + '"'));
+    return json(result.message());
   }
 
   /** What the page gets besides the data of the run, which are JSON already. */
   private record Result(int version, List<String> problem, List<String> printed) {}
 
-  private Reply run(HttpExchange request) throws IOException {
-    Shown shown = solution.show(new ScriptFile("script", body(request)));
+  private Reply run(String script) throws IOException {
+    Shown shown = solution.show(new ScriptFile("script", script));
     String data = shown.played().data();
     if (!data.isEmpty()) {
       latest = data;

@@ -3,71 +3,179 @@ package labkit.command;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
+import java.nio.file.LinkOption;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HexFormat;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
+import java.util.Optional;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
+import labkit.AtomicFile;
 import labkit.script.ScriptException;
 import labkit.script.ScriptFile;
 import labkit.script.Syntax;
+import org.apache.commons.lang3.Strings;
 
-/** The scripts of a lab, to which the page can add others. */
+/**
+ * The scripts of a lab, which the playground lists and adds to.
+ *
+ * <p>Threading: any thread; saves happen one at a time.
+ */
 final class ScriptFolder {
 
+  /** The size of the largest file that {@link ScriptFile#of} reads. */
+  static final int MAX_SCRIPT_BYTES = 100_000;
+
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,60}");
+
+  /** Windows treats these names as devices, whatever the extension, and discards the contents. */
+  private static final Pattern DEVICE = Pattern.compile("(?i)con|prn|aux|nul|(com|lpt)[0-9]");
 
   private final String lab;
   private final String program;
   private final Path folder;
   private final String first;
-  private final Set<String> saved = ConcurrentHashMap.newKeySet();
+
+  /** By name: the revision that was saved last. Guarded by this. */
+  private final Map<String, String> lastSaved = new HashMap<>();
 
   /**
-   * Opens the folder of a lab.
+   * Opens the folder of a lab, which need not exist yet.
    *
    * @param program what the user types before the lab
-   * @param first the script with which the page opens; may be empty
+   * @param first the script with which the playground opens; may be empty
    */
-  ScriptFolder(String lab, String labPackage, String program, String first) {
+  ScriptFolder(String lab, Path folder, String program, String first) {
     this.lab = lab;
     this.program = program;
-    folder = Path.of("scripts", labPackage);
+    this.folder = folder;
     this.first = first;
   }
 
   /**
-   * What the page offers of a lab.
+   * What the playground offers for a lab.
    *
    * @param lab such as {@code raft1}
-   * @param scripts those that there are, each with the question that it answers in its first line
+   * @param scripts the scripts in the folder
+   * @param problems why other files that are named like scripts cannot be offered
    * @param forms what a line can say, with an example of each
-   * @param first the script with which the page opens; empty: the page has one of its own
+   * @param first the script with which the playground opens; empty for its default
    */
-  record Lesson(String lab, List<ScriptFile> scripts, Map<String, String> forms, String first) {}
+  record Lesson(
+      String lab,
+      List<ScriptFile> scripts,
+      List<String> problems,
+      Map<String, String> forms,
+      String first) {}
 
-  Lesson lesson(List<Syntax> lines) throws ScriptException {
+  /** Reads each script on its own, so that one bad file does not hide the others. */
+  Lesson lesson(List<Syntax> lines) {
     Map<String, String> forms = new LinkedHashMap<>();
     lines.forEach(line -> forms.put(line.form(), line.example()));
-    boolean hasScripts = Files.isDirectory(folder);
-    return new Lesson(lab, hasScripts ? ScriptFile.find(folder, lab) : List.of(), forms, first);
+    List<ScriptFile> scripts = new ArrayList<>();
+    List<String> problems = new ArrayList<>();
+    for (Path file : scriptFiles(problems)) {
+      try {
+        if (Files.isRegularFile(file)) {
+          scripts.add(ScriptFile.of(file));
+        } else {
+          problems.add(file + " is not a regular file");
+        }
+      } catch (ScriptException e) {
+        problems.add(String.valueOf(e.getMessage()));
+      }
+    }
+    return new Lesson(lab, scripts, problems, forms, first);
   }
 
-  /** Saves a script. Returns how to run it, or why it was not saved. */
-  String save(String name, String text) throws IOException {
+  private List<Path> scriptFiles(List<String> problems) {
+    if (!Files.exists(folder)) {
+      return List.of();
+    }
+    try (Stream<Path> files = Files.list(folder)) {
+      return files.filter(ScriptFolder::isNamedLikeScript).sorted().toList();
+    } catch (IOException | UncheckedIOException e) {
+      problems.add("%s cannot be read: %s".formatted(folder, e));
+      return List.of();
+    }
+  }
+
+  /** Hidden files belong to editors and file managers, such as the lock links of Emacs. */
+  private static boolean isNamedLikeScript(Path file) {
+    String name = String.valueOf(file.getFileName());
+    return name.endsWith(ScriptFile.ENDING) && !name.startsWith(".");
+  }
+
+  /**
+   * The outcome of a save.
+   *
+   * @param message how to run the script, or why it was not saved
+   * @param revision identifies the saved contents; empty if nothing was saved
+   */
+  record SaveResult(String message, Optional<String> revision) {
+
+    static SaveResult refused(String why) {
+      return new SaveResult("Not saved: " + why, Optional.empty());
+    }
+  }
+
+  /**
+   * Saves a script, unless that would overwrite text that the caller has not seen.
+   *
+   * @param knownRevision the only revision that may be replaced; if the caller does not say, the
+   *     one that was last saved under this name
+   */
+  synchronized SaveResult save(String typedName, String text, Optional<String> knownRevision) {
+    String name = Strings.CS.removeEnd(typedName, ScriptFile.ENDING);
     if (!NAME.matcher(name).matches()) {
-      return "A name has letters, digits, - and _.";
+      return SaveResult.refused(
+          "a name starts with a letter or digit, and has up to 61 ASCII letters, digits, - and _.");
+    }
+    if (DEVICE.matcher(name).matches()) {
+      return SaveResult.refused("Windows reserves the name %s. Choose another.".formatted(name));
     }
     Path file = folder.resolve(name + ScriptFile.ENDING);
-    if (Files.exists(file) && !saved.contains(name)) {
-      return "There is a script %s already: choose another name.".formatted(name);
+    String revision = revisionOf(text.getBytes(UTF_8));
+    String known = knownRevision.orElse(lastSaved.getOrDefault(name, ""));
+    try {
+      if (Files.exists(file, LinkOption.NOFOLLOW_LINKS)
+          && !hasRevision(file, known)
+          && !hasRevision(file, revision)) {
+        String conflict = known.isEmpty() ? "already exists" : "has changed since you saved it";
+        return SaveResult.refused("%s %s. Choose another name.".formatted(file, conflict));
+      }
+      Files.createDirectories(folder);
+      AtomicFile.write(file, text);
+    } catch (IOException e) {
+      return SaveResult.refused("%s cannot be written: %s".formatted(file, e));
     }
-    Files.createDirectories(folder);
-    Files.write(file, text.getBytes(UTF_8));
-    saved.add(name);
-    return "Saved as %s. Run it with: %s SCRIPT=%s %s".formatted(file, program, name, lab);
+    lastSaved.put(name, revision);
+    // SCRIPT=lab would refer to the file of that name in the project.
+    String argument = Files.exists(Path.of(name)) ? file.toString() : name;
+    return new SaveResult(
+        "Saved as %s. Run it with: %s SCRIPT=%s %s".formatted(file, program, argument, lab),
+        Optional.of(revision));
+  }
+
+  private static boolean hasRevision(Path file, String revision) throws IOException {
+    return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
+        && Files.size(file) <= MAX_SCRIPT_BYTES
+        && revisionOf(Files.readAllBytes(file)).equals(revision);
+  }
+
+  private static String revisionOf(byte[] contents) {
+    try {
+      return HexFormat.of().formatHex(MessageDigest.getInstance("SHA-256").digest(contents));
+    } catch (NoSuchAlgorithmException e) {
+      throw new IllegalStateException("every JDK has SHA-256", e);
+    }
   }
 }

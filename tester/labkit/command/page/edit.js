@@ -6,6 +6,9 @@ const WAIT = /^wait\s+(\d+(\.\d+)?)$/;
 
 const actionOf = (line) => line.replace(COMMENT, '').trim();
 
+/** The comment of a line, with the space before it; empty if there is none. */
+const commentOf = (line) => COMMENT.exec(line)?.[0] ?? '';
+
 /** A line begins a little later than the wait before it says. */
 const EARLIER_MICROS = 100;
 
@@ -21,10 +24,10 @@ const joined = (lines) => lines.map((line) => line + '\n').join('');
 /** Seconds without the noise of binary fractions. */
 const secondsText = (seconds) => String(Number(seconds.toFixed(6)));
 
-/** Adds an action. Time that goes on is added to a wait before it. */
+/** Adds an action. A wait is merged into the wait before it, unless that one has a comment. */
 function withAction(text, action) {
   const lines = linesOf(text);
-  const before = WAIT.exec(actionOf(lines.at(-1) ?? ''));
+  const before = WAIT.exec((lines.at(-1) ?? '').trim());
   const more = WAIT.exec(action);
   if (before && more) {
     lines[lines.length - 1] = 'wait ' + secondsText(Number(before[1]) + Number(more[1]));
@@ -36,16 +39,26 @@ function withAction(text, action) {
 const lastAction = (lines) =>
   lines.findLastIndex((line) => actionOf(line) !== '' && !WAIT.test(actionOf(line)));
 
-/** What Back takes away: the last action and the time after it; the last line if there is only time. */
-function lastPart(text) {
-  const lines = linesOf(text);
+/** Where Back starts to remove: at the last action, or at the last wait if there are only waits. */
+function lastPartStart(lines) {
   const place = lastAction(lines);
-  return lines.slice(place < 0 ? lines.length - 1 : place);
+  return place < 0 ? lines.findLastIndex((line) => actionOf(line) !== '') : place;
 }
 
+/** What Back removes: the last action and the waits after it. */
+function lastPart(text) {
+  const lines = linesOf(text);
+  const place = lastPartStart(lines);
+  return place < 0 ? [] : lines.slice(place).map(actionOf).filter((action) => action !== '');
+}
+
+/** The script without its last part. Comments stay, because no button could bring them back. */
 function withoutLastPart(text) {
   const lines = linesOf(text);
-  return joined(lines.slice(0, lines.length - lastPart(text).length));
+  const place = lastPartStart(lines);
+  if (place < 0) return text;
+  const comments = lines.slice(place).map((line) => commentOf(line).trim());
+  return joined([...lines.slice(0, place), ...comments.filter((comment) => comment !== '')]);
 }
 
 /** The script with this number of servers. */
@@ -53,7 +66,7 @@ function withServers(text, count) {
   const lines = linesOf(text);
   const place = lines.findIndex((line) => /^servers\s/.test(actionOf(line)));
   const line = 'servers ' + count;
-  if (place >= 0) lines[place] = line;
+  if (place >= 0) lines[place] = lines[place].replace(/servers\s+\S+/, line);
   else {
     const first = lines.findIndex((each) => actionOf(each) !== '' && !/^format\s/.test(actionOf(each)));
     lines.splice(first < 0 ? lines.length : first, 0, line);
@@ -76,7 +89,7 @@ function withActionAt(text, action, micros, begun) {
   const before = (micros - during.atMicros - EARLIER_MICROS) / 1e6;
   const after = wait ? Number(wait[1]) - before : 0;
   if (wait && before > 0 && after > 0) {
-    lines.splice(place, 1, 'wait ' + secondsText(before), action, 'wait ' + secondsText(after));
+    lines.splice(place, 1, 'wait ' + secondsText(before) + commentOf(lines[place]), action, 'wait ' + secondsText(after));
   } else lines.splice(place, 0, action);
   return joined(lines);
 }

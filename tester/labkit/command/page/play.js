@@ -3,9 +3,11 @@
 
 const element = (id) => document.getElementById(id);
 
-/** The run that is shown: its data, and the version of the solution. */
-let shown = { data: null, version: 0 };
-let lesson;
+/** The run that is shown: its data, its script, and the version of the solution. */
+let shown = { data: null, text: '', version: 0 };
+let lesson = { scripts: [], problems: [], forms: {}, first: '' };
+
+const RECONNECT_MILLIS = 2000;
 
 /** The latest request for a run; the answers of earlier ones are too late. */
 let latest = 0;
@@ -16,32 +18,34 @@ let latest = 0;
 async function run(fromLine) {
   const number = ++latest;
   const text = element('script').value;
+  keepEditor();
   showButtons(text);
   element('problem').className = 'is-running';
   const answer = await ask('run', { method: 'POST', body: text });
-  if (number !== latest || answer === null) return;
+  if (number !== latest) return;
+  element('problem').className = '';
+  if (answer === null) return;
   const { version, problem, printed, data } = answer;
-  shown = { data: data ?? shown.data, version };
+  shown = data ? { data, text, version } : { ...shown, version };
   if (data) {
     await showPicture(data, fromLine);
     fillServers();
   }
-  element('problem').className = '';
   element('problem').textContent = data ? '' : problem.join('\n'); // else the picture says it
   element('printed-part').hidden = printed.length === 0;
   element('printed').textContent = printed.join('\n');
   element('message').hidden = true;
 }
 
-/** Asks the program behind this page. If that has ended, says so and returns null. */
-async function ask(what, options) {
+/** Asks the server. If it refuses or cannot be reached, shows why and returns null. */
+async function ask(what, options, read = (response) => response.json()) {
   try {
     const response = await fetch(what, options);
-    if (response.ok) return await response.json();
+    if (response.ok) return await read(response);
     element('problem').textContent = await response.text();
   } catch {
     element('problem').textContent =
-      `The command "play" has ended. Type it again; copy your script first, if you want to keep it.`;
+      `The "play" command has ended or cannot be reached. If you start it again, "Start with" offers your draft; copy any edits that you make until then.`;
   }
   return null;
 }
@@ -81,8 +85,7 @@ function timesOf(data, line) {
 function change(text) {
   element('script').value = text;
   element('script').scrollTop = element('script').scrollHeight;
-  const lines = linesOf(text);
-  return run(lines.length - lastPart(text).length + 1);
+  return run(lastPartStart(linesOf(text)) + 1);
 }
 
 /** An action, and a little time to see what it does. */
@@ -153,7 +156,7 @@ const has = (verb) => Object.keys(lesson.forms).some((form) => form.split(' ')[0
 function partition() {
   const ticked = [...document.querySelectorAll('#servers input:checked')].map(({ name }) => name);
   const group = groupOf(Number(ticked[0]?.slice(1)));
-  const others = shown.data.servers
+  const others = (shown.data?.servers ?? [])
     .filter(({ number }) => groupOf(number) === group)
     .map(({ number }) => nameOf(number))
     .filter((name) => !ticked.includes(name));
@@ -185,6 +188,10 @@ function showMessage() {
 
 /** Writes a line that loses the clicked message just before it is sent. */
 function lose(what) {
+  if (element('script').value !== shown.text) {
+    element('problem').textContent = 'The script has changed since this run. Run it, then select the message again.';
+    return;
+  }
   const { words, sentMicros } = chosenMessage();
   const text = withActionAt(
     element('script').value,
@@ -218,28 +225,13 @@ function showLine() {
   picture().showPart(fromMicros, toMicros);
 }
 
-async function save() {
-  const name = element('name').value.trim();
-  const answer = await ask('save?' + encodeURIComponent(name), {
-    method: 'POST',
-    body: element('script').value,
-  });
-  if (answer !== null) element('said').textContent = answer;
-}
-
 /** Fills in what the lab has: scripts, and lines with buttons of their own. */
 async function fillLesson() {
-  lesson = await ask('lesson');
-  if (lesson === null) return;
+  const answer = await ask('lesson');
+  if (answer === null) return;
+  lesson = answer;
   document.title = 'Your cluster: ' + lesson.lab;
-  element('scripts').length = 1;
-  for (const { name, text } of lesson.scripts) {
-    const option = document.createElement('option');
-    option.value = name;
-    option.textContent = name.replace(/\.play$/, '');
-    option.title = questionOf(text);
-    element('scripts').append(option);
-  }
+  fillMenu();
   element('forms').replaceChildren();
   for (const [form, example] of Object.entries(lesson.forms)) {
     const term = document.createElement('dt');
@@ -288,11 +280,14 @@ function startButtons() {
   element('count').onchange = () =>
     change(withServers(element('script').value, element('count').value));
   element('scripts').onchange = () => {
-    const chosen = lesson.scripts.find(({ name }) => name === element('scripts').value);
-    element('script').value = chosen?.text ?? '';
-    element('script').scrollTop = 0;
+    const chosen = menuEntries().find(({ value }) => value === element('scripts').value);
+    keepEditor();
+    startWith(chosen?.text ?? '');
     run();
   };
+  element('script').oninput = keepEditor;
+  element('name').oninput = keepEditor;
+  addEventListener('pagehide', keepEditor);
   element('script').onkeydown = (event) => {
     if (event.key === 'Enter' && (event.ctrlKey || event.metaKey)) {
       event.preventDefault();
@@ -301,12 +296,16 @@ function startButtons() {
   };
 }
 
-/** Runs the script again whenever the solution has changed. */
+/** Runs the script again whenever the solution has changed, or a lost connection is back. */
 async function followSolution() {
+  let known = shown.version;
   while (true) {
-    const version = await ask('solution?' + shown.version);
-    if (version === null) return;
-    if (version !== shown.version) {
+    const version = await ask('solution?' + known);
+    if (version === null) {
+      known = 0;
+      await new Promise((resolve) => setTimeout(resolve, RECONNECT_MILLIS));
+    } else if (version !== known) {
+      known = version;
       await fillLesson();
       await run();
     }
@@ -314,11 +313,18 @@ async function followSolution() {
 }
 
 async function start() {
-  await fillLesson();
+  // This comes before the first await, so that nothing typed while the page loads is replaced.
+  const session = restoreSession();
+  if (session && element('script').value === '') {
+    startWith(session.text);
+    element('name').value = session.name;
+  }
   startButtons();
-  element('script').value = lesson.first || (has('groups') ? 'groups 2\nwait 1\n' : 'wait 1\n');
-  const opened = lesson.scripts.find(({ text }) => text === element('script').value);
-  element('scripts').value = opened?.name ?? '';
+  addStoredDrafts((await ask('drafts')) ?? []);
+  await fillLesson();
+  if (element('script').value === '') {
+    startWith(lesson.first || (has('groups') ? 'groups 2\nwait 1\n' : 'wait 1\n'));
+  }
   await run();
   followSolution();
 }

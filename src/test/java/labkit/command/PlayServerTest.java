@@ -4,13 +4,19 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
-import java.net.InetAddress;
 import java.net.Socket;
 import java.net.URI;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.List;
+import java.util.Locale;
+import labkit.script.ScriptException;
+import labkit.script.ScriptFile;
+import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -21,9 +27,14 @@ class PlayServerTest {
   private final CurrentSolution solution = new CurrentSolution();
   private PlayServer server;
 
+  @TempDir private Path scripts;
+  @TempDir private Path drafts;
+
   @BeforeEach
   void start() throws IOException {
-    server = new PlayServer(solution, new ScriptFolder("raft1", "raft", "make", ""));
+    server =
+        new PlayServer(
+            solution, new ScriptFolder("raft1", scripts, "make", ""), new Drafts(drafts));
   }
 
   @AfterEach
@@ -42,7 +53,7 @@ class PlayServerTest {
   /** Sends a request as it is written here, which no browser would do. */
   private String ask(String method, String path, String headers, String body) throws IOException {
     URI address = server.address();
-    try (Socket socket = new Socket(InetAddress.getLoopbackAddress(), address.getPort())) {
+    try (Socket socket = new Socket(address.getHost(), address.getPort())) {
       byte[] bytes = body.getBytes(UTF_8);
       String head =
           "%s %s HTTP/1.1\r\n%sContent-Length: %d\r\nConnection: close\r\n\r\n"
@@ -62,7 +73,7 @@ class PlayServerTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "play.css", "play.js", "edit.js", "lesson"})
+  @ValueSource(strings = {"", "play.css", "play.js", "edit.js", "drafts.js", "lesson", "drafts"})
   void thePageIsThere(String part) throws IOException {
     assertThat(ask(part))
         .startsWith("HTTP/1.1 200")
@@ -72,7 +83,9 @@ class PlayServerTest {
   @ParameterizedTest
   @CsvSource({
     "example.org, ''",
-    "localhost, ''",
+    "localhost.example.org, ''",
+    "127.0.0.1.example.org:80, http://127.0.0.1.example.org:80",
+    "HOST, http://localhost:1",
     "HOST, http://example.org",
     "HOST, null",
   })
@@ -82,6 +95,20 @@ class PlayServerTest {
             .formatted(
                 host.replace("HOST", host()), origin.isEmpty() ? "" : "Origin: " + origin + "\r\n");
     assertThat(ask("POST", path() + "run", headers, "wait 1")).startsWith("HTTP/1.1 403");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "localhost:8080, Origin: http://localhost:8080",
+    "127.0.0.1:8080, Origin: http://127.0.0.1:8080",
+    "[::1]:8080, Origin: http://[::1]:8080",
+    "localhost, Origin: http://localhost",
+    "localhost:8080, Origin: https://localhost:8080",
+    "localhost:8080, Origin: https://proxy.example.org;Sec-Fetch-Site: same-origin",
+  })
+  void aForwardedPortIsAccepted(String host, String others) throws IOException {
+    String headers = "Host: %s\r\n%s\r\n".formatted(host, others.replace(";", "\r\n"));
+    assertThat(ask("POST", path() + "run", headers, "wait 1")).startsWith("HTTP/1.1 200");
   }
 
   @Test
@@ -102,8 +129,107 @@ class PlayServerTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "a%2Fb", "..%2Fx", "a%20b", "figure-8"})
-  void aScriptIsNotSavedElsewhereOrOverAnotherOne(String name) throws IOException {
-    assertThat(post("save?" + name, "wait 1")).contains("name");
+  @ValueSource(strings = {"", "?", "?a%2Fb", "?..%2Fx", "?a%20b", "?.hidden", "?nul", "?COM1"})
+  void aBadNameIsRefused(String query) throws IOException {
+    assertThat(post("save" + query, "wait 1")).contains("Not saved", "name");
+    assertThat(scripts).isEmptyDirectory();
+  }
+
+  @Test
+  void onlyPostSaves() throws IOException {
+    assertThat(ask("save?mine")).startsWith("HTTP/1.1 405");
+    assertThat(scripts).isEmptyDirectory();
+  }
+
+  @Test
+  void saveReplacesOnlyWhatItWroteItself() throws IOException {
+    Path theirs = Files.writeString(scripts.resolve("theirs.play"), "heal");
+    assertThat(post("save?theirs", "wait 1")).contains("already exists");
+    assertThat(theirs).hasContent("heal");
+
+    Path mine = scripts.resolve("mine.play");
+    post("save?mine", "wait 1");
+    assertThat(post("save?mine.play", "wait 2")).contains("Saved as", "make SCRIPT=mine raft1");
+    assertThat(mine).hasContent("wait 2");
+
+    Files.writeString(mine, "wait 2 # edited");
+    assertThat(post("save?mine", "wait 3")).contains("has changed since you saved it");
+    assertThat(mine).hasContent("wait 2 # edited");
+  }
+
+  @Test
+  void aTabDoesNotOverwriteAnotherTab() throws IOException {
+    String first = etagOf(saveIfMatch("\"\"", "wait 1"));
+    assertThat(saveIfMatch("\"\"", "heal")).contains("already exists");
+    assertThat(saveIfMatch(first, "wait 2")).contains("Saved as");
+    assertThat(saveIfMatch(first, "heal")).contains("has changed");
+    assertThat(scripts.resolve("mine.play")).hasContent("wait 2");
+  }
+
+  private String saveIfMatch(String etag, String script) throws IOException {
+    String headers = "Host: %s\r\nIf-Match: %s\r\n".formatted(host(), etag);
+    return ask("POST", path() + "save?mine", headers, script);
+  }
+
+  private static String etagOf(String response) {
+    return StringUtils.substringBetween(response.toLowerCase(Locale.ROOT), "etag: ", "\r\n");
+  }
+
+  @Test
+  void saveDoesNotWriteThroughALink() throws IOException {
+    Files.createSymbolicLink(scripts.resolve("mine.play"), drafts.resolve("elsewhere"));
+    assertThat(post("save?mine", "wait 1")).contains("already exists");
+    assertThat(drafts).isEmptyDirectory();
+  }
+
+  @Test
+  void aFolderThatCannotBeWrittenIsReported() throws IOException {
+    Files.delete(scripts);
+    Files.createFile(scripts);
+    assertThat(post("save?mine", "wait 1")).contains("Not saved", "cannot be written");
+    assertThat(ask("lesson")).startsWith("HTTP/1.1 200").contains("cannot be read");
+    Files.delete(scripts);
+  }
+
+  @Test
+  void aScriptIsAcceptedOnlyIfItCanBeReadBack() throws IOException, ScriptException {
+    String largest = "#".repeat(ScriptFolder.MAX_SCRIPT_BYTES);
+    for (String tooLarge : List.of(largest + "#", largest.repeat(30))) {
+      assertThat(post("run", tooLarge)).startsWith("HTTP/1.1 413").contains("too large");
+      assertThat(post("save?large", tooLarge)).startsWith("HTTP/1.1 413");
+    }
+    assertThat(scripts).isEmptyDirectory();
+
+    post("save?large", largest);
+    assertThat(ScriptFile.of(scripts.resolve("large.play")).text()).isEqualTo(largest);
+  }
+
+  @Test
+  void badFilesDoNotHideTheOtherScripts() throws IOException {
+    Files.createSymbolicLink(scripts.resolve(".#a.play"), Path.of("ada@host.1234"));
+    Files.createSymbolicLink(scripts.resolve("dangling.play"), Path.of("gone"));
+    Files.createDirectory(scripts.resolve("folder.play"));
+    Files.writeString(scripts.resolve("huge.play"), "#".repeat(1_000_000));
+    for (String name : List.of("a", "b", "c")) {
+      post("save?" + name, "#".repeat(60_000));
+    }
+
+    assertThat(ask("lesson"))
+        .startsWith("HTTP/1.1 200")
+        .contains("\"a.play\"", "\"b.play\"", "\"c.play\"")
+        .contains("dangling.play is not", "folder.play is not", "huge.play")
+        .doesNotContain(".#a");
+  }
+
+  @Test
+  void aDraftSurvivesARestartEvenIfItIsTooLargeToRun() throws IOException {
+    String text = "#".repeat(ScriptFolder.MAX_SCRIPT_BYTES + 1);
+    post("draft?1-a", "wait");
+    post("draft?1-a", text);
+    assertThat(post("draft?..%2Fx", "wait 1")).startsWith("HTTP/1.1 400");
+    end();
+    start();
+
+    assertThat(ask("drafts")).endsWith("[{\"id\":\"1-a\",\"text\":\"" + text + "\"}]");
   }
 }

@@ -5,10 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.UUID;
 import mistakes.WrongSolution;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
 /** A student drives their cluster on the page of {@code ./lab play}, and edits their Raft. */
@@ -110,5 +113,71 @@ class PlayPageTest extends BrowserTest {
     Files.writeString(raft, right.replace(begin, "System.out.println(\"<b>hello\"); " + begin));
     browser().await("element('printed').textContent === '<b>hello'");
     assertThat(script()).isEqualTo("elect S0\nsubmit S0 x");
+  }
+
+  /** WSL 2 relays only IPv4 sockets to the browser on Windows. */
+  @Test
+  @EnabledOnOs(OS.LINUX)
+  void theServerListensOnAnIpv4Socket() throws IOException {
+    assertThat(Files.readString(Path.of("/proc/net/tcp")))
+        .contains("0100007F:%04X 00000000:0000 0A".formatted(play.address().getPort()));
+  }
+
+  @Test
+  void buttonsKeepComments() {
+    type("servers 3 # few\nelect S0 # first\nwait 1 # settle");
+    browser().evaluate("document.querySelector('[data-wait]').click()");
+    assertThat(script()).endsWith("wait 1 # settle\nwait 0.1\n");
+
+    browser().evaluate("element('count').value = 5, element('count').onchange()");
+    click("back");
+    assertThat(script()).isEqualTo("servers 5 # few\n# first\n# settle\n");
+
+    assertThat(text("withActionAt('wait 1 # why', 'heal', 500100, [{line: 1, atMicros: 0}])"))
+        .isEqualTo("wait 0.5 # why\nheal\nwait 0.5\n");
+  }
+
+  @Test
+  void aDraftSurvivesReloadStartWithAndClosingTheTab() {
+    String draft = "wait 0.1 # " + UUID.randomUUID();
+    browser().evaluate("element('script').select()");
+    browser().type(draft);
+
+    browser().follow("({ click: () => location.reload() })");
+    browser().await("shown.version > 0");
+    assertThat(script()).isEqualTo(draft);
+
+    startWith("label === 'minority'");
+    assertThat(script()).doesNotContain(draft).contains("partition");
+
+    browser().await("unsent.size === 0");
+    browser().open(play.address(), 1600, 900);
+    browser().await("shown.version > 0");
+    startWith("label.startsWith('draft')");
+    assertThat(script()).isEqualTo(draft);
+    assertThat(browser().problems()).isEmpty();
+  }
+
+  private static void startWith(String condition) {
+    browser()
+        .evaluate(
+            "[...element('scripts').options].find(({ label }) => %s).selected = true"
+                .formatted(condition));
+    browser().evaluate("element('scripts').onchange()");
+  }
+
+  @Test
+  void aScriptThatIsTooLargeIsRefusedAndStaysInTheEditor() {
+    browser().evaluate("element('script').value = '#'.repeat(300000); run()");
+    assertThat(textOf("problem")).contains("too large");
+
+    browser().evaluate("element('name').value = 'large'; save()");
+    assertThat(textOf("said")).isEqualTo("Not saved.");
+    assertThat(script()).hasSize(300_000);
+
+    type("wait 1");
+    browser().await("unsent.size === 0");
+    browser().open(play.address(), 1600, 900); // forgets the refusals in the browser's console
+    browser().await("shown.version > 0");
   }
 }
