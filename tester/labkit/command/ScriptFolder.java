@@ -36,6 +36,9 @@ final class ScriptFolder {
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,60}");
 
+  /** Leaves out hidden files, such as the lock links of Emacs. Notepad appends {@code .txt}. */
+  private static final Pattern FILE_NAME = Pattern.compile("(?is)[^.].*\\.play(\\.txt)?");
+
   /** Windows treats these names as devices, whatever the extension, and discards the contents. */
   private static final Pattern DEVICE = Pattern.compile("(?i)con|prn|aux|nul|(com|lpt)[0-9]");
 
@@ -108,10 +111,8 @@ final class ScriptFolder {
     }
   }
 
-  /** Hidden files belong to editors and file managers, such as the lock links of Emacs. */
   private static boolean isNamedLikeScript(Path file) {
-    String name = String.valueOf(file.getFileName());
-    return name.endsWith(ScriptFile.ENDING) && !name.startsWith(".");
+    return FILE_NAME.matcher(String.valueOf(file.getFileName())).matches();
   }
 
   /**

@@ -190,7 +190,7 @@ final class InstructionRewriter implements CodeTransform {
 
   /** The JVM would call the method directly, with no place for other threads to run. */
   private Optional<MethodReferences.Body> yieldingBody(DirectMethodHandleDesc method) {
-    return !isKit && HookedCalls.isAtomicAccess(classes, method)
+    return !isKit && HookedCalls.mayUpdateAtomic(classes, method)
         ? Optional.of((code, call, _) -> withYields(code, call))
         : Optional.empty();
   }
