@@ -67,6 +67,17 @@ public final class TestOutput {
     }
   }
 
+  /**
+   * Like {@link #print}, but after a failure the line always becomes part of {@link #explanation}.
+   * That way it reaches the result even in a sweep, which discards the output.
+   */
+  public static void printNote(String line) {
+    print(line);
+    if (explains && harness == null) {
+      explanation.add(line);
+    }
+  }
+
   /** Prints a line that a server logs. It never goes to the kit's own stream. */
   public static void printOfServer(String line) {
     out.println(line);

@@ -7,8 +7,6 @@ import java.util.function.Supplier;
 import labkit.events.EventListener;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
-import labkit.events.RecordedRun;
-import labkit.events.TestOutput;
 import labkit.events.Violation;
 
 /**
@@ -29,23 +27,16 @@ public final class GuardedMonitors implements EventListener {
   private final EventListener monitors;
   private volatile boolean isOff;
 
-  /** Creates monitors whose notes appear in the output and the result of the running test. */
-  public GuardedMonitors(MonitorRunner.Pace pace) {
-    this(pace, GuardedMonitors::addToRun);
-  }
-
-  GuardedMonitors(MonitorRunner.Pace pace, Consumer<String> notes) {
+  /**
+   * @param notes receives a line for the user whenever something is switched off
+   */
+  public GuardedMonitors(MonitorRunner.Pace pace, Consumer<String> notes) {
     this.notes = notes;
     monitors =
         new ClusterMonitors(
             pace,
             (monitor, thrown) ->
                 notes.accept(note("its monitor " + monitor.getClass().getSimpleName(), thrown)));
-  }
-
-  private static void addToRun(String note) {
-    RecordedRun.latest().ifPresent(run -> run.log().warn(note));
-    TestOutput.print(note);
   }
 
   private static String note(String what, Throwable thrown) {

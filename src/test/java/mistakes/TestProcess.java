@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.stream.Stream;
 import labkit.Lab;
 import labkit.monitors.GuardedMonitors;
 import labkit.runner.execution.SimulatedTestExecutor.Runs;
@@ -134,11 +135,12 @@ final class TestProcess implements AutoCloseable {
 
   /** Users only get a note about a monitor that threw, but the kit's own tests must fail. */
   private static void requireWorkingMonitors(TaskResult result) {
-    for (String warning : result.warnings()) {
-      if (warning.startsWith(GuardedMonitors.NOTE)) {
-        throw new IllegalStateException(warning);
-      }
-    }
+    Stream.concat(result.warnings().stream(), result.details().explanation().stream())
+        .filter(line -> line.startsWith(GuardedMonitors.NOTE))
+        .findFirst()
+        .ifPresent(note -> {
+          throw new IllegalStateException(note);
+        });
   }
 
   /** All that its runs have cost, without the start of processes. */

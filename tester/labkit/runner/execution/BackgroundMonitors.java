@@ -46,8 +46,8 @@ final class BackgroundMonitors implements EventListener {
   }
 
   static void watchTests() {
-    EventLog.watchWith(
-        () -> new BackgroundMonitors(new GuardedMonitors(MonitorRunner.Pace.STEADY)));
+    EventLog.watchWith(() ->
+        new BackgroundMonitors(new GuardedMonitors(MonitorRunner.Pace.STEADY, RunNotes::add)));
   }
 
   @Override

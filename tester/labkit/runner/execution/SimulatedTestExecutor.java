@@ -1,14 +1,14 @@
 package labkit.runner.execution;
 
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import labkit.cluster.LabTest;
 import labkit.cluster.RunSettings;
 import labkit.cluster.SimulatedTest;
 import labkit.events.EventLog;
-import labkit.events.RecordedRun;
-import labkit.events.TestOutput;
 import labkit.monitors.GuardedMonitors;
 import labkit.monitors.MonitorRunner;
 import labkit.script.Action;
@@ -36,6 +36,9 @@ public final class SimulatedTestExecutor implements TestExecutor {
   private final SimulationOptions options;
   private final Runs runs;
 
+  /** Held back until the run has ended, so that printing them cannot change it. */
+  private final Set<String> pendingNotes = new LinkedHashSet<>();
+
   private boolean isPrepared;
   private @Nullable Throwable unprepared;
   private volatile boolean isRepetition;
@@ -47,7 +50,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
     this.testClass = testClass;
     this.options = options;
     this.runs = runs;
-    EventLog.watchWith(() -> new GuardedMonitors(pace()));
+    EventLog.watchWith(() -> new GuardedMonitors(pace(), this::noteOfMonitors));
   }
 
   /** Faults delay servers, as scripts can do, and the monitors must not report that. */
@@ -129,7 +132,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
       Simulation.Outcome run =
           Simulation.run(
               settings.seed(), withFaultProfile(type, others), body(type, test, settings));
-      noteFailedInitializers(run);
+      addNotes(run);
       return run;
     } finally {
       isRepetition = false;
@@ -158,8 +161,22 @@ public final class SimulatedTestExecutor implements TestExecutor {
     if (!run.races().isEmpty()) {
       run = withMoreRaces(settings.seed(), conditions, run, body);
     }
-    noteFailedInitializers(run);
+    addNotes(run);
     return new TestOutcome(null, run.failure(), run.virtualTime(), run.hash());
+  }
+
+  private void noteOfMonitors(String note) {
+    if (Simulation.isRunning()) {
+      pendingNotes.add(note);
+    } else {
+      RunNotes.add(note);
+    }
+  }
+
+  private void addNotes(Simulation.Outcome run) {
+    pendingNotes.forEach(RunNotes::add);
+    pendingNotes.clear();
+    noteFailedInitializers(run);
   }
 
   /**
@@ -171,11 +188,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
     StaticState.failedInitializers().stream()
         .filter(failed -> run.failure() != null || !failed.isInLibrary())
         .limit(MAX_INITIALIZER_NOTES)
-        .map(failed -> "note: " + failed.describe())
-        .forEach(note -> {
-          RecordedRun.latest().ifPresent(recorded -> recorded.log().warn(note));
-          TestOutput.print(note);
-        });
+        .forEach(failed -> RunNotes.add("note: " + failed.describe()));
   }
 
   /** Repeats the run, which shows more of its races now that their places are known. */
