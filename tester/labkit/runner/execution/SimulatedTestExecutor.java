@@ -1,16 +1,15 @@
 package labkit.runner.execution;
 
-import java.lang.reflect.Method;
-import java.util.Arrays;
-import java.util.Comparator;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import labkit.cluster.LabTest;
 import labkit.cluster.RunSettings;
 import labkit.cluster.SimulatedTest;
 import labkit.events.EventLog;
-import labkit.monitors.ClusterMonitors;
+import labkit.monitors.GuardedMonitors;
 import labkit.monitors.MonitorRunner;
 import labkit.script.Action;
 import labkit.script.Script;
@@ -19,8 +18,8 @@ import labkit.script.ScriptFile;
 import labkit.simulator.ScheduleParameters.FaultProfile;
 import labkit.simulator.Simulation;
 import labkit.simulator.SimulationOptions;
+import labkit.simulator.rewriting.StaticState;
 import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.api.Test;
 
 /** Runs tests in simulations. One at a time: a process has one simulation. */
 public final class SimulatedTestExecutor implements TestExecutor {
@@ -31,9 +30,14 @@ public final class SimulatedTestExecutor implements TestExecutor {
     TWICE
   }
 
+  private static final int MAX_INITIALIZER_NOTES = 3;
+
   private final Class<?> testClass;
   private final SimulationOptions options;
   private final Runs runs;
+
+  /** Held back until the run has ended, so that printing them cannot change it. */
+  private final Set<String> pendingNotes = new LinkedHashSet<>();
 
   private boolean isPrepared;
   private @Nullable Throwable unprepared;
@@ -46,7 +50,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
     this.testClass = testClass;
     this.options = options;
     this.runs = runs;
-    EventLog.watchWith(() -> new ClusterMonitors(pace()));
+    EventLog.watchWith(() -> new GuardedMonitors(pace(), this::noteOfMonitors));
   }
 
   /** Faults delay servers, as scripts can do, and the monitors must not report that. */
@@ -71,12 +75,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
   }
 
   private static Stream<TestMethod> testsOf(Class<?> type) {
-    List<String> order = TestClasses.methodNames(type);
-    return Arrays.stream(type.getDeclaredMethods())
-        .filter(method -> method.isAnnotationPresent(Test.class))
-        .map(Method::getName)
-        .sorted(Comparator.comparingInt(order::indexOf))
-        .map(name -> TestMethod.of(type, name));
+    return TestClasses.testMethods(type).stream().map(test -> TestMethod.of(type, test.getName()));
   }
 
   @Override
@@ -130,8 +129,11 @@ public final class SimulatedTestExecutor implements TestExecutor {
     Class<?> type = TestClasses.having(test, testClass);
     isRepetition = true;
     try {
-      return Simulation.run(
-          settings.seed(), withFaultProfile(type, others), body(type, test, settings));
+      Simulation.Outcome run =
+          Simulation.run(
+              settings.seed(), withFaultProfile(type, others), body(type, test, settings));
+      addNotes(run);
+      return run;
     } finally {
       isRepetition = false;
     }
@@ -159,7 +161,34 @@ public final class SimulatedTestExecutor implements TestExecutor {
     if (!run.races().isEmpty()) {
       run = withMoreRaces(settings.seed(), conditions, run, body);
     }
+    addNotes(run);
     return new TestOutcome(null, run.failure(), run.virtualTime(), run.hash());
+  }
+
+  private void noteOfMonitors(String note) {
+    if (Simulation.isRunning()) {
+      pendingNotes.add(note);
+    } else {
+      RunNotes.add(note);
+    }
+  }
+
+  private void addNotes(Simulation.Outcome run) {
+    pendingNotes.forEach(RunNotes::add);
+    pendingNotes.clear();
+    noteFailedInitializers(run);
+  }
+
+  /**
+   * Classes are initialized before the first run, so the run itself sees only a {@link
+   * NoClassDefFoundError}. A library often has classes that fail this way and are never used, so
+   * those are mentioned only if the run failed.
+   */
+  private static void noteFailedInitializers(Simulation.Outcome run) {
+    StaticState.failedInitializers().stream()
+        .filter(failed -> run.failure() != null || !failed.isInLibrary())
+        .limit(MAX_INITIALIZER_NOTES)
+        .forEach(failed -> RunNotes.add("note: " + failed.describe()));
   }
 
   /** Repeats the run, which shows more of its races now that their places are known. */
