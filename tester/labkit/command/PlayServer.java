@@ -72,8 +72,8 @@ final class PlayServer implements AutoCloseable {
           Map.entry("solution", this::awaitSolution),
           Map.entry("drafts", this::recentDrafts),
           Map.entry("draft", posted(Drafts.MAX_BYTES, this::storeDraft)),
-          Map.entry("run", posted(ScriptFolder.MAX_SCRIPT_BYTES, (_, script) -> run(script))),
-          Map.entry("save", posted(ScriptFolder.MAX_SCRIPT_BYTES, this::save)));
+          Map.entry("run", posted(ScriptFile.MAX_BYTES, (_, script) -> run(script))),
+          Map.entry("save", posted(ScriptFile.MAX_BYTES, this::save)));
 
   /** A part of the page, or something that it asks for. */
   @FunctionalInterface

@@ -31,13 +31,7 @@ import org.apache.commons.lang3.Strings;
  */
 final class ScriptFolder {
 
-  /** The size of the largest file that {@link ScriptFile#of} reads. */
-  static final int MAX_SCRIPT_BYTES = 100_000;
-
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,60}");
-
-  /** Leaves out hidden files, such as the lock links of Emacs. Notepad appends {@code .txt}. */
-  private static final Pattern FILE_NAME = Pattern.compile("(?is)[^.].*\\.play(\\.txt)?");
 
   /** Windows treats these names as devices, whatever the extension, and discards the contents. */
   private static final Pattern DEVICE = Pattern.compile("(?i)con|prn|aux|nul|(com|lpt)[0-9]");
@@ -87,11 +81,7 @@ final class ScriptFolder {
     List<String> problems = new ArrayList<>();
     for (Path file : scriptFiles(problems)) {
       try {
-        if (Files.isRegularFile(file)) {
-          scripts.add(ScriptFile.of(file));
-        } else {
-          problems.add(file + " is not a regular file");
-        }
+        scripts.add(ScriptFile.of(file));
       } catch (ScriptException e) {
         problems.add(String.valueOf(e.getMessage()));
       }
@@ -104,15 +94,11 @@ final class ScriptFolder {
       return List.of();
     }
     try (Stream<Path> files = Files.list(folder)) {
-      return files.filter(ScriptFolder::isNamedLikeScript).sorted().toList();
+      return files.filter(ScriptFile::isNamedLikeScript).sorted().toList();
     } catch (IOException | UncheckedIOException e) {
       problems.add("%s cannot be read: %s".formatted(folder, e));
       return List.of();
     }
-  }
-
-  private static boolean isNamedLikeScript(Path file) {
-    return FILE_NAME.matcher(String.valueOf(file.getFileName())).matches();
   }
 
   /**
@@ -168,7 +154,7 @@ final class ScriptFolder {
 
   private static boolean hasRevision(Path file, String revision) throws IOException {
     return Files.isRegularFile(file, LinkOption.NOFOLLOW_LINKS)
-        && Files.size(file) <= MAX_SCRIPT_BYTES
+        && Files.size(file) <= ScriptFile.MAX_BYTES
         && revisionOf(Files.readAllBytes(file)).equals(revision);
   }
 

@@ -29,7 +29,7 @@ public record ScriptFile(String name, String text) {
   public static final String ENDING = ".play";
 
   /** Far more than anybody writes. */
-  private static final int MOST_BYTES = 100_000;
+  public static final int MAX_BYTES = 100_000;
 
   /** Windows ignores case, and Notepad and browsers append {@code .txt}. */
   private static final Pattern SCRIPT_NAME = Pattern.compile("(?is)[^.].*\\.play(\\.txt)?");
@@ -66,6 +66,11 @@ public record ScriptFile(String name, String text) {
             .formatted(typed, names.isEmpty() ? "" : "; %s has %s".formatted(bundled, names)));
   }
 
+  /** Whether a file in a folder counts as a script. */
+  public static boolean isNamedLikeScript(Path file) {
+    return SCRIPT_NAME.matcher(nameOf(file)).matches();
+  }
+
   /** The file at this path, whose ending may have been left out. */
   private static Optional<Path> completed(Path path) {
     return Stream.of("", ENDING, ENDING + ".txt", ".txt", ".PLAY")
@@ -86,10 +91,10 @@ public record ScriptFile(String name, String text) {
     for (Path file : filesIn(folder, SCRIPT_NAME)) {
       all.add(of(file));
       characters += all.getLast().text.length();
-      if (characters > MOST_BYTES) {
+      if (characters > MAX_BYTES) {
         throw new ScriptException(
             "the scripts in %s have more than %d characters in total; split the folder"
-                .formatted(folder, MOST_BYTES));
+                .formatted(folder, MAX_BYTES));
       }
     }
     if (all.isEmpty()) {
@@ -121,11 +126,11 @@ public record ScriptFile(String name, String text) {
   public static ScriptFile of(Path file) throws ScriptException {
     try {
       if (!Files.isRegularFile(file)) { // reading a named pipe would block
-        throw new ScriptException(file + " cannot be read: it is a broken link or not a file");
+        throw new ScriptException(file + " is not a regular file");
       }
-      if (Files.size(file) > MOST_BYTES) {
+      if (Files.size(file) > MAX_BYTES) {
         throw new ScriptException(
-            "%s has more than %d bytes: it is no script".formatted(file, MOST_BYTES));
+            "%s has more than %d bytes: it is no script".formatted(file, MAX_BYTES));
       }
       return new ScriptFile(nameOf(file), SourceText.of(Files.readAllBytes(file)).text());
     } catch (IOException e) {
@@ -177,6 +182,15 @@ public record ScriptFile(String name, String text) {
         .filter(words -> !words.isEmpty())
         .map(words -> String.join(" ", words))
         .toList();
+  }
+
+  /** Whether it is a valid script with the line {@code skip if unreachable}. */
+  public boolean skipsIfUnreachable() {
+    try {
+      return Script.parse(this).setting(Action.SkipIfUnreachable.class).isPresent();
+    } catch (ScriptException _) {
+      return false;
+    }
   }
 
   /** Whether a test runs one of the kit's scripts. */

@@ -94,8 +94,10 @@ public final class SimulatedTestExecutor implements TestExecutor {
   }
 
   @Override
-  public boolean playsScript(String test) {
-    return TestClasses.script(TestClasses.having(test, testClass), test).isPresent();
+  public boolean playsStrictScript(String test) {
+    return TestClasses.script(TestClasses.having(test, testClass), test)
+        .filter(script -> !script.skipsIfUnreachable())
+        .isPresent();
   }
 
   @Override

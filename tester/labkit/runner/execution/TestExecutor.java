@@ -10,8 +10,8 @@ public interface TestExecutor {
 
   TestOutcome execute(String test, RunSettings settings);
 
-  /** Whether a test runs a script of the kit. */
-  default boolean playsScript(String test) {
+  /** Whether a test runs a bundled script that fails if its situation is not reached. */
+  default boolean playsStrictScript(String test) {
     return false;
   }
 

@@ -134,16 +134,16 @@ final class TaskRunner {
   }
 
   /**
-   * A script leads to its situation only if no other server begins an election meanwhile, which
-   * depends on the solution's random timeouts. Its mistake shows each time. The choices of a replay
-   * line have been tried, and stay.
+   * A script without {@code skip if unreachable} fails if an unplanned election spoils its setup.
+   * The kit has no such script, but instructors' script tests for earlier releases rely on getting
+   * other seeds then. A replay with chosen faults is never retried.
    */
   private boolean mayBeUnlucky(String test) {
     WorkerSetup.SimulationSetup simulation = setup.simulation();
     return simulation != null
         && simulation.only().isEmpty()
         && simulation.races() == WorkerSetup.Races.IGNORED
-        && executor.playsScript(test);
+        && executor.playsStrictScript(test);
   }
 
   /** The first run that passes; if there is none, that of the settings again, for its events. */

@@ -193,7 +193,7 @@ class PlayServerTest {
 
   @Test
   void aScriptIsAcceptedOnlyIfItCanBeReadBack() throws IOException, ScriptException {
-    String largest = "#".repeat(ScriptFolder.MAX_SCRIPT_BYTES);
+    String largest = "#".repeat(ScriptFile.MAX_BYTES);
     for (String tooLarge : List.of(largest + "#", largest.repeat(30))) {
       assertThat(post("run", tooLarge)).startsWith("HTTP/1.1 413").contains("too large");
       assertThat(post("save?large", tooLarge)).startsWith("HTTP/1.1 413");
@@ -223,7 +223,7 @@ class PlayServerTest {
 
   @Test
   void aDraftSurvivesARestartEvenIfItIsTooLargeToRun() throws IOException {
-    String text = "#".repeat(ScriptFolder.MAX_SCRIPT_BYTES + 1);
+    String text = "#".repeat(ScriptFile.MAX_BYTES + 1);
     post("draft?1-a", "wait");
     post("draft?1-a", text);
     assertThat(post("draft?..%2Fx", "wait 1")).startsWith("HTTP/1.1 400");

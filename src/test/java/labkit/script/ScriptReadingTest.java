@@ -184,9 +184,7 @@ class ScriptReadingTest {
   void everyBundledScriptSkipsIfUnreachable() throws IOException, ScriptException {
     try (Stream<Path> files = Files.walk(Path.of("scripts"))) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {
-        assertThat(Script.parse(ScriptFile.of(file)).setting(Action.SkipIfUnreachable.class))
-            .as("%s", file)
-            .isPresent();
+        assertThat(ScriptFile.of(file).skipsIfUnreachable()).as("%s", file).isTrue();
       }
     }
   }
