@@ -39,6 +39,9 @@ final class ExtraFaults {
   private static Void cutOneWay(ServerGroup servers, Random random) throws InterruptedException {
     while (true) {
       Thread.sleep(random.nextInt(LONGEST_FROM_CUT_TO_CUT_MS));
+      if (Simulation.areFaultsSuspended()) {
+        continue;
+      }
       int from = random.nextInt(servers.size());
       int to = (from + 1 + random.nextInt(servers.size() - 1)) % servers.size();
       int ms =

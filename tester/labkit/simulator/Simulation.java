@@ -245,6 +245,22 @@ public final class Simulation {
     return running().faults;
   }
 
+  /**
+   * Starts no more pauses, slow writes or one-way cuts. Those in progress end within a second.
+   *
+   * @return ends this suspension; to be called once
+   */
+  public static Runnable suspendFaults() {
+    Scheduler scheduler = running();
+    scheduler.faultSuspensions++;
+    return () -> scheduler.faultSuspensions--;
+  }
+
+  /** Whether a call of {@link #suspendFaults} is in effect. */
+  public static boolean areFaultsSuspended() {
+    return running().faultSuspensions > 0;
+  }
+
   /** Whether some threads run much less often than others, so that they fall behind. */
   public static boolean neglectsThreads() {
     SchedulingPolicy policy = running().parameters.policy();

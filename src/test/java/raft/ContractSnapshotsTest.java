@@ -97,6 +97,11 @@ class ContractSnapshotsTest {
         index,
         term,
         leading.term());
+    if (!isOfOneTerm) {
+      cluster.run().events().doesNotApply("the leader changed before the snapshot was taken");
+    } else if (term == 0) {
+      cluster.run().events().doesNotApply("the follower caught up without a snapshot");
+    }
     cluster.end();
   }
 

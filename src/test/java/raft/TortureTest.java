@@ -151,6 +151,9 @@ public class TortureTest {
       cluster.connect(old);
       starters.forEach(CompletableFuture::join);
       torture.pauseUpTo(100);
+      // Otherwise the logs drift further apart with each round, and a Raft that backtracks one
+      // entry at a time, as it may until Part 3C, falls too far behind.
+      cluster.oneWithRetry(cluster.randomCommand(), cluster.size());
     }
     torture.endInAgreement();
   }

@@ -2,6 +2,7 @@ package labkit.cluster.raft;
 
 import java.time.Duration;
 import java.util.Optional;
+import labkit.cluster.CalmPeriod;
 import labkit.cluster.raft.RaftCluster.Started;
 
 /**
@@ -11,10 +12,6 @@ import labkit.cluster.raft.RaftCluster.Started;
 final class Agreement {
 
   private static final Duration LIMIT = Duration.ofSeconds(10);
-
-  /** Servers that are paused now and then may need many attempts until all are there at once. */
-  private static final Duration LIMIT_WITH_FAULTS = Duration.ofSeconds(40);
-
   private static final Duration COMMIT_LIMIT = Duration.ofSeconds(2);
   private static final Duration PAUSE_WITHOUT_LEADER = Duration.ofMillis(50);
   private static final Duration COMMIT_POLL = Duration.ofMillis(20);
@@ -23,28 +20,44 @@ final class Agreement {
   private final Object command;
   private final int expectedServers;
 
-  private final long deadline;
+  private long deadline = System.nanoTime() + LIMIT.toNanos();
   private int askFirst;
 
   Agreement(RaftCluster cluster, Object command, int expectedServers) {
     this.cluster = cluster;
     this.command = command;
     this.expectedServers = expectedServers;
-    Duration limit = cluster.cluster().hasExtraFaults() ? LIMIT_WITH_FAULTS : LIMIT;
-    deadline = System.nanoTime() + limit.toNanos();
   }
 
   private boolean isTimeLeft() {
     return System.nanoTime() < deadline;
   }
 
+  private interface Attempt<T> {
+    Optional<T> run() throws InterruptedException;
+  }
+
+  /** Injected faults may have used up the time, so the attempt then gets it again without them. */
+  private <T> Optional<T> allowingForFaults(Attempt<T> attempt) throws InterruptedException {
+    Optional<T> result = attempt.run();
+    if (result.isPresent() || !cluster.cluster().hasExtraFaults()) {
+      return result;
+    }
+    try (CalmPeriod _ = CalmPeriod.begin()) {
+      deadline = System.nanoTime() + LIMIT.toNanos();
+      return attempt.run();
+    }
+  }
+
   /** Tries until the command has been agreed on, or the time is up. */
   Optional<Integer> tryUntilAgreed() throws InterruptedException {
-    Optional<Integer> index = tryOnce();
-    while (index.isEmpty() && isTimeLeft()) {
-      index = tryOnce();
-    }
-    return index;
+    return allowingForFaults(() -> {
+      Optional<Integer> index = awaitApplied(startOnLeader());
+      while (index.isEmpty() && isTimeLeft()) {
+        index = awaitApplied(startOnLeader());
+      }
+      return index;
+    });
   }
 
   /**
@@ -53,7 +66,10 @@ final class Agreement {
    * @return the command's index; empty if there was no agreement in time, or no leader
    */
   Optional<Integer> tryOnce() throws InterruptedException {
-    Optional<Started> started = startOnLeader();
+    return awaitApplied(allowingForFaults(this::startOnLeader));
+  }
+
+  private Optional<Integer> awaitApplied(Optional<Started> started) throws InterruptedException {
     askFirst = started.map(at -> cluster.after(at.server(), 1)).orElse(0);
     return started.isPresent() && isAppliedSoon(started.get().index())
         ? started.map(Started::index)

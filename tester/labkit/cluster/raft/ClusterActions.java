@@ -8,6 +8,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
+import labkit.cluster.CalmPeriod;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.ServerGroup;
 import labkit.cluster.TestRun;
@@ -20,7 +21,10 @@ import raft.RaftState;
 public class ClusterActions {
 
   private static final Duration POLL = Duration.ofMillis(4);
+
+  /** Twice what the lab allows, because a run has many elections and each is a matter of chance. */
   private static final Duration ELECTION_LIMIT = Duration.ofSeconds(10);
+
   private static final double SHORTEST_PAUSE_NANOS = 1e6;
 
   /** How many times as long the longest pause is. */
@@ -112,6 +116,10 @@ public class ClusterActions {
     from.forEach(other -> servers().holdReplies(other, to, howLong));
   }
 
+  private void releaseReplies(List<Integer> among) {
+    among.forEach(to -> holdReplies(among, to, Duration.ZERO));
+  }
+
   // ---- leaders
 
   public final int highestTerm() {
@@ -164,19 +172,43 @@ public class ClusterActions {
     return awaitLeaderAmong(servers().connected());
   }
 
-  /** Waits until one of these leads the newest term that any of them knows, and is connected. */
+  /**
+   * Waits until one of these leads the newest term that any of them knows, and is connected.
+   *
+   * <p>The lab promises a leader only to a majority that can communicate. So if there is none in
+   * time, this removes all obstacles between these servers, cuts them off from the others, and only
+   * then holds them to the deadline.
+   */
   public final int awaitLeaderAmong(List<Integer> some) throws InterruptedException {
+    Optional<Integer> leader = pollForLeader(some);
+    if (leader.isPresent()) {
+      return leader.get();
+    }
+    List<Integer> majority = some.stream().filter(servers()::isConnected).toList();
+    List<Integer> others = servers().all().stream().filter(it -> !majority.contains(it)).toList();
+    run().step("no leader yet: removing all faults between servers " + majority);
+    servers().partition(majority, others);
+    releaseReplies(majority);
+    try (CalmPeriod _ = CalmPeriod.begin()) {
+      return pollForLeader(some)
+          .orElseThrow(() ->
+              CheckFailedError.fatal(
+                  "no leader within %d s, though a majority is connected",
+                  ELECTION_LIMIT.toSeconds()));
+    }
+  }
+
+  private Optional<Integer> pollForLeader(List<Integer> some) throws InterruptedException {
     for (long limit = System.nanoTime() + ELECTION_LIMIT.toNanos(); System.nanoTime() < limit; ) {
       Optional<Integer> leader =
           leaderOf(highestTermOf(some))
               .filter(server -> some.contains(server) && servers().isConnected(server));
       if (leader.isPresent()) {
-        return leader.get();
+        return leader;
       }
       Thread.sleep(POLL);
     }
-    throw CheckFailedError.fatal(
-        "no leader within %d s, though a majority is connected", ELECTION_LIMIT.toSeconds());
+    return Optional.empty();
   }
 
   /** Waits until a server leads; false if it does not in time. */
@@ -202,6 +234,7 @@ public class ClusterActions {
     restartAllCrashed();
     target.cluster().network().reliable(true);
     servers().connectAll();
+    releaseReplies(servers().all());
     target.endInAgreement();
   }
 }

@@ -10,6 +10,7 @@ import labkit.cluster.ServerGroup;
  */
 public final class HighTerms {
 
+  private static final int MAX_CACHED = 127;
   private static final int HIGH = 130;
   private static final Duration LONGEST = Duration.ofSeconds(80);
   private static final Duration VERY_LATE = Duration.ofSeconds(5);
@@ -18,11 +19,12 @@ public final class HighTerms {
 
   /**
    * Raises the terms of servers that are all connected. As long as votes arrive too late, each
-   * election does only this. Servers with slow elections may stay below.
+   * election does only this. Servers with slow elections or with pre-vote may stay below.
    *
    * @param newestTerm the newest term that any of them knows
+   * @return whether a server has reached a term beyond 127
    */
-  public static void reach(ServerGroup servers, IntSupplier newestTerm)
+  public static boolean reach(ServerGroup servers, IntSupplier newestTerm)
       throws InterruptedException {
     holdReplies(servers, VERY_LATE);
     long limit = System.nanoTime() + LONGEST.toNanos();
@@ -30,6 +32,7 @@ public final class HighTerms {
       Thread.sleep(RaftCluster.ELECTION_TIMEOUT);
     }
     holdReplies(servers, Duration.ZERO);
+    return newestTerm.getAsInt() > MAX_CACHED;
   }
 
   private static void holdReplies(ServerGroup servers, Duration howLong) {
