@@ -34,6 +34,15 @@ class CorrectVariantsTest {
     }
   }
 
+  @Tag("long")
+  @Test
+  void tortureTestsOf3BNeedNoFastBacktracking() {
+    LabSweep sweep =
+        CorrectVariants.withoutFastBacktracking().run(List.of("torture"), Pattern.compile("3B"), 6);
+    assertThat(sweep.runs()).isEqualTo(12);
+    assertThat(sweep.failed()).isEmpty();
+  }
+
   static Stream<CorrectVariant> finished() {
     return all().stream().filter(CorrectVariant::isFinished);
   }
