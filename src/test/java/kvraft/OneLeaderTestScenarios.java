@@ -122,7 +122,8 @@ final class OneLeaderTestScenarios {
   // ---- scenarios
 
   private void checkVersions() throws NewLeaderException {
-    // A rejected Put names a version that its key never reaches. Otherwise a duplicate that is still
+    // A rejected Put names a version that its key never reaches. Otherwise a duplicate that is
+    // still
     // in flight, from a clerk that hedges, could be executed later.
     String missing = prefix + "missing";
     get(missing, Err.ErrNoKey, "", 0);

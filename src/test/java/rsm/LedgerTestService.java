@@ -139,12 +139,14 @@ final class LedgerTestService implements StateMachine {
     return numbers.size();
   }
 
-  /** Checks what the next operation reveals about a snapshot that is being taken or was restored. */
+  /**
+   * Checks what the next operation reveals about a snapshot that is being taken or was restored.
+   */
   private void checkSnapshots(int number) {
     if (snapshotsInProgress.get() > 0) {
       throw CheckFailedError.fatal(
-          "server %d executed an operation while another thread was taking a snapshot, so the"
-              + " snapshot may not match its index: take snapshots in the reader thread",
+          "server %d executed an operation while another thread was taking a snapshot: only the"
+              + " reader thread knows a snapshot's index",
           server);
     }
     int place = book.placeOf(number);

@@ -29,7 +29,8 @@ class ContractGroupsTest extends ShardTestSolution {
   private static final Duration LONG_SILENCE = Duration.ofSeconds(30);
 
   // Promise (VersionedStore, changeConfigTo): clerks and controllers wait for a group that is
-  // silent, however long that takes. First all its servers are down; then they run, but have no majority.
+  // silent, however long that takes. First all its servers are down; then they run, but have no
+  // majority.
   @Test
   void TestContractSilence5A() throws Exception {
     ShardTestSteps steps =

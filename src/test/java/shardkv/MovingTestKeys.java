@@ -56,7 +56,8 @@ final class MovingTestKeys {
       RecordedStore writer = oldClerks.getOrDefault(key, reader);
       // The reader looks the version up, so that the Put is the old clerk's first request.
       steps.awaitServed(
-          key, () -> writer.put(key, "value " + writes.incrementAndGet(), reader.get(key).version()));
+          key,
+          () -> writer.put(key, "value " + writes.incrementAndGet(), reader.get(key).version()));
       steps.awaitServed(key, () -> reader.get(key));
     });
   }

@@ -174,7 +174,9 @@ public final class ClerkTrials {
   /** The clerk may always return the truth, and ErrMaybe if a retry can have been rejected. */
   private Set<Err> right(Case each, boolean isExecuted, boolean hasRetried) {
     if (isExecuted) {
-      return hasRetried && losses.isReplyMissed() ? EnumSet.of(Err.OK, Err.ErrMaybe) : EnumSet.of(Err.OK);
+      return hasRetried && losses.isReplyMissed()
+          ? EnumSet.of(Err.OK, Err.ErrMaybe)
+          : EnumSet.of(Err.OK);
     }
     Err truth = each.key == Key.IS_MISSING ? Err.ErrNoKey : Err.ErrVersion;
     return hasRetried ? EnumSet.of(truth, Err.ErrMaybe) : EnumSet.of(truth);
