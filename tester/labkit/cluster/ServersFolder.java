@@ -1,8 +1,11 @@
 package labkit.cluster;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.locks.LockSupport;
 import labkit.ProcessGoneException;
@@ -27,6 +30,8 @@ public final class ServersFolder implements SharedFolder {
 
   private static final int PIECES = 3;
   private static final long PIECE_NANOS = 100_000;
+  private static final int MAX_NAME_BYTES = 255;
+  private static final Set<String> NOT_FILES = Set.of("", ".", "..");
 
   private final TestRun run;
   private final FileStore files;
@@ -54,7 +59,7 @@ public final class ServersFolder implements SharedFolder {
 
   @Override
   public String read(String name) {
-    check(name);
+    checkName(name);
     ThreadOwner reader = caller();
     ThreadOwner writer = unfinished.get(name);
     if (writer != null && reader != run && reader != writer) {
@@ -65,7 +70,7 @@ public final class ServersFolder implements SharedFolder {
 
   @Override
   public void write(String name, String contents) {
-    check(name);
+    checkName(name);
     ThreadOwner writer = caller();
     if (writer == run) {
       try (FileStore.Output file = files.create(name)) {
@@ -73,9 +78,11 @@ public final class ServersFolder implements SharedFolder {
       }
       return;
     }
-    ThreadOwner other = unfinished.put(name, writer);
+    // Nobody can see only a part of an empty file, such as a marker.
+    ThreadOwner other = contents.isEmpty() ? unfinished.get(name) : unfinished.put(name, writer);
     if (other != null && other != writer && !other.isGone()) {
-      breaksRule("S%d writes %s, which S%d is writing, too", writer, name, other);
+      breaksRule(
+          "S%d writes %s, which S%d is writing, too" + processIdHint(name), writer, name, other);
     }
     try (FileStore.Output file = files.create(name)) {
       int written = 0;
@@ -89,6 +96,17 @@ public final class ServersFolder implements SharedFolder {
       }
     }
     unfinished.remove(name, writer);
+  }
+
+  /** A name made from the process id looks unique, but servers share one unless PROCESS=1. */
+  private static String processIdHint(String name) {
+    if (Simulation.isRunning()) {
+      return "";
+    }
+    String id = Long.toString(ProcessHandle.current().pid());
+    return List.of(name.split("\\D+")).contains(id)
+        ? ": without PROCESS=1 they share one process id, so use UUID.randomUUID() instead"
+        : "";
   }
 
   private void breaksRule(String format, ThreadOwner server, String file, ThreadOwner other) {
@@ -106,8 +124,8 @@ public final class ServersFolder implements SharedFolder {
 
   @Override
   public void rename(String from, String to) {
-    check(from);
-    check(to);
+    checkName(from);
+    checkName(to);
     ThreadOwner caller = caller();
     files.rename(from, to);
     ThreadOwner writer = unfinished.remove(from);
@@ -122,11 +140,21 @@ public final class ServersFolder implements SharedFolder {
     }
   }
 
-  private static void check(String name) {
-    if (name.isEmpty() || name.startsWith(".") || name.matches(".*[/\\\\\0].*")) {
+  /**
+   * Checks a name by the rules of {@link SharedFolder}, which are the same in memory and on disk.
+   *
+   * @throws IllegalArgumentException if it is not the name of a file in the folder
+   */
+  public static void checkName(String name) {
+    if (NOT_FILES.contains(name) || name.chars().anyMatch(c -> c == '/' || c == '\\' || c == 0)) {
       throw new IllegalArgumentException(
-          "\"%s\" is no name of a file: it is empty, begins with a dot or has a slash"
+          "\"%s\" is not a file name: it is empty, names a folder or contains a slash"
               .formatted(name));
+    }
+    if (name.getBytes(UTF_8).length > MAX_NAME_BYTES) {
+      throw new IllegalArgumentException(
+          "\"%.40s...\" is not a file name: it is longer than %d bytes"
+              .formatted(name, MAX_NAME_BYTES));
     }
   }
 

@@ -9,6 +9,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.io.UncheckedIOException;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import labkit.cluster.ServerFactory.Program;
 import labkit.cluster.ServerFactory.Replica;
 import labkit.cluster.environment.CrashPoints.Moment;
@@ -87,14 +88,72 @@ class ServersFolderTest {
     });
   }
 
+  @Test
+  void acceptsANameThatStartsWithADot() {
+    Outcome.passes(() -> {
+      ServersFolder files = new ServersFolder(TestRun.current());
+      files.write(".tmp", TEXT);
+      files.rename(".tmp", "..a");
+      assertThat(files.read("..a")).isEqualTo(TEXT);
+    });
+  }
+
+  @Test
+  void rejectsANameThatIsTooLongForADisk() {
+    ServersFolder.checkName("a".repeat(255));
+    assertThatThrownBy(() -> ServersFolder.checkName("\u00e4".repeat(128)))
+        .hasMessageEndingWith("it is longer than 255 bytes");
+  }
+
+  @Test
+  void explainsACollisionOfNamesMadeFromTheProcessId() {
+    String name = "tmp-" + ProcessHandle.current().pid();
+    assertThat(violationsOfTwoWriters(name, TEXT))
+        .singleElement()
+        .asString()
+        .startsWith("S1 writes %s, which S0 is writing, too".formatted(name))
+        .contains("share one process id");
+  }
+
+  @Test
+  void twoServersMayWriteTheSameEmptyFile() {
+    assertThat(violationsOfTwoWriters("done", "")).isEmpty();
+  }
+
+  /** S1 writes a file while S0 is paused in the middle of writing it. */
+  private static List<String> violationsOfTwoWriters(String name, String contents) {
+    List<String> violations = new CopyOnWriteArrayList<>();
+    Outcome.passes(() -> {
+      ServersFolder files = new ServersFolder(TestRun.current());
+      Program write = () -> files.write(name, contents);
+      Cluster cluster = new Cluster(2, RELIABLE, (_, _, _) -> Replica.of().running(write));
+      Watch watch = cluster.run().crashPoints().watch(List.of(0), Moment.WRITTEN, 1);
+      cluster.servers().start(0);
+      boolean hasPaused =
+          watch.await(
+              PATIENCE,
+              _ -> {
+                cluster.servers().start(1);
+                assertThat(cluster.servers().awaitProgramEnd(PATIENCE)).isPresent();
+              });
+      assertThat(hasPaused).isTrue();
+      for (Event event : events()) {
+        if (event instanceof Event.RuleBroken(String headline, List<Integer> _)) {
+          violations.add(headline);
+        }
+      }
+    });
+    return violations;
+  }
+
   @ParameterizedTest
-  @ValueSource(strings = {"", ".", "..", "../a", "a/b", "a\\b", "/etc/passwd"})
+  @ValueSource(strings = {"", ".", "..", "../a", "a/b", "a\\b", "/etc/passwd", "a\n/b"})
   void aNameThatLeavesTheFolderIsRefused(String name) {
     Outcome.passes(() -> {
       ServersFolder files = new ServersFolder(TestRun.current());
       assertThatThrownBy(() -> files.write(name, "x"))
           .isInstanceOf(IllegalArgumentException.class)
-          .hasMessageContaining("is no name of a file");
+          .hasMessageContaining("is not a file name");
       assertThatThrownBy(() -> files.read(name)).isInstanceOf(IllegalArgumentException.class);
     });
   }
