@@ -5,7 +5,8 @@
  * are given; {@link mr.JobCoordinator} and {@link mr.JobWorker} (the contracts); then {@link
  * mr.Coordinator} and {@link mr.Worker}.
  *
- * <p>The lab tests start the coordinator and the workers, each as a process.
+ * <p>The lab tests start the coordinator and the workers; with {@code PROCESS=1}, each is a
+ * process.
  */
 @NullMarked
 package mr;

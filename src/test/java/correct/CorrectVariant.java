@@ -21,6 +21,7 @@ record CorrectVariant(EditedSolution solution, Pattern tests) {
 
   /** What it changes, and so which labs can notice it. */
   enum Layer {
+    JOBS(List.of("mr"), List.of()),
     SINGLE_SERVER(List.of("kvsrv1", "lock1"), List.of()),
     RAFT(List.of("raft1"), List.of("rsm1", "kvraft1", "torture4")),
     SERVICE(List.of("rsm1", "kvraft1"), List.of("torture4")),
@@ -63,6 +64,9 @@ record CorrectVariant(EditedSolution solution, Pattern tests) {
         solution.changes().stream()
             .map(change -> change.file().substring(0, change.file().indexOf('/')))
             .collect(Collectors.toSet());
+    if (packages.contains("mr")) {
+      return Layer.JOBS;
+    }
     if (packages.contains("kvsrv")) {
       return Layer.SINGLE_SERVER;
     }

@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import labkit.cluster.TestRun;
 import labkit.cluster.environment.OldRequests;
+import mr.JobTestCrashes.TaskId;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +52,11 @@ final class JobTestCalls {
   static final class Call {
     final Work work;
     final int worker;
+    final TaskId task;
     final double begin;
+
+    /** When its worker made the first call for this task: a reduce task has many. */
+    final double taskBegin;
 
     /** When it returned; infinite if it has not. */
     double end = Double.POSITIVE_INFINITY;
@@ -59,10 +64,16 @@ final class JobTestCalls {
     /** What has become of its worker since then; null if that still runs. */
     @Nullable End ofWorker;
 
-    private Call(Work work, int worker, double begin) {
+    private Call(Work work, int worker, TaskId task, double begin, double taskBegin) {
       this.work = work;
       this.worker = worker;
+      this.task = task;
       this.begin = begin;
+      this.taskBegin = taskBegin;
+    }
+
+    private boolean isContinuedBy(TaskId next) {
+      return next.kind() == Kind.REDUCE && next.equals(task) && ofWorker == null;
     }
 
     boolean isOver() {
@@ -76,6 +87,9 @@ final class JobTestCalls {
   private final Map<String, Integer> values = new HashMap<>();
   private final Map<Work, List<Call>> calls = new LinkedHashMap<>();
 
+  /** By worker: its latest call. */
+  private final Map<Integer, Call> latest = new HashMap<>();
+
   /** The rules that were broken. */
   private final Set<String> broken = new HashSet<>();
 
@@ -88,9 +102,14 @@ final class JobTestCalls {
     return run.events().nowNanos() / 1e9;
   }
 
-  synchronized Call begin(int worker, Kind kind, String name) {
+  synchronized Call begin(int worker, TaskId task, String name) {
+    Kind kind = task.kind();
     Work work = new Work(kind, name);
-    Call call = new Call(work, worker, seconds());
+    double now = seconds();
+    Call previous = latest.get(worker);
+    double taskBegin = previous != null && previous.isContinuedBy(task) ? previous.taskBegin : now;
+    Call call = new Call(work, worker, task, now, taskBegin);
+    latest.put(worker, call);
     List<Call> before = calls.computeIfAbsent(work, _ -> new ArrayList<>());
     if (kind == Kind.REDUCE) {
       notMapped()
@@ -99,12 +118,12 @@ final class JobTestCalls {
     }
     before.stream()
         .filter(other -> other.worker == worker && other.ofWorker == null)
-        .filter(other -> call.begin - other.begin < PATIENCE_SECONDS)
+        .filter(other -> call.begin - other.taskBegin < PATIENCE_SECONDS)
         .findFirst()
         .ifPresent(_ -> breaks("twice", "S%d %s %s twice", worker, verb(call), work));
     before.stream()
         .filter(other -> other.worker != worker)
-        .filter(other -> call.begin - other.begin < PATIENCE_SECONDS)
+        .filter(other -> call.begin - other.taskBegin < PATIENCE_SECONDS)
         .findFirst()
         .ifPresent(other ->
             breaks(
@@ -113,7 +132,7 @@ final class JobTestCalls {
                 worker,
                 kind == Kind.MAP ? "maps" : "reduces",
                 work,
-                call.begin - other.begin,
+                call.begin - other.taskBegin,
                 other.worker));
     before.add(call);
     return call;

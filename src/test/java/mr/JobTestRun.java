@@ -6,6 +6,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.ConcurrentHashMap;
@@ -18,13 +19,10 @@ import labkit.cluster.Cluster.Net;
 import labkit.cluster.ServerFactory.Replica;
 import labkit.cluster.ServerGroup.ProgramEnd;
 import labkit.cluster.ServersFolder;
-import labkit.cluster.environment.OperationRecorder;
 import labkit.processes.remote.ServerPrograms;
 import labrpc.ClientEnd;
 import labrpc.Service;
-import mr.JobTestCalls.Call;
 import mr.JobTestCalls.End;
-import mr.JobTestCalls.Kind;
 import raft.Persister;
 
 /**
@@ -45,7 +43,6 @@ final class JobTestRun {
 
   private final long begin = System.nanoTime();
   private final Cluster cluster;
-  private final ServersFolder folder;
   private final JobTestCalls calls;
   private final Map<String, String> input;
   private final int reduceTasks;
@@ -54,12 +51,8 @@ final class JobTestRun {
   private final JobWorker.Factory workers;
   private final IntFunction<Application> applications;
 
-  /** Workers that have read what maps have written. */
-  private final Set<Integer> readers = ConcurrentHashMap.newKeySet();
-
-  /** What workers are doing now. */
-  private final Set<Bar> open = ConcurrentHashMap.newKeySet();
-
+  private final JobTestWorker.Job shared;
+  private final Map<Integer, JobTestWorker> started = new ConcurrentHashMap<>();
   private final Set<Integer> running = new HashSet<>();
   private boolean restarts;
 
@@ -84,9 +77,13 @@ final class JobTestRun {
         ServerPrograms.servers(JobCoordinator.Factory.class, solution.coordinator(), most + 1);
     workers = ServerPrograms.servers(JobWorker.Factory.class, solution.worker(), most + 1);
     cluster = new Cluster(most + 1, Net.RELIABLE, this::start);
-    folder = new ServersFolder(cluster.run());
+    ServersFolder folder = new ServersFolder(cluster.run());
     output = new JobTestOutput(folder, this.input, reduceTasks);
     calls = new JobTestCalls(cluster.run(), input.keySet());
+    List<String> files = List.copyOf(this.input.keySet());
+    shared =
+        new JobTestWorker.Job(
+            cluster, folder, calls, new JobTestCrashes(cluster), files, reduceTasks);
     input.forEach(folder::write);
     cluster.begin(title);
     start(0);
@@ -100,6 +97,10 @@ final class JobTestRun {
     return output;
   }
 
+  JobTestCrashes crashes() {
+    return shared.crashes();
+  }
+
   // ---- the processes
 
   private Replica start(List<ClientEnd> ends, int me, Persister disk) {
@@ -108,8 +109,10 @@ final class JobTestRun {
       return new Replica(List.of(Service.of("Coordinator", coordinator)), () -> {})
           .running(() -> awaitEndOf(coordinator));
     }
-    Application application = new RecordedApplication(me, applications.apply(me));
-    return Replica.of().running(workers.make(ends.getFirst(), application, new Folder(me))::run);
+    JobTestWorker worker = new JobTestWorker(shared, me, applications.apply(me));
+    started.put(me, worker);
+    return Replica.of()
+        .running(workers.make(ends.getFirst(), worker.application(), worker.folder())::run);
   }
 
   private void awaitEndOf(JobCoordinator coordinator) throws InterruptedException {
@@ -161,82 +164,6 @@ final class JobTestRun {
     }
   }
 
-  // ---- what workers use
-
-  /** Records the calls, and shows them on the page: the row of client 1 has those of worker 1. */
-  private final class RecordedApplication implements Application {
-
-    private final int worker;
-    private final Application application;
-
-    private RecordedApplication(int worker, Application application) {
-      this.worker = worker;
-      this.application = application;
-    }
-
-    @Override
-    public List<KeyValue> map(String file, String contents) {
-      Bar bar = begin(Kind.MAP, file, "map " + file);
-      List<KeyValue> pairs = application.map(file, contents);
-      cluster
-          .run()
-          .callTest(() -> {
-            calls.mapped(file, pairs);
-            return file;
-          });
-      end(bar, pairs.size() + " pairs");
-      return pairs;
-    }
-
-    @Override
-    public String reduce(String key, List<String> values) {
-      if (!readers.contains(worker)) {
-        throw CheckFailedError.fatal(
-            "worker S%d reduces \"%s\", but has read no file that a map has left: workers are"
-                + " processes and share only the folder",
-            worker, key);
-      }
-      Bar bar = begin(Kind.REDUCE, key, "reduce " + key);
-      cluster
-          .run()
-          .callTest(() -> {
-            calls.reduces(worker, key, values.size());
-            return key;
-          });
-      String value = application.reduce(key, values);
-      end(bar, value);
-      return value;
-    }
-
-    private Bar begin(Kind kind, String name, String what) {
-      cluster.countOperation();
-      return cluster
-          .run()
-          .callTest(() -> {
-            // First the operation: what monitors say of it explains more than the rules of the
-            // calls.
-            OperationRecorder.Running operation = cluster.operations().call(worker, what);
-            Bar bar = new Bar(worker, calls.begin(worker, kind, name), operation);
-            open.add(bar);
-            return bar;
-          });
-    }
-
-    private void end(Bar bar, String result) {
-      cluster
-          .run()
-          .callTest(() -> {
-            calls.end(bar.call);
-            if (open.remove(bar)) {
-              bar.operation.done(result);
-            }
-            return bar;
-          });
-    }
-  }
-
-  private record Bar(int worker, Call call, OperationRecorder.Running operation) {}
-
   /** A worker is down, and with it what it was doing. */
   private void hasEnded(int worker, End how) {
     calls.ended(worker, how);
@@ -246,56 +173,7 @@ final class JobTestRun {
             breaksRule(
                 "S%d has left %s among the output: the names of other files must not begin with %s",
                 worker, name, JobTestOutput.NAME));
-    for (Bar bar : List.copyOf(open)) {
-      if (bar.worker == worker && open.remove(bar)) {
-        bar.operation.refused("crashed");
-      }
-    }
-  }
-
-  /** The folder as a worker sees it. */
-  private final class Folder implements SharedFolder {
-
-    private final int worker;
-
-    private Folder(int worker) {
-      this.worker = worker;
-    }
-
-    @Override
-    public String read(String name) {
-      if (!input.containsKey(name)) {
-        readers.add(worker);
-      }
-      if (!folder.names().contains(name)) {
-        breaksRule(
-            "S%d looks for %s, which nobody has written%s",
-            worker,
-            name,
-            cluster
-                .run()
-                .callTest(calls::notMapped)
-                .map(file -> ": nobody has mapped %s yet".formatted(file))
-                .orElse(""));
-      }
-      return folder.read(name);
-    }
-
-    @Override
-    public void write(String name, String contents) {
-      if (JobTestOutput.isComplete(name)) {
-        breaksRule(
-            "S%d writes %s, of which others can see a part: write a file of another name, and rename"
-                + " it when it is complete",
-            worker, name);
-      }
-      folder.write(name, contents);
-    }
-
-    @Override
-    public void rename(String from, String to) {
-      folder.rename(from, to);
-    }
+    Optional.ofNullable(started.remove(worker)).ifPresent(JobTestWorker::onStopped);
   }
 
   // ---- the end

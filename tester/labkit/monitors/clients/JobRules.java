@@ -127,11 +127,21 @@ public final class JobRules extends Monitor {
     maps.add(new MapCall(file, worker, operation, facts.nanos()));
   }
 
+  /**
+   * Whether the coordinator can have known of a map at this event. Once the task has timed out,
+   * another worker may find the finished files and report them without calling map.
+   */
+  private boolean mayBeReported(MapCall map, long event) {
+    return map.arrived < event
+        || (map.hasReturned && facts.nanos() >= map.calledNanos + IN_TIME_NANOS);
+  }
+
   private void reduces(ServerFacts worker, String what) {
     long given = replies.getOrDefault(worker.id, 0L);
     maps.stream()
         .filter(map ->
-            maps.stream().noneMatch(other -> other.file.equals(map.file) && other.arrived < given))
+            maps.stream()
+                .noneMatch(other -> other.file.equals(map.file) && mayBeReported(other, given)))
         .findFirst()
         .ifPresent(map ->
             wrong(worker, "gets a reduce task before the map of %s is reported", map.file)

@@ -1,0 +1,58 @@
+package mr;
+
+import static mr.ContractMrTest.TITLE;
+import static mr.JobTestApplications.WORD_COUNT;
+
+import java.util.Map;
+import java.util.function.ToIntFunction;
+import labkit.cluster.LabTest;
+import labkit.cluster.TestRun;
+import mr.JobTestCalls.Kind;
+import mr.JobTestCrashes.Step;
+import mr.JobTestCrashes.TaskId;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Contract tests in which workers crash after the application has returned. The course's tests
+ * crash them only inside the application, before they have changed any file.
+ */
+@LabTest
+class ContractMrCrashTest extends JobTestSolution {
+
+  private static final int REDUCE_TASKS = 4;
+
+  // Promise (JobCoordinator): workers can crash at any time. These have finished their files, but
+  // the coordinator does not know it, so running the task again must do no harm.
+  @Test
+  void TestContractCrashBeforeReport1() throws InterruptedException {
+    // The last task of each kind crashes one report later, for solutions that commit in two steps.
+    int last = REDUCE_TASKS - 1;
+    checkCrashes(
+        "a crash before the report", REDUCE_TASKS, Step.REPORT, it -> it.number() == last ? 2 : 1);
+  }
+
+  // Promise (JobCoordinator): workers can crash at any time. These have written or renamed only
+  // some of their files. Each task crashes at a different step.
+  @Test
+  void TestContractCrashBetweenFiles1() throws InterruptedException {
+    int maps = 2 * REDUCE_TASKS; // a map may write and rename a file for each reduce task
+    int shift = TestRun.current().random().nextInt(maps);
+    checkCrashes(
+        "a crash between two files",
+        maps,
+        Step.FILE_CHANGE,
+        task -> 1 + (task.number() + shift) % (task.kind() == Kind.MAP ? maps : REDUCE_TASKS));
+  }
+
+  private void checkCrashes(String title, int maps, Step step, ToIntFunction<TaskId> nth)
+      throws InterruptedException {
+    Map<String, String> input = JobTestTexts.of(TestRun.current().random(), maps);
+    JobTestRun job = new JobTestRun(this, TITLE + title, 2, input, REDUCE_TASKS, _ -> WORD_COUNT);
+    job.crashes().crashFirstAttempts(step, nth);
+    job.restartWorkers();
+    job.startWorkers(1, 2);
+    job.awaitComplete();
+    job.output().check(WORD_COUNT);
+    job.cluster().end();
+  }
+}

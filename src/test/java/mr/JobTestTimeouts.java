@@ -1,0 +1,129 @@
+package mr;
+
+import static labkit.cluster.Expect.expect;
+
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
+import labkit.cluster.TestRun;
+import mr.JobTestCalls.Kind;
+
+/** Checks when the coordinator reassigns a task. Each check works for maps and for reduces. */
+final class JobTestTimeouts {
+
+  private static final double TIMEOUT_SECONDS = 10;
+
+  /** Allows for a coordinator whose clock or ticker is coarse. */
+  private static final double TOLERANCE_SECONDS = 0.5;
+
+  /** Leaves time for the coordinator to notice, and for an idle worker to ask again. */
+  private static final double MAX_REASSIGNMENT_SECONDS = 15;
+
+  private static final int IDLE_WORKERS = 2;
+
+  private final TestRun run = TestRun.current();
+  private final JobTestSolution solution;
+  private final String title;
+  private final Kind kind;
+
+  JobTestTimeouts(JobTestSolution solution, String title, Kind kind) {
+    this.solution = solution;
+    this.title = title;
+    this.kind = kind;
+  }
+
+  private double seconds() {
+    return run.events().nowNanos() / 1e9;
+  }
+
+  /** Crashes the first workers that run the only task, while others are idle. */
+  void checkReassignment(int crashes) throws InterruptedException {
+    List<Double> begins = new CopyOnWriteArrayList<>();
+    AtomicLong availableSinceNanos = new AtomicLong();
+    Runnable markAvailable = () -> availableSinceNanos.set(run.events().nowNanos());
+    JobTestRun[] started = new JobTestRun[1];
+    Runnable work =
+        () -> {
+          begins.add(seconds());
+          if (begins.size() <= crashes) {
+            started[0].exit();
+          }
+          JobTestRun.pause(Duration.ofSeconds(5));
+        };
+    Application plain = JobTestApplications.fileNames(1);
+    Application application =
+        kind == Kind.MAP
+            ? JobTestApplications.before(plain, work, () -> {})
+            : JobTestApplications.before(plain, markAvailable, work);
+    JobTestRun job = open(crashes + IDLE_WORKERS, 1, application);
+    started[0] = job;
+    // The task's 10 s must not line up with a timer that started with the coordinator.
+    Thread.sleep(1_000 + run.random().nextInt(3_000));
+    markAvailable.run();
+    job.startWorkers(IntStream.rangeClosed(1, crashes + IDLE_WORKERS).toArray());
+    job.awaitComplete();
+    job.output().check(plain);
+    expect(
+        begins.size() == crashes + 1,
+        "%d worker(s) crashed in a task, which then ran %d more times instead of once",
+        crashes,
+        begins.size() - crashes);
+    checkDelays(begins, availableSinceNanos.get() / 1e9);
+    job.cluster().end();
+  }
+
+  /**
+   * The test cannot see when the coordinator starts a task's timer, and a worker may be slow to
+   * begin. So the lower bound counts from a time at which the task was certainly not yet assigned.
+   */
+  private static void checkDelays(List<Double> begins, double availableSince) {
+    for (int retry = 1; retry < begins.size(); retry++) {
+      double delay = begins.get(retry) - begins.get(retry - 1);
+      expect(
+          begins.get(retry) - availableSince >= retry * (TIMEOUT_SECONDS - TOLERANCE_SECONDS),
+          "a task was reassigned after only %.1f s: a worker has 10 s",
+          delay);
+      expect(
+          delay < MAX_REASSIGNMENT_SECONDS,
+          "a worker crashed, and its task was reassigned after %.1f s: the limit is %.0f s",
+          delay,
+          MAX_REASSIGNMENT_SECONDS);
+    }
+  }
+
+  /** Runs tasks that are slow but on time: none of them may run twice. */
+  void checkEachRunsOnce() throws InterruptedException {
+    // Two workers are busy with three tasks until 10 s. While the last one runs, one is idle.
+    List<Integer> millis = List.of(1_000, 9_500, 9_000, 5_500);
+    AtomicInteger calls = new AtomicInteger();
+    Runnable work =
+        () ->
+            JobTestRun.pause(
+                Duration.ofMillis(millis.get(calls.getAndIncrement() % millis.size())));
+    Application plain = JobTestApplications.fileNames(millis.size());
+    Application application =
+        kind == Kind.MAP
+            ? JobTestApplications.before(plain, work, () -> {})
+            : JobTestApplications.before(plain, () -> {}, work);
+    JobTestRun job = open(2, millis.size(), application);
+    job.startWorkers(1, 2);
+    job.awaitComplete();
+    expect(
+        calls.get() == millis.size(),
+        "%d %s tasks ran %d times, although each takes less than 10 s",
+        millis.size(),
+        kind == Kind.MAP ? "map" : "reduce",
+        calls.get());
+    job.output().check(plain);
+    job.cluster().end();
+  }
+
+  private JobTestRun open(int workers, int tasks, Application application) {
+    Map<String, String> input = JobTestTexts.of(run.random(), tasks);
+    return new JobTestRun(solution, title, workers, input, tasks, _ -> application);
+  }
+}

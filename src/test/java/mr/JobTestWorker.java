@@ -1,0 +1,195 @@
+package mr;
+
+import java.io.UncheckedIOException;
+import java.nio.file.NoSuchFileException;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import labkit.cluster.CheckFailedError;
+import labkit.cluster.Cluster;
+import labkit.cluster.ServersFolder;
+import labkit.cluster.environment.OperationRecorder;
+import mr.JobTestCalls.Call;
+import mr.JobTestCalls.Kind;
+import mr.JobTestCrashes.Step;
+import mr.JobTestCrashes.TaskId;
+
+/**
+ * The application and the folder that one worker gets, until it ends or crashes. Both record what
+ * the worker does. In the timeline, the row of client 1 shows the calls of worker 1.
+ *
+ * <p>Threading: any thread of the worker.
+ */
+final class JobTestWorker {
+
+  /** What all workers of a job share. */
+  record Job(
+      Cluster cluster,
+      ServersFolder folder,
+      JobTestCalls calls,
+      JobTestCrashes crashes,
+      List<String> inputFiles,
+      int reduceTasks) {}
+
+  private record OpenCall(Call call, OperationRecorder.Running operation) {}
+
+  private final Job job;
+  private final int me;
+  private final Application application;
+  private final Set<OpenCall> open = ConcurrentHashMap.newKeySet();
+
+  /** By input file: how many values this worker's own map produced for each key. */
+  private final Map<String, Map<String, Integer>> ownValues = new ConcurrentHashMap<>();
+
+  private volatile boolean hasReadIntermediateFile;
+
+  JobTestWorker(Job job, int me, Application application) {
+    this.job = job;
+    this.me = me;
+    this.application = application;
+  }
+
+  /** Ends the calls that were running when the worker stopped. */
+  void onStopped() {
+    for (OpenCall call : List.copyOf(open)) {
+      if (open.remove(call)) {
+        call.operation.refused("crashed");
+      }
+    }
+  }
+
+  // ---- the application
+
+  Application application() {
+    return new JobTestApplications.Functions(this::map, this::reduce);
+  }
+
+  private List<KeyValue> map(String file, String contents) {
+    OpenCall call = begin(new TaskId(Kind.MAP, job.inputFiles.indexOf(file)), file, "map " + file);
+    List<KeyValue> pairs = application.map(file, contents);
+    Map<String, Integer> values = new HashMap<>();
+    pairs.forEach(pair -> values.merge(pair.key(), 1, Integer::sum));
+    inTest(() -> {
+      ownValues.put(file, values);
+      job.calls.mapped(file, pairs);
+    });
+    end(call, pairs.size() + " pairs");
+    return pairs;
+  }
+
+  private String reduce(String key, List<String> values) {
+    // A worker may cache the output of its own maps. Any other value has to come from a file.
+    if (!hasReadIntermediateFile && values.size() > countOwnValues(key)) {
+      throw CheckFailedError.fatal(
+          "worker S%d reduces \"%s\", but has read no file that a map has left: workers are"
+              + " processes and share only the folder",
+          me, key);
+    }
+    TaskId task = new TaskId(Kind.REDUCE, new KeyValue(key, "").reduceTask(job.reduceTasks));
+    OpenCall call = begin(task, key, "reduce " + key);
+    inTest(() -> job.calls.reduces(me, key, values.size()));
+    String value = application.reduce(key, values);
+    end(call, value);
+    return value;
+  }
+
+  private int countOwnValues(String key) {
+    return ownValues.values().stream().mapToInt(values -> values.getOrDefault(key, 0)).sum();
+  }
+
+  private OpenCall begin(TaskId task, String name, String label) {
+    job.cluster.countOperation();
+    return job.cluster
+        .run()
+        .callTest(() -> {
+          // The operation comes first: a monitor's finding explains more than that of JobTestCalls.
+          OperationRecorder.Running operation = job.cluster.operations().call(me, label);
+          OpenCall call = new OpenCall(job.calls.begin(me, task, name), operation);
+          open.add(call);
+          job.crashes.onApplicationCall(me, task);
+          return call;
+        });
+  }
+
+  private void end(OpenCall call, String result) {
+    inTest(() -> {
+      job.calls.end(call.call);
+      if (open.remove(call)) {
+        call.operation.done(result);
+      }
+    });
+  }
+
+  private void inTest(Runnable code) {
+    job.cluster
+        .run()
+        .callTest(() -> {
+          code.run();
+          return this;
+        });
+  }
+
+  // ---- the folder
+
+  SharedFolder folder() {
+    return new SharedFolder() {
+      @Override
+      public String read(String name) {
+        return readFile(name);
+      }
+
+      @Override
+      public void write(String name, String contents) {
+        writeFile(name, contents);
+      }
+
+      @Override
+      public void rename(String from, String to) {
+        job.crashes.before(Step.FILE_CHANGE, me);
+        job.folder.rename(from, to);
+      }
+    };
+  }
+
+  private String readFile(String name) {
+    if (!job.inputFiles.contains(name)) {
+      hasReadIntermediateFile = true;
+    }
+    try {
+      return job.folder.read(name);
+    } catch (UncheckedIOException e) {
+      throw e.getCause() instanceof NoSuchFileException ? explainMissing(name) : e;
+    }
+  }
+
+  /**
+   * Reading is the only way to find out whether a file exists, so a miss is no violation. The
+   * explanation travels in the exception, and shows only if the worker does not catch it.
+   */
+  private UncheckedIOException explainMissing(String name) {
+    String reason =
+        job.cluster
+            .run()
+            .callTest(job.calls::notMapped)
+            .map(": nobody has mapped %s yet"::formatted)
+            .orElse("");
+    return new UncheckedIOException(
+        "S%d looks for %s, which nobody has written%s".formatted(me, name, reason),
+        new NoSuchFileException(name));
+  }
+
+  private void writeFile(String name, String contents) {
+    job.crashes.before(Step.FILE_CHANGE, me);
+    if (JobTestOutput.isComplete(name) && !contents.isEmpty()) {
+      job.cluster
+          .run()
+          .breaksRule(
+              ("S%d writes %s, of which others can see a part: write a temporary file, and rename"
+                      + " it when it is complete")
+                  .formatted(me, name));
+    }
+    job.folder.write(name, contents);
+  }
+}
