@@ -83,6 +83,9 @@ record LabRun(
 
   /** The flags of simulated runs, without a range of seeds. */
   Flags simulatedFlags(SolutionBuild build) {
+    if (variables.get(FOLDER).isPresent()) {
+      throw realTimeOnly();
+    }
     Map<String, String> own = new HashMap<>(variables.values());
     own.keySet().removeAll(Set.of("SEED", "SEEDS", "PROCESS"));
     own.put("SIM", "1");
@@ -129,16 +132,25 @@ record LabRun(
   }
 
   /** Servers are processes then, as the work takes more than one processor. */
-  private List<String> folder() {
+  List<String> folder() {
     Optional<String> folder = variables.get(FOLDER);
     if (folder.isEmpty()) {
       return List.of();
     }
-    if (variables.get("SIM").isPresent() || variables.get("SEEDS").isPresent()) {
-      throw new UsageException("FOLDER is for real time: leave out SIM and SEEDS");
+    if (variables.get("SIM").filter(sim -> !OFF.contains(sim)).isPresent()
+        || variables.get("SEEDS").isPresent()
+        || isExplained) {
+      throw realTimeOnly();
     }
-    if (!Files.isDirectory(Path.of(folder.get()))) {
-      throw new UsageException("FOLDER: there is no folder " + folder.get());
+    Path path = TypedPaths.expandHome(folder.get());
+    if (!Files.isDirectory(path)) {
+      throw new UsageException(
+          Files.exists(path)
+              ? "FOLDER: %s is a file; name the folder that contains it".formatted(path)
+              : "FOLDER: there is no folder " + path);
+    }
+    if (!Files.isReadable(path)) {
+      throw new UsageException("FOLDER: you have no permission to read " + path);
     }
     return List.of(
         "-process",
@@ -147,9 +159,13 @@ record LabRun(
         "always",
         "-real-time-only",
         "-worker",
-        "-Dlab.folder=" + folder.get(),
+        "-Dlab.folder=" + path,
         "-worker",
         "-D%s=-XX:TieredStopAtLevel=4 -Xmx1g".formatted(NodeCommand.FOR_LONG_WORK));
+  }
+
+  private static UsageException realTimeOnly() {
+    return new UsageException("FOLDER runs in real time: leave out SIM, SEEDS, WATCH and why");
   }
 
   private List<String> debugger() {

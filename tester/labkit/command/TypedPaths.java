@@ -23,13 +23,16 @@ record TypedPaths(Path from) {
   static final String FROM = "LAB_FROM";
 
   private static final Set<String> VARIABLES =
-      Set.of("FOLDER", "HISTORY", "LIBS", "RAFT", "SCRIPT", "SOLUTION", "VIS_FILE");
+      Set.of("HISTORY", "LIBS", "RAFT", "SCRIPT", "SOLUTION", "VIS_FILE");
 
   private static final Set<String> FLAGS = Set.of("-script", "-vis-file", "-xml");
 
   TypedWords resolve(TypedWords typed) {
     Map<String, String> variables = new LinkedHashMap<>(typed.variables());
     variables.replaceAll((name, value) -> VARIABLES.contains(name) ? resolve(value) : value);
+    // Unlike the others, FOLDER is never a list, so a colon in it is part of a name.
+    variables.computeIfPresent(
+        LabRun.FOLDER, (_, folder) -> resolveOne(expandHome(folder).toString()));
     List<String> flags = new ArrayList<>(typed.flags());
     for (int i = 0; i < flags.size(); i++) {
       String[] parts = flags.get(i).split("=", 2);
@@ -42,6 +45,13 @@ record TypedPaths(Path from) {
       }
     }
     return new TypedWords(variables, typed.targets(), flags);
+  }
+
+  /** Some shells, such as zsh, pass the tilde in {@code FOLDER=~/books} on as it is. */
+  static Path expandHome(String typed) {
+    return typed.equals("~") || typed.startsWith("~/")
+        ? Path.of(System.getProperty("user.home"), typed.substring(1))
+        : Path.of(typed);
   }
 
   private String resolve(String value) {

@@ -113,6 +113,9 @@ record FlagRules(Flags flags) {
         "simulated runs need a folder without a %s in its path: rename or move %s"
             .formatted(File.pathSeparator, here));
     refuseIf(
+        flags.realTimeOnly && (flags.sim || flags.race || !flags.faults.isEmpty()),
+        "FOLDER runs in real time: leave out -sim, -seeds, RACE and FAULTS");
+    refuseIf(
         flags.sim && flags.processes != Which.NONE,
         "-process is for real time: a simulation has all servers in one process");
     refuseIf(isReal && flags.twice, "-twice is for simulated runs: add -sim or -seeds");

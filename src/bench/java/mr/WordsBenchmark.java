@@ -10,7 +10,7 @@ import java.util.Locale;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import mr.TextTestPieces.Piece;
+import labkit.FileTree;
 
 /**
  * Makes texts, and counts their words in one thread: {@code make words-bench} compares that with
@@ -59,9 +59,9 @@ final class WordsBenchmark {
     long begin = System.nanoTime();
     Application application = new WordTestCount();
     SortedMap<String, List<String>> values = new TreeMap<>();
-    for (Piece piece : TextTestPieces.of(folder).all()) {
+    for (Path book : FileTree.files(folder)) {
       application
-          .map(piece.name(), piece.read())
+          .map(book.toString(), Files.readString(book))
           .forEach(
               pair -> values.computeIfAbsent(pair.key(), _ -> new ArrayList<>()).add(pair.value()));
     }

@@ -1,11 +1,11 @@
 package mr;
 
 import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.ArrayList;
-import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,65 +13,111 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
-import labkit.FileTree;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.Cluster;
 import labkit.cluster.Cluster.Net;
 import labkit.cluster.LabTest;
 import labkit.cluster.ServerFactory.Replica;
+import labkit.cluster.environment.FileStore;
+import labkit.cluster.environment.FilesOnDisk;
 import labkit.cluster.environment.OperationRecorder.Running;
 import labkit.processes.remote.ServerPrograms;
 import labrpc.ClientEnd;
 import labrpc.Service;
 import mr.LocalTestFolder.Progress;
-import mr.TextTestPieces.Piece;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import raft.Persister;
 
 /**
- * Counts the words of a user's texts with the solution, whose workers are processes: {@code make
- * FOLDER=~/books mr}.
+ * Counts the words of a user's texts with the solution, whose workers are processes, and checks the
+ * result against a sequential count: {@code make FOLDER=~/books mr}.
  */
 @LabTest(limitSeconds = 24 * 3600)
 class FolderTest extends JobTestSolution {
 
   private static final int REDUCE_TASKS = 10;
-  private static final int MOST_SHOWN = 10;
+  private static final int MAX_SHOWN = 10;
   private static final Duration LOOK_PERIOD = Duration.ofMillis(100);
   private static final Duration NEWS_PERIOD = Duration.ofSeconds(5);
-  private static final Path RESULT = Path.of("target", "words.txt");
+  private static final Path TARGET = Path.of("target");
+
+  /**
+   * The input of the job.
+   *
+   * @param folder the shared folder
+   * @param pieces the names of the input files in it
+   */
+  record Input(String folder, List<String> pieces) {}
 
   /** Makes a worker in its own process, which has the application and the files there. */
   interface Workers {
-    JobWorker make(ClientEnd coordinator, TextTestPieces input, Progress progress);
+    JobWorker make(ClientEnd coordinator, Input input, Progress progress);
   }
 
   Workers workers() {
-    return (coordinator, input, progress) ->
-        worker().make(coordinator, new WordTestCount(), new LocalTestFolder(input, progress));
+    return (coordinator, input, progress) -> {
+      SharedFolder folder = new LocalTestFolder(Path.of(input.folder()), input.pieces(), progress);
+      return worker().make(coordinator, new WordTestCount(), folder);
+    };
   }
 
   @Test
-  void CountWords() throws IOException, InterruptedException {
+  void CountWords() throws InterruptedException {
     Path folder = Path.of(System.getProperty("lab.folder"));
-    TextTestPieces input = TextTestPieces.of(folder);
-    if (input.all().isEmpty()) {
-      throw CheckFailedError.fatal("there is no text in %s", folder);
+    try {
+      if (FolderTestWorkspace.overlaps(TARGET, folder)) {
+        throw CheckFailedError.fatal("the job itself writes to %s: choose another folder", folder);
+      }
+      try (FolderTestWorkspace workspace = FolderTestWorkspace.claim(TARGET)) {
+        countWords(folder, workspace);
+      }
+    } catch (IOException | UncheckedIOException e) {
+      throw CheckFailedError.fatal(
+          "cannot count the words in %s: %s", folder, e.getCause() == null ? e : e.getCause());
     }
-    FileTree.delete(LocalTestFolder.PLACE);
-    Files.createDirectories(LocalTestFolder.PLACE);
-    Job job = new Job(this, input, Math.max(2, Runtime.getRuntime().availableProcessors()));
+  }
+
+  private void countWords(Path folder, FolderTestWorkspace workspace)
+      throws IOException, InterruptedException {
+    FilesOnDisk shared = new FilesOnDisk(workspace.shared());
+    TextTestNotes notes = new TextTestNotes();
+    WordTestTotals expected = new WordTestTotals(REDUCE_TASKS);
+    // The job reads copies, so a file that changes meanwhile cannot fail a correct solution.
+    TextTestPieces.split(
+        TextTestFiles.below(folder, TARGET, notes),
+        notes,
+        (name, text) -> {
+          try (FileStore.Output piece = shared.create(name)) {
+            piece.append(text);
+          }
+          expected.add(text);
+        });
+    Input input = new Input(workspace.shared().toAbsolutePath().toString(), shared.names());
+    if (input.pieces().isEmpty()) {
+      throw CheckFailedError.fatal(
+          "there is no text in %s\n%s", folder, String.join("\n", notes.lines()));
+    }
+    long bytes = 0;
+    for (String piece : input.pieces()) {
+      bytes += Files.size(workspace.shared().resolve(piece));
+    }
+    int workers = Math.max(2, Runtime.getRuntime().availableProcessors());
+    Job job = new Job(this, input, workers);
+    job.cluster.begin(
+        "%d workers count the words of %,.1f MB in %d pieces"
+            .formatted(workers, bytes / 1e6, input.pieces().size()));
+    notes.lines().forEach(note -> job.cluster.log("%s", note));
     job.run();
-    show(job.cluster);
+    expected.check(shared);
+    show(job.cluster, expected.byFrequency(), workspace.result());
     job.cluster.end();
   }
 
   /** The processes, and what the workers have said. */
   private static final class Job {
 
-    private final TextTestPieces input;
+    private final Input input;
     private final int size;
     private final JobCoordinator.Factory coordinators;
     private final Workers workers;
@@ -80,7 +126,7 @@ class FolderTest extends JobTestSolution {
     private final AtomicInteger mapped = new AtomicInteger();
     private final AtomicInteger reduced = new AtomicInteger();
 
-    private Job(FolderTest solution, TextTestPieces input, int size) {
+    private Job(FolderTest solution, Input input, int size) {
       this.input = input;
       this.size = size;
       coordinators =
@@ -95,8 +141,7 @@ class FolderTest extends JobTestSolution {
       if (me > 0) {
         return Replica.of().running(workers.make(ends.getFirst(), input, new Row(me))::run);
       }
-      List<String> names = input.all().stream().map(Piece::name).toList();
-      JobCoordinator coordinator = coordinators.make(names, REDUCE_TASKS);
+      JobCoordinator coordinator = coordinators.make(input.pieces(), REDUCE_TASKS);
       return new Replica(List.of(Service.of("Coordinator", coordinator)), () -> {})
           .running(() -> {
             while (!coordinator.isDone()) {
@@ -106,13 +151,6 @@ class FolderTest extends JobTestSolution {
     }
 
     private void run() throws InterruptedException {
-      long bytes = input.all().stream().mapToLong(Piece::length).sum();
-      cluster.begin(
-          "%d workers count the words of %,.1f MB in %d pieces"
-              .formatted(size, bytes / 1e6, input.all().size()));
-      if (!input.others().isEmpty()) {
-        cluster.log("left out, as they are no texts: %s", String.join(", ", input.others()));
-      }
       cluster.log("the processes start");
       IntStream.rangeClosed(0, size).forEach(cluster.servers()::start);
       int running = size;
@@ -128,11 +166,11 @@ class FolderTest extends JobTestSolution {
           throw CheckFailedError.fatal(
               "all workers have ended, but isDone() is false: %d of %d pieces are mapped, and %d of"
                   + " %d reduce tasks done",
-              mapped.get(), input.all().size(), reduced.get(), REDUCE_TASKS);
+              mapped.get(), input.pieces().size(), reduced.get(), REDUCE_TASKS);
         }
         cluster.log(
             "%d of %d pieces mapped, %d of %d reduce tasks done",
-            mapped.get(), input.all().size(), reduced.get(), REDUCE_TASKS);
+            mapped.get(), input.pieces().size(), reduced.get(), REDUCE_TASKS);
       }
     }
 
@@ -177,31 +215,21 @@ class FolderTest extends JobTestSolution {
     }
   }
 
-  private record Word(String word, long count) {
-
-    static Word of(String line) {
-      int blank = line.lastIndexOf(' ');
-      return new Word(line.substring(0, blank), Long.parseLong(line.substring(blank + 1)));
-    }
-  }
-
-  /** Prints the most frequent words, and writes all into a file. */
-  private static void show(Cluster cluster) throws IOException {
-    List<Word> words = new ArrayList<>();
-    try (Stream<Path> files = Files.list(LocalTestFolder.PLACE)) {
-      for (Path file : files.toList()) {
-        if (file.getFileName().toString().startsWith(LocalTestFolder.OUTPUT)) {
-          Files.readAllLines(file).forEach(line -> words.add(Word.of(line)));
-        }
+  /** Writes all words to a file, and prints the most frequent ones. */
+  private static void show(Cluster cluster, List<Map.Entry<String, Long>> words, Path result)
+      throws IOException {
+    try (Writer out = Files.newBufferedWriter(result)) {
+      for (Map.Entry<String, Long> word : words) {
+        out.write(word.getValue() + " " + word.getKey() + "\n");
       }
     }
-    words.sort(Comparator.comparingLong(Word::count).reversed().thenComparing(Word::word));
-    Files.write(RESULT, words.stream().map(word -> word.count + " " + word.word).toList());
+    cluster.log("the output matches a sequential count");
     cluster.log(
         "%,d words, %,d different ones: %s",
-        words.stream().mapToLong(Word::count).sum(), words.size(), RESULT);
+        words.stream().mapToLong(Map.Entry::getValue).sum(), words.size(), result);
     words.stream()
-        .limit(MOST_SHOWN)
-        .forEach(word -> cluster.log("%,12d %s", word.count, word.word));
+        .limit(MAX_SHOWN)
+        .forEach(
+            word -> cluster.log("%,12d %s", word.getValue(), TextTestNotes.shorten(word.getKey())));
   }
 }

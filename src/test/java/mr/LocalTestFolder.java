@@ -5,22 +5,16 @@ import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
-import java.util.Map;
+import java.util.List;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.Function;
-import java.util.stream.Collectors;
-import mr.TextTestPieces.Piece;
+import labkit.cluster.ServersFolder;
 
 /**
  * The shared folder of a worker that does real work: its process reads and writes the files itself.
  * It tells the test what the worker does, as far as files show that.
  */
 final class LocalTestFolder implements SharedFolder {
-
-  /** Where all workers of a job write. */
-  static final Path PLACE = Path.of("target", "files", "words");
-
-  static final String OUTPUT = "mr-out-";
 
   /** Hears what a worker does. */
   interface Progress {
@@ -32,27 +26,31 @@ final class LocalTestFolder implements SharedFolder {
     void hasReduced();
   }
 
-  private final Map<String, Piece> input;
+  private final Path folder;
+  private final Set<String> input;
   private final Progress progress;
   private final AtomicBoolean isReducing = new AtomicBoolean();
 
-  LocalTestFolder(TextTestPieces input, Progress progress) {
-    this.input = input.all().stream().collect(Collectors.toMap(Piece::name, Function.identity()));
+  LocalTestFolder(Path folder, List<String> input, Progress progress) {
+    this.folder = folder;
+    this.input = Set.copyOf(input);
     this.progress = progress;
+  }
+
+  private Path resolve(String name) {
+    ServersFolder.checkName(name);
+    return folder.resolve(name);
   }
 
   @Override
   public String read(String name) {
-    Piece piece = input.get(name);
-    if (piece != null) {
+    if (input.contains(name)) {
       progress.maps(name);
-      return piece.read();
-    }
-    if (!isReducing.getAndSet(true)) {
+    } else if (!isReducing.getAndSet(true)) {
       progress.reduces();
     }
     try {
-      return Files.readString(PLACE.resolve(name));
+      return Files.readString(resolve(name));
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -61,7 +59,7 @@ final class LocalTestFolder implements SharedFolder {
   @Override
   public void write(String name, String contents) {
     try {
-      Files.writeString(PLACE.resolve(name), contents);
+      Files.writeString(resolve(name), contents);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -70,11 +68,11 @@ final class LocalTestFolder implements SharedFolder {
   @Override
   public void rename(String from, String to) {
     try {
-      Files.move(PLACE.resolve(from), PLACE.resolve(to), StandardCopyOption.ATOMIC_MOVE);
+      Files.move(resolve(from), resolve(to), StandardCopyOption.ATOMIC_MOVE);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
-    if (to.startsWith(OUTPUT)) {
+    if (to.startsWith(JobTestOutput.NAME)) {
       isReducing.set(false);
       progress.hasReduced();
     }

@@ -1,101 +1,104 @@
 package mr;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.nio.ByteBuffer;
-import java.nio.channels.FileChannel;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
-import java.util.Arrays;
+import java.io.Reader;
 import java.util.List;
-import java.util.stream.Stream;
-import labkit.SourceText;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+import mr.TextTestFiles.Found;
+import mr.TextTestNotes.Reason;
 
 /**
- * The texts below a folder, in pieces: each is the input of a map task. As in the paper, a piece
- * has 16 MB at most (section 3.1).
- *
- * @param all the pieces
- * @param others files that are no texts, or cannot be read
+ * Decodes the user's files and splits them into pieces, one for each map task (section 3.1 of the
+ * paper). Splitting the decoded text means that a piece never ends inside a character or a word.
  */
-record TextTestPieces(List<Piece> all, List<String> others) {
+final class TextTestPieces {
 
-  private static final int LONGEST = 16 << 20;
+  /** At most 12 MB of UTF-8, which a worker maps in well under its 10 s. */
+  static final int MAX_CHARS = 4 << 20;
 
-  /** A piece ends at white space, if there is any within so many bytes. */
-  private static final int LONGEST_WORD = 1 << 16;
+  /** Beyond this many files, small ones share a piece: each piece costs a file per reduce task. */
+  private static final int MANY_FILES = 200;
 
-  private static final int LOOKED_AT = 8_000;
+  private static final int MAX_NAME_LENGTH = 40;
+
+  private final TextTestNotes notes;
+  private final BiConsumer<String, String> consumer;
+  private final char[] buffer = new char[1 << 16];
+  private final StringBuilder pending = new StringBuilder();
+  private int pieces;
+
+  private TextTestPieces(TextTestNotes notes, BiConsumer<String, String> consumer) {
+    this.notes = notes;
+    this.consumer = consumer;
+  }
 
   /**
-   * Some bytes of a file.
+   * Splits those of the files that are text, and notes the others.
    *
-   * @param name has no slashes, and no other piece has it
+   * @param consumer gets the name and the text of each piece. The name is unique, and short and
+   *     plain enough for a solution to use it in the names of its own files.
+   * @throws IOException if a file that was readable a moment ago no longer is
    */
-  record Piece(String name, String file, long from, int length) {
-
-    String read() {
-      try (FileChannel in = FileChannel.open(Path.of(file))) {
-        return SourceText.of(bytes(in, from, length)).text();
-      } catch (IOException e) {
-        throw new UncheckedIOException(e);
+  static void split(List<Found> files, TextTestNotes notes, BiConsumer<String, String> consumer)
+      throws IOException {
+    TextTestPieces splitter = new TextTestPieces(notes, consumer);
+    long bytes = files.stream().mapToLong(Found::size).sum();
+    long minChars = files.size() > MANY_FILES ? Math.min(bytes / MANY_FILES, MAX_CHARS / 2) : 0;
+    for (Found file : files) {
+      splitter.append(file);
+      if (splitter.pending.length() >= minChars || file.equals(files.getLast())) {
+        splitter.emit(file, splitter.pending.length());
       }
     }
   }
 
-  static TextTestPieces of(Path folder) throws IOException {
-    TextTestPieces pieces = new TextTestPieces(new ArrayList<>(), new ArrayList<>());
-    try (Stream<Path> files = Files.walk(folder)) {
-      for (Path file : files.filter(Files::isRegularFile).sorted().toList()) {
-        pieces.add(file);
-      }
-    } catch (UncheckedIOException e) { // a folder below it
-      throw e.getCause();
+  private void append(Found file) throws IOException {
+    Optional<TextTestEncoding> encoding;
+    try {
+      encoding = TextTestEncoding.of(file.path());
+    } catch (IOException _) {
+      notes.add(Reason.UNREADABLE, file.name());
+      return;
     }
-    return pieces;
-  }
-
-  private void add(Path file) {
-    try (FileChannel in = FileChannel.open(file)) {
-      byte[] start = bytes(in, 0, (int) Math.min(LOOKED_AT, in.size()));
-      boolean isUtf16 =
-          start.length > 1 && (start[0] & start[1]) == -2 && start[0] + start[1] == -3;
-      if (!isUtf16 && Arrays.toString(start).contains(" 0,")) {
-        others.add(file.getFileName().toString());
-        return;
+    if (encoding.isEmpty()) {
+      notes.add(Reason.BINARY, file.name());
+      return;
+    }
+    encoding.get().doubt().ifPresent(reason -> notes.add(reason, file.name()));
+    if (!pending.isEmpty()) {
+      pending.append('\n');
+    }
+    try (Reader in = encoding.get().open(file.path())) {
+      for (int length = in.read(buffer); length >= 0; length = in.read(buffer)) {
+        pending.append(buffer, 0, length);
+        if (pending.length() > MAX_CHARS) {
+          emit(file, findCut(file));
+        }
       }
-      long from = 0;
-      while (from < in.size()) {
-        int length = isUtf16 ? Math.toIntExact(in.size()) : lengthFrom(in, from);
-        String name = "%04d-%s".formatted(all.size(), file.getFileName());
-        all.add(new Piece(name, file.toAbsolutePath().toString(), from, length));
-        from += length;
-      }
-    } catch (IOException | ArithmeticException _) {
-      others.add(file.getFileName().toString());
     }
   }
 
-  private static int lengthFrom(FileChannel file, long from) throws IOException {
-    long left = file.size() - from;
-    if (left <= LONGEST) {
-      return (int) left;
+  private int findCut(Found file) {
+    int limit = Character.isLowSurrogate(pending.charAt(MAX_CHARS)) ? MAX_CHARS - 1 : MAX_CHARS;
+    int cut = limit;
+    while (cut > 0 && WordTestCount.continuesWord(pending.codePointBefore(cut))) {
+      cut = pending.offsetByCodePoints(cut, -1);
     }
-    byte[] end = bytes(file, from + LONGEST - LONGEST_WORD, LONGEST_WORD);
-    for (int i = end.length - 1; i >= 0; i--) {
-      if (end[i] == ' ' || end[i] == '\n') {
-        return LONGEST - LONGEST_WORD + i + 1;
-      }
+    if (cut == 0) {
+      notes.add(Reason.ENDLESS_WORD, file.name());
+      return limit;
     }
-    return LONGEST;
+    return cut;
   }
 
-  private static byte[] bytes(FileChannel file, long from, int length) throws IOException {
-    ByteBuffer bytes = ByteBuffer.allocate(length);
-    while (bytes.hasRemaining() && file.read(bytes, from + bytes.position()) >= 0) {
-      // The next part follows.
+  private void emit(Found file, int length) {
+    if (length == 0) {
+      return;
     }
-    return bytes.array();
+    String plain = file.name().replaceAll("[^A-Za-z0-9._-]", "_");
+    String end = plain.substring(Math.max(0, plain.length() - MAX_NAME_LENGTH));
+    consumer.accept("%04d-%s".formatted(pieces++, end), pending.substring(0, length));
+    pending.delete(0, length);
   }
 }

@@ -1,0 +1,57 @@
+package labkit.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import labkit.Lab;
+import labkit.runner.UsageException;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** How the command reads FOLDER=. */
+class FolderVariableTest {
+
+  private static List<String> flags(String folder, String sim) throws IOException {
+    Lab lab = Lab.all().stream().filter(it -> it.name().equals("mr")).findFirst().orElseThrow();
+    Variables variables = new Variables(Map.of("FOLDER", folder, "SIM", sim), List.of());
+    return new LabRun(lab, variables, List.of(), "make", false).folder();
+  }
+
+  private static Map<String, String> typedIn(Path from, String word) {
+    return new TypedPaths(from).resolve(TypedWords.of(List.of(word))).variables();
+  }
+
+  @Test
+  void simZeroMeansRealTime() throws IOException {
+    assertThat(flags("docs", "0")).contains("-Dlab.folder=docs");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "docs, 1, FOLDER runs in real time",
+    "Makefile, 0, Makefile is a file",
+    "no/such, 0, there is no folder no/such"
+  })
+  void saysWhyItCannotCount(String folder, String sim, String message) {
+    assertThatThrownBy(() -> flags(folder, sim))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContaining(message);
+  }
+
+  @Test
+  void aColonIsPartOfTheName() {
+    assertThat(typedIn(Path.of("/course"), "FOLDER=notes 10:30"))
+        .containsEntry("FOLDER", "/course/notes 10:30");
+  }
+
+  @Test
+  void expandsATildeThatTheShellHasLeft() {
+    assertThat(typedIn(Path.of("/course"), "FOLDER=~/books"))
+        .containsEntry("FOLDER", Path.of(System.getProperty("user.home"), "books").toString());
+  }
+}

@@ -1,0 +1,150 @@
+package mr;
+
+import static java.nio.charset.StandardCharsets.ISO_8859_1;
+import static java.nio.charset.StandardCharsets.UTF_16BE;
+import static java.nio.charset.StandardCharsets.UTF_16LE;
+import static java.nio.charset.StandardCharsets.UTF_32BE;
+import static java.nio.charset.StandardCharsets.UTF_32LE;
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.Reader;
+import java.nio.charset.Charset;
+import java.nio.charset.CodingErrorAction;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.Arrays;
+import java.util.List;
+import java.util.Optional;
+import mr.TextTestNotes.Reason;
+
+/**
+ * The encoding of a text file. It is decided from the whole file, because the first letter that is
+ * not ASCII can come anywhere.
+ *
+ * @param markLength the bytes of the byte-order mark, or 0
+ * @param doubt why some letters may be wrong
+ */
+record TextTestEncoding(Charset charset, int markLength, Optional<Reason> doubt) {
+
+  private static final Charset WINDOWS = Charset.forName("windows-1252");
+
+  /** The mark of UTF-32LE starts with that of UTF-16LE, so the order matters. */
+  private static final List<Charset> UNICODE =
+      List.of(UTF_32LE, UTF_32BE, UTF_16LE, UTF_16BE, UTF_8);
+
+  /** Stands for invalid bytes. Unlike U+FFFD, it does not occur in real text. */
+  private static final char INVALID = '\uffff';
+
+  private static final int SAMPLE_BYTES = 8_192;
+
+  /** Spaces and line breaks alone are more than one character in this many. */
+  private static final int ASCII_ONCE_IN = 50;
+
+  /** What a file contains when it is read in some encoding. */
+  private static final class Census {
+    long invalid;
+    long beyondAscii;
+    boolean hasControl;
+    boolean hasNul;
+  }
+
+  /** Empty if the file is not plain text. */
+  static Optional<TextTestEncoding> of(Path file) throws IOException {
+    byte[] sample;
+    try (InputStream in = Files.newInputStream(file)) {
+      sample = in.readNBytes(SAMPLE_BYTES);
+    }
+    if (new String(sample, ISO_8859_1).startsWith("%PDF-")) { // some are pure ASCII
+      return Optional.empty();
+    }
+    TextTestEncoding unicode = guessUnicode(sample);
+    Census census = unicode.takeCensus(file);
+    if (census.hasNul || (census.invalid > 0 && census.hasControl)) {
+      return Optional.empty();
+    }
+    if (census.invalid == 0) {
+      return Optional.of(unicode);
+    }
+    // In a legacy encoding, bytes rarely form valid UTF-8. In damaged UTF-8, most of them do.
+    boolean isLegacy = unicode.charset.equals(UTF_8) && census.invalid >= census.beyondAscii;
+    return Optional.of(
+        isLegacy
+            ? new TextTestEncoding(
+                WINDOWS, unicode.markLength, Optional.of(Reason.GUESSED_ENCODING))
+            : new TextTestEncoding(
+                unicode.charset, unicode.markLength, Optional.of(Reason.INVALID_BYTES)));
+  }
+
+  private static TextTestEncoding guessUnicode(byte[] sample) {
+    for (Charset charset : UNICODE) {
+      byte[] mark = "\ufeff".getBytes(charset);
+      if (Arrays.equals(mark, 0, mark.length, sample, 0, Math.min(mark.length, sample.length))) {
+        return new TextTestEncoding(charset, mark.length, Optional.empty());
+      }
+    }
+    Charset unmarked =
+        UNICODE.stream()
+            .filter(charset -> isText(new String(sample, charset)))
+            .findFirst()
+            .orElse(UTF_8);
+    return new TextTestEncoding(
+        unmarked,
+        0,
+        unmarked.equals(UTF_8) ? Optional.empty() : Optional.of(Reason.GUESSED_UNICODE));
+  }
+
+  /** Read with the wrong width or byte order, a text has NULs or next to no ASCII. */
+  private static boolean isText(String sample) {
+    return sample.chars().noneMatch(TextTestEncoding::isControl)
+        && sample.chars().filter(c -> c < 0x80).count() * ASCII_ONCE_IN > sample.length();
+  }
+
+  /** Old editors end a file with Ctrl-Z, and logs contain the escapes of terminals. */
+  private static boolean isControl(int c) {
+    return c < ' ' && "\b\t\n\013\f\r\032\033".indexOf(c) < 0;
+  }
+
+  private Census takeCensus(Path file) throws IOException {
+    Census census = new Census();
+    char[] buffer = new char[SAMPLE_BYTES];
+    try (Reader in = open(file)) {
+      for (int length = in.read(buffer); length >= 0 && !census.hasNul; length = in.read(buffer)) {
+        for (int i = 0; i < length; i++) {
+          char c = buffer[i];
+          if (c == INVALID) {
+            census.invalid++;
+          } else if (c >= 0x80) {
+            census.beyondAscii++;
+          } else if (isControl(c)) {
+            census.hasControl = true;
+            census.hasNul |= c == 0;
+          }
+        }
+      }
+    }
+    return census;
+  }
+
+  /**
+   * Reads the text after the byte-order mark. Invalid bytes become a character that is no letter.
+   */
+  Reader open(Path file) throws IOException {
+    InputStream in = Files.newInputStream(file);
+    try {
+      in.skipNBytes(markLength);
+    } catch (IOException e) {
+      in.close();
+      throw e;
+    }
+    return new InputStreamReader(
+        in,
+        charset
+            .newDecoder()
+            .onMalformedInput(CodingErrorAction.REPLACE)
+            .onUnmappableCharacter(CodingErrorAction.REPLACE)
+            .replaceWith(String.valueOf(INVALID)));
+  }
+}
