@@ -102,6 +102,20 @@ class KitFolderTest {
   }
 
   @Test
+  void tellsAStrayNulFromUtf16InAnotherScript() throws IOException {
+    write("export.txt", "a field:\n\0next");
+    write("russian.txt", "привет мир".getBytes(Charset.forName("UTF-16LE")));
+    assertThat(count()).isEqualTo(Map.of("привет", 1L, "мир", 1L));
+    assertThat(notes()).first().asString().endsWith("contains NUL): export.txt");
+  }
+
+  @Test
+  void ignoresTheColorCodesOfATerminal() throws IOException {
+    write("log.txt", "\033[1;31m" + TEXT + "\033[0m");
+    assertThat(count()).isEqualTo(WORDS);
+  }
+
+  @Test
   void keepsMarksAndJoinersInTheirWord() {
     String persian = "می\u200cروم";
     String text = "किताब 𠮷野家 re\u0301sume\u0301 résumé ré\u00adsumé\u200d \u0301 " + persian;
@@ -148,7 +162,7 @@ class KitFolderTest {
         .containsExactly(
             "left out (hidden): .git",
             "left out (written by the kit): target",
-            "left out (not plain text): book.pdf, late.bin, noise.gz");
+            "left out (not plain text, or contains NUL): book.pdf, late.bin, noise.gz");
   }
 
   @Test

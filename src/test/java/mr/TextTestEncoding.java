@@ -86,20 +86,25 @@ record TextTestEncoding(Charset charset, int markLength, Optional<Reason> doubt)
       }
     }
     Charset unmarked =
-        UNICODE.stream()
-            .filter(charset -> isText(new String(sample, charset)))
-            .findFirst()
-            .orElse(UTF_8);
+        UNICODE.stream().filter(charset -> looksLike(charset, sample)).findFirst().orElse(UTF_8);
     return new TextTestEncoding(
         unmarked,
         0,
         unmarked.equals(UTF_8) ? Optional.empty() : Optional.of(Reason.GUESSED_UNICODE));
   }
 
-  /** Read with the wrong width or byte order, a text has NULs or next to no ASCII. */
-  private static boolean isText(String sample) {
-    return sample.chars().noneMatch(TextTestEncoding::isControl)
-        && sample.chars().filter(c -> c < 0x80).count() * ASCII_ONCE_IN > sample.length();
+  /**
+   * Read with the wrong width or byte order, a text has NULs or next to no ASCII. UTF-8 with a
+   * stray NUL can pass for UTF-16 in another script, but lacks the control bytes that such text
+   * has.
+   */
+  private static boolean looksLike(Charset charset, byte[] sample) {
+    String text = new String(sample, charset);
+    long ascii = text.chars().filter(c -> c < 0x80).count();
+    boolean hasControlBytes =
+        new String(sample, ISO_8859_1).chars().anyMatch(c -> c != 0 && isControl(c));
+    return text.chars().noneMatch(TextTestEncoding::isControl)
+        && ascii * (hasControlBytes ? ASCII_ONCE_IN : 2) > text.length();
   }
 
   /** Old editors end a file with Ctrl-Z, and logs contain the escapes of terminals. */

@@ -15,7 +15,7 @@ final class TextTestNotes {
   enum Reason {
     HIDDEN("left out (hidden)"),
     KIT_OUTPUT("left out (written by the kit)"),
-    BINARY("left out (not plain text)"),
+    BINARY("left out (not plain text, or contains NUL)"),
     UNREADABLE("left out (cannot be read)"),
     DANGLING_LINK("left out (broken link)"),
     LINK_LOOP("left out (link to an enclosing folder)"),

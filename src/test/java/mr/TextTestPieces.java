@@ -5,6 +5,7 @@ import java.io.Reader;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.BiConsumer;
+import java.util.regex.Pattern;
 import mr.TextTestFiles.Found;
 import mr.TextTestNotes.Reason;
 
@@ -21,6 +22,9 @@ final class TextTestPieces {
   private static final int MANY_FILES = 200;
 
   private static final int MAX_NAME_LENGTH = 40;
+
+  /** Saved terminal output has these, and their last letter would join the next word. */
+  private static final Pattern COLOR_CODE = Pattern.compile("\\e\\[[0-9;?]*[A-Za-z]");
 
   private final TextTestNotes notes;
   private final BiConsumer<String, String> consumer;
@@ -98,7 +102,8 @@ final class TextTestPieces {
     }
     String plain = file.name().replaceAll("[^A-Za-z0-9._-]", "_");
     String end = plain.substring(Math.max(0, plain.length() - MAX_NAME_LENGTH));
-    consumer.accept("%04d-%s".formatted(pieces++, end), pending.substring(0, length));
+    String text = COLOR_CODE.matcher(pending.substring(0, length)).replaceAll("");
+    consumer.accept("%04d-%s".formatted(pieces++, end), text);
     pending.delete(0, length);
   }
 }
