@@ -52,24 +52,10 @@ class OwnLabTest {
   @Tag("long")
   @Test
   void theCommandsPrintWhatThePageShows() throws IOException, InterruptedException {
-    copyRepository();
+    KitCopy.in(folder);
     for (PageStep step : PageStep.in(PAGE)) {
       follow(step);
     }
-  }
-
-  /** Copies what a teacher has, and what the first build finds out about this machine. */
-  private void copyRepository() throws IOException, InterruptedException {
-    String command =
-        """
-        cp -R LICENSE Makefile README.md build docs lab pom.xml scripts src tester '%1$s'
-        mkdir '%1$s/target'
-        for file in env.mk solution.jars; do
-          [ ! -e target/$file ] || cp -p target/$file '%1$s/target'
-        done
-        """
-            .formatted(folder);
-    assertThat(TypedCommand.run(command).text()).isEmpty();
   }
 
   @Test

@@ -11,7 +11,7 @@ import java.util.regex.Pattern;
 /**
  * What a reader does with a code block of the page. The paragraph before the block names the file.
  */
-sealed interface PageStep {
+public sealed interface PageStep {
 
   /** Creates a file: a block of Java. */
   record Create(Path file, String text) implements PageStep {}

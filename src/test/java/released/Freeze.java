@@ -3,6 +3,7 @@ package released;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -13,6 +14,7 @@ import labkit.FileTree;
 import labkit.Lab;
 import labkit.runner.TypedCommand;
 import mistakes.WrongSolution;
+import ownlab.PageStep;
 
 /**
  * Writes the frozen files of a release: {@code make freeze}. Its arguments are the commit and the
@@ -45,7 +47,10 @@ final class Freeze {
     Files.copy(Path.of(arguments[1]), release.file("raft.jar"));
     FileTree.copy(Lab.MAIN, release.file("java"));
     Files.write(release.file("commands.txt"), commands());
+    FileTree.copy(Path.of("scripts"), release.file("scripts"));
     Freeze freeze = new Freeze(release, scratch);
+    freeze.ownLab();
+    freeze.plans();
     freeze.history();
     freeze.marks();
     release.pack(place);
@@ -71,6 +76,35 @@ final class Freeze {
     return commands.stream().distinct().toList();
   }
 
+  /** The files that docs/own-lab.md has an instructor create, and the lines it has them append. */
+  private void ownLab() throws IOException {
+    Path lab = release.file("own-lab");
+    for (PageStep step : PageStep.in(Path.of("docs", "own-lab.md"))) {
+      if (step instanceof PageStep.Create(Path file, String text)) {
+        Files.writeString(FileTree.withParents(lab.resolve(file)), text);
+      } else if (step instanceof PageStep.Append(Path file, String lines)) {
+        Files.writeString(
+            FileTree.withParents(lab.resolve(file)),
+            lines,
+            StandardOpenOption.CREATE,
+            StandardOpenOption.APPEND);
+      }
+    }
+  }
+
+  /** The default plan, the plan of each lab, and the plan of the Lab 5 extension. */
+  private void plans() throws IOException, InterruptedException {
+    Path plans = Files.createDirectory(release.file("plans"));
+    for (String labs : List.of("3,4", "1", "2", "3", "4 --given", "5 --given", "5D")) {
+      Path plan = plans.resolve("lab-" + labs.replaceAll("\\W+", "-") + ".json");
+      TypedCommand.Printed printed =
+          TypedCommand.run("build/grade plan %s --labs %s".formatted(plan, labs));
+      if (printed.status() != 0) {
+        throw new IllegalStateException("no plan was written: " + printed.text());
+      }
+    }
+  }
+
   /** A history that is not linearizable: a server answers a Get from its own state. */
   private void history() throws IOException, InterruptedException {
     Path wrong = scratch.resolve("wrong");
@@ -90,16 +124,20 @@ final class Freeze {
     Files.writeString(Path.of(history.toString().replace(".jsonl", ".txt")), verdict);
   }
 
-  /** The marks of the reference solution and the skeleton. */
+  /** The grades of the reference, the skeleton, and a solution to which a script does not apply. */
   private void marks() throws IOException, InterruptedException {
     FileTree.copy(Lab.SKELETONS, scratch.resolve("class/skeleton"));
     WrongSolution.writeReference(scratch.resolve("class/reference"));
+    writeWithOtherRpcNames(scratch.resolve("class/other-names"));
     Path plan = scratch.resolve("plan.json");
     Files.writeString(
         plan,
         """
         {"name": "frozen", "isolation": "none", "audit": "none", "seeds": 2, "parts": [
           {"name": "3A", "tests": [{"name": "TestInitialElection3A", "points": 1}]},
+          {"name": "3C", "withFailures": 0.9, "tests": [
+            {"name": "TestPersist13C", "points": 2},
+            {"name": "TestScriptLateVote3C", "points": 1, "seeds": 12, "floor": 1}]},
           {"name": "4A", "tests": [{"name": "TestBasic4A", "points": 1}]}]}
         """);
     TypedCommand.Printed printed =
@@ -109,9 +147,31 @@ final class Freeze {
     if (printed.status() > 1) {
       throw new IllegalStateException("nothing was graded: " + printed.text());
     }
-    for (String id : List.of("reference", "skeleton")) { // these two are made again when needed
+    for (String id : List.of("reference", "skeleton", "other-names")) {
+      // The grader recreates both folders when it needs them.
       FileTree.delete(release.file("marks").resolve(id).resolve("src"));
       FileTree.delete(release.file("marks").resolve(id).resolve("classes"));
     }
+  }
+
+  private static void writeWithOtherRpcNames(Path root) throws IOException {
+    WrongSolution.writeReference(root);
+    for (Path file : FileTree.files(root)) {
+      String source = Files.readString(file);
+      Files.delete(file);
+      Files.writeString(file.resolveSibling(renamed(file.getFileName().toString())), renamed(source));
+    }
+  }
+
+  private static String renamed(String text) {
+    return text.replace("RequestVote", "Canvass")
+        .replace("requestVote", "canvass")
+        .replace("AppendEntries", "Ship")
+        .replace("appendEntries", "ship")
+        .replace("candidateId", "asker")
+        .replace("voteGranted", "agrees")
+        .replace("lastLog", "tail")
+        .replace("prevLog", "anchor")
+        .replace("leaderCommit", "settled");
   }
 }

@@ -33,7 +33,7 @@ class MarksTest {
   void mergeGivesTheSameBytes(Release release) throws Exception {
     Path frozen = release.file("marks");
     Path copy = copy(frozen);
-    assertThat(merge(copy).out()).contains("2 of 2");
+    assertThat(merge(copy).out()).containsPattern("\tgraded\t(\\d+) of \\1\t");
     assertThat(files(copy)).isEqualTo(files(frozen));
     for (Path file : files(frozen)) {
       if (file.toString().endsWith(".html")) {
@@ -46,7 +46,7 @@ class MarksTest {
   // merge does write: a mark that is not that of the journal is replaced.
   @Test
   void aMarkThatWasChangedIsNoticed() throws Exception {
-    Path frozen = releases().findFirst().orElseThrow().file("marks");
+    Path frozen = Release.named("a3ebaa6").file("marks");
     Path copy = copy(frozen);
     Path grades = copy.resolve("grades.csv");
     Files.writeString(grades, Files.readString(grades).replace(",2.0,2.0,", ",1.0,2.0,"));

@@ -22,6 +22,9 @@ import labkit.FileTree;
  *   <li>commands.txt: commands that its documents name, each after its exit status
  *   <li>history: histories that the tests left, each with what {@code make check} printed
  *   <li>marks: a folder that the grader wrote
+ *   <li>scripts: the bundled scripts, which users may have copied and edited
+ *   <li>own-lab: the custom lab of docs/own-lab.md; its build/labs has only the lines to append
+ *   <li>plans: the default plans
  * </ul>
  *
  * The first releases lack some of them.
@@ -36,6 +39,10 @@ public record Release(Path folder) {
   /** All releases. */
   public static Stream<Release> all() {
     return in(ALL).stream().map(Release::unpacked);
+  }
+
+  static Release named(String commit) {
+    return unpacked(archive(commit));
   }
 
   private static Release unpacked(Path zip) {

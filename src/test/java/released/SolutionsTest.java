@@ -23,6 +23,9 @@ class SolutionsTest {
 
   private static final String ALL_LAYERS = " SIM=1 SEED=1 RUN='-run ^TestBasic4B$' kvraft1";
 
+  /** A release that had only Labs 3 and 4. */
+  private static final String BEFORE_LAB_2 = "4575b3f";
+
   static Stream<String> solutions() {
     return Release.all().map(release -> "SOLUTION=" + release.file("java"));
   }
@@ -103,7 +106,7 @@ class SolutionsTest {
     TypedCommand.Printed said =
         TypedCommand.run(
             "make SOLUTION=%s RUN='-run ^(TestBasicAgree3B|TestBasic4[AB])$' all"
-                .formatted(Release.all().findFirst().orElseThrow().file("java")));
+                .formatted(Release.named(BEFORE_LAB_2).file("java")));
     assertThat(said.text())
         .contains("note: kvsrv1 is not run", "\nok  \tkvraft")
         .doesNotContain("FAIL");
@@ -114,7 +117,7 @@ class SolutionsTest {
   @Test
   @Tag("long")
   void aSolutionMayHaveThePackageOfALaterLab(@TempDir Path folder) throws Exception {
-    FileTree.copy(Release.all().findFirst().orElseThrow().file("java"), folder.resolve("java"));
+    FileTree.copy(Release.named(BEFORE_LAB_2).file("java"), folder.resolve("java"));
     Path own = Files.createDirectory(folder.resolve("java/kvsrv"));
     Files.writeString(
         own.resolve("KvServer.java"),

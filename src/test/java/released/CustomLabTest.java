@@ -1,0 +1,65 @@
+package released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardOpenOption;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.tools.ToolProvider;
+import labkit.FileTree;
+import labkit.Lab;
+import labkit.runner.TypedCommand;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+import ownlab.KitCopy;
+
+/** A lab that an instructor wrote by following a released docs/own-lab.md works with this kit. */
+class CustomLabTest {
+
+  @TempDir private Path folder;
+
+  static Stream<Path> labs() {
+    return Release.with("own-lab").map(release -> release.file("own-lab"));
+  }
+
+  @ParameterizedTest
+  @MethodSource("labs")
+  void stillCompiles(Path lab) throws IOException {
+    List<String> arguments = new ArrayList<>(List.of("-proc:none", "-d", folder.toString()));
+    arguments.addAll(List.of("-cp", System.getProperty("java.class.path")));
+    for (Path root : List.of(Lab.MAIN, Lab.TESTS)) {
+      FileTree.files(lab.resolve(root)).forEach(file -> arguments.add(file.toString()));
+    }
+
+    int status =
+        ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new));
+
+    assertThat(status).isZero();
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @MethodSource("labs")
+  void stillRunsInTheKitAndInAHandout(Path lab) throws Exception {
+    KitCopy kit = KitCopy.in(folder);
+    FileTree.copy(lab.resolve("src"), folder.resolve("src"));
+    Files.write(
+        folder.resolve("build/labs"),
+        Files.readAllBytes(lab.resolve("build/labs")),
+        StandardOpenOption.APPEND);
+
+    TypedCommand.Printed solution = kit.run("make SIM=1 SEED=1 backup");
+    TypedCommand.Printed skeleton =
+        kit.run("make handout PARTS=backup && make -C target/handout/raft-labs SIM=1 SEED=1 backup");
+
+    assertThat(solution.text()).contains("--- PASS: TestPrimaryCrashes");
+    assertThat(solution.status()).isZero();
+    assertThat(skeleton.text()).contains("put \"hello\", but got \"\"");
+  }
+}

@@ -1,0 +1,66 @@
+package released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.stream.Stream;
+import labkit.grader.GradeCommand;
+import labkit.grader.marks.Plan;
+import labkit.grader.marks.PlanFile;
+import labkit.grader.marks.SubmissionResult;
+import labkit.grader.marks.SubmissionResult.PartResult;
+import labkit.grader.marks.TestList;
+import labkit.grader.marks.TestResult;
+import mistakes.WrongSolution;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** Plans that instructors already have keep working, even after a test moves to another part. */
+class PlansTest {
+
+  @TempDir private Path folder;
+
+  static Stream<Path> plans() {
+    return Release.with("plans").flatMap(release -> Release.in(release.file("plans")).stream());
+  }
+
+  @ParameterizedTest
+  @MethodSource("plans")
+  void everyTestThatAPlanNamesStillExists(Path file) throws IOException {
+    TestList testList = TestList.read();
+
+    Plan plan = PlanFile.read(file, testList);
+
+    assertThat(plan.tests()).isNotEmpty().allMatch(test -> testList.has(test.name()));
+  }
+
+  @Tag("long")
+  @Test
+  void aTestCountsInThePartThatThePlanListsItUnder() throws Exception {
+    WrongSolution.writeReference(folder.resolve("class/ada"));
+    Path plan =
+        Files.writeString(
+            folder.resolve("plan.json"),
+            """
+            {"name": "moved", "isolation": "none", "audit": "none", "seeds": 1, "parts": [
+              {"name": "3A", "tests": [{"name": "TestPersist13C", "points": 1}]},
+              {"name": "3D", "tests": [{"name": "TestScriptMinority3B", "points": 2, "after": "3A"},
+                                       {"name": "TestInitialElection3A", "points": 2}]}]}
+            """);
+    Path out = folder.resolve("out");
+
+    GradeCommand.Said said =
+        GradeCommand.run(
+            folder, "run", "--submissions=" + folder.resolve("class"), "--plan=" + plan, "--out=" + out);
+
+    assertThat(said.status()).as(said.err()).isZero();
+    SubmissionResult result = SubmissionResult.read(out.resolve("ada"));
+    assertThat(result.tests()).extracting(TestResult::part).containsExactly("3A", "3D", "3D");
+    assertThat(result.parts()).extracting(PartResult::points).containsExactly(1.0, 4.0);
+  }
+}

@@ -1,0 +1,57 @@
+package released;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import labkit.FileTree;
+import labkit.Lab;
+import labkit.runner.TypedCommand;
+import labkit.script.Script;
+import labkit.script.ScriptFile;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
+import org.junit.jupiter.params.provider.MethodSource;
+
+/** A released script keeps its meaning when a user runs a copy of it. */
+class ScriptsTest {
+
+  static Stream<Release> releases() {
+    return Release.with("scripts");
+  }
+
+  static Stream<Arguments> folders() {
+    return releases()
+        .flatMap(release ->
+            Release.in(release.file("scripts")).stream().map(folder -> Arguments.of(release, folder)));
+  }
+
+  @ParameterizedTest
+  @MethodSource("releases")
+  void stillParse(Release release) throws Exception {
+    List<Path> files = FileTree.files(release.file("scripts"));
+    assertThat(files).isNotEmpty();
+    for (Path file : files) {
+      assertThat(Script.parse(ScriptFile.of(file)).lines()).as(file.toString()).isNotEmpty();
+    }
+  }
+
+  @Tag("long")
+  @ParameterizedTest
+  @MethodSource("folders")
+  void stillPassOnTheSolutionOfTheirRelease(Release release, Path folder) throws Exception {
+    Lab lab =
+        Lab.all().stream().filter(each -> folder.endsWith(each.testPackage())).findFirst().orElseThrow();
+
+    TypedCommand.Printed printed =
+        TypedCommand.run(
+            "make SOLUTION=%s SCRIPT=%s SEED=1 %s".formatted(release.file("java"), folder, lab.name()));
+
+    assertThat(printed.text().lines().filter(line -> line.startsWith("--- PASS")))
+        .as(printed.text())
+        .hasSameSizeAs(Release.in(folder));
+    assertThat(printed.status()).isZero();
+  }
+}
