@@ -57,6 +57,10 @@ public final class HistoryFile {
   /** A line; what it has no field for is null. Gson reads and writes the fields in this order. */
   private static final class Line {
     transient long number;
+
+    /** The source of the line if a value in it may be null; otherwise empty. */
+    transient String text = "";
+
     @Nullable Integer format;
     @Nullable Long seq;
     @Nullable Double t;
@@ -71,7 +75,8 @@ public final class HistoryFile {
 
     <T> T need(String name, @Nullable T value) throws IOException {
       if (value == null) {
-        throw problem("\"" + name + "\" is missing");
+        String what = FieldTypes.isNull(GSON, text, name) ? "must not be null" : "is missing";
+        throw problem("\"" + name + "\" " + what);
       }
       return value;
     }
@@ -214,13 +219,16 @@ public final class HistoryFile {
       Line line = GSON.fromJson(text, Line.class);
       if (line != null) {
         line.number = number;
+        line.text = text.contains("null") ? text : ""; // a large history must fit into memory
         return line;
       }
-    } catch (JsonParseException _) {
+    } catch (JsonParseException | NumberFormatException _) {
       // Reported below.
     }
-    throw new IOException(
-        "line " + number + ": this is no event: " + OperationText.cut(text.strip()));
+    String problem =
+        FieldTypes.firstMismatch(GSON, text, Line.class)
+            .orElse("this is no event: " + OperationText.cut(text.strip()));
+    throw new IOException("line " + number + ": " + problem);
   }
 
   /** Whether a line only names the format of the file. */

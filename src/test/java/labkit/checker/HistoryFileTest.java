@@ -70,9 +70,16 @@ class HistoryFileTest {
           {"seq":2,"t":0.6,"ev":"ret | this is no event: {"seq":2,"t":0.6,"ev":"ret
           {"seq":2}{"seq":3} | this is no event: {"seq":2}{"seq":3}
           {"seq":2,"t":NaN} | this is no event: {"seq":2,"t":NaN}
-          {"seq":2,"t":1e999} | this is no event: {"seq":2,"t":1e999}
-          {"seq":2,"op":4294967303} | this is no event: {"seq":2,"op":4294967303}
-          {"seq":2.5} | this is no event: {"seq":2.5}
+          {"seq":2,"t":1e999} | "t" must be a finite number, not 1e999
+          {"seq":2,"t":"n/a"} | "t" must be a finite number, not "n/a"
+          {"seq":2,"t":"NaN"} | "t" must be a finite number, not "NaN"
+          {"seq":true} | "seq" must be a 64-bit integer, not true
+          {"seq":2,"client":"c1"} | "client" must be a 32-bit integer, not "c1"
+          {"seq":2,"val":["a"]} | "val" must be a string, not ["a"]
+          {"format":"one"} | "format" must be a 32-bit integer, not "one"
+          {"seq":2,"op":null} | "op" must not be null
+          {"seq":2,"op":4294967303} | "op" must be a 32-bit integer, not 4294967303
+          {"seq":2.5} | "seq" must be a 64-bit integer, not 2.5
           {} | "seq" is missing
           {"seq":2} | "op" is missing
           {"seq":2,"op":8} | "t" is missing

@@ -1,0 +1,72 @@
+package labkit.checker;
+
+import com.google.gson.Gson;
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
+import java.util.Optional;
+import labkit.events.OperationText;
+
+/** Explains which field of a JSON object has the wrong type, which Gson's exceptions do not. */
+final class FieldTypes {
+
+  private FieldTypes() {}
+
+  /** Describes the first value that does not fit its field; empty if the text is not an object. */
+  static Optional<String> firstMismatch(Gson gson, String text, Class<?> type) {
+    JsonObject object = parse(gson, text);
+    for (Field field : type.getDeclaredFields()) {
+      JsonElement value = object.get(field.getName());
+      if (value != null
+          && !Modifier.isTransient(field.getModifiers())
+          && !fits(gson, value, field.getType())) {
+        return Optional.of(
+            "\"%s\" must be %s, not %s"
+                .formatted(
+                    field.getName(),
+                    describe(field.getType()),
+                    OperationText.cut(value.toString())));
+      }
+    }
+    return Optional.empty();
+  }
+
+  /** Whether the object has this field with the value null. */
+  static boolean isNull(Gson gson, String text, String field) {
+    JsonElement value = parse(gson, text).get(field);
+    return value != null && value.isJsonNull();
+  }
+
+  /** An empty object if the text is anything else than an object. */
+  private static JsonObject parse(Gson gson, String text) {
+    try {
+      return gson.fromJson(text, JsonElement.class) instanceof JsonObject object
+          ? object
+          : new JsonObject();
+    } catch (JsonParseException _) {
+      return new JsonObject();
+    }
+  }
+
+  // Converts the value's text, because Gson truncates a number that it converts from a tree.
+  private static boolean fits(Gson gson, JsonElement value, Class<?> type) {
+    try {
+      Object _ = gson.fromJson(value.toString(), type);
+      return true;
+    } catch (JsonParseException | NumberFormatException _) {
+      return false;
+    }
+  }
+
+  private static String describe(Class<?> type) {
+    if (type == String.class) {
+      return "a string";
+    }
+    if (type == Double.class) {
+      return "a finite number";
+    }
+    return type == Integer.class ? "a 32-bit integer" : "a 64-bit integer";
+  }
+}
