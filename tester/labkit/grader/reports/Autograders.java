@@ -167,7 +167,6 @@ public final class Autograders {
       "singleVariant": true,
       "gradingMethod": "External",
       "externalGradingOptions": {
-        "enabled": true,
         "image": "NAME/raft-lab-grader",
         "entrypoint": "/grader/grade.sh",
         "timeout": 600
