@@ -9,8 +9,15 @@ MVN ?= mvn
 
 # A line that begins with ! names files that are a solution's own, such as a package raft.rpc.
 LISTED := $(shell cat build/kit-files)
-KIT_MAIN := $(filter-out $(wildcard $(patsubst !%,src/main/java/%,$(filter !%,$(LISTED)))), \
-  $(wildcard $(addprefix src/main/java/,$(filter-out !%,$(LISTED)))))
+MAIN_FILES = $(wildcard $(addprefix src/main/java/,$(1)))
+NAMED := $(call MAIN_FILES,$(filter-out !% */rpc/%,$(LISTED)))
+# */rpc stands for the packages that a skeleton, a test or another contract uses. Any other package rpc is part of a
+# solution, and must stay out of the jar that students get.
+RPC_USERS := src/skeleton/java $(wildcard $(patsubst src/main/%,src/test/%,$(wildcard src/main/java/*))) $(NAMED)
+SHARED_RPC := $(sort $(subst .,/,$(shell grep -rhosE --include='*.java' '[A-Za-z0-9_]+\.rpc\.' $(RPC_USERS))))
+IN_SHARED_RPC := $(foreach folder,$(SHARED_RPC),$(patsubst */rpc/%,$(folder)%,$(filter */rpc/%,$(LISTED))))
+KIT_MAIN := $(filter-out $(call MAIN_FILES,$(patsubst !%,%,$(filter !%,$(LISTED)))), \
+  $(sort $(NAMED) $(call MAIN_FILES,$(IN_SHARED_RPC))))
 TESTER := $(shell find tester -name '*.java' ! -name '.*')
 KIT := $(KIT_MAIN) $(TESTER)
 # What the tester reads at run time, by the names that it has below tester/.
@@ -32,9 +39,9 @@ JAVAC := "$(JDK)/bin/javac" -J-XX:+UseSerialGC -J-XX:TieredStopAtLevel=1
 JAVAC_FLAGS = $(RELEASE_FLAG) -g -parameters -proc:none -encoding UTF-8
 JAVA := "$(JDK)/bin/java" -Xlog:aot=off -Xlog:cds=off @build/jvm.args
 
-# Changes when a file is added or deleted, which no file's time shows.
+# Changes when a file is added, deleted or replaced by an older one, which the files' times do not show.
 target/kit.list: FORCE
-	@echo '$(KIT_FILES)' | cmp -s - $@ || echo '$(KIT_FILES)' >$@
+	@sums=$$(cksum $(KIT_FILES)); echo "$$sums" | cmp -s - $@ || echo "$$sums" >$@
 KIT_FILES := $(sort $(KIT) $(RESOURCES:./%=tester/%) $(SCRIPTS))
 
 # The main class is also compiled for old JVMs: it tells them what is needed.

@@ -68,7 +68,8 @@ final class ExportAutograderCommand implements Callable<Integer> {
     Autograders.write(host, libraries, plan.name(), packages, planFile, key, folder);
     Path zip = folder.resolveSibling(folder.getFileName() + ".zip");
     Autograders.zip(folder, zip);
-    System.out.println(folder + " and " + zip + " contain the key: keep them secret");
+    System.out.println(
+        folder + " and " + zip + " contain the key and the reference solution: keep them secret");
     return GraderCommand.ALL_GRADED;
   }
 }

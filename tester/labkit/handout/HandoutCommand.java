@@ -13,8 +13,10 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import java.util.stream.StreamSupport;
 import labkit.FileTree;
 import labkit.Lab;
+import labkit.SourceText;
 import labkit.solution.AllowList;
 import labkit.solution.KitFiles;
 import labkit.solution.SolutionCommand;
@@ -34,7 +36,12 @@ public final class HandoutCommand {
   private static final Path DOCUMENTS = Path.of("docs");
   private static final Path RULES = DOCUMENTS.resolve("submission-rules.md");
   private static final Path PICTURES = DOCUMENTS.resolve("pictures");
-  private static final Pattern OF_A_LAB = Pattern.compile("\\blab\\d+\\.md$");
+  private static final Pattern OF_A_LAB = Pattern.compile("docs/lab\\d+\\.md");
+
+  /** What editors, merges and compilers leave behind. It may hold an earlier text of a file. */
+  private static final Pattern LEFTOVER =
+      Pattern.compile(".*(~|\\.(bak|class|orig|rej|sw[a-p]))|#.*#|\\.[#_].*|\\.DS_Store|\\.git");
+
   private static final Path OWN_FILES = Path.of("src", "handout");
   private static final Pattern IMPORT = Pattern.compile("(?m)^import ([a-z.]+\\.[A-Z]\\w*);$");
   private static final String RAFT = "raft";
@@ -90,6 +97,11 @@ public final class HandoutCommand {
     } catch (IllegalArgumentException e) {
       refuse(String.valueOf(e.getMessage()));
     }
+    SolutionLeaks leaks = SolutionLeaks.inContracts();
+    if (!leaks.errors().isEmpty()) {
+      refuse(String.join("\n", leaks.errors()));
+    }
+    leaks.notes().forEach(HandoutCommand::note);
     List<Lab> labs = all.stream().filter(lab -> parts.contains(lab.part())).toList();
     Path folder = out.resolve(NAME);
     try {
@@ -97,10 +109,15 @@ public final class HandoutCommand {
     } catch (SolutionRejectedException e) {
       refuse(String.valueOf(e.getMessage()));
     }
+    SolutionLeaks.copiesIn(folder).forEach(HandoutCommand::note);
     DeadLinks.in(folder).forEach(System.err::println);
     Path zip = out.resolve(NAME + ".zip");
     Archive.write(zip, out, folder);
     System.out.printf("%s: %d files, %d KB%n", zip, filesIn(folder).size(), Files.size(zip) >> 10);
+  }
+
+  private static void note(String message) {
+    System.err.println("note: " + message);
   }
 
   private static void refuse(String message) {
@@ -109,14 +126,14 @@ public final class HandoutCommand {
   }
 
   private void write() throws IOException, SolutionRejectedException {
-    HandoutLibraries libraries = new HandoutLibraries(folder.resolve("lib"));
+    HandoutLibraries libraries = new HandoutLibraries(folder.resolve("lib"), needed);
     writeLibraries(libraries);
     copyFiles();
     writeLists();
     // The skeletons with the contracts that they fulfil, and the tests.
     copyPackages(Lab.SKELETONS, Lab.MAIN, written, _ -> true);
     copyPackages(Lab.MAIN, Lab.MAIN, needed, KitFiles::isContract);
-    copyPackages(Lab.TESTS, Lab.TESTS, needed, KitFiles::isLabTest);
+    copyTests();
     copyImportedContracts();
     Map<String, String> texts = new HashMap<>(new LabTexts(folder, labs, given).byPlace());
     texts.put("@libraries", libraries.dependencies());
@@ -130,16 +147,40 @@ public final class HandoutCommand {
       copy(Path.of(file), Path.of(file));
     }
     for (Path file : filesIn(DOCUMENTS)) {
-      if (file.startsWith(PICTURES) || OF_A_LAB.matcher(file.toString()).find()) {
+      if (OF_A_LAB.matcher(file.toString()).matches()) {
         copy(file, file);
       }
     }
     for (Path file : filesIn(OWN_FILES)) {
       copy(file, OWN_FILES.relativize(file));
     }
+    copyLinkedPictures();
     if (Files.exists(SCRIPTS)) {
       copyPackages(SCRIPTS, SCRIPTS, written, _ -> true);
     }
+  }
+
+  /** Other pictures may show a solution, or the grades of a class. */
+  private void copyLinkedPictures() throws IOException {
+    StringBuilder pages = new StringBuilder();
+    for (Path file : filesIn(folder)) {
+      if (file.toString().endsWith(".md")) {
+        pages.append(SourceText.of(file).text().replace("%20", " "));
+      }
+    }
+    for (Path picture : filesIn(PICTURES)) {
+      if (pages.indexOf(DOCUMENTS.relativize(picture).toString()) >= 0) {
+        copy(picture, picture);
+      }
+    }
+  }
+
+  private void copyTests() throws IOException {
+    Set<Path> withheld = SolutionLeaks.privateTests();
+    copyPackages(
+        Lab.TESTS, Lab.TESTS, needed, file -> KitFiles.isLabTest(file) && !withheld.contains(file));
+    withheld.forEach(
+        file -> note(Lab.TESTS.resolve(file) + " is left out: build/lab-tests does not list it"));
   }
 
   /** Writes the files that depend on the labs, or on the place of the kit. */
@@ -222,10 +263,15 @@ public final class HandoutCommand {
     Files.writeString(FileTree.withParents(folder.resolve(place)), text);
   }
 
-  /** The files below a folder, without those that macOS puts beside each file. */
+  /** The files below a folder, without leftovers and the history of a nested repository. */
   static List<Path> filesIn(Path folder) throws IOException {
     return FileTree.files(folder).stream()
-        .filter(file -> !file.getFileName().toString().startsWith("._"))
+        .filter(file -> !isLeftover(folder.relativize(file)))
         .toList();
+  }
+
+  private static boolean isLeftover(Path path) {
+    return StreamSupport.stream(path.spliterator(), false)
+        .anyMatch(name -> LEFTOVER.matcher(name.toString()).matches());
   }
 }

@@ -1,5 +1,7 @@
 package labkit.handout;
 
+import static java.util.Map.entry;
+
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.File;
@@ -10,6 +12,7 @@ import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -25,31 +28,46 @@ import labkit.solution.KitFiles;
 /** The folder {@code lib} of a handout: the compiled kit, its sources, and its libraries. */
 final class HandoutLibraries {
 
-  /** The libraries that students' runs need; the others are the grader's and those of tests. */
-  private static final List<String> ARTIFACTS =
-      List.of(
-          """
-          apiguardian-api commons-lang3 commons-text gson jspecify opentest4j picocli
-          junit-jupiter junit-jupiter-api junit-jupiter-engine junit-jupiter-params
-          junit-platform-commons junit-platform-engine junit-platform-launcher
-          """
-              .strip()
-              .split("\\s+"));
+  /**
+   * The libraries that students' runs need, with their Maven groups. The group cannot be read from
+   * a jar's path, because the local repository may be any folder.
+   */
+  private static final Map<String, String> GROUPS =
+      Map.ofEntries(
+          entry("apiguardian-api", "org.apiguardian"),
+          entry("commons-lang3", "org.apache.commons"),
+          entry("commons-text", "org.apache.commons"),
+          entry("gson", "com.google.code.gson"),
+          entry("jspecify", "org.jspecify"),
+          entry("junit-jupiter", "org.junit.jupiter"),
+          entry("junit-jupiter-api", "org.junit.jupiter"),
+          entry("junit-jupiter-engine", "org.junit.jupiter"),
+          entry("junit-jupiter-params", "org.junit.jupiter"),
+          entry("junit-platform-commons", "org.junit.platform"),
+          entry("junit-platform-engine", "org.junit.platform"),
+          entry("junit-platform-launcher", "org.junit.platform"),
+          entry("opentest4j", "org.opentest4j"),
+          entry("picocli", "info.picocli"));
 
   /** What only teachers need. */
   private static final List<String> OMITTED = List.of("labkit/grader/", "labkit/handout/");
 
   private final Path folder;
+  private final Set<String> packages;
   private final List<Path> libraries;
 
   /** The other jars that editors need. */
   private final List<Path> own = new ArrayList<>();
 
-  HandoutLibraries(Path folder) {
+  /**
+   * The scripts of other packages than these are left out, as are those an instructor has saved.
+   */
+  HandoutLibraries(Path folder, Set<String> packages) {
     this.folder = folder;
+    this.packages = packages;
     own.add(folder.resolve("kit.jar"));
-    libraries = KitJar.classPath().stream().filter(it -> ARTIFACTS.contains(artifact(it))).toList();
-    if (libraries.size() != ARTIFACTS.size()) {
+    libraries = KitJar.classPath().stream().filter(it -> GROUPS.containsKey(artifact(it))).toList();
+    if (libraries.size() != GROUPS.size()) {
       throw new IllegalStateException("not all libraries are on the class path: " + libraries);
     }
   }
@@ -96,7 +114,7 @@ final class HandoutLibraries {
 
   /** The kit's jar for students; {@code java -jar} finds the libraries by its manifest. */
   private void writeKit() throws IOException {
-    Map<String, byte[]> entries = entries(KitJar.path(), HandoutLibraries::isForStudents);
+    Map<String, byte[]> entries = entries(KitJar.path(), this::isForStudents);
     Manifest manifest = new Manifest(new ByteArrayInputStream(entries.get(JarFile.MANIFEST_NAME)));
     String names =
         libraries.stream()
@@ -109,7 +127,10 @@ final class HandoutLibraries {
     Archive.write(folder.resolve("kit.jar"), entries);
   }
 
-  private static boolean isForStudents(String name) {
+  private boolean isForStudents(String name) {
+    if (name.startsWith("scripts/")) {
+      return packages.stream().anyMatch(each -> name.startsWith("scripts/" + each + "/"));
+    }
     return OMITTED.stream().noneMatch(name::startsWith);
   }
 
@@ -120,7 +141,7 @@ final class HandoutLibraries {
     Archive.write(folder.resolve("kit-sources.jar"), entries);
   }
 
-  private static void addSources(Path root, Predicate<Path> isWanted, Map<String, byte[]> entries)
+  private void addSources(Path root, Predicate<Path> isWanted, Map<String, byte[]> entries)
       throws IOException {
     for (Path file : HandoutCommand.filesIn(root)) {
       Path path = root.relativize(file);
@@ -148,12 +169,8 @@ final class HandoutLibraries {
     return jar.getName(jar.getNameCount() - 2).toString();
   }
 
-  /** The folders between Maven's repository and the artifact. */
-  private static String group(Path jar) {
-    List<String> names = new ArrayList<>();
-    jar.forEach(name -> names.add(name.toString()));
-    int begin = names.lastIndexOf("repository") + 1;
-    return String.join(".", names.subList(begin, names.size() - 3));
+  static String group(Path jar) {
+    return Objects.requireNonNull(GROUPS.get(artifact(jar)));
   }
 
   private static String dependency(String group, String artifact, String version, Path jar) {

@@ -90,7 +90,27 @@ public final class KitFiles {
 
   /** Whether a path below a source root is that of one of the kit's contracts. */
   public static boolean isContract(Path file) {
-    return isIn(LISTED_CONTRACTS, file) && !isIn(NO_CONTRACTS, file);
+    return isIn(LISTED_CONTRACTS, file) && !isIn(NO_CONTRACTS, file) && !isLeftOutOfKit(file);
+  }
+
+  /** The build leaves out a package {@code rpc} that only the instructor's solution uses. */
+  private static boolean isLeftOutOfKit(Path file) {
+    Path folder = file.getParent();
+    if (folder == null
+        || !folder.endsWith("rpc")
+        || isCompiledIntoKit(file)
+        || !Files.exists(Lab.MAIN.resolve(file))) {
+      return false;
+    }
+    // A package-info.java has no class file, so the other files of its package decide.
+    return !file.endsWith("package-info.java")
+        || SourceFolder.read(Lab.MAIN.resolve(folder)).files().stream()
+            .noneMatch(sibling -> isCompiledIntoKit(folder.resolve(sibling)));
+  }
+
+  /** Whether {@code build/lab-tests} names a file. Instructors had to keep this list at first. */
+  public static boolean isListedTest(Path file) {
+    return isIn(LISTED_TESTS, file);
   }
 
   /**

@@ -72,6 +72,11 @@ public final class SolutionCommand {
     Set<String> others = new TreeSet<>(packages);
     if (others.remove(RAFT)) {
       raft(request, Files.createDirectories(folder.resolve(RAFT)));
+      for (String other : Lab.allPackages()) { // a jar may hold the solutions of all labs
+        if (!other.equals(RAFT)) {
+          FileTree.delete(folder.resolve(RAFT).resolve(other));
+        }
+      }
     }
     if (others.isEmpty()) {
       return;

@@ -157,7 +157,7 @@ class HandoutTest {
         docs/command-line.md docs/debugging.md docs/faq.md docs/getting-started.md
         docs/lab1.md docs/lab2.md docs/lab3.md docs/lab4.md docs/lab5.md
         docs/mistakes.md docs/rpc.md docs/scripts.md docs/simulation.md docs/submission-rules.md
-        docs/pictures/deadlock.png docs/pictures/figure-8.png docs/pictures/play.png
+        docs/pictures/deadlock.png
         docs/pictures/snapshot-forgotten.png docs/pictures/split-votes.png
         docs/pictures/stale-read.png
         lib/kit.jar lib/kit-sources.jar lib/hooks.jar
@@ -221,16 +221,19 @@ class HandoutTest {
   void readmeTellsHowToMoveOnesWorkToANewerHandout() throws IOException {
     Repository old = Repository.whole().copy("old").withReference();
     Repository newer = Repository.whole().copy("new");
-    String command =
-        Files.readAllLines(newer.folder().resolve("README.md")).stream()
-            .filter(line -> line.startsWith("cp "))
-            .findFirst()
-            .orElseThrow();
-    String typed =
-        command
-            .replace("OLD", old.folder().toAbsolutePath().toString())
-            .replace("NEW", newer.folder().toAbsolutePath().toString());
-    assertThat(newer.type(typed).status()).isZero();
+    Path bundled = Path.of("scripts", "raft", "figure-8.play");
+    Files.writeString(old.folder().resolve(bundled), "# an outdated version");
+    Files.writeString(old.folder().resolve("scripts/mine.play"), "elect S0");
+    for (String line : Files.readAllLines(newer.folder().resolve("README.md"))) {
+      if (line.startsWith("cp ")) {
+        // Some versions of cp -n report a skipped file in their exit status.
+        newer.type(
+            line.replace("OLD", old.folder().toAbsolutePath().toString())
+                .replace("NEW", newer.folder().toAbsolutePath().toString()));
+      }
+    }
+    assertThat(newer.folder().resolve("scripts/mine.play")).hasContent("elect S0");
+    assertThat(newer.folder().resolve(bundled)).hasSameBinaryContentAs(bundled);
     assertThat(newer.folder().resolve("src/main/java/raft/Raft.java"))
         .hasSameBinaryContentAs(Lab.MAIN.resolve("raft/Raft.java"));
   }

@@ -1,4 +1,5 @@
 # The image that PrairieLearn starts for each submission: docker build -t NAME . && docker push NAME
+# It contains the reference solution and the key of the hidden seeds: push it only to a private repository.
 FROM eclipse-temurin:25-jdk
 COPY kit /grader/kit
 COPY grade.sh plan.json plan.json.key /grader/

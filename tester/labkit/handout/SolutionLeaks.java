@@ -1,0 +1,137 @@
+package labkit.handout;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.stream.Collectors;
+import labkit.Lab;
+import labkit.SourceText;
+import labkit.solution.KitFiles;
+
+/** Looks for an instructor's private files among those that a handout would contain. */
+final class SolutionLeaks {
+
+  private final List<String> errors = new ArrayList<>();
+  private final List<String> notes = new ArrayList<>();
+
+  private SolutionLeaks() {}
+
+  /** Checks the contracts of all labs, because each handout has them all in {@code kit.jar}. */
+  static SolutionLeaks inContracts() throws IOException {
+    List<String> named = Files.readAllLines(Path.of("build", "kit-files"));
+    List<String> roots = new ArrayList<>();
+    Map<Path, String> byPattern = new HashMap<>();
+    List<Path> contracts = javaFiles(Lab.MAIN).stream().filter(KitFiles::isContract).toList();
+    for (Path file : contracts) {
+      String text = text(Lab.MAIN.resolve(file));
+      if (isInRpcPackage(file) && !named.contains(file.toString())) {
+        byPattern.put(file, text);
+      } else {
+        roots.add(text);
+      }
+    }
+    javaFiles(Lab.SKELETONS).forEach(file -> roots.add(text(Lab.SKELETONS.resolve(file))));
+    KitFiles.tests().forEach(file -> roots.add(text(file)));
+    Set<Path> labsWithNamedContracts =
+        contracts.stream()
+            .filter(file -> !isInRpcPackage(file))
+            .map(file -> file.getName(0))
+            .collect(Collectors.toSet());
+    SolutionLeaks leaks = new SolutionLeaks();
+    for (Path file : SourceUses.unused(roots, byPattern)) {
+      // A lab that keeps its whole contract in rpc may offer message types that no test needs.
+      boolean mayBeOffered =
+          !labsWithNamedContracts.contains(file.getName(0))
+              && !SourceUses.declaresClass(text(Lab.MAIN.resolve(file)));
+      (mayBeOffered ? leaks.notes : leaks.errors).add(describeUnused(file));
+    }
+    return leaks;
+  }
+
+  private static String describeUnused(Path file) {
+    return ("students get every file in a package rpc, but no skeleton or test uses %s. If it is part"
+            + " of your solution, add the line !%s to build/kit-files; if students should have it,"
+            + " add the line %s")
+        .formatted(Lab.MAIN.resolve(file), file, file);
+  }
+
+  /** Reasons not to write a handout. */
+  List<String> errors() {
+    return List.copyOf(errors);
+  }
+
+  List<String> notes() {
+    return List.copyOf(notes);
+  }
+
+  /**
+   * The tests that an instructor has kept private by leaving them out of {@code build/lab-tests}.
+   * This applies only to packages of which that file lists something. Paths are below the source
+   * root.
+   */
+  static Set<Path> privateTests() throws IOException {
+    List<Path> tests = KitFiles.tests().stream().map(Lab.TESTS::relativize).toList();
+    Set<Path> packagesWithList =
+        tests.stream()
+            .filter(KitFiles::isListedTest)
+            .map(file -> file.getName(0))
+            .collect(Collectors.toSet());
+    List<String> roots = new ArrayList<>();
+    for (Lab lab : Lab.all()) {
+      roots.add(lab.testClass());
+      lab.forScripts().ifPresent(scripts -> roots.add(scripts.testClass()));
+      lab.forFolder().ifPresent(folder -> roots.add(folder.testClass()));
+    }
+    Map<Path, String> unlisted = new HashMap<>();
+    for (Path file : tests) {
+      String text = text(Lab.TESTS.resolve(file));
+      if (packagesWithList.contains(file.getName(0)) && !KitFiles.isListedTest(file)) {
+        unlisted.put(file, text);
+      } else {
+        roots.add(text);
+      }
+    }
+    return SourceUses.unused(roots, unlisted);
+  }
+
+  /** A note for each file of a finished handout that is identical to a file of the solution. */
+  static List<String> copiesIn(Path handout) throws IOException {
+    List<Path> files = HandoutCommand.filesIn(handout);
+    List<String> copies = new ArrayList<>();
+    for (Path own : javaFiles(Lab.MAIN)) {
+      Path solution = Lab.MAIN.resolve(own);
+      if (KitFiles.isContract(own) || text(solution).contains("Your code here")) {
+        continue;
+      }
+      for (Path file : files) {
+        if (Files.size(file) == Files.size(solution) && Files.mismatch(file, solution) < 0) {
+          copies.add(
+              "the handout's %s is identical to %s of your solution"
+                  .formatted(handout.relativize(file), solution));
+        }
+      }
+    }
+    return copies;
+  }
+
+  private static boolean isInRpcPackage(Path file) {
+    return file.getNameCount() == 3 && file.getName(1).toString().equals("rpc");
+  }
+
+  /** The Java files with types below a source root, relative to it. */
+  private static List<Path> javaFiles(Path root) throws IOException {
+    return HandoutCommand.filesIn(root).stream()
+        .filter(file -> file.toString().endsWith(".java") && !file.endsWith("package-info.java"))
+        .map(root::relativize)
+        .toList();
+  }
+
+  private static String text(Path file) {
+    return SourceText.of(file).text();
+  }
+}

@@ -1,0 +1,58 @@
+package labkit.handout;
+
+import java.nio.file.Path;
+import java.util.ArrayDeque;
+import java.util.Collection;
+import java.util.Deque;
+import java.util.Map;
+import java.util.Set;
+import java.util.SortedSet;
+import java.util.TreeSet;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+
+/** Finds out which Java files use which others, by the class names in their code. */
+final class SourceUses {
+
+  private static final Pattern COMMENT_OR_LITERAL =
+      Pattern.compile("//.*|(?s:/\\*.*?\\*/)|\"(?:[^\"\\\\\\n]++|\\\\.)*+\"");
+  private static final Pattern NAME = Pattern.compile("\\p{javaJavaIdentifierPart}+");
+  private static final Pattern CLASS_DECLARATION = Pattern.compile("(?<!\\.)\\bclass\\s");
+
+  private SourceUses() {}
+
+  /**
+   * The candidates that no root uses, directly or through other candidates.
+   *
+   * @param roots source texts
+   * @param candidates source texts by their files
+   */
+  static SortedSet<Path> unused(Collection<String> roots, Map<Path, String> candidates) {
+    SortedSet<Path> unused = new TreeSet<>(candidates.keySet());
+    Deque<String> unread = new ArrayDeque<>(roots);
+    while (!unread.isEmpty() && !unused.isEmpty()) {
+      Set<String> names =
+          NAME.matcher(code(unread.pop()))
+              .results()
+              .map(MatchResult::group)
+              .collect(Collectors.toSet());
+      candidates.forEach((file, text) -> {
+        if (names.contains(file.getFileName().toString().replace(".java", ""))
+            && unused.remove(file)) {
+          unread.push(text);
+        }
+      });
+    }
+    return unused;
+  }
+
+  /** Whether a source declares a class, and not just records, enums and interfaces. */
+  static boolean declaresClass(String source) {
+    return CLASS_DECLARATION.matcher(code(source)).find();
+  }
+
+  private static String code(String source) {
+    return COMMENT_OR_LITERAL.matcher(source).replaceAll(" ");
+  }
+}
