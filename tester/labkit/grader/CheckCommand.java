@@ -3,13 +3,14 @@ package labkit.grader;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.EnumSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import labkit.FileTree;
+import labkit.Lab;
 import labkit.grader.marks.AboutFile;
 import labkit.grader.marks.Isolation;
 import labkit.grader.marks.Plan;
@@ -58,23 +59,24 @@ final class CheckCommand implements Callable<Integer> {
   @Option(
       names = "--plan",
       paramLabel = "FILE",
-      description = "A plan: what it allows and gives to submissions.")
+      description = "Check as a grading run with this plan would: its labs, Raft and exceptions.")
   private @Nullable Path planFile;
 
   private int refused;
 
   @Override
   public Integer call() throws Exception {
+    TestList testList = TestList.read();
     Optional<Plan> plan =
-        planFile == null ? Optional.empty() : Optional.of(PlanFile.read(planFile, TestList.read()));
+        planFile == null ? Optional.empty() : Optional.of(PlanFile.read(planFile, testList));
+    Set<RaftChoice> rafts = plan.map(its -> its.rafts(testList)).orElse(Set.of(RaftChoice.OWN));
     KitClasses kit = KitClasses.open();
     Map<String, Optional<Submission>> all = read();
     plan.ifPresent(its ->
         all.replaceAll((_, read) -> read.map(submission -> kit.complete(submission, its.given()))));
     Path home = Files.createDirectories(Path.of("target", "grader"));
     try (Sandbox sandbox = Sandbox.of(isolation)) {
-      SubmissionPreparation preparation =
-          new SubmissionPreparation(kit, sandbox, EnumSet.of(RaftChoice.OWN));
+      SubmissionPreparation preparation = new SubmissionPreparation(kit, sandbox, rafts);
       for (Map.Entry<String, Optional<Submission>> each : all.entrySet()) {
         check(each.getKey(), each.getValue(), plan, preparation, home);
       }
@@ -120,7 +122,8 @@ final class CheckCommand implements Callable<Integer> {
       try {
         Submission its = submission.get();
         List<String> allowed = plan.map(each -> each.allowedCode(its.id())).orElse(List.of());
-        why = preparation.prepare(its, folder, allowed, List.of()).why();
+        List<Lab> labs = plan.isPresent() ? plan.get().labs(TestList.read()) : List.of();
+        why = preparation.prepare(its, folder, allowed, labs).why();
         AboutFile.read(folder).stream()
             .flatMap(about -> about.notes().stream())
             .forEach(note -> System.out.println(source + ": note: " + note));

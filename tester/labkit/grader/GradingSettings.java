@@ -1,10 +1,8 @@
 package labkit.grader;
 
-import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.stream.Collectors;
 import labkit.Lab;
 import labkit.grader.marks.Isolation;
 import labkit.grader.marks.Marks;
@@ -45,9 +43,7 @@ record GradingSettings(
 
   /** The Rafts on which submissions are run. */
   Set<RaftChoice> rafts() {
-    return plan.tests()
-        .flatMap(test -> plan.rafts(lab(test.name())).stream())
-        .collect(Collectors.toCollection(() -> EnumSet.noneOf(RaftChoice.class)));
+    return plan.rafts(testList);
   }
 
   /** The most runs that a submission can have. */

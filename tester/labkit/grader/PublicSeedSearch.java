@@ -174,7 +174,7 @@ final class PublicSeedSearch {
       RunKey key = new RunKey(test.name(), RaftChoice.OWN, seed);
       DecidedRun run = runner.run(classPath, identity, lab, key, seed);
       progress.run();
-      FailureGroup failure = run.hasPassed() ? null : wanted.remove(run.likeness());
+      FailureGroup failure = run.hasFailed() ? wanted.remove(run.likeness()) : null;
       if (failure != null) {
         lines.add(line(test, failure, settings.testList().replay("", test.name(), seed)));
       }

@@ -29,18 +29,17 @@ public record RunResults(GradingIdentity identity, Isolation isolation, Lab lab,
           hasHappened(result)
               ? run(result, Outcome.PASSED, "", "", cpu)
               : run(result, Outcome.FAILED, "NOTHING_HAPPENED", nothingHappened(result), cpu);
-      // A skipped test has not passed.
       case SKIPPED -> skipped(result, cpu);
       case FAILED -> failed(result, Outcome.FAILED, cpu);
       case ENDED -> failed(result, Outcome.CRASHED, cpu);
     };
   }
 
-  /** No script is switched off: if one is skipped, it does not suit the solution. */
+  /** Any other test fails if it is skipped: disabling a test must not raise a grade. */
   private DecidedRun skipped(TaskResult result, Duration cpu) {
     String why = String.valueOf(result.skipped());
-    return TestList.isScript(key.test())
-        ? run(result, Outcome.FAILED, DecidedRun.DOES_NOT_APPLY, why, cpu)
+    return TestList.isScenario(key.test())
+        ? run(result, Outcome.SKIPPED, DecidedRun.DOES_NOT_APPLY, why, cpu)
         : run(result, Outcome.FAILED, "SKIPPED", "skipped: " + why, cpu);
   }
 

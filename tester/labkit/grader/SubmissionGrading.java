@@ -31,7 +31,6 @@ import labkit.grader.marks.ReplaysFile;
 import labkit.grader.marks.RunJournal;
 import labkit.grader.marks.StudentsFile;
 import labkit.grader.marks.SubmissionResult;
-import labkit.grader.marks.SubmissionResult.Status;
 import labkit.grader.submissions.MachineException;
 import labkit.grader.submissions.Sandbox;
 import labkit.grader.submissions.Submission;
@@ -97,16 +96,13 @@ final class SubmissionGrading implements WorkQueue.Source {
       return List.of();
     }
     Optional<IntakeFile> before = validIntake();
-    if (before.isPresent() && !before.get().isRun()) {
-      return List.of();
-    }
     journal = RunJournal.read(folder, identity, settings.plan().isolation());
     settings
         .plan()
         .tests()
         .sorted(Comparator.comparingInt(test -> settings.testList().order(test.name())))
         .forEach(test -> missing(test).ifPresent(waiting::add)); // each lab has its own workers
-    if (before.isPresent() && !settings.classPaths(id()).isEmpty() && waiting.isEmpty()) {
+    if (before.isPresent() && isCompiled() && waiting.isEmpty()) {
       return journal.problems();
     }
     if (takeIn(sandbox).isRun()) {
@@ -124,8 +120,13 @@ final class SubmissionGrading implements WorkQueue.Source {
     return IntakeFile.read(folder)
         .filter(known -> known.submission().equals(submission.hash()))
         .filter(known -> known.kit().equals(settings.kit().hash()) && allowedThen.equals(allowed()))
-        // Verified again, as the teacher may have changed build/allowed.
-        .filter(known -> known.status() != Status.REFUSED);
+        // A rejection may not hold under today's plan or build/allowed.
+        .filter(IntakeFile::isRun);
+  }
+
+  private boolean isCompiled() throws IOException {
+    return !settings.classPaths(id()).isEmpty()
+        && SubmissionPreparation.isUpToDate(folder, settings.labs());
   }
 
   /** Compiles and verifies the submission, and stores the outcome. */
@@ -208,7 +209,7 @@ final class SubmissionGrading implements WorkQueue.Source {
       synchronized (this) {
         journal.add(run);
         threads(assignment).seeds.remove(key.k());
-        failedNanos += run.hasPassed() ? 0 : System.nanoTime() - startNanos;
+        failedNanos += run.hasFailed() ? System.nanoTime() - startNanos : 0;
       }
       progress.run();
       k = failed().compareTo(enough) < 0 ? begin(assignment) : OptionalInt.empty();

@@ -38,7 +38,8 @@ class CustomLabTest {
     }
 
     int status =
-        ToolProvider.getSystemJavaCompiler().run(null, null, null, arguments.toArray(String[]::new));
+        ToolProvider.getSystemJavaCompiler()
+            .run(null, null, null, arguments.toArray(String[]::new));
 
     assertThat(status).isZero();
   }
@@ -56,7 +57,8 @@ class CustomLabTest {
 
     TypedCommand.Printed solution = kit.run("make SIM=1 SEED=1 backup");
     TypedCommand.Printed skeleton =
-        kit.run("make handout PARTS=backup && make -C target/handout/raft-labs SIM=1 SEED=1 backup");
+        kit.run(
+            "make handout PARTS=backup && make -C target/handout/raft-labs SIM=1 SEED=1 backup");
 
     assertThat(solution.text()).contains("--- PASS: TestPrimaryCrashes");
     assertThat(solution.status()).isZero();

@@ -159,7 +159,8 @@ final class Freeze {
     for (Path file : FileTree.files(root)) {
       String source = Files.readString(file);
       Files.delete(file);
-      Files.writeString(file.resolveSibling(renamed(file.getFileName().toString())), renamed(source));
+      Files.writeString(
+          file.resolveSibling(renamed(file.getFileName().toString())), renamed(source));
     }
   }
 

@@ -56,7 +56,11 @@ class PlansTest {
 
     GradeCommand.Said said =
         GradeCommand.run(
-            folder, "run", "--submissions=" + folder.resolve("class"), "--plan=" + plan, "--out=" + out);
+            folder,
+            "run",
+            "--submissions=" + folder.resolve("class"),
+            "--plan=" + plan,
+            "--out=" + out);
 
     assertThat(said.status()).as(said.err()).isZero();
     SubmissionResult result = SubmissionResult.read(out.resolve("ada"));

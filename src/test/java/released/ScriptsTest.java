@@ -25,7 +25,8 @@ class ScriptsTest {
   static Stream<Arguments> folders() {
     return releases()
         .flatMap(release ->
-            Release.in(release.file("scripts")).stream().map(folder -> Arguments.of(release, folder)));
+            Release.in(release.file("scripts")).stream()
+                .map(folder -> Arguments.of(release, folder)));
   }
 
   @ParameterizedTest
@@ -43,11 +44,15 @@ class ScriptsTest {
   @MethodSource("folders")
   void stillPassOnTheSolutionOfTheirRelease(Release release, Path folder) throws Exception {
     Lab lab =
-        Lab.all().stream().filter(each -> folder.endsWith(each.testPackage())).findFirst().orElseThrow();
+        Lab.all().stream()
+            .filter(each -> folder.endsWith(each.testPackage()))
+            .findFirst()
+            .orElseThrow();
 
     TypedCommand.Printed printed =
         TypedCommand.run(
-            "make SOLUTION=%s SCRIPT=%s SEED=1 %s".formatted(release.file("java"), folder, lab.name()));
+            "make SOLUTION=%s SCRIPT=%s SEED=1 %s"
+                .formatted(release.file("java"), folder, lab.name()));
 
     assertThat(printed.text().lines().filter(line -> line.startsWith("--- PASS")))
         .as(printed.text())

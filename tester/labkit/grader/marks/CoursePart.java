@@ -24,7 +24,10 @@ record CoursePart(String name, String target) {
 
   /** The part to which a test of a lab belongs; empty if it is none of the course's. */
   static Optional<CoursePart> of(Lab lab, String test) {
-    return ALL.stream().filter(part -> part.has(lab, test)).findFirst();
+    return ALL.stream()
+        .filter(part -> KnownTest.listedIn(part.name).contains(test))
+        .findFirst()
+        .or(() -> ALL.stream().filter(part -> part.has(lab, test)).findFirst());
   }
 
   /** The part of this name; empty if the course has none. */
@@ -38,9 +41,8 @@ record CoursePart(String name, String target) {
   }
 
   private boolean has(Lab lab, String test) {
-    return KnownTest.tortureTests(name).contains(test)
-        || (target.isEmpty()
-            ? test.endsWith(name) && name.startsWith(lab.part())
-            : lab.name().equals(target));
+    return target.isEmpty()
+        ? test.endsWith(name) && name.startsWith(lab.part())
+        : lab.name().equals(target);
   }
 }

@@ -51,13 +51,18 @@ public record DecidedRun(
     PASSED,
     FAILED,
     /** Its process ended with it or had to be killed. */
-    CRASHED
+    CRASHED,
+    /** The test could not set up its situation, so the run neither passed nor failed. */
+    SKIPPED
   }
 
   /** A kind of failure that only the grader finds: the same seed gave different runs. */
   public static final String NOT_DETERMINISTIC = "NOT_DETERMINISTIC";
 
-  /** The test can tell nothing about this solution, and does not count for it. */
+  /**
+   * The kind of a {@link Outcome#SKIPPED} run. Format 1 stored such a run as a failure of this
+   * kind. Those runs keep the scoring of format 1, so that stored grades do not change.
+   */
   public static final String DOES_NOT_APPLY = "DOES_NOT_APPLY";
 
   /** An order that depends only on the runs, not on the files that they are in. */
@@ -75,6 +80,14 @@ public record DecidedRun(
 
   public boolean hasPassed() {
     return outcome == Outcome.PASSED;
+  }
+
+  public boolean isSkipped() {
+    return outcome == Outcome.SKIPPED;
+  }
+
+  public boolean hasFailed() {
+    return !hasPassed() && !isSkipped();
   }
 
   /** Failures with the same likeness are one mistake. It has no numbers: seeds differ in them. */

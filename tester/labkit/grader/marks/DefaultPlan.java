@@ -21,8 +21,6 @@ public final class DefaultPlan {
   /** The largest number of seeds that a test gets if no other one is asked for. */
   public static final int SEEDS = 100;
 
-  private static final String TORTURE = "TestTorture";
-
   private static final String CONTRACT = "TestContract";
 
   /** The kit's tests show a mistake sooner, and have only this share of the seeds. */
@@ -90,8 +88,9 @@ public final class DefaultPlan {
     return Stream.of(
             all.stream().filter(test -> !isOther(test)),
             all.stream().filter(DefaultPlan::isOwn),
-            KnownTest.tortureTests(part.name()).stream().filter(all::contains))
+            KnownTest.listedIn(part.name()).stream().filter(all::contains))
         .flatMap(tests -> tests)
+        .distinct()
         .map(test -> test(test, isOther(test) ? POINTS_OF_OTHERS : POINTS, seeds(test, seeds)))
         .toList();
   }
@@ -108,7 +107,7 @@ public final class DefaultPlan {
 
   /** Whether it is none of the course's. */
   private static boolean isOther(String test) {
-    return isOwn(test) || test.startsWith(TORTURE);
+    return TestList.isScenario(test);
   }
 
   /** Whether it is the kit's, and always runs with the course's. */

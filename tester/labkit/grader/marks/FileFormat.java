@@ -1,5 +1,6 @@
 package labkit.grader.marks;
 
+import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import java.io.IOException;
@@ -9,10 +10,14 @@ import java.io.IOException;
  * file that is read again, and of each line of a journal; without the field it is 1. A file with a
  * higher number is never changed.
  *
+ * <p>Format 2 adds runs that do not apply: the outcome {@code SKIPPED} in a journal, and the field
+ * {@code skipped} in a result. Only lines and results that have such runs get this number, so all
+ * other files keep the bytes that earlier kits wrote.
+ *
  * <p>A change after which an older kit would misread a file needs the next number:
  *
  * <ol>
- *   <li>Raise {@link #LATEST}. All files have the same number.
+ *   <li>Raise {@link #LATEST}, and write it in the files that use the change.
  *   <li>Convert what has an older number before its fields are checked: in {@link JsonFile#read},
  *       {@code PlanFile.read} and {@link JournalLine#parse}. Old lines of a journal keep their
  *       checksums.
@@ -21,13 +26,17 @@ import java.io.IOException;
  */
 public final class FileFormat {
 
-  /** The highest number that this kit knows, which it writes. */
-  private static final int LATEST = 1;
+  static final int FIRST = 1;
+  static final int WITH_SKIPPED_RUNS = 2;
+
+  /** The highest number that this kit knows. */
+  private static final int LATEST = WITH_SKIPPED_RUNS;
 
   private static final String FIELD = "format";
+  private static final String SKIPPED = "skipped";
 
-  /** How a line with the latest number begins. */
-  static final String START = "{\"" + FIELD + "\":" + LATEST + ",";
+  /** A regular expression for the beginning of a line in a known format. */
+  static final String KNOWN_START = "\\{\"" + FIELD + "\":[1-" + LATEST + "],";
 
   private FileFormat() {}
 
@@ -47,7 +56,15 @@ public final class FileFormat {
   /** Requires that this kit knows the format of a file or a line. */
   static void require(String place, JsonElement json) throws UnknownFormatException {
     JsonElement number = json instanceof JsonObject object ? object.get(FIELD) : null;
-    if (number != null && !JsonShape.isWhole(number, 1, LATEST)) {
+    if (number == null) {
+      return;
+    }
+    if (!JsonShape.isWhole(number, FIRST, Long.MAX_VALUE)) {
+      throw new UnknownFormatException(
+          "%s: format must be a whole number, at least 1, not %s"
+              .formatted(place, PlainText.line(number.toString(), 40)));
+    }
+    if (!JsonShape.isWhole(number, FIRST, LATEST)) {
       throw new UnknownFormatException(
           "%s has format %s, but this kit knows formats up to %d only: use the newer kit that wrote it"
               .formatted(place, PlainText.line(number.toString(), 40), LATEST));
@@ -63,11 +80,31 @@ public final class FileFormat {
     return json;
   }
 
-  /** A copy of an object that begins with the latest number. */
+  /** Adds the fields that an earlier format did not have. */
+  static JsonElement upgraded(JsonElement json, Class<? extends Record> type) {
+    if (type == SubmissionResult.class
+        && json instanceof JsonObject result
+        && !result.has(SKIPPED)) {
+      result.add(SKIPPED, new JsonArray());
+    }
+    return json;
+  }
+
+  /** How a line in this format begins. */
+  static String start(int format) {
+    return "{\"" + FIELD + "\":" + format + ",";
+  }
+
+  /** A copy of an object in the earliest format that can hold it, beginning with that number. */
   static JsonObject numbered(JsonElement json) {
+    JsonObject fields = json.getAsJsonObject();
+    boolean hasSkipped = fields.get(SKIPPED) instanceof JsonArray runs && !runs.isEmpty();
     JsonObject numbered = new JsonObject();
-    numbered.addProperty(FIELD, LATEST);
-    json.getAsJsonObject().asMap().forEach(numbered::add);
+    numbered.addProperty(FIELD, hasSkipped ? WITH_SKIPPED_RUNS : FIRST);
+    fields.asMap().forEach(numbered::add);
+    if (!hasSkipped) {
+      numbered.remove(SKIPPED);
+    }
     return numbered;
   }
 }

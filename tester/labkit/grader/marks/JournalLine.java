@@ -19,14 +19,16 @@ final class JournalLine {
   private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
   private static final Pattern LINE =
       Pattern.compile(
-          "(?s)(?:\\{|" + Pattern.quote(FileFormat.START) + ")\"check\":\"(.*?)\",\"run\":(.*)}");
+          "(?s)(?:\\{|" + FileFormat.KNOWN_START + ")\"check\":\"(.*?)\",\"run\":(.*)}");
 
   private JournalLine() {}
 
   /** The line, without a line end. */
   static String of(DecidedRun run) {
     String json = GSON.toJson(run);
-    return "%s\"check\":\"%s\",\"run\":%s}".formatted(FileFormat.START, ShortHash.of(json), json);
+    String start =
+        FileFormat.start(run.isSkipped() ? FileFormat.WITH_SKIPPED_RUNS : FileFormat.FIRST);
+    return "%s\"check\":\"%s\",\"run\":%s}".formatted(start, ShortHash.of(json), json);
   }
 
   /**

@@ -120,7 +120,8 @@ public final class JsonFile {
 
   /** Reads a record. An unknown format, field or value is another error than a broken file. */
   public static <T extends Record> T read(Path file, Class<T> type) throws IOException {
-    return convert(file.toString(), FileFormat.unnumbered(file.toString(), json(file)), type);
+    JsonElement json = FileFormat.unnumbered(file.toString(), json(file));
+    return convert(file.toString(), FileFormat.upgraded(json, type), type);
   }
 
   /**
@@ -177,7 +178,7 @@ public final class JsonFile {
     int number = 0;
     for (String line : lines(file)) {
       number++;
-      if (!line.startsWith(FileFormat.START)) { // most lines need not be parsed
+      if (!line.startsWith(FileFormat.start(FileFormat.FIRST))) { // most lines need not be parsed
         FileFormat.require(file + ", line " + number, parse(line));
       }
     }

@@ -44,8 +44,13 @@ final class JsonShape {
 
   /** All differences between JSON and a record, a sentence with the path of the field each. */
   static List<String> problems(JsonElement json, Class<? extends Record> type) {
+    return problems(json, type, "");
+  }
+
+  /** The same for a single field. */
+  static List<String> problems(JsonElement json, Type type, String field) {
     JsonShape shape = new JsonShape();
-    shape.check(json, type, "");
+    shape.check(json, type, field);
     return shape.problems;
   }
 
@@ -55,29 +60,31 @@ final class JsonShape {
     } else if (type instanceof ParameterizedType list) {
       checkList(json, list.getActualTypeArguments()[0], path);
     } else if (type == OptionalDouble.class) {
-      require(json.isJsonNull() || isNumber(json), path, "must be a number");
+      expect(json.isJsonNull() || isNumber(json), path, "a number", json);
     } else if (type == int.class || type == long.class) {
       long most = type == int.class ? Integer.MAX_VALUE : Long.MAX_VALUE;
-      require(isWhole(json, 0, most), path, "must be a whole number, at least 0");
+      boolean isTooLarge = isNumber(json) && json.getAsDouble() > most;
+      String range = isTooLarge ? "at most " + most : "at least 0";
+      expect(isWhole(json, 0, most), path, "a whole number, " + range, json);
     } else if (type == double.class || type == Double.class) {
-      require(isNumber(json), path, "must be a number");
+      expect(isNumber(json), path, "a number", json);
     } else if (type == String.class) {
-      require(isText(json), path, "must be a text");
+      expect(isText(json), path, "a string", json);
     } else if (type instanceof Class<?> choices && choices.isEnum()) {
       if (!isText(json) || GSON.fromJson(json, choices) == null) {
-        String found = PlainText.line(json.toString(), 40);
-        require(false, path, "must be one of %s, not %s".formatted(names(choices), found));
+        expect(false, path, "one of " + names(choices), json);
       }
     } else if (json instanceof JsonObject object) {
       checkFields(object, COMPONENTS.get((Class<?>) type), path);
     } else {
-      require(false, path.isEmpty() ? "it" : path, "must be an object");
+      expect(false, path.isEmpty() ? "it" : path, "an object", json);
     }
   }
 
-  private void require(boolean holds, String path, String problem) {
+  private void expect(boolean holds, String path, String expected, JsonElement found) {
     if (!holds) {
-      problems.add(path + " " + problem);
+      problems.add(
+          "%s must be %s, not %s".formatted(path, expected, PlainText.line(found.toString(), 40)));
     }
   }
 
@@ -88,25 +95,26 @@ final class JsonShape {
       String name = component.getName();
       if (unknown.remove(name)) {
         check(object.get(name), component.getGenericType(), prefix + name);
-      } else {
-        boolean isOptional = component.getAnnotatedType().isAnnotationPresent(Nullable.class);
-        require(isOptional, prefix + name, "is missing");
+      } else if (!component.getAnnotatedType().isAnnotationPresent(Nullable.class)) {
+        problems.add(prefix + name + " is missing");
       }
     }
-    unknown.forEach(name -> problems.add("there is no field " + prefix + name));
+    unknown.forEach(name -> problems.add("there is no field " + prefix + PlainText.line(name, 40)));
   }
 
   private void checkMap(JsonElement json, Type value, String path) {
-    require(json.isJsonObject(), path, "must be an object");
+    expect(json.isJsonObject(), path, "an object", json);
     if (json instanceof JsonObject object) {
-      object.asMap().forEach((name, each) -> check(each, value, path + "." + name));
+      object
+          .asMap()
+          .forEach((name, each) -> check(each, value, path + "." + PlainText.line(name, 80)));
     }
   }
 
   /** Elements with a name are identified by it, others by their index. */
   private void checkList(JsonElement json, Type element, String path) {
     if (!(json instanceof JsonArray array)) {
-      require(false, path, "must be a list");
+      expect(false, path, "a list", json);
       return;
     }
     for (int i = 0; i < array.size(); i++) {
@@ -131,7 +139,7 @@ final class JsonShape {
     try {
       long value = isNumber(json) ? new BigDecimal(json.getAsString()).longValueExact() : -1;
       return least <= value && value <= most;
-    } catch (ArithmeticException _) {
+    } catch (ArithmeticException | NumberFormatException _) {
       return false; // a fraction, or more than a long holds
     }
   }

@@ -52,8 +52,8 @@ record KnownTest(Pattern name, Map<String, String> facts) {
     return new KnownTest(Pattern.compile(words[0].replace("*", "\\w*")), facts);
   }
 
-  /** The torture tests that the default plan has in a part. */
-  static List<String> tortureTests(String part) {
+  /** The tests that the file puts into a part, whatever part their names end with. */
+  static List<String> listedIn(String part) {
     return ALL.stream()
         .filter(test -> part.equals(test.facts.get(IN)))
         .map(test -> test.name.pattern())

@@ -6,7 +6,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import labkit.grader.marks.DecidedRun.GradingIdentity;
 import labkit.grader.marks.Plan.LabPart;
 import labkit.grader.marks.Plan.PlannedTest;
@@ -49,7 +51,7 @@ public record Marks(Plan plan, TestList testList, String kit, String key) {
               .toList();
       return result(intake, journal, intake.status(), intake.why(), parts, List.of());
     }
-    List<TestResult> tests = new ArrayList<>();
+    List<ScoredTest> tests = new ArrayList<>();
     List<String> missing = new ArrayList<>();
     for (LabPart part : plan.parts()) {
       for (PlannedTest test : part.tests()) {
@@ -63,7 +65,7 @@ public record Marks(Plan plan, TestList testList, String kit, String key) {
             Status.GRADED,
             List.of(),
             PartMarks.of(plan, testList, intake.id(), tests),
-            tests.stream().filter(test -> test.whyItDoesNotApply().isEmpty()).toList())
+            tests)
         : result(
             intake, journal, Status.INCOMPLETE, List.of(missing(missing)), List.of(), List.of());
   }
@@ -80,7 +82,7 @@ public record Marks(Plan plan, TestList testList, String kit, String key) {
       Status status,
       List<String> why,
       List<PartResult> parts,
-      List<TestResult> tests) {
+      List<ScoredTest> tests) {
     double of = rounded(plan.of());
     double points = rounded(parts.stream().mapToDouble(PartResult::points).sum());
     return new SubmissionResult(
@@ -97,7 +99,8 @@ public record Marks(Plan plan, TestList testList, String kit, String key) {
             : OptionalDouble.of(Math.min(points, of)),
         of,
         parts,
-        tests,
+        tests.stream().map(ScoredTest::result).filter(TestResult::applies).toList(),
+        tests.stream().flatMap(test -> test.skipped().stream()).toList(),
         Audit.NOT_RUN,
         new Cost(journal.size(), journal.cpuSeconds()));
   }
@@ -106,7 +109,7 @@ public record Marks(Plan plan, TestList testList, String kit, String key) {
 
   /**
    * The first Raft on which runs of a test are missing; empty if its result is decided. A test that
-   * passes on one Raft needs no other.
+   * passes all its applicable runs on one Raft needs no other.
    */
   public Optional<RaftChoice> missing(PlannedTest test, RunJournal journal) {
     for (RaftChoice raft : plan.rafts(testList.lab(test.name()))) {
@@ -114,7 +117,7 @@ public record Marks(Plan plan, TestList testList, String kit, String key) {
       if (record.missing().isPresent()) {
         return Optional.of(raft);
       }
-      if (passed(record) == test.seeds()) {
+      if (record.passed() > 0 && record.passed() + record.skipped() == test.seeds()) {
         break;
       }
     }
@@ -122,38 +125,41 @@ public record Marks(Plan plan, TestList testList, String kit, String key) {
   }
 
   /** The best result over the Rafts of the plan; empty if runs are missing. */
-  private Optional<TestResult> best(LabPart part, PlannedTest test, RunJournal journal) {
+  private Optional<ScoredTest> best(LabPart part, PlannedTest test, RunJournal journal) {
     return missing(test, journal).isPresent()
         ? Optional.empty()
         : plan.rafts(testList.lab(test.name())).stream()
             .map(raft -> journal.record(test, raft, plan.stops()))
             .filter(record -> record.missing().isEmpty())
-            .map(record -> result(part, test, record))
-            .reduce(
-                (best, next) -> next.credit() > best.credit() || best.lacksClasses() ? next : best);
+            .map(record -> new ScoredTest(result(part, test, record), skipped(part, record)))
+            .reduce((best, next) -> isBetter(next.result(), best.result()) ? next : best);
   }
 
-  private static int passed(TestRecord record) {
-    return (int) record.runs().stream().filter(DecidedRun::hasPassed).count();
+  /** A Raft on which no run applies must not hide the failures on the other one. */
+  private static boolean isBetter(TestResult next, TestResult best) {
+    return next.credit() > best.credit() || best.seeds() == 0 || best.lacksClasses();
   }
 
   private static TestResult result(LabPart part, PlannedTest test, TestRecord record) {
-    int passed = passed(record);
-    Interval interval =
-        BinomialConfidenceInterval.WILSON_SCORE.fromErrorRate(test.seeds(), passed, ERROR);
+    int passed = record.passed();
+    int seeds = test.seeds() - record.skipped();
+    if (seeds == 0) {
+      return new TestResult(test.name(), part.name(), 0, 0, 0, 1, 0, 0, test.points(), List.of());
+    }
+    Interval interval = BinomialConfidenceInterval.WILSON_SCORE.fromErrorRate(seeds, passed, ERROR);
     double floor = part.withFailures() == null ? test.floor() : 0;
-    double credit = credit(passed, test.seeds(), floor);
+    double credit = credit(passed, seeds, floor);
     return new TestResult(
         test.name(),
         part.name(),
         passed,
-        test.seeds(),
+        seeds,
         Math.max(0, rounded(interval.getLowerBound())),
         Math.min(1, rounded(interval.getUpperBound())),
         credit,
         rounded(credit * test.points()),
         test.points(),
-        failures(record));
+        similar(record, DecidedRun::hasFailed).map(Marks::group).toList());
   }
 
   /**
@@ -174,15 +180,25 @@ public record Marks(Plan plan, TestList testList, String kit, String key) {
     return Math.round(value * DIGITS) / DIGITS;
   }
 
-  /** Groups similar failures. The first one describes its group. */
-  private static List<FailureGroup> failures(TestRecord record) {
+  /** Groups some of the runs by their cause. The first run describes its group. */
+  private static Stream<List<DecidedRun>> similar(TestRecord record, Predicate<DecidedRun> filter) {
     Map<String, List<DecidedRun>> similar =
         record.runs().stream()
-            .filter(run -> !run.hasPassed())
+            .filter(filter)
             .collect(
                 Collectors.groupingBy(
                     DecidedRun::likeness, LinkedHashMap::new, Collectors.toList()));
-    return similar.values().stream().map(Marks::group).toList();
+    return similar.values().stream();
+  }
+
+  private static List<SkippedRuns> skipped(LabPart part, TestRecord record) {
+    return similar(record, DecidedRun::isSkipped)
+        .map(runs -> {
+          DecidedRun first = runs.getFirst();
+          return new SkippedRuns(
+              first.key().test(), part.name(), first.reason(), runs.size(), first.key().k());
+        })
+        .toList();
   }
 
   private static FailureGroup group(List<DecidedRun> runs) {

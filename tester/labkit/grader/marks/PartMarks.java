@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import labkit.grader.marks.Plan.LabPart;
 import labkit.grader.marks.Plan.PlannedTest;
 import labkit.grader.marks.SubmissionResult.PartResult;
@@ -16,7 +17,7 @@ final class PartMarks {
 
   private final Plan plan;
   private final TestList testList;
-  private final Map<String, TestResult> tests;
+  private final Map<String, ScoredTest> tests;
 
   /** Tests that do not count for this submission, because the plan says so. */
   private final List<String> allowed;
@@ -29,15 +30,16 @@ final class PartMarks {
    */
   private final Map<String, List<PlannedTest>> withFailures = new HashMap<>();
 
-  private PartMarks(Plan plan, TestList testList, String id, List<TestResult> tests) {
+  private PartMarks(Plan plan, TestList testList, String id, List<ScoredTest> tests) {
     this.plan = plan;
     this.testList = testList;
-    this.tests = tests.stream().collect(Collectors.toMap(TestResult::name, test -> test));
+    this.tests =
+        tests.stream().collect(Collectors.toMap(test -> test.result().name(), test -> test));
     allowed = plan.uncounted(id);
   }
 
   /** The results of all parts of a plan for a submission, from the results of all its tests. */
-  static List<PartResult> of(Plan plan, TestList testList, String id, List<TestResult> tests) {
+  static List<PartResult> of(Plan plan, TestList testList, String id, List<ScoredTest> tests) {
     PartMarks marks = new PartMarks(plan, testList, id, tests);
     plan.parts().forEach(marks::add);
     return List.copyOf(marks.results.values());
@@ -61,8 +63,12 @@ final class PartMarks {
         lacking.isEmpty() ? result(part, own, counted, hasPassed) : withoutNeeded(part, lacking));
   }
 
-  private TestResult result(PlannedTest test) {
+  private ScoredTest scored(PlannedTest test) {
     return Objects.requireNonNull(tests.get(test.name()));
+  }
+
+  private TestResult result(PlannedTest test) {
+    return scored(test).result();
   }
 
   private boolean isAllowed(PlannedTest test) {
@@ -71,14 +77,29 @@ final class PartMarks {
 
   /** Whether a test counts, unless an earlier part has a mistake. */
   private boolean isOwn(PlannedTest test) {
-    return !isAllowed(test) && result(test).whyItDoesNotApply().isEmpty();
+    return !isAllowed(test) && result(test).applies();
   }
 
   private boolean isOfEarlierMistake(PlannedTest test) {
-    return test.after() != null
-        && withFailures.getOrDefault(test.after(), List.of()).stream()
-            .anyMatch(
+    return earlierSuspects(test).findAny().isPresent();
+  }
+
+  /** The tests of the part that this one is after, if their bugs can reach it. */
+  private Stream<PlannedTest> earlierSuspects(PlannedTest test) {
+    return test.after() == null
+        ? Stream.empty()
+        : withFailures.getOrDefault(test.after(), List.of()).stream()
+            .filter(
                 earlier -> plan.canSpread(testList.lab(earlier.name()), testList.lab(test.name())));
+  }
+
+  /** The earlier parts whose failed runs may affect a test, directly or through other parts. */
+  private Stream<String> failedPartsBefore(PlannedTest test) {
+    return earlierSuspects(test)
+        .flatMap(earlier ->
+            result(earlier).hasPassed()
+                ? failedPartsBefore(earlier)
+                : Stream.of(result(earlier).part()));
   }
 
   private double points(List<PlannedTest> some) {
@@ -107,25 +128,63 @@ final class PartMarks {
       LabPart part, List<PlannedTest> own, List<PlannedTest> counted, boolean hasPassed) {
     double of = Marks.rounded(part.of());
     List<String> why = whyTestsDoNotCount(part);
-    if (own.isEmpty()) { // nothing else shows what the part is worth
-      return new PartResult(part.name(), of, of, String.join(" ", why));
+    if (own.isEmpty()) {
+      return withoutTests(part, why);
     }
-    int excused = own.size() - counted.size();
-    if (excused > 0 && points(own) > 0) {
+    List<PlannedTest> excused = own.stream().filter(test -> !counted.contains(test)).toList();
+    List<PlannedTest> failedAfterOthers =
+        failed(own).stream().filter(this::isOfEarlierMistake).toList();
+    if (!excused.isEmpty() && points(own) > 0 && !failed(own).isEmpty()) {
+      why.add(whyExcused(excused));
+    } else if (excused.isEmpty() && !failedAfterOthers.isEmpty()) {
       why.add(
-          "%d of its tests %s not count, because mistakes of an earlier part fail %s, too."
-              .formatted(excused, excused == 1 ? "does" : "do", excused == 1 ? "it" : "them"));
-    } else if (!hasPassed && own.stream().anyMatch(this::isOfEarlierMistake)) {
-      why.add(
-          "Mistakes of an earlier part may fail its tests, too; they count, as nothing is left without them.");
+          "A bug in %s may also fail tests of this part. They still count, because no other test shows that the part works."
+              .formatted(namesOfFailedParts(failedAfterOthers)));
     }
     double left = hasPassed ? 1 : part.leftWithFailures();
-    Calculation sum =
-        new Calculation(points(counted), most(counted), floor(part, counted), of, left);
-    if (sum.earned > 0 && (sum.points() == 0 || (!hasPassed && (sum.floor > 0 || left < 1)))) {
+    PartCalculation sum =
+        new PartCalculation(points(counted), most(counted), floor(part, counted), of, left);
+    if (sum.earned() > 0 && (sum.points() == 0 || (!hasPassed && (sum.floor() > 0 || left < 1)))) {
       why.addAll(sum.inWords(part.name()));
     }
     return new PartResult(part.name(), sum.points(), of, String.join(" ", why));
+  }
+
+  /**
+   * A part in which no test counts. It earns its points only if the instructor has waived every
+   * test: a solution that never gets far enough for a run to apply has shown nothing.
+   */
+  private PartResult withoutTests(LabPart part, List<String> why) {
+    double of = Marks.rounded(part.of());
+    if (part.tests().stream()
+        .allMatch(test -> isAllowed(test) || result(test).format1SkipReason().isPresent())) {
+      return new PartResult(part.name(), of, of, String.join(" ", why));
+    }
+    why.add("No test is left to show that %s works, so it earns no points.".formatted(part.name()));
+    return new PartResult(part.name(), 0, of, String.join(" ", why));
+  }
+
+  private List<PlannedTest> failed(List<PlannedTest> some) {
+    return some.stream().filter(test -> !result(test).hasPassed()).toList();
+  }
+
+  private String namesOfFailedParts(List<PlannedTest> some) {
+    return some.stream()
+        .flatMap(this::failedPartsBefore)
+        .distinct()
+        .collect(Collectors.joining(" or "));
+  }
+
+  private String whyExcused(List<PlannedTest> excused) {
+    boolean isOne = excused.size() == 1;
+    List<String> failed = failed(excused).stream().map(PlannedTest::name).toList();
+    return "%d of its tests %s not count, because the bug that fails a test of %s could also affect %s%s."
+        .formatted(
+            excused.size(),
+            isOne ? "does" : "do",
+            namesOfFailedParts(excused),
+            isOne ? "it" : "them",
+            failed.isEmpty() ? "" : "; so failing " + String.join(", ", failed) + " costs nothing");
   }
 
   private List<String> whyTestsDoNotCount(LabPart part) {
@@ -136,7 +195,7 @@ final class PartMarks {
       }
     }
     for (PlannedTest test : part.tests()) {
-      result(test)
+      scored(test)
           .whyItDoesNotApply()
           .ifPresent(reason -> why.add("%s does not count: %s.".formatted(test.name(), reason)));
     }
@@ -157,56 +216,5 @@ final class PartMarks {
   /** The points of tests without those that a solution without this part earns. */
   private static double worth(LabPart part, List<PlannedTest> counted) {
     return most(counted) - floor(part, counted);
-  }
-
-  /**
-   * How the points of a part follow from those of its tests that count.
-   *
-   * @param earned what the tests earn, of {@code most}
-   * @param floor what they earn without this part
-   * @param of the maximum of the part's points
-   * @param left the share that failed runs leave
-   */
-  private record Calculation(double earned, double most, double floor, double of, double left) {
-
-    /** Without floors and tests that do not count, the points are those of the tests. */
-    private boolean isSum() {
-      return floor == 0 && most == of;
-    }
-
-    double points() {
-      double share = isSum() ? earned : (earned - floor) / (most - floor) * of;
-      return earned <= floor ? 0 : Math.min(Marks.rounded(share * left), of);
-    }
-
-    List<String> inWords(String part) {
-      List<String> words = new ArrayList<>();
-      words.add("Its tests earn %s of %s points.".formatted(text(earned), text(most)));
-      if (floor > 0) {
-        String without = "A solution without %s earns %s".formatted(part, text(floor));
-        words.add(
-            points() == 0
-                ? without + ", so they do not count."
-                : "%s of them, too, which do not count: %s of %s are left."
-                    .formatted(without, text(earned - floor), text(most - floor)));
-      }
-      if (points() == 0) {
-        return words;
-      }
-      String product =
-          isSum()
-              ? text(earned)
-              : "%s / %s × %s".formatted(text(earned - floor), text(most - floor), text(of));
-      if (left < 1) {
-        words.add("Failed runs cost %s %% of that.".formatted(text(100 * (1 - left))));
-        product += " × " + text(left);
-      }
-      words.add("So %s has %s = %s points.".formatted(part, product, text(points())));
-      return words;
-    }
-
-    private static String text(double number) {
-      return PlainText.number(number, 2);
-    }
   }
 }

@@ -5,9 +5,11 @@ import com.google.gson.JsonObject;
 import com.google.gson.annotations.SerializedName;
 import java.time.Duration;
 import java.util.Collection;
+import java.util.EnumSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.ToIntFunction;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -262,6 +264,13 @@ public record Plan(
   /** The Rafts on which a lab's tests are run: Lab 3 always uses the submission's own. */
   public List<RaftChoice> rafts(Lab lab) {
     return isOnRaft(lab) ? raft.choices : List.of(RaftChoice.OWN);
+  }
+
+  /** The Rafts on which any of the plan's tests run. */
+  public Set<RaftChoice> rafts(TestList testList) {
+    Set<RaftChoice> all = EnumSet.noneOf(RaftChoice.class);
+    labs(testList).forEach(lab -> all.addAll(rafts(lab)));
+    return all;
   }
 
   /** Whether a lab uses a Raft, and another lab writes it. */

@@ -58,6 +58,9 @@ public final class PlanFile {
     if (!(FileFormat.unnumbered(file.toString(), parse(file)) instanceof JsonObject json)) {
       throw new UsageException(file + " is no plan: it is not an object in braces");
     }
+    if (json.has("seeds")) { // reported once, not for each test that inherits it
+      requireNone(file, JsonShape.problems(json.get("seeds"), int.class, "seeds"));
+    }
     addDefaults(json);
     requireNone(file, JsonShape.problems(json, Plan.class));
     Plan plan = GSON.fromJson(json, Plan.class);

@@ -128,13 +128,23 @@ public final class RunJournal {
    *
    * @param missing the number of the next seed to run; empty if there is none
    */
-  public record TestRecord(List<DecidedRun> runs, OptionalInt missing) {}
+  public record TestRecord(List<DecidedRun> runs, OptionalInt missing) {
+
+    int passed() {
+      return (int) runs.stream().filter(DecidedRun::hasPassed).count();
+    }
+
+    int skipped() {
+      return (int) runs.stream().filter(DecidedRun::isSkipped).count();
+    }
+  }
 
   /** Selects the runs of a test on a Raft. */
   public TestRecord record(PlannedTest test, RaftChoice raft, StopRules stops) {
     List<DecidedRun> counted = new ArrayList<>();
     Map<String, Integer> crashes = new HashMap<>();
     boolean hasPassed = false;
+    int applicable = 0;
     for (int k = 1; k <= test.seeds(); k++) {
       Optional<DecidedRun> found = run(new RunKey(test.name(), raft, k));
       if (found.isEmpty()) {
@@ -142,8 +152,12 @@ public final class RunJournal {
       }
       DecidedRun run = found.get();
       counted.add(run);
+      if (run.isSkipped()) {
+        continue;
+      }
+      applicable++;
       hasPassed |= run.hasPassed();
-      boolean allFailed = !hasPassed && k == stops.firstFailed();
+      boolean allFailed = !hasPassed && applicable == stops.firstFailed();
       boolean tooManyCrashes =
           run.outcome() == Outcome.CRASHED
               && crashes.merge(run.likeness(), 1, Integer::sum) == stops.alike();

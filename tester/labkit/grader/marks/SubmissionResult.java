@@ -18,6 +18,8 @@ import org.apache.commons.lang3.Validate;
  * @param why the reasons for the status, a sentence each
  * @param points the mark; empty if the grading is incomplete or needs a review
  * @param of the maximum of points
+ * @param tests the tests that had at least one applicable run
+ * @param skipped the runs that did not apply, of all tests
  */
 public record SubmissionResult(
     String id,
@@ -32,6 +34,7 @@ public record SubmissionResult(
     double of,
     List<PartResult> parts,
     List<TestResult> tests,
+    List<SkippedRuns> skipped,
     Audit audit,
     Cost cost) {
 
@@ -52,6 +55,7 @@ public record SubmissionResult(
     why = List.copyOf(why);
     parts = List.copyOf(parts);
     tests = List.copyOf(tests);
+    skipped = List.copyOf(skipped);
   }
 
   /** Reads the result in a submission's folder. */
@@ -121,6 +125,7 @@ public record SubmissionResult(
         of,
         parts,
         tests,
+        skipped,
         itsAudit,
         itsCost);
   }

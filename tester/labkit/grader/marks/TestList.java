@@ -160,6 +160,24 @@ public final class TestList {
   }
 
   /**
+   * Whether a test is a script, contract or torture test. These set up a particular situation, and
+   * a run does not apply if a solution never reaches it.
+   */
+  public static boolean isScenario(String test) {
+    return isScript(test) || test.startsWith("TestContract") || test.startsWith("TestTorture");
+  }
+
+  /** Whether a solution that lacks the test's own part passes the test with every seed. */
+  public static boolean passesWithoutItsPart(String test) {
+    return KnownTest.floor(test) == 1;
+  }
+
+  /** Whether bugs in an earlier part are known to fail this test. */
+  public static boolean isAfter(String test, String part) {
+    return KnownTest.after(test).filter(part::equals).isPresent();
+  }
+
+  /**
    * The command that repeats a run. There may be more variables of make, each with a space behind
    * it.
    */

@@ -8,7 +8,8 @@ import org.apache.commons.lang3.Validate;
 /**
  * The result of one test over all its seeds.
  *
- * @param seeds the number of planned seeds; the plan may have stopped earlier
+ * @param seeds the number of planned seeds, minus the runs that did not apply; the plan may have
+ *     stopped earlier
  * @param low lower end of the 95 % confidence interval of its pass rate
  * @param credit the share of its points that it earns, from 0 to 1
  * @param of the maximum of points
@@ -74,8 +75,13 @@ public record TestResult(
     return seeds > 0 && passed == seeds;
   }
 
-  /** Why the test can tell nothing about this submission, and does not count; empty if it can. */
-  Optional<String> whyItDoesNotApply() {
+  /** Whether the test counts: at least one of its runs applied to the submission. */
+  boolean applies() {
+    return seeds > 0 && format1SkipReason().isEmpty();
+  }
+
+  /** In format 1, a test did not count if all its failures were runs that did not apply. */
+  Optional<String> format1SkipReason() {
     return failures.stream().allMatch(group -> group.kind().equals(DecidedRun.DOES_NOT_APPLY))
         ? failures.stream().map(FailureGroup::reason).findFirst()
         : Optional.empty();

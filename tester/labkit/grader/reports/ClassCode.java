@@ -59,10 +59,19 @@ public final class ClassCode {
         SortedSet<String> missing = parts.notHandedIn(sources);
         notHandedIn.put(result.id(), missing);
         SortedSet<String> its = parts.in(sources);
+        its.removeIf(part -> works(result, part));
         its.addAll(missing);
         unwritten.put(result.id(), its);
       }
     }
+  }
+
+  /** Whether the tests show that a part is written, though not in the skeleton's methods. */
+  private boolean works(SubmissionResult result, String part) {
+    List<TestResult> tests =
+        result.tests().stream().filter(test -> part(test).equals(part)).toList();
+    return tests.stream().allMatch(TestResult::hasPassed)
+        && tests.stream().anyMatch(test -> !TestList.passesWithoutItsPart(test.name()));
   }
 
   private Optional<Plan> plan(Path file) throws IOException {
@@ -98,6 +107,13 @@ public final class ClassCode {
     Set<String> below = upTo(test);
     if (Set.of("4A", "4B").contains(part(test))) {
       below.remove("3D");
+      if (!TestList.isAfter(test.name(), "3C")) {
+        below.remove("3C"); // only tests that restart servers need persistence
+      }
+    }
+    if (TestList.passesWithoutItsPart(test.name())
+        && !notHandedIn.getOrDefault(result.id(), new TreeSet<>()).contains(part(test))) {
+      below.remove(part(test));
     }
     if (isOnGivenRaft(test)) {
       below.removeIf(part -> part.startsWith("3"));

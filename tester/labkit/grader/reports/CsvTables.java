@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import labkit.grader.marks.AboutFile;
 import labkit.grader.marks.ClassResults;
 import labkit.grader.marks.PlainText;
+import labkit.grader.marks.SkippedRuns;
 import labkit.grader.marks.StudentsFile;
 import labkit.grader.marks.StudentsFile.Student;
 import labkit.grader.marks.SubmissionResult;
@@ -149,6 +150,26 @@ final class CsvTables {
                 .collect(Collectors.joining("; "))),
         text(test.failures().isEmpty() ? "" : test.failures().getFirst().firstWrong()),
         text(test.failures().isEmpty() ? "" : test.failures().getFirst().reason()));
+  }
+
+  /** A line for each reason why runs of a test did not apply. Empty if all runs applied. */
+  static String skipped(ClassResults all) throws IOException {
+    List<List<Object>> lines = new ArrayList<>();
+    for (SubmissionResult result : all.results()) {
+      for (SkippedRuns runs : result.skipped()) {
+        lines.add(
+            List.of(
+                text(result.id()),
+                text(runs.test()),
+                text(runs.part()),
+                runs.count(),
+                runs.run(),
+                text(runs.reason())));
+      }
+    }
+    return lines.isEmpty()
+        ? ""
+        : table(List.of("id", "test", "part", "runs", "run", "reason"), lines);
   }
 
   private static String table(List<String> header, List<List<Object>> lines) throws IOException {

@@ -61,6 +61,7 @@ public final class Exports {
       writeTable(format, out, "tests", CsvTables.tests(all));
       writeTable(format, out, "submissions", CsvTables.submissions(all));
       writeTable(format, out, "students", CsvTables.students(all));
+      writeTable(format, out, "skipped", CsvTables.skipped(all));
       return notes;
     }
     for (SubmissionResult result : all.results()) {
@@ -72,14 +73,17 @@ public final class Exports {
     return notes;
   }
 
-  /** Writes a table unless it is empty. */
+  /** Writes a table. An empty one is deleted, so that no outdated rows remain. */
   private static void writeTable(Format format, Path out, String name, String table)
       throws IOException {
     // Without the mark, Excel reads a table in the character set of the machine's language.
     String mark = format == Format.EXCEL ? BYTE_ORDER_MARK : "";
     String suffix = format == Format.EXCEL ? "-excel.csv" : ".csv";
-    if (!table.isEmpty()) {
-      Files.writeString(out.resolve(name + suffix), mark + table);
+    Path file = out.resolve(name + suffix);
+    if (table.isEmpty()) {
+      Files.deleteIfExists(file);
+    } else {
+      Files.writeString(file, mark + table);
     }
   }
 

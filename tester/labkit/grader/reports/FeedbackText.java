@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Locale;
 import labkit.events.Violation.Certainty;
 import labkit.grader.marks.PlainText;
+import labkit.grader.marks.SkippedRuns;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.SubmissionResult.Status;
 import labkit.grader.marks.TestResult;
@@ -16,6 +17,9 @@ public final class FeedbackText {
 
   /** The most kinds of failures shown for one test. */
   private static final int MOST_KINDS = 10;
+
+  /** Enough for a sentence about each test of a part. */
+  public static final int MAX_PART_REASON = 10_000;
 
   private FeedbackText() {}
 
@@ -33,8 +37,21 @@ public final class FeedbackText {
     result.why().forEach(why -> lines.add(PlainText.line(why, 2000)));
     result.parts().stream()
         .filter(part -> !part.why().isBlank())
-        .forEach(part -> lines.add(part.name() + ": " + PlainText.line(part.why(), 2000)));
+        .forEach(
+            part -> lines.add(part.name() + ": " + PlainText.line(part.why(), MAX_PART_REASON)));
+    result.skipped().stream()
+        .filter(runs -> result.tests().stream().anyMatch(test -> test.name().equals(runs.test())))
+        .forEach(runs -> lines.add(skipped(runs)));
     return String.join("\n", lines);
+  }
+
+  private static String skipped(SkippedRuns runs) {
+    return "%s: %d %s not apply, at no cost: %s"
+        .formatted(
+            PlainText.line(runs.test(), 80),
+            runs.count(),
+            runs.count() == 1 ? "run did" : "runs did",
+            PlainText.line(runs.reason(), 400));
   }
 
   public static String inWords(Status status) {

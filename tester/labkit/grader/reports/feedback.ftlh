@@ -9,6 +9,7 @@
 <#include "style.css" parse=false>
 body { max-width: 900px; }
 .cause { margin: 8px 0 14px; padding-left: 12px; border-left: 3px solid var(--wrong); }
+td.name { white-space: nowrap; }
 .first { font-size: 15px; font-weight: 650; }
 </style>
 </head>
@@ -17,7 +18,7 @@ body { max-width: 900px; }
 <div class="numbers"><span><b>${words.mark(result)}</b><#if result.points.present> points</#if></span><span>${words.inWords(result.status)}</span>
 <#list result.parts as part><span><bdi>${plain.line(part.name, 40)}</bdi>: ${plain.number(part.points, 1)} of ${plain.number(part.of, 1)}</span></#list></div>
 <#list result.why as why><p class="wrong"><bdi>${plain.line(why, 2000)}</bdi></p></#list>
-<#list result.parts as part><#if plain.line(part.why, 2000)?has_content><p><b><bdi>${plain.line(part.name, 40)}</bdi></b>: <bdi>${plain.line(part.why, 2000)}</bdi></p></#if></#list>
+<#list result.parts as part><#if plain.line(part.why, 2000)?has_content><p><b><bdi>${plain.line(part.name, 40)}</bdi></b>: <bdi>${plain.line(part.why, words.MAX_PART_REASON)}</bdi></p></#if></#list>
 
 <#if unwritten?size gt 0>
 <h2>Not written yet</h2>
@@ -33,7 +34,7 @@ body { max-width: 900px; }
 <div class="cause">
 <#if firstWrong?has_content>
 <div class="first">Wrong first: <bdi>${firstWrong}</bdi></div>
-<div>and so, for example, ${words.kind(example.failure.kind)}:</div>
+<div>Later in such a run, ${words.kind(example.failure.kind)}:</div>
 <#else>
 <div class="first">${words.kind(example.failure.kind)?cap_first}:</div>
 </#if>
@@ -63,9 +64,20 @@ body { max-width: 900px; }
 </table>
 </#if>
 
+<#if result.skipped?size gt 0>
+<h2>Runs that did not apply</h2>
+<p>In these runs the test could not set up the situation it checks. They count as neither passed nor failed.</p>
+<table>
+<tr><th>test</th><th class="number">runs</th><th>reason</th></tr>
+<#list result.skipped as runs>
+<tr><td class="name"><bdi>${plain.line(runs.test, 80)}</bdi></td><td class="number">${runs.count}</td><td><bdi>${plain.line(runs.reason, 400)}</bdi></td></tr>
+</#list>
+</table>
+</#if>
+
 <#assign passed = result.tests?filter(test -> test.hasPassed)>
 <#if passed?size gt 0>
-<h2>Passed with all seeds</h2>
+<h2>Tests that pass</h2>
 <p><bdi>${passed?map(test -> plain.line(test.name, 80))?join(", ")}</bdi></p>
 </#if>
 <#if notes?size gt 0>

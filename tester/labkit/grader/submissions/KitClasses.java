@@ -5,7 +5,6 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.Comparator;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
@@ -14,12 +13,9 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
-import java.util.jar.JarEntry;
-import java.util.jar.JarFile;
 import labkit.FileTree;
 import labkit.Lab;
 import labkit.grader.marks.Plan.RaftChoice;
-import labkit.grader.marks.ShortHash;
 import labkit.runner.UsageException;
 import labkit.simulator.rewriting.RewrittenClasses;
 import labkit.solution.AllowList;
@@ -34,9 +30,6 @@ import labkit.solution.TaskCalls;
 public final class KitClasses {
 
   private static final Path HOME = Path.of("target", "grader");
-  private static final List<Path> FLAGS =
-      List.of(Path.of("build", "sim.args"), Path.of("build", "jvm.args"));
-
   private static final String TEST_SOURCES = "test-sources";
 
   private final String hash;
@@ -57,7 +50,7 @@ public final class KitClasses {
       throw new UsageException(String.valueOf(e.getMessage()));
     }
     Submission solution = ownFiles(Lab.MAIN);
-    String hash = hash(solution);
+    String hash = KitHash.ofThisKit().of(solution.hash());
     Path folder = HOME.resolve("tests-" + hash);
     FileTree.createOnce(folder, fresh -> compileAll(solution, fresh));
     RewrittenClasses.keep(); // the workers are in a sandbox, and can only read them
@@ -76,31 +69,6 @@ public final class KitClasses {
   public static Submission skeleton() throws IOException {
     Submission own = ownFiles(Lab.SKELETONS);
     return new Submission("skeleton", "skeleton", own.source(), own.files(), List.of(), List.of());
-  }
-
-  /**
-   * The hash of everything that a run depends on besides the submission, so without the grader
-   * itself.
-   */
-  private static String hash(Submission solution) throws IOException {
-    ShortHash hash = new ShortHash().add(Runtime.version().toString()).add(solution.hash());
-    try (JarFile jar = new JarFile(Sandbox.KIT_JAR)) {
-      for (JarEntry entry :
-          jar.stream()
-              .filter(entry -> entry.getName().endsWith(".class"))
-              .filter(entry -> !entry.getName().startsWith("labkit/grader/"))
-              .sorted(Comparator.comparing(JarEntry::getName))
-              .toList()) {
-        hash.add(entry.getName()).add(jar.getInputStream(entry).readAllBytes());
-      }
-    }
-    for (Path file : KitFiles.tests().stream().sorted().toList()) {
-      hash.add(file.toString()).add(Files.readAllBytes(file));
-    }
-    for (Path file : FLAGS) {
-      hash.add(Files.readAllBytes(file));
-    }
-    return hash.toString();
   }
 
   private static void compileAll(Submission solution, Path folder) throws IOException {

@@ -17,6 +17,7 @@ import labkit.Lab;
 import labkit.grader.marks.AboutFile;
 import labkit.grader.marks.IntakeFile;
 import labkit.grader.marks.Plan.RaftChoice;
+import labkit.grader.marks.ShortHash;
 import labkit.grader.marks.SubmissionResult.Status;
 import labkit.solution.TaskCalls;
 
@@ -25,6 +26,7 @@ public final class SubmissionPreparation {
 
   private static final int MOST_SENTENCES = 20;
   private static final String RAFT = "raft";
+  private static final Path STAMP = Path.of("classes", "stamp");
 
   private final KitClasses kit;
   private final Sandbox sandbox;
@@ -73,7 +75,20 @@ public final class SubmissionPreparation {
         return refusal.get();
       }
     }
+    Files.writeString(FileTree.withParents(job.folder.resolve(STAMP)), stamp(job.labs));
     return intake(job.submission, Status.GRADED, List.of());
+  }
+
+  /** Whether the classes in a folder were compiled for these labs and verified by today's rules. */
+  public static boolean isUpToDate(Path folder, List<Lab> labs) throws IOException {
+    Path file = folder.resolve(STAMP);
+    return Files.exists(file) && Files.readString(file).equals(stamp(labs));
+  }
+
+  private static String stamp(List<Lab> labs) throws IOException {
+    ShortHash hash = new ShortHash().add(Files.readAllBytes(Path.of("build", "allowed")));
+    labs.stream().map(Lab::name).sorted().forEach(hash::add);
+    return hash.toString();
   }
 
   /** Prepares the classes for one Raft. Returns why they cannot be run; empty if they can. */

@@ -52,17 +52,19 @@ class RunResultsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "TestScriptLateVote3C, DOES_NOT_APPLY, other names",
-    "TestBasic4A, SKIPPED, skipped: other names"
+    "TestScriptLateVote3C, SKIPPED, DOES_NOT_APPLY, other names",
+    "TestContractVersions4C, SKIPPED, DOES_NOT_APPLY, other names",
+    "TestTortureVotes, SKIPPED, DOES_NOT_APPLY, other names",
+    "TestBasic4A, FAILED, SKIPPED, skipped: other names"
   })
-  void onlyAScriptThatIsSkippedDoesNotApply(String test, String kind, String reason)
-      throws IOException {
+  void onlyScriptContractAndTortureTestsMayBeSkipped(
+      String test, DecidedRun.Outcome outcome, String kind, String reason) throws IOException {
     RunKey key = new RunKey(test, RaftChoice.OWN, 1);
     DecidedRun run =
         new RunResults(Lines.IDENTITY, Isolation.NONE, TestList.read().lab(test), key)
             .of(TaskResult.of(1, Kind.SKIPPED, "other names", null, 0), Duration.ZERO);
 
-    assertThat(run.hasPassed()).isFalse();
+    assertThat(run.outcome()).isEqualTo(outcome);
     assertThat(run.kind()).isEqualTo(kind);
     assertThat(run.reason()).isEqualTo(reason);
   }

@@ -114,12 +114,12 @@ class StoredFilesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "plan.json,       ' has format 9, but this kit knows formats up to 1 only'",
-    "grading.json,    ' has format 9, but this kit knows formats up to 1 only'",
-    "manifest.jsonl,  ', line 1 has format 9, but this kit knows formats up to 1 only'",
-    "ada/intake.json, ' has format 9, but this kit knows formats up to 1 only'",
-    "ada/result.json, ' has format 9, but this kit knows formats up to 1 only'",
-    "journal,         ', line 1 has format 9, but this kit knows formats up to 1 only'"
+    "plan.json,       ' has format 9, but this kit knows formats up to 2 only'",
+    "grading.json,    ' has format 9, but this kit knows formats up to 2 only'",
+    "manifest.jsonl,  ', line 1 has format 9, but this kit knows formats up to 2 only'",
+    "ada/intake.json, ' has format 9, but this kit knows formats up to 2 only'",
+    "ada/result.json, ' has format 9, but this kit knows formats up to 2 only'",
+    "journal,         ', line 1 has format 9, but this kit knows formats up to 2 only'"
   })
   void noCommandChangesWhatHasAnotherFormat(String name, String problem) throws Exception {
     Path file = file(name);

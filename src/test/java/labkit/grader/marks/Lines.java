@@ -21,7 +21,7 @@ public final class Lines {
   }
 
   static DecidedRun doesNotApply(String test, int k, String why) {
-    return line(test, k, Outcome.FAILED, DecidedRun.DOES_NOT_APPLY, why, "");
+    return line(test, k, Outcome.SKIPPED, DecidedRun.DOES_NOT_APPLY, why, "");
   }
 
   static DecidedRun crashed(String test, int k, String reason) {

@@ -124,7 +124,9 @@ class MarksTest {
   @Test
   void aMistakeOfAnEarlierPartCostsNothingInALaterOne() {
     Plan plan = plan(PART_3A, strictPart("4A", test(SECOND, 3), after("3A", "TestSpeed4B", 1)));
-    String why = "1 of its tests does not count, because mistakes of an earlier part fail it, too.";
+    String why =
+        "1 of its tests does not count, because the bug that fails a test of 3A could also affect it;"
+            + " so failing TestSpeed4B costs nothing.";
 
     assertThat(result(plan, 99, SEEDS, 10).parts()).endsWith(new PartResult("4A", 4, 4, why));
     assertThat(result(plan, SEEDS, SEEDS, 10).parts().getLast().points()).isLessThan(3);
@@ -149,8 +151,8 @@ class MarksTest {
     PlannedTest worthless = new PlannedTest("TestSpeed4B", 1, SEEDS, 1);
     Plan plan = plan(PART_3A, strictPart("4A", after("3A", SECOND, 3), worthless));
     String why =
-        "Mistakes of an earlier part may fail its tests, too; they count, as nothing is left"
-            + " without them. Its tests earn 1 of 4 points. A solution without 4A earns 1,"
+        "A bug in 3A may also fail tests of this part. They still count, because no other test shows"
+            + " that the part works. Its tests earn 1 of 4 points. A solution without 4A earns 1,"
             + " so they do not count.";
 
     assertThat(result(plan, 99, SEEDS, SEEDS).parts()).endsWith(new PartResult("4A", 4, 4, ""));
@@ -188,21 +190,6 @@ class MarksTest {
 
   private static Plan allowingFirst(String id, Plan plan) {
     return Samples.allowing(plan, Map.of(id, List.of(FIRST, "java.io.File")));
-  }
-
-  @Test
-  void aScriptThatDoesNotSuitTheSolutionCostsNothing() {
-    String script = "TestScriptLateVote3C";
-    Plan plan = plan(part("3A", new PlannedTest(FIRST, 8, 1, 0), new PlannedTest(script, 1, 1, 0)));
-    journal.add(Lines.passed(FIRST, 1));
-    journal.add(Lines.doesNotApply(script, 1, "it has other names"));
-
-    SubmissionResult result = result(plan, journal);
-
-    assertThat(result.tests()).extracting(TestResult::name).containsExactly(FIRST);
-    assertThat(result.points()).hasValue(9);
-    assertThat(result.parts().getFirst().why())
-        .isEqualTo("TestScriptLateVote3C does not count: it has other names.");
   }
 
   @Test

@@ -102,7 +102,11 @@ class PlanFileTest {
       textBlock =
           """
           "seeds": 7            | "seed": 7          | there is no field seed
-          "name": "small"       | "format": 2, "x": 1 | has format 2, but this kit knows formats up to 1 only
+          "name": "small"       | "format": 3, "x": 1 | has format 3, but this kit knows formats up to 2 only
+          "name": "small"       | "format": "1"      | format must be a whole number, at least 1, not "1"
+          "name": "small"       | "name": 2026       | name must be a string, not 2026
+          "seeds": 3            | "seeds": 3000000000 | seeds must be a whole number, at most 2147483647
+          "seeds": 3            | "seeds": 1e-99999999999 | seeds must be a whole number
           "points": 1,          | "points": 1, "x":1,| there is no field parts[4A].tests[TestBasic4A].x
           TestReElection3A      | TestReelection3A   | there is no test TestReelection3A; did you mean TestReElection3A?
           "points": 2.5         | "points": -2.5     | TestReElection3A has -2.5 points; they must not be negative
@@ -154,6 +158,13 @@ class PlanFileTest {
     assertThatThrownBy(() -> read(text.replace('~', '\n').replace('\'', '"')))
         .isInstanceOf(UsageException.class)
         .hasMessage(folder.resolve("plan.json") + ", " + expected.replace('\'', '"'));
+  }
+
+  @Test
+  void aWrongDefaultForSeedsIsReportedOnceWhereItIsWritten() {
+    assertThatThrownBy(() -> read(PLAN.replace("\"seeds\": 7", "\"seeds\": \"7\"")))
+        .hasMessage(
+            folder.resolve("plan.json") + ": seeds must be a whole number, at least 0, not \"7\"");
   }
 
   @Test

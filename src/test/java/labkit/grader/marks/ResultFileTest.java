@@ -140,15 +140,23 @@ class ResultFileTest {
   }
 
   /** The format is checked first, so the rest of the file may be anything. */
-  @ParameterizedTest
-  @ValueSource(strings = {"2", "0", "-1", "1.5", "1e99", "\"1\"", "null", "[1]"})
-  void anotherFormatIsRefused(String number) throws IOException {
-    Files.writeString(file, "{\"result\": {}, \"format\": " + number + "}");
+  @Test
+  void aLaterFormatIsRefused() throws IOException {
+    Files.writeString(file, "{\"result\": {}, \"format\": 3}");
     assertThatExceptionOfType(UnknownFormatException.class)
         .isThrownBy(() -> SubmissionResult.read(folder))
         .withMessage(
-            "%s has format %s, but this kit knows formats up to 1 only: use the newer kit that wrote it"
-                .formatted(file, number));
+            file
+                + " has format 3, but this kit knows formats up to 2 only: use the newer kit that wrote it");
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"0", "-1", "1.5", "1e99", "\"1\"", "null", "[1]"})
+  void aMalformedFormatNumberIsNotBlamedOnANewerKit(String number) throws IOException {
+    Files.writeString(file, "{\"result\": {}, \"format\": " + number + "}");
+    assertThatExceptionOfType(UnknownFormatException.class)
+        .isThrownBy(() -> SubmissionResult.read(folder))
+        .withMessage(file + ": format must be a whole number, at least 1, not " + number);
   }
 
   @Test

@@ -87,7 +87,7 @@ class RunJournalTest {
       quoteCharacter = '`',
       textBlock =
           """
-          "outcome":"PASSED" | "outcome":"PAUSED" | : outcome must be one of [CRASHED, FAILED, PASSED], not "PAUSED"
+          "outcome":"PASSED" | "outcome":"PAUSED" | : outcome must be one of [CRASHED, FAILED, PASSED, SKIPPED], not "PAUSED"
           "isolation":"box"  | "isolation":"vm"   | : isolation must be one of [box, none, uid], not "vm"
           "virtualMs"        | "virtual"          | : virtualMs is missing
           "raft":"own"       | "raft":null        | : key.raft must be one of [given, own], not null
@@ -108,11 +108,11 @@ class RunJournalTest {
   @Test
   void aLineOfAnotherFormatIsNamedWhateverElseItHas() throws IOException {
     Path file = write("a", passed("TestX", 1));
-    Files.writeString(file, "{\"runs\":[],\"format\":2}\n", StandardOpenOption.APPEND);
+    Files.writeString(file, "{\"runs\":[],\"format\":3}\n", StandardOpenOption.APPEND);
 
     assertThatThrownBy(this::read)
         .isInstanceOf(UnknownFormatException.class)
-        .hasMessageStartingWith(file + ", line 2 has format 2, but this kit knows");
+        .hasMessageStartingWith(file + ", line 2 has format 3, but this kit knows");
   }
 
   @Test

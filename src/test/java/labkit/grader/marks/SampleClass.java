@@ -178,6 +178,7 @@ public final class SampleClass {
         40,
         parts,
         tests,
+        List.of(),
         audit,
         new Cost(tests.size() * 100, tests.size() * 41.5));
   }

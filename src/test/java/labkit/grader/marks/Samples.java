@@ -35,6 +35,7 @@ public final class Samples {
         100,
         List.of(new PartResult("4A", 10, 30, "")),
         List.of(tests),
+        List.of(),
         new SubmissionResult.Audit(SubmissionResult.Audit.Verdict.AGREES, List.of()),
         new SubmissionResult.Cost(2200, 812));
   }

@@ -31,10 +31,7 @@ class ClassCodeTest {
   /** Writes a result with a failure of Lab 4. */
   @BeforeEach
   void fail() throws IOException {
-    FailureGroup failure = new FailureGroup("FATAL", "expected 101 got 1", "", 1, 1, "ab12");
-    TestResult test =
-        new TestResult("TestRestartReplay4A", "4A", 0, 1, 0, 0.8, 0, 0, 2, List.of(failure));
-    result = Samples.result("ada", test);
+    result = Samples.result("ada", failed("TestRestartReplay4A", "4A"));
     result.write(out.resolve("ada"));
   }
 
@@ -60,6 +57,50 @@ class ClassCodeTest {
     handIn(SOLUTION, "rsm");
 
     assertThat(unwritten()).hasSize(sentences);
+  }
+
+  @Test
+  void aPartWhoseTestsPassIsWrittenWhereverItsCodeIs() throws IOException {
+    handIn(Path.of("src", "skeleton", "java"), "raft");
+    result =
+        Samples.result(
+            "ada", passed("TestInitialElection3A", "3A"), failed("TestBasicAgree3B", "3B"));
+    result.write(out.resolve("ada"));
+
+    assertThat(new ClassCode(ClassResults.read(out)).unwrittenParts(result)).isEqualTo("3B");
+  }
+
+  @ParameterizedTest
+  @CsvSource({
+    "TestRestartReplay4A, 4A, true",
+    "TestPersist13C, 3C, true",
+    "TestBasic4A, 4A, false",
+    "TestUnreliableAgree3C, 3C, false"
+  })
+  void missingPersistenceExplainsOnlyTestsThatNeedIt(String test, String part, boolean isExplained)
+      throws IOException {
+    handIn(Path.of("src", "skeleton", "java"), "raft");
+    handIn(SOLUTION, "rsm");
+    TestResult failure = failed(test, part);
+    result =
+        Samples.result(
+            "ada",
+            passed("TestInitialElection3A", "3A"),
+            passed("TestBasicAgree3B", "3B"),
+            failure);
+    result.write(out.resolve("ada"));
+
+    assertThat(new ClassCode(ClassResults.read(out)).isUnwritten(result, failure))
+        .isEqualTo(isExplained);
+  }
+
+  private static TestResult passed(String test, String part) {
+    return new TestResult(test, part, 1, 1, 0.2, 1, 1, 2, 2, List.of());
+  }
+
+  private static TestResult failed(String test, String part) {
+    FailureGroup failure = new FailureGroup("FATAL", "expected 101 got 1", "", 1, 1, "ab12");
+    return new TestResult(test, part, 0, 1, 0, 0.8, 0, 0, 2, List.of(failure));
   }
 
   @Test

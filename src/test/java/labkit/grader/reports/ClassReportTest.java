@@ -75,7 +75,7 @@ class ClassReportTest {
         .containsSubsequence("Who needs help", "What the class got wrong", "Points by part");
   }
 
-  /** The skeleton's failures are no mistakes; those of parts that are written still are. */
+  /** Both fail tests of 3B and 3C only, but bob has written those parts, so his failures are bugs. */
   @Test
   void whatIsNotWrittenIsOneLine() throws IOException {
     Path skeleton = Path.of("src", "skeleton", "java", "raft", "Raft.java");
@@ -93,7 +93,7 @@ class ClassReportTest {
     }
 
     assertThat(text())
-        .contains("Not written yet: 3A to 3D ( ada ), 3D ( bob ) ")
+        .contains("Not written yet: 3B to 3C ( ada ) 8 of")
         .contains("8 of 14 submissions 1. S3 votes for S4, whose log is behind its own");
   }
 

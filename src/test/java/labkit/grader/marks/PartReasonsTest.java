@@ -1,0 +1,64 @@
+package labkit.grader.marks;
+
+import static labkit.grader.marks.RunOutcomes.part;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import labkit.grader.marks.Plan.LabPart;
+import labkit.grader.marks.Plan.PlannedTest;
+import labkit.grader.marks.SubmissionResult.PartResult;
+import org.junit.jupiter.api.Test;
+
+/** The explanation of a part's points says only what happened. */
+class PartReasonsTest {
+
+  private final RunOutcomes runs = new RunOutcomes();
+  private final LabPart failed3C = part("3C", runs.test("TestPersist13C", "PF"));
+
+  private LabPart part4A(String first, String after3C) {
+    return part(
+        "4A",
+        runs.test("TestBasic4A", first),
+        runs.testAfter("3C", "TestRestartReplay4A", after3C));
+  }
+
+  @Test
+  void aPartWhoseTestsAllPassNeedsNoExplanation() throws IOException {
+    assertThat(runs.score(failed3C, part4A("P", "P")).parts())
+        .endsWith(new PartResult("4A", 4, 4, ""));
+  }
+
+  @Test
+  void aPassingTestIsNotSaidToFail() throws IOException {
+    assertThat(runs.score(failed3C, part4A("F", "P")).parts().getLast().why())
+        .isEqualTo(
+            "1 of its tests does not count, because the bug that fails a test of 3C could also affect it.");
+  }
+
+  @Test
+  void excusedTestsAreNotSaidToCount() throws IOException {
+    assertThat(runs.score(failed3C, part4A("F", "F")).parts())
+        .endsWith(new PartResult("4A", 0, 4, ""));
+  }
+
+  @Test
+  void namesThePartThatFailedAndNotOneInBetween() throws IOException {
+    LabPart part4B =
+        part("4B", runs.test("TestBasic4B", "P"), runs.testAfter("4A", "TestSpeed4B", "F"));
+
+    assertThat(runs.score(failed3C, part4A("P", "P"), part4B).parts().getLast().why())
+        .contains("fails a test of 3C", "failing TestSpeed4B costs nothing");
+  }
+
+  @Test
+  void aFloorIsNotBlamedForWhatFailuresCost() throws IOException {
+    runs.test("TestSpeed4B", "P");
+    List<PlannedTest> tests =
+        List.of(runs.test("TestBasic4B", "PF"), new PlannedTest("TestSpeed4B", 2, 1, 1));
+
+    assertThat(runs.score(new LabPart("4B", List.of(), 0.0, tests)).parts().getFirst().why())
+        .contains("Failed runs cost 100 % of that.")
+        .doesNotContain("so they do not count");
+  }
+}

@@ -1,0 +1,69 @@
+package labkit.grader.marks;
+
+import java.io.IOException;
+import java.util.List;
+import labkit.grader.marks.Plan.AuditChoice;
+import labkit.grader.marks.Plan.LabPart;
+import labkit.grader.marks.Plan.PlannedTest;
+import labkit.grader.marks.Plan.RaftChoice;
+import labkit.grader.marks.Plan.RaftSetting;
+import labkit.grader.marks.Plan.RunLimits;
+import labkit.grader.marks.Plan.StopRules;
+import labkit.grader.marks.SubmissionResult.Status;
+
+/** Scores runs that are written as a letter each: P passed, F failed, - did not apply. */
+final class RunOutcomes {
+
+  static final String REASON = "S2 never became leader";
+
+  private final RunJournal journal = new RunJournal();
+
+  /** A test worth 2 points, with these runs on the submission's own Raft. */
+  PlannedTest test(String name, String runs) {
+    add(RaftChoice.OWN, name, runs);
+    return new PlannedTest(name, 2, runs.length(), 0);
+  }
+
+  PlannedTest testAfter(String part, String name, String runs) {
+    add(RaftChoice.OWN, name, runs);
+    return new PlannedTest(name, 2, runs.length(), 0, part);
+  }
+
+  void add(RaftChoice raft, String test, String runs) {
+    for (int k = 1; k <= runs.length(); k++) {
+      DecidedRun run =
+          switch (runs.charAt(k - 1)) {
+            case 'P' -> Lines.passed(test, k);
+            case 'F' -> Lines.failed(test, k, "two leaders");
+            default -> Lines.doesNotApply(test, k, REASON);
+          };
+      journal.add(Lines.on(raft, run));
+    }
+  }
+
+  static LabPart part(String name, PlannedTest... tests) {
+    return new LabPart(name, List.of(), 0.9, List.of(tests));
+  }
+
+  /** A plan that stops a test if its first three runs fail. */
+  static Plan plan(RaftSetting raft, LabPart... parts) {
+    return new Plan(
+        "plan",
+        raft,
+        Isolation.BOX,
+        AuditChoice.NONE,
+        RunLimits.DEFAULT,
+        new StopRules(3, 3),
+        List.of(parts));
+  }
+
+  SubmissionResult score(LabPart... parts) throws IOException {
+    return score(plan(RaftSetting.OWN, parts));
+  }
+
+  SubmissionResult score(Plan plan) throws IOException {
+    IntakeFile intake =
+        new IntakeFile("ada", "class/ada", "files", "kit", Status.GRADED, List.of());
+    return new Marks(plan, TestList.read(), "kit", "key").of(intake, journal);
+  }
+}

@@ -1,0 +1,134 @@
+package labkit.grader.marks;
+
+import static labkit.grader.marks.RunOutcomes.REASON;
+import static labkit.grader.marks.RunOutcomes.part;
+import static labkit.grader.marks.RunOutcomes.plan;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import labkit.grader.marks.Plan.LabPart;
+import labkit.grader.marks.Plan.RaftChoice;
+import labkit.grader.marks.Plan.RaftSetting;
+import labkit.grader.marks.SubmissionResult.PartResult;
+import labkit.grader.reports.ClassReport;
+import labkit.grader.reports.Exports;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** A run that does not apply costs nothing and earns nothing. */
+class SkippedRunsTest {
+
+  private static final String COURSE = "TestPersist13C";
+  private static final String SCRIPT = "TestScriptLateVote3C";
+
+  private final RunOutcomes runs = new RunOutcomes();
+
+  @ParameterizedTest
+  @CsvSource({
+    "P-P-,    2, 2, 2",
+    "----P,   1, 1, 2",
+    "P--F,    1, 2, 0.81",
+    "-F-F-P,  1, 3, 0.54",
+    "F--FFPP, 0, 5, 0" // stopped after the third failure
+  })
+  void isLeftOutOfThePassRateAndOfEarlyStops(String outcomes, int passed, int seeds, double points)
+      throws IOException {
+    SubmissionResult result = runs.score(part("3C", runs.test(SCRIPT, outcomes)));
+
+    assertThat(result.tests().getFirst())
+        .returns(passed, TestResult::passed)
+        .returns(seeds, TestResult::seeds);
+    assertThat(result.points()).hasValue(points);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"P, 4", "F, 0"})
+  void aTestThatNeverAppliesGivesItsPointsToTheOthers(String other, double points)
+      throws IOException {
+    SubmissionResult result =
+        runs.score(part("3C", runs.test(COURSE, other), runs.test(SCRIPT, "-----")));
+
+    assertThat(result.parts())
+        .containsExactly(
+            new PartResult("3C", points, 4, SCRIPT + " does not count: " + REASON + "."));
+    assertThat(result.tests()).extracting(TestResult::name).containsExactly(COURSE);
+    assertThat(result.skipped()).containsExactly(new SkippedRuns(SCRIPT, "3C", REASON, 5, 1));
+  }
+
+  @Test
+  void aPartInWhichNothingAppliesEarnsNothing() throws IOException {
+    PartResult result = runs.score(part("3C", runs.test(SCRIPT, "--"))).parts().getFirst();
+
+    assertThat(result.points()).isZero();
+    assertThat(result.why())
+        .endsWith("No test is left to show that 3C works, so it earns no points.");
+  }
+
+  @Test
+  void waivingTheOnlyTestThatAppliesEarnsNothing() throws IOException {
+    Plan plan = plan(RaftSetting.OWN, part("3C", runs.test(COURSE, "F"), runs.test(SCRIPT, "--")));
+
+    assertThat(runs.score(Samples.allowing(plan, Map.of("ada", List.of(COURSE)))).points())
+        .hasValue(0);
+  }
+
+  @Test
+  void doesNotExcuseAFailureInALaterPart() throws IOException {
+    LabPart earlier = part("3C", runs.test(COURSE, "P"), runs.test(SCRIPT, "P-"));
+    LabPart later =
+        part("4A", runs.test("TestBasic4A", "P"), runs.testAfter("3C", "TestRestartReplay4A", "F"));
+
+    assertThat(runs.score(earlier, later).parts())
+        .extracting(PartResult::points)
+        .containsExactly(4.0, 1.8);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"--, FF, 1.8", "FF, --, 1.8", "--, PP, 4", "P-, '', 4", "--, --, 4"})
+  void doesNotHideAFailureOnTheOtherRaft(String own, String given, double points)
+      throws IOException {
+    String torture = "TestTortureSubmits4A";
+    LabPart part = part("4A", runs.test("TestBasic4A", "P"), runs.test(torture, own));
+    runs.add(RaftChoice.GIVEN, torture, given);
+
+    assertThat(runs.score(plan(RaftSetting.BOTH, part)).points()).hasValue(points);
+  }
+
+  @Test
+  void isStoredInFormat2AndShownWithItsReason(@TempDir Path out) throws IOException {
+    SubmissionResult result = runs.score(part("3C", runs.test(SCRIPT, "P--")));
+    Path folder = out.resolve("ada");
+
+    result.write(folder);
+    ClassReport.write(out);
+    Exports.write(Exports.Format.CSV, out);
+    Exports.write(Exports.Format.GRADESCOPE, out);
+
+    assertThat(folder.resolve(SubmissionResult.NAME)).content().contains("\"format\": 2");
+    assertThat(SubmissionResult.read(folder)).isEqualTo(result);
+    assertThat(folder.resolve("feedback/index.html"))
+        .content()
+        .contains(REASON)
+        .doesNotContain("What went wrong");
+    assertThat(out.resolve("skipped.csv"))
+        .content()
+        .contains("ada," + SCRIPT + ",3C,2,2," + REASON);
+    assertThat(folder.resolve("exports/gradescope.json"))
+        .content()
+        .contains("2 runs did not apply, at no cost: " + REASON);
+  }
+
+  @Test
+  void onlyItsOwnJournalLineHasFormat2() throws Exception {
+    DecidedRun skipped = Lines.doesNotApply(SCRIPT, 1, REASON);
+
+    assertThat(JournalLine.of(skipped)).startsWith("{\"format\":2,");
+    assertThat(JournalLine.parse("line 1", JournalLine.of(skipped))).isEqualTo(skipped);
+    assertThat(JournalLine.of(Lines.passed(SCRIPT, 2))).startsWith("{\"format\":1,");
+  }
+}

@@ -1,0 +1,70 @@
+package labkit.grader.submissions;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.FileSystem;
+import java.nio.file.FileSystems;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import labkit.FileTree;
+import labkit.Lab;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+
+/** Stored runs are repeated exactly when something has changed that they depend on. */
+class KitHashTest {
+
+  @TempDir private Path folder;
+
+  @ParameterizedTest
+  @CsvSource({
+    "scripts/raft/figure-8.play, true",
+    "META-INF/services/labkit.cluster.ServerProcesses, true",
+    "labkit/cluster/Cluster.class, true",
+    "labkit/grader/RunResults.class, true",
+    "labkit/grader/SubmissionRunner$Order.class, true",
+    "labkit/grader/marks/PartMarks.class, false",
+    "labkit/grader/marks/tests.txt, false",
+    "labkit/handout/Archive.class, false"
+  })
+  void dependsOnWhatRunsReadFromTheJar(String entry, boolean repeatsRuns) throws IOException {
+    String before = new KitHash(jar(entry, "old"), List.of(), List.of(), List.of()).of("");
+    String after = new KitHash(jar(entry, "new"), List.of(), List.of(), List.of()).of("");
+
+    assertThat(!before.equals(after)).isEqualTo(repeatsRuns);
+  }
+
+  @Test
+  void dependsOnTheContentOfLibrariesButNotOnTheirFolder() throws IOException {
+    String hash = withLibrary("maven/gson.jar", "one");
+
+    assertThat(withLibrary("export/gson.jar", "one")).isEqualTo(hash);
+    assertThat(withLibrary("maven/gson.jar", "two")).isNotEqualTo(hash);
+  }
+
+  @Test
+  void dependsOnTheListOfLabs() throws IOException {
+    Path jar = jar("a.class", "same");
+
+    assertThat(new KitHash(jar, List.of(), List.of(), Lab.all()).of(""))
+        .isNotEqualTo(new KitHash(jar, List.of(), List.of(), Lab.all().subList(0, 1)).of(""));
+  }
+
+  private String withLibrary(String name, String content) throws IOException {
+    Path library = Files.writeString(FileTree.withParents(folder.resolve(name)), content);
+    return new KitHash(jar("a.class", "same"), List.of(library), List.of(), List.of()).of("");
+  }
+
+  private Path jar(String entry, String content) throws IOException {
+    Path jar = folder.resolve(content + ".jar");
+    try (FileSystem files = FileSystems.newFileSystem(jar, Map.of("create", "true"))) {
+      Files.writeString(FileTree.withParents(files.getPath(entry)), content);
+    }
+    return jar;
+  }
+}

@@ -1,0 +1,55 @@
+package labkit.grader.marks;
+
+import java.util.ArrayList;
+import java.util.List;
+
+/**
+ * How the points of a part follow from those of its tests that count.
+ *
+ * @param earned what the tests earn, of {@code most}
+ * @param floor what they earn without this part
+ * @param of the maximum of the part's points
+ * @param left the share that failed runs leave
+ */
+record PartCalculation(double earned, double most, double floor, double of, double left) {
+
+  /** Without floors and tests that do not count, the points are those of the tests. */
+  private boolean isSum() {
+    return floor == 0 && most == of;
+  }
+
+  double points() {
+    double share = isSum() ? earned : (earned - floor) / (most - floor) * of;
+    return earned <= floor ? 0 : Math.min(Marks.rounded(share * left), of);
+  }
+
+  List<String> inWords(String part) {
+    List<String> words = new ArrayList<>();
+    words.add("Its tests earn %s of %s points.".formatted(text(earned), text(most)));
+    if (floor > 0) {
+      String without = "A solution without %s earns %s".formatted(part, text(floor));
+      words.add(
+          earned <= floor
+              ? without + ", so they do not count."
+              : "%s of them, too, which do not count: %s of %s are left."
+                  .formatted(without, text(earned - floor), text(most - floor)));
+    }
+    if (earned <= floor) {
+      return words;
+    }
+    String product =
+        isSum()
+            ? text(earned)
+            : "%s / %s × %s".formatted(text(earned - floor), text(most - floor), text(of));
+    if (left < 1) {
+      words.add("Failed runs cost %s %% of that.".formatted(text(100 * (1 - left))));
+      product += " × " + text(left);
+    }
+    words.add("So %s has %s = %s points.".formatted(part, product, text(points())));
+    return words;
+  }
+
+  private static String text(double number) {
+    return PlainText.number(number, 2);
+  }
+}

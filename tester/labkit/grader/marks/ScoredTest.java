@@ -1,0 +1,16 @@
+package labkit.grader.marks;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+
+/** The result of a test's applicable runs, and the runs that were left out of it. */
+record ScoredTest(TestResult result, List<SkippedRuns> skipped) {
+
+  /** The most frequent reason if no run applied; empty if the test counts. */
+  Optional<String> whyItDoesNotApply() {
+    return result.seeds() == 0
+        ? skipped.stream().max(Comparator.comparingInt(SkippedRuns::count)).map(SkippedRuns::reason)
+        : result.format1SkipReason();
+  }
+}

@@ -1,0 +1,83 @@
+package labkit.grader.submissions;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.jar.JarEntry;
+import java.util.jar.JarFile;
+import java.util.regex.Pattern;
+import java.util.zip.CRC32;
+import labkit.KitJar;
+import labkit.Lab;
+import labkit.grader.marks.ShortHash;
+import labkit.solution.KitFiles;
+
+/**
+ * Hashes everything that a run depends on besides the submission and the plan. Stored runs are
+ * reused only while this hash stays the same.
+ *
+ * @param jar the compiled kit, which also contains the scripts that tests run
+ * @param files the tests' sources and the workers' JVM flags
+ */
+record KitHash(Path jar, List<Path> libraries, List<Path> files, List<Lab> labs) {
+
+  /** Scoring, reports and the handout can be corrected without repeating any run. */
+  private static final Pattern OUTSIDE_OF_RUNS = Pattern.compile("labkit/(grader|handout)/.*");
+
+  /** The grader's classes that choose seeds, compile, limit or judge a run. */
+  private static final Pattern DECIDES_RUNS =
+      Pattern.compile(
+          "labkit/grader/(Auditor|RunResults|SandboxedWorker|SeedKey|SubmissionRunner"
+              + "|submissions/(ProcessLimits|SandboxedCompiler))[$.].*");
+
+  static KitHash ofThisKit() throws IOException {
+    List<Path> files = new ArrayList<>(KitFiles.tests().stream().sorted().toList());
+    files.addAll(List.of(Path.of("build", "sim.args"), Path.of("build", "jvm.args")));
+    List<Path> libraries =
+        KitJar.classPath().stream()
+            .filter(entry -> Files.isRegularFile(entry) && !entry.endsWith(KitJar.path()))
+            .toList();
+    return new KitHash(Path.of(Sandbox.KIT_JAR), libraries, files, Lab.all());
+  }
+
+  /** The hash, given that of the reference solution, whose packages a plan can give to students. */
+  String of(String solutionHash) throws IOException {
+    ShortHash hash = new ShortHash().add(Runtime.version().toString()).add(solutionHash);
+    addJar(hash);
+    for (Path file : files) {
+      hash.add(file.toString()).add(Files.readAllBytes(file));
+    }
+    for (Lab lab : labs) {
+      hash.add(lab.name()).add(lab.testClass()).add(String.join(",", lab.packages()));
+    }
+    // Neither a library's folder nor its place on the class path is the same in an export.
+    for (Path library :
+        libraries.stream().sorted(Comparator.comparing(Path::getFileName)).toList()) {
+      CRC32 checksum = new CRC32(); // SHA-256 of all libraries would delay every start
+      checksum.update(Files.readAllBytes(library));
+      hash.add(library.getFileName() + " " + checksum.getValue());
+    }
+    return hash.toString();
+  }
+
+  private void addJar(ShortHash hash) throws IOException {
+    try (JarFile file = new JarFile(jar.toFile())) {
+      for (JarEntry entry :
+          file.stream()
+              .filter(KitHash::affectsRuns)
+              .sorted(Comparator.comparing(JarEntry::getName))
+              .toList()) {
+        hash.add(entry.getName()).add(file.getInputStream(entry).readAllBytes());
+      }
+    }
+  }
+
+  private static boolean affectsRuns(JarEntry entry) {
+    return !entry.isDirectory()
+        && (!OUTSIDE_OF_RUNS.matcher(entry.getName()).matches()
+            || DECIDES_RUNS.matcher(entry.getName()).matches());
+  }
+}
