@@ -71,7 +71,8 @@ final class CheckCommand implements Callable<Integer> {
         planFile == null ? Optional.empty() : Optional.of(PlanFile.read(planFile, testList));
     Set<RaftChoice> rafts = plan.map(its -> its.rafts(testList)).orElse(Set.of(RaftChoice.OWN));
     KitClasses kit = KitClasses.open();
-    Map<String, Optional<Submission>> all = read();
+    Map<String, Optional<Submission>> all =
+        read(plan.isPresent() ? plan.get().labs(testList) : Lab.all());
     plan.ifPresent(its ->
         all.replaceAll((_, read) -> read.map(submission -> kit.complete(submission, its.given()))));
     Path home = Files.createDirectories(Path.of("target", "grader"));
@@ -89,10 +90,10 @@ final class CheckCommand implements Callable<Integer> {
   }
 
   /** The submissions by what is printed of each; empty for a file that does not exist. */
-  private Map<String, Optional<Submission>> read() throws IOException {
+  private Map<String, Optional<Submission>> read(List<Lab> labs) throws IOException {
     Map<String, Optional<Submission>> all = new LinkedHashMap<>();
     if (sources.size() == 1 && Submission.areSeveral(sources.getFirst())) {
-      List<Submission> ofClass = Submission.allIn(sources.getFirst());
+      List<Submission> ofClass = Submission.allIn(sources.getFirst(), _ -> false, labs);
       boolean isArchive = ofClass.stream().map(Submission::source).distinct().count() == 1;
       for (Submission submission : ofClass) {
         String source = submission.source().toString();
@@ -104,7 +105,9 @@ final class CheckCommand implements Callable<Integer> {
     }
     for (Path source : sources) {
       boolean isThere = Files.exists(source);
-      all.put(source.toString(), isThere ? Optional.of(Submission.read(source)) : Optional.empty());
+      all.put(
+          source.toString(),
+          isThere ? Optional.of(Submission.read(source, labs)) : Optional.empty());
     }
     return all;
   }

@@ -98,7 +98,12 @@ public record Submission(
 
   /** Reads a folder or an archive as one submission to all labs that this kit has. */
   public static Submission read(Path source) throws IOException {
-    return ClassReader.readOne(source, Lab.allPackages());
+    return read(source, Lab.all());
+  }
+
+  /** Reads what these labs need of one submission. */
+  public static Submission read(Path source, Collection<Lab> labs) throws IOException {
+    return ClassReader.readOne(source, Lab.packagesOf(labs));
   }
 
   Submission with(String note) {

@@ -23,6 +23,9 @@ class GivenRaftTest extends GradingSteps {
   void checkAndGradingBothFollowAChangeOfThePlan() throws Exception {
     Path ada = handIn("ada");
     FileTree.delete(ada.resolve("raft"));
+    // It would be rejected, but the plan's lab does not use it.
+    Files.writeString(
+        ada.resolve("mr/Stops.java"), "package mr; class Stops { void now() { System.exit(0); } }");
 
     assertThat(check(writePlan(LAB_4.formatted("own")), ada).status()).isEqualTo(1);
     run();

@@ -75,7 +75,9 @@ class ClassReportTest {
         .containsSubsequence("Who needs help", "What the class got wrong", "Points by part");
   }
 
-  /** Both fail tests of 3B and 3C only, but bob has written those parts, so his failures are bugs. */
+  /**
+   * Both fail tests of 3B and 3C only, but bob has written those parts, so his failures are bugs.
+   */
   @Test
   void whatIsNotWrittenIsOneLine() throws IOException {
     Path skeleton = Path.of("src", "skeleton", "java", "raft", "Raft.java");
