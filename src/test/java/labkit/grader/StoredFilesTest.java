@@ -175,7 +175,7 @@ class StoredFilesTest {
         assertThat(said(command))
             .isEqualTo(
                 journal
-                    + ", line 2: outcome must be one of [CRASHED, FAILED, PASSED], not \"PAUSED\"\n"
+                    + ", line 2: outcome must be one of [CRASHED, FAILED, PASSED, SKIPPED], not \"PAUSED\"\n"
                     + "status 2");
         assertThat(files()).as(command[0]).isEqualTo(before);
       }
@@ -205,7 +205,7 @@ class StoredFilesTest {
     String result = Files.readString(file("ada/result.json"));
 
     assertThat(said("merge", out.toString()))
-        .contains("line 1 is damaged: outcome must be one of [CRASHED, FAILED, PASSED]")
+        .contains("line 1 is damaged: outcome must be one of [CRASHED, FAILED, PASSED, SKIPPED]")
         .contains("ada: its mark is kept; grade it again to make the missing runs")
         .endsWith("status 3");
 
