@@ -114,12 +114,12 @@ class StoredFilesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "plan.json,       ' has format 9, but this kit knows formats up to 1 only'",
-    "grading.json,    ' has format 9, but this kit knows formats up to 1 only'",
-    "manifest.jsonl,  ', line 1 has format 9, but this kit knows formats up to 1 only'",
-    "ada/intake.json, ' has format 9, but this kit knows formats up to 1 only'",
-    "ada/result.json, ' has format 9, but this kit knows formats up to 1 only'",
-    "journal,         ', line 1 has format 9, but this kit knows formats up to 1 only'"
+    "plan.json,       ' has format 9, but this kit knows formats up to 2 only'",
+    "grading.json,    ' has format 9, but this kit knows formats up to 2 only'",
+    "manifest.jsonl,  ', line 1 has format 9, but this kit knows formats up to 2 only'",
+    "ada/intake.json, ' has format 9, but this kit knows formats up to 2 only'",
+    "ada/result.json, ' has format 9, but this kit knows formats up to 2 only'",
+    "journal,         ', line 1 has format 9, but this kit knows formats up to 2 only'"
   })
   void noCommandChangesWhatHasAnotherFormat(String name, String problem) throws Exception {
     Path file = file(name);
@@ -175,7 +175,7 @@ class StoredFilesTest {
         assertThat(said(command))
             .isEqualTo(
                 journal
-                    + ", line 2: outcome must be one of [CRASHED, FAILED, PASSED], not \"PAUSED\"\n"
+                    + ", line 2: outcome must be one of [CRASHED, FAILED, PASSED, SKIPPED], not \"PAUSED\"\n"
                     + "status 2");
         assertThat(files()).as(command[0]).isEqualTo(before);
       }
@@ -205,7 +205,7 @@ class StoredFilesTest {
     String result = Files.readString(file("ada/result.json"));
 
     assertThat(said("merge", out.toString()))
-        .contains("line 1 is damaged: outcome must be one of [CRASHED, FAILED, PASSED]")
+        .contains("line 1 is damaged: outcome must be one of [CRASHED, FAILED, PASSED, SKIPPED]")
         .contains("ada: its mark is kept; grade it again to make the missing runs")
         .endsWith("status 3");
 
