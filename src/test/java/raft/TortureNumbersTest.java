@@ -139,7 +139,8 @@ class TortureNumbersTest {
           index,
           LONGEST_STALL.toSeconds());
       if (applied < index && !torture.isTimeLeft()) {
-        return Optional.of("server %d was still catching up when the time was over".formatted(server));
+        return Optional.of(
+            "server %d was still catching up when the time was over".formatted(server));
       }
     }
     return Optional.empty();
