@@ -53,6 +53,23 @@ class SimulatedHostTest {
         .allMatch(ms -> ms > 20 && ms < 1500);
   }
 
+  @Test
+  void suspendedFaultsDoNotHappenUntilTheyAreResumed() {
+    Set<Fault> faults = Set.of(Fault.PAUSE, Fault.SLOW_DISK);
+    Callable<Long> suspended =
+        () -> {
+          Runnable _ = Simulation.suspendFaults();
+          return HostSamples.longestDelayMs() + HostSamples.writesMs(1);
+        };
+    Callable<Long> resumed =
+        () -> {
+          Simulation.suspendFaults().run();
+          return HostSamples.longestDelayMs();
+        };
+    assertThat(runSeeds(faults, suspended)).allMatch(ms -> ms < 12);
+    assertThat(runSeeds(faults, resumed)).allMatch(ms -> ms >= 100);
+  }
+
   // Else a Raft that saves its whole log does as much in a virtual second as one that saves little.
   @Test
   void aLargeWriteTakesLonger() {
