@@ -6,9 +6,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutionException;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import kvraft.rpc.Err;
@@ -16,6 +13,7 @@ import kvraft.rpc.GetReply;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.Cluster.Net;
 import labkit.cluster.LabTest;
+import labkit.cluster.clients.Await;
 import labkit.cluster.clients.PutCounts;
 import labkit.cluster.clients.PutLoop;
 import labkit.cluster.clients.Rounds;
@@ -110,7 +108,7 @@ class TortureKvTest {
     kv.servers().connectAll();
     clerks.forEach(RecordedClerk::connectAll);
     for (CompletableFuture<String> reader : readers) {
-      awaitEnd(reader);
+      awaitEnd(kv, reader);
     }
     return version;
   }
@@ -123,11 +121,8 @@ class TortureKvTest {
     return "";
   }
 
-  private static void awaitEnd(CompletableFuture<?> operation)
-      throws InterruptedException, ExecutionException {
-    try {
-      operation.get(KvCluster.OPERATION_LIMIT.toSeconds(), TimeUnit.SECONDS);
-    } catch (TimeoutException _) {
+  private static void awaitEnd(KvCluster kv, CompletableFuture<?> operation) throws InterruptedException {
+    if (!Await.byDeadline(kv.cluster(), KvCluster.OPERATION_LIMIT, operation::isDone)) {
       throw CheckFailedError.fatal(
           "an operation did not complete within %d s after a majority was back",
           KvCluster.OPERATION_LIMIT.toSeconds());
@@ -166,8 +161,8 @@ class TortureKvTest {
           put.isDone() ? "a Put" : "a Get");
     }
     others(left).forEach(kv.servers()::start);
-    awaitEnd(put);
-    awaitEnd(get);
+    awaitEnd(kv, put);
+    awaitEnd(kv, get);
     clerk.get(KEY);
     kv.checkHistory();
     kv.cluster().end();

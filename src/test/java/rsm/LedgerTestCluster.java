@@ -11,7 +11,9 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReferenceArray;
+import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
+import labkit.cluster.CalmPeriod;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.Cluster;
 import labkit.cluster.Cluster.Net;
@@ -44,7 +46,6 @@ final class LedgerTestCluster implements AttackTarget {
   private static final Duration ELECTION = Duration.ofSeconds(10);
   private static final Duration RIGGED_ELECTION = Duration.ofSeconds(4);
   private static final int MOST_LEADERS = 5;
-  private static final Duration POLL = Duration.ofMillis(2);
 
   private record Member(RsmPeer rsm, RaftPeer raft, LedgerTestService ledger) {}
 
@@ -127,19 +128,22 @@ final class LedgerTestCluster implements AttackTarget {
 
   /** Waits until the newest term has a leader that is connected. */
   int awaitLeader() throws InterruptedException {
-    for (long limit = System.nanoTime() + ELECTION.toNanos(); System.nanoTime() < limit; ) {
-      int newest = newestTerm();
-      Optional<Integer> leader =
-          servers().connected().stream()
-              .filter(server -> term(server) == newest && isLeader(server))
-              .findFirst();
-      if (leader.isPresent()) {
-        return leader.get();
-      }
-      Thread.sleep(POLL);
+    AtomicInteger leader = new AtomicInteger();
+    BooleanSupplier isFound =
+        () -> {
+          int newest = newestTerm();
+          Optional<Integer> found =
+              servers().connected().stream()
+                  .filter(server -> term(server) == newest && isLeader(server))
+                  .findFirst();
+          found.ifPresent(leader::set);
+          return found.isPresent();
+        };
+    if (!Await.byDeadline(cluster, ELECTION, isFound)) {
+      throw CheckFailedError.fatal(
+          "no leader within %d s, though a majority is connected", ELECTION.toSeconds());
     }
-    throw CheckFailedError.fatal(
-        "no leader within %d s, though a majority is connected", ELECTION.toSeconds());
+    return leader.get();
   }
 
   /** Makes a server the leader: only it reaches the others. Whether it leads in time. */
@@ -262,8 +266,8 @@ final class LedgerTestCluster implements AttackTarget {
     return waiting.stream().filter(submit -> submit.number == number).findFirst().orElseThrow();
   }
 
-  private static boolean returns(Waiting submit, Duration time) throws InterruptedException {
-    return Await.until(time, submit.result::isDone);
+  private boolean returns(Waiting submit, Duration time) throws InterruptedException {
+    return Await.byDeadline(cluster, time, submit.result::isDone);
   }
 
   /** Does a submit wait for as long as its server leads, though no majority is in reach? */
@@ -342,10 +346,12 @@ final class LedgerTestCluster implements AttackTarget {
         .filter(server -> !servers().isRunning(server))
         .forEach(servers()::start);
     servers().connectAll();
-    for (int tries = 1; !agreeInOneTerm(); tries++) {
-      if (tries == MOST_LEADERS) {
-        throw CheckFailedError.fatal(
-            "the leader has changed %d times, though all servers run and are connected", tries);
+    try (CalmPeriod _ = CalmPeriod.begin()) {
+      for (int tries = 1; !agreeInOneTerm(); tries++) {
+        if (tries == MOST_LEADERS) {
+          throw CheckFailedError.fatal(
+              "the leader has changed %d times, though all servers run and are connected", tries);
+        }
       }
     }
   }

@@ -45,32 +45,45 @@ public class TortureRsmTest {
   void TestTortureTerms4A() throws InterruptedException {
     LedgerTestCluster ledgers =
         new LedgerTestCluster(rsm(), NO_SNAPSHOTS, "Test torture (4A): terms beyond 127");
-    HighTerms.reach(ledgers.servers(), ledgers::newestTerm);
-    ledgers.submitUntilDone();
-    ledgers.checkPatience(LONG_WAIT);
-    torment(ledgers, ROUNDS / 4);
+    boolean areTermsHigh = HighTerms.reach(ledgers.servers(), ledgers::newestTerm);
+    ledgers.agree();
+    if (areTermsHigh) {
+      ledgers.checkPatience(LONG_WAIT);
+      // Whoever gets this far has quick elections, so these rounds fit into the time that is left.
+      for (int round = 0; round < ROUNDS / 4; round++) {
+        tormentOnce(ledgers);
+      }
+    } else {
+      ledgers
+          .cluster()
+          .run()
+          .events()
+          .doesNotApply("the terms stayed below 128, as they do with long timeouts or pre-vote");
+    }
+    ledgers.endInAgreement();
   }
 
   private void torment(int maxRaftState, String title) throws InterruptedException {
-    torment(new LedgerTestCluster(rsm(), maxRaftState, title), ROUNDS);
-  }
-
-  private static void torment(LedgerTestCluster ledgers, int rounds) throws InterruptedException {
-    for (int _ : Rounds.upTo(rounds)) {
-      int leader = ledgers.awaitLeader();
-      switch (ledgers.random().nextInt(4)) {
-        case 0 -> overtake(ledgers, leader);
-        case 1 -> overtakeAndBringBack(ledgers, leader);
-        case 2 -> crashAtAMoment(ledgers, leader);
-        default -> restartAll(ledgers, leader);
-      }
-      ledgers.servers().all().stream()
-          .filter(server -> !ledgers.servers().isRunning(server))
-          .forEach(ledgers.servers()::start);
-      ledgers.servers().connectAll();
-      ledgers.checkAllReturn();
+    LedgerTestCluster ledgers = new LedgerTestCluster(rsm(), maxRaftState, title);
+    for (int _ : Rounds.upTo(ROUNDS)) {
+      tormentOnce(ledgers);
     }
     ledgers.endInAgreement();
+  }
+
+  private static void tormentOnce(LedgerTestCluster ledgers) throws InterruptedException {
+    int leader = ledgers.awaitLeader();
+    switch (ledgers.random().nextInt(4)) {
+      case 0 -> overtake(ledgers, leader);
+      case 1 -> overtakeAndBringBack(ledgers, leader);
+      case 2 -> crashAtAMoment(ledgers, leader);
+      default -> restartAll(ledgers, leader);
+    }
+    ledgers.servers().all().stream()
+        .filter(server -> !ledgers.servers().isRunning(server))
+        .forEach(ledgers.servers()::start);
+    ledgers.servers().connectAll();
+    ledgers.checkAllReturn();
   }
 
   private static void submitSome(LedgerTestCluster ledgers, int server)

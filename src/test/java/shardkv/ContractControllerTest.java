@@ -147,7 +147,8 @@ class ContractControllerTest extends ShardTestSolution {
         expect(
             Harm.SPACE,
             steps.keyIn(reply).isEmpty(),
-            "%s still has shard %d, which group %d serves since configuration %d",
+            "%s has not deleted shard %d, which group %d serves since configuration %d, though"
+                + " initController() has returned",
             step.request().server(),
             ShardConfig.shardOf(key.get()),
             now.groupOf(ShardConfig.shardOf(key.get())),

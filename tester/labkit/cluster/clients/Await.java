@@ -2,6 +2,8 @@ package labkit.cluster.clients;
 
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
+import labkit.cluster.CalmPeriod;
+import labkit.cluster.Cluster;
 
 /** Waits for a situation that a test needs. How long that takes depends on the solution. */
 public final class Await {
@@ -21,5 +23,22 @@ public final class Await {
       Thread.sleep(POLL);
     }
     return true;
+  }
+
+  /**
+   * The same for a deadline that a lab text states. It holds only for servers that are up and can
+   * communicate, so if the simulator has been injecting faults, it begins anew without them.
+   */
+  public static boolean byDeadline(Cluster cluster, Duration deadline, BooleanSupplier condition)
+      throws InterruptedException {
+    if (until(deadline, condition)) {
+      return true;
+    }
+    if (!cluster.hasExtraFaults()) {
+      return false;
+    }
+    try (CalmPeriod _ = CalmPeriod.begin()) {
+      return until(deadline, condition);
+    }
   }
 }
