@@ -47,8 +47,8 @@ public class TortureRsmTest {
         new LedgerTestCluster(rsm(), NO_SNAPSHOTS, "Test torture (4A): terms beyond 127");
     boolean areTermsHigh = HighTerms.reach(ledgers.servers(), ledgers::newestTerm);
     ledgers.agree();
+    ledgers.checkPatience(LONG_WAIT);
     if (areTermsHigh) {
-      ledgers.checkPatience(LONG_WAIT);
       // Whoever gets this far has quick elections, so these rounds fit into the time that is left.
       for (int round = 0; round < ROUNDS / 4; round++) {
         tormentOnce(ledgers);
