@@ -121,7 +121,8 @@ class TortureKvTest {
     return "";
   }
 
-  private static void awaitEnd(KvCluster kv, CompletableFuture<?> operation) throws InterruptedException {
+  private static void awaitEnd(KvCluster kv, CompletableFuture<?> operation)
+      throws InterruptedException {
     if (!Await.byDeadline(kv.cluster(), KvCluster.OPERATION_LIMIT, operation::isDone)) {
       throw CheckFailedError.fatal(
           "an operation did not complete within %d s after a majority was back",
