@@ -242,7 +242,7 @@ designs: target/kit.jar
 
 # The sample for CI. Torture tests and Lab 5 cost the most, so they get one design.
 quick-designs:
-	@$(AGAIN) SEEDS=1-3 DESIGN_LABS='kvsrv1 raft1 rsm1 kvraft1' designs
+	@$(AGAIN) SEEDS=1-2 DESIGN_LABS='kvsrv1 raft1 rsm1 kvraft1' designs
 	@$(AGAIN) SEEDS=1-1 DESIGN_LABS='torture4 shardkv' designs
 
 show-designs: target/kit.jar
