@@ -137,4 +137,9 @@ public record Lab(
   private boolean isHere() {
     return Files.exists(TESTS.resolve(testClass.replace('.', '/') + ".java"));
   }
+
+  /** Whether a test runs one of the kit's scripts. */
+  public static boolean isScriptTest(String test) {
+    return test.startsWith("TestScript");
+  }
 }

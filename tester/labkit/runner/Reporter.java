@@ -71,7 +71,9 @@ abstract sealed class Reporter implements Worker.Listener permits TestProgress, 
 
   /** Prints the overall result. If nothing applied, nothing has passed and nothing is wrong. */
   final synchronized void printResult(double seconds) {
-    console.ended(failed ? Console.Result.FAIL : hasPassed ? Console.Result.PASS : Console.Result.SKIP, seconds);
+    console.ended(
+        failed ? Console.Result.FAIL : hasPassed ? Console.Result.PASS : Console.Result.SKIP,
+        seconds);
   }
 
   void line(String line) {

@@ -13,11 +13,11 @@ import java.util.function.Predicate;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import labkit.GivenPackages;
 import java.util.stream.Stream;
+import labkit.GivenPackages;
 import labkit.Lab;
-import labkit.script.ScriptFile;
 import labkit.runner.execution.TestMethod;
+import labkit.script.ScriptFile;
 import org.apache.commons.text.similarity.LevenshteinDistance;
 
 /**
@@ -52,7 +52,7 @@ record Suite(String testClass, List<TestMethod> all, List<TestMethod> asked, Lis
   /** Script tests ignore the files in scripts/, which surprises anyone who has just edited one. */
   private Stream<String> editedScripts() {
     return asked.stream()
-        .filter(test -> ScriptFile.isScriptTest(test.name()))
+        .filter(test -> Lab.isScriptTest(test.name()))
         .map(TestMethod::packageName)
         .distinct()
         .flatMap(labPackage -> ScriptFile.editedCopies(labPackage).stream())

@@ -1,7 +1,7 @@
 package labkit.runner;
 
-import java.util.LinkedHashMap;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -163,7 +163,8 @@ final class SweepReport extends Reporter {
   @Override
   synchronized void runEnded() {
     isOver = true;
-    failed |= !open.isEmpty() || !(hasPassed || hasInapplicableRun); // what was not run has not passed
+    failed |=
+        !open.isEmpty() || !(hasPassed || hasInapplicableRun); // what was not run has not passed
     reportOpen();
     progressLine.clear();
     if (shortened > 0) {

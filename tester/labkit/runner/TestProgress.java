@@ -4,9 +4,9 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
-import java.util.Set;
 import java.util.List;
 import java.util.Locale;
+import java.util.Set;
 import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
 import labkit.runner.workers.TaskResult;
@@ -45,7 +45,9 @@ final class TestProgress extends Reporter {
   @Override
   synchronized void runStarted(Suite suite) {
     super.runStarted(suite);
-    suite.asked().stream().filter(test -> test.disabled() != null).forEach(test -> disabled.add(test.name()));
+    suite.asked().stream()
+        .filter(test -> test.disabled() != null)
+        .forEach(test -> disabled.add(test.name()));
     xml = flags.xml == null ? null : new XmlReport(flags.xml, suite, flags.seed);
   }
 

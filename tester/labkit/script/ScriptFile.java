@@ -12,9 +12,9 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import org.apache.commons.lang3.Strings;
 import java.util.stream.Stream;
 import labkit.SourceText;
+import org.apache.commons.lang3.Strings;
 
 /**
  * A script that was not read yet.
@@ -98,7 +98,8 @@ public record ScriptFile(String name, String text) {
       }
     }
     if (all.isEmpty()) {
-      throw new ScriptException("%s has no scripts, whose names end with %s".formatted(folder, ENDING));
+      throw new ScriptException(
+          "%s has no scripts, whose names end with %s".formatted(folder, ENDING));
     }
     return all;
   }
@@ -191,11 +192,6 @@ public record ScriptFile(String name, String text) {
     } catch (ScriptException _) {
       return false;
     }
-  }
-
-  /** Whether a test runs one of the kit's scripts. */
-  public static boolean isScriptTest(String test) {
-    return test.startsWith("TestScript");
   }
 
   /** The name of the test that runs it. */

@@ -72,7 +72,8 @@ final class ServerStateBuilder {
   boolean isCutOff;
 
   /** A server of which nothing is known yet, and that has this role when it starts. */
-  ServerStateBuilder(int me, ServerRole firstRole, boolean isLogVisible, Map<Integer, Integer> made) {
+  ServerStateBuilder(
+      int me, ServerRole firstRole, boolean isLogVisible, Map<Integer, Integer> made) {
     this.isLogVisible = isLogVisible;
     this.me = me;
     this.firstRole = firstRole;

@@ -44,7 +44,8 @@ public final class ServerStates {
   }
 
   private ServerStateBuilder newServer(int id) {
-    return new ServerStateBuilder(id, haveLog(id) ? ServerRole.FOLLOWER : ServerRole.RUNNING, areLogsVisible, made);
+    return new ServerStateBuilder(
+        id, haveLog(id) ? ServerRole.FOLLOWER : ServerRole.RUNNING, areLogsVisible, made);
   }
 
   /** The ids of all servers, in order. */

@@ -31,7 +31,8 @@ public final class UnreadMessages {
     return rpcs.all().stream().map(RecordedRpc::request).noneMatch(it -> it.before >= 0)
         && rpcs.all().stream()
             .map(RecordedRpc::request)
-            .anyMatch(it -> it.kind == RaftMessage.Kind.OTHER || (it.isAppend() && it.entries() > 0));
+            .anyMatch(
+                it -> it.kind == RaftMessage.Kind.OTHER || (it.isAppend() && it.entries() > 0));
   }
 
   /** The same about the requests that move shards in Lab 5. */

@@ -180,7 +180,9 @@ class ScriptsTest {
     TypedCommand.Printed said =
         TypedCommand.run("make SOLUTION=src/skeleton/java SCRIPT=minority raft1");
     assertThat(said.status()).isNotZero();
-    assertThat(said.text()).contains("minority.play:4: elect S0", "--- FAIL").doesNotContain("SKIP");
+    assertThat(said.text())
+        .contains("minority.play:4: elect S0", "--- FAIL")
+        .doesNotContain("SKIP");
   }
 
   static Stream<Path> solutions() {

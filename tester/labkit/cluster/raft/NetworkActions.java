@@ -4,35 +4,31 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
-import java.util.Locale;
 import java.util.Optional;
 import java.util.Set;
-import java.util.concurrent.Callable;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import labkit.cluster.Cluster;
 import labkit.cluster.environment.NetworkRecorder.Request;
 import labkit.events.Caller;
-import labkit.events.MessageJson;
 import labkit.events.ServerId;
 import labkit.script.Action;
 import labkit.script.Action.DelayReply;
 import labkit.script.Action.DelayRequest;
-import labkit.script.Action.Disturb;
-import labkit.script.Action.Latency;
-import labkit.script.Action.LoseReply;
-import labkit.script.Action.LoseRequest;
-import labkit.script.Action.Repeat;
-import labkit.script.Action.SetNetwork;
-import labkit.script.Action.Wait;
 import labkit.script.Action.DeliverHeld;
+import labkit.script.Action.Disturb;
 import labkit.script.Action.ExpectCalled;
 import labkit.script.Action.ExpectHeld;
 import labkit.script.Action.HoldCopy;
 import labkit.script.Action.HoldReply;
+import labkit.script.Action.Latency;
+import labkit.script.Action.LoseReply;
+import labkit.script.Action.LoseRequest;
 import labkit.script.Action.Party;
+import labkit.script.Action.Repeat;
+import labkit.script.Action.SetNetwork;
 import labkit.script.Action.SkipIfUnreachable;
-
+import labkit.script.Action.Wait;
 import labkit.simulator.Simulation;
 import labkit.timeline.RaftMessage;
 import labrpc.RpcFault;
@@ -132,7 +128,8 @@ public final class NetworkActions {
 
   private static String notSent(Disturb rule) {
     return "%s%d has sent no %s to S%d"
-        .formatted(rule.from().isClient() ? "C" : "S", rule.from().number(), rule.method(), rule.to());
+        .formatted(
+            rule.from().isClient() ? "C" : "S", rule.from().number(), rule.method(), rule.to());
   }
 
   /** Called before each action: {@link ExpectCalled} is about what follows it. */

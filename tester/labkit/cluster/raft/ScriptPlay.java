@@ -1,16 +1,12 @@
 package labkit.cluster.raft;
 
+import java.math.BigDecimal;
+import java.time.Duration;
 import java.util.Optional;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.TestRun;
 import labkit.events.Event;
 import labkit.script.Action;
-import labkit.script.Script;
-import labkit.script.Script.Line;
-import labkit.script.ScriptException;
-import java.math.BigDecimal;
-import java.time.Duration;
-import labkit.script.Script.Role;
 import labkit.script.Action.Disturb;
 import labkit.script.Action.ExpectAgreement;
 import labkit.script.Action.ExpectAnswer;
@@ -19,6 +15,10 @@ import labkit.script.Action.ExpectSubmit;
 import labkit.script.Action.ExpectWaiting;
 import labkit.script.Action.SkipIfUnreachable;
 import labkit.script.Action.Submitted;
+import labkit.script.Script;
+import labkit.script.Script.Line;
+import labkit.script.Script.Role;
+import labkit.script.ScriptException;
 import org.opentest4j.TestAbortedException;
 
 /** Runs the script of the current test, one line after another. */
@@ -120,7 +120,8 @@ public final class ScriptPlay {
       }
       Duration waited = Duration.ofNanos(System.nanoTime() - start);
       if (waited.compareTo(line.timeout()) >= 0) {
-        String seconds = BigDecimal.valueOf(line.timeout().toMillis(), 3).stripTrailingZeros().toPlainString();
+        String seconds =
+            BigDecimal.valueOf(line.timeout().toMillis(), 3).stripTrailingZeros().toPlainString();
         return problem.map(found -> "%s after %s s".formatted(found, seconds));
       }
       Thread.sleep(waited.compareTo(QUICK_POLLS_FOR) < 0 ? QUICK_POLL : SLOW_POLL);
@@ -161,7 +162,8 @@ public final class ScriptPlay {
     return network.messageKinds.hasCustomClientMethods()
         && script.lines().stream()
             .takeWhile(earlier -> earlier.number() < line.number())
-            .anyMatch(earlier -> earlier.action() instanceof Disturb rule && rule.from().isClient());
+            .anyMatch(
+                earlier -> earlier.action() instanceof Disturb rule && rule.from().isClient());
   }
 
   /**

@@ -2,8 +2,6 @@ package labkit.cluster.raft;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-import java.util.regex.Pattern;
-import labrpc.json.Json;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -11,6 +9,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ObjIntConsumer;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import labkit.cluster.RaftGroup;
 import labkit.cluster.ServerGroup;
@@ -27,6 +26,7 @@ import labkit.script.Action.Partition;
 import labkit.script.Action.Pause;
 import labkit.script.Action.Restart;
 import labkit.script.Action.Resume;
+import labrpc.json.Json;
 import raft.RaftState;
 
 /** Carries out what a script says of servers that each have a Raft. */
@@ -76,7 +76,8 @@ public final class ServerActions {
   /** Commands can be of any class, so in practice Raft persists them as JSON, with Codec. */
   private Optional<String> expectPersisted(int id, String command) {
     byte[] state = groupOf(id).servers().copyOfDisk(ServerId.numberOf(id)).readRaftState();
-    Pattern asValue = Pattern.compile(Pattern.quote(new String(Json.encode(command), UTF_8)) + "(?!:)");
+    Pattern asValue =
+        Pattern.compile(Pattern.quote(new String(Json.encode(command), UTF_8)) + "(?!:)");
     return asValue.matcher(new String(state, UTF_8)).find()
         ? DONE
         : Optional.of("the persisted state of S%d does not contain it".formatted(id));

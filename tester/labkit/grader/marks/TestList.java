@@ -156,7 +156,7 @@ public final class TestList {
 
   /** Whether a test runs a script of the kit. */
   public static boolean isScript(String test) {
-    return test.startsWith("TestScript");
+    return Lab.isScriptTest(test);
   }
 
   /**

@@ -175,7 +175,8 @@ final class FailureMinimizer {
   private FailureExplanation needsNone(long itsSeed) {
     String suffix = itsSeed == seed ? "" : ", as seed " + itsSeed + " shows";
     String verdict = "the failure needs no injected delay or lost message" + suffix;
-    return new FailureExplanation(verdict, List.of(), otherSeeds(itsSeed), itsSeed, ChoiceList.NONE);
+    return new FailureExplanation(
+        verdict, List.of(), otherSeeds(itsSeed), itsSeed, ChoiceList.NONE);
   }
 
   /** A seed also fixes the solution's own random numbers, so other seeds may well pass. */
@@ -193,7 +194,9 @@ final class FailureMinimizer {
       return List.of();
     }
     String advice =
-        failing < COMPARED_SEEDS ? ", so it depends on random numbers such as election timeouts" : "";
+        failing < COMPARED_SEEDS
+            ? ", so it depends on random numbers such as election timeouts"
+            : "";
     return List.of("%d of %d seeds fail without them%s".formatted(failing, COMPARED_SEEDS, advice));
   }
 
@@ -265,7 +268,8 @@ final class FailureMinimizer {
         .filter(it -> it.failure().equals(first.failure()));
   }
 
-  private Result run(long itsSeed, AllowedChoices allowed, ChoiceRecorder recorder, Duration limit) {
+  private Result run(
+      long itsSeed, AllowedChoices allowed, ChoiceRecorder recorder, Duration limit) {
     Result result = test.run(itsSeed, allowed, recorder, limit);
     runs++;
     switches += result.switches();

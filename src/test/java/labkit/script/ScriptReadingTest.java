@@ -63,7 +63,8 @@ class ScriptReadingTest {
     assertThat(Script.parse(ScriptFile.of(file)).lines())
         .containsExactly(
             new Script.Line(2, "elect S1", new Elect(1), false, Role.ACTION, Duration.ZERO),
-            new Script.Line(4, "submit S1 größer", new Submit(1, "größer"), false, Role.ACTION, Duration.ZERO));
+            new Script.Line(
+                4, "submit S1 größer", new Submit(1, "größer"), false, Role.ACTION, Duration.ZERO));
   }
 
   @ParameterizedTest
