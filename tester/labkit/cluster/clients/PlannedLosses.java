@@ -27,14 +27,13 @@ public final class PlannedLosses implements RequestRelay {
   /** How long a request may take to leave after the client has decided to send it. */
   private static final Duration SEND_DELAY = Duration.ofSeconds(1);
 
-  private static final Runnable NOTHING = () -> {};
 
   private final ClientConnections connections;
   private final RelaySteps steps = new RelaySteps();
 
   // Guarded by this.
   private final Deque<Loss> plan = new ArrayDeque<>();
-  private Runnable beforeSecond = NOTHING;
+  private @Nullable Runnable beforeSecond;
   private int requests;
   private int replies;
   private int inFlight;
@@ -66,7 +65,7 @@ public final class PlannedLosses implements RequestRelay {
   public void end() {
     synchronized (this) {
       plan.clear();
-      beforeSecond = NOTHING;
+      beforeSecond = null;
     }
     steps.all().join();
   }
@@ -116,7 +115,7 @@ public final class PlannedLosses implements RequestRelay {
       isReplyMissed |= inFlight > 0;
       inFlight++;
       loss = plan.poll();
-      if (requests == 2 && beforeSecond != NOTHING) {
+      if (requests == 2 && beforeSecond != null) {
         steps.add(Executors.callable(beforeSecond));
       }
       turn = loss == null ? steps.all() : steps.add(() -> sendAndLose(request, loss));
