@@ -27,7 +27,6 @@ public final class PlannedLosses implements RequestRelay {
   /** How long a request may take to leave after the client has decided to send it. */
   private static final Duration SEND_DELAY = Duration.ofSeconds(1);
 
-
   private final ClientConnections connections;
   private final RelaySteps steps = new RelaySteps();
 
