@@ -99,7 +99,7 @@ class ContractControllerTest extends ShardTestSolution {
     List<Integer> stops = new ArrayList<>(IntStream.range(0, count).boxed().toList());
     Random random = cluster.cluster().run().random();
     while (stops.size() > MAX_STOPS) {
-      stops.remove(random.nextInt(READS, stops.size() - READS));
+      stops.remove(/* index */ random.nextInt(READS, stops.size() - READS));
     }
     Collections.shuffle(stops, random);
     return stops;
