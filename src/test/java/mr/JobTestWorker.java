@@ -104,7 +104,7 @@ final class JobTestWorker {
     return job.cluster
         .run()
         .callTest(() -> {
-          // The operation comes first: a monitor's finding explains more than that of JobTestCalls.
+          // The operation comes first: a monitor explains more than JobTestCalls does.
           OperationRecorder.Running operation = job.cluster.operations().call(me, label);
           OpenCall call = new OpenCall(job.calls.begin(me, task, name), operation);
           open.add(call);

@@ -31,7 +31,7 @@ record TextTestEncoding(Charset charset, int markLength, Optional<Reason> doubt)
 
   private static final Charset WINDOWS = Charset.forName("windows-1252");
 
-  /** The mark of UTF-32LE starts with that of UTF-16LE, so the order matters. */
+  /** The UTF-32LE byte order mark starts with the UTF-16LE one, so the order matters. */
   private static final List<Charset> UNICODE =
       List.of(UTF_32LE, UTF_32BE, UTF_16LE, UTF_16BE, UTF_8);
 

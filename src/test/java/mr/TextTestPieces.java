@@ -38,7 +38,7 @@ final class TextTestPieces {
   }
 
   /**
-   * Splits those of the files that are text, and notes the others.
+   * Splits the text files, and notes the others.
    *
    * @param consumer gets the name and the text of each piece. The name is unique, and short and
    *     plain enough for a solution to use it in the names of its own files.

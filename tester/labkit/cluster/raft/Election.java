@@ -34,7 +34,7 @@ final class Election {
   private static final int MOSTLY_QUICK_STEPS = 600;
 
   private static final int SLOW_STEP_EVERY = 25;
-  private static final int MOST_STEPS = 1000;
+  private static final int MAX_STEPS = 1000;
   private static final int STEPS_TO_TERM = 10;
 
   /** Longer than it takes to get votes; shorter than election timeouts. */
@@ -82,7 +82,7 @@ final class Election {
     }
     int term = term();
     AtomicInteger asked = network.countVoteRequestsOf(id, term);
-    for (int step = 1; step <= MOST_STEPS; step++) {
+    for (int step = 1; step <= MAX_STEPS; step++) {
       target.servers().hasten(server, STEP);
       boolean isQuick =
           step <= QUICK_STEPS || (step <= MOSTLY_QUICK_STEPS && step % SLOW_STEP_EVERY != 0);
@@ -95,7 +95,7 @@ final class Election {
     }
     return Optional.of(
         "S%d begins no election, though it has heard of no leader for %d s of its time"
-            .formatted(id, STEP.multipliedBy(MOST_STEPS).toSeconds()));
+            .formatted(id, STEP.multipliedBy(MAX_STEPS).toSeconds()));
   }
 
   /** Returns what is wrong if the server does not become the leader. */

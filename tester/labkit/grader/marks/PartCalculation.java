@@ -4,7 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How the points of a part follow from those of its tests that count.
+ * How a part's points are computed from the tests that count.
  *
  * @param earned what the tests earn, of {@code most}
  * @param floor what they earn without this part
