@@ -123,8 +123,7 @@ final class OneLeaderTestScenarios {
 
   private void checkVersions() throws NewLeaderException {
     // A rejected Put names a version that its key never reaches. Otherwise a duplicate that is
-    // still
-    // in flight, from a clerk that hedges, could be executed later.
+    // still in flight, from a clerk that hedges, could be executed later.
     String missing = prefix + "missing";
     get(missing, Err.ErrNoKey, "", 0);
     // Only version 0 makes a key.
