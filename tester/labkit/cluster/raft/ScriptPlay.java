@@ -3,6 +3,7 @@ package labkit.cluster.raft;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Optional;
+import java.util.function.UnaryOperator;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.TestRun;
 import labkit.events.Event;
@@ -175,23 +176,15 @@ public final class ScriptPlay {
     run.step("the situation was not reached; healing all faults");
     network.stopDisturbing();
     if (network.messageKinds.hasRaftGroups()) {
-      Optional<String> stuck = checkAgreement(performer);
+      String before = "%s: %s; then, with all faults healed, ".formatted(place(line), problem);
+      run.explainFailures(before::concat);
+      Optional<String> stuck = performer.perform(new ExpectAgreement());
       if (stuck.isPresent()) {
-        throw failure(line, "%s; then, with all faults healed, %s".formatted(problem, stuck.get()));
+        throw new CheckFailedError(stuck.get(), NO_FRAMES);
       }
+      run.explainFailures(UnaryOperator.identity());
     }
     run.events().doesNotApply("could not set up %s: %s".formatted(place(line), problem));
-  }
-
-  private static Optional<String> checkAgreement(Performer performer) throws InterruptedException {
-    try {
-      return performer.perform(new ExpectAgreement());
-    } catch (CheckFailedError e) {
-      if (e.isUnsafe()) {
-        throw e;
-      }
-      return Optional.of(String.valueOf(e.getMessage()));
-    }
   }
 
   private String place(Line line) {
