@@ -28,6 +28,7 @@ final class TestVerdict {
   private final CompletableFuture<@Nullable Void> announced = new CompletableFuture<>();
   private final AtomicBoolean decided = new AtomicBoolean();
   private volatile UnaryOperator<String> explanation = UnaryOperator.identity();
+  private volatile String prefix = "";
 
   TestVerdict(EventLog events, TestTime time) {
     this.events = events;
@@ -41,6 +42,10 @@ final class TestVerdict {
   /** Sets a function that gets the message of any failed check, and returns a better one. */
   void explainWith(UnaryOperator<String> newExplanation) {
     explanation = newExplanation;
+  }
+
+  void prefixWith(String newPrefix) {
+    prefix = newPrefix;
   }
 
   void pass() {
@@ -99,7 +104,7 @@ final class TestVerdict {
       return failure;
     }
     String message = String.valueOf(failure.getMessage());
-    String better = explanation.apply(message);
+    String better = prefix + explanation.apply(message);
     if (better.equals(message)) {
       return failure;
     }

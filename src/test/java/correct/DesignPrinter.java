@@ -15,6 +15,8 @@ final class DesignPrinter {
   private DesignPrinter() {}
 
   /**
+   * Prints the designs.
+   *
    * @param arguments the seeds, such as {@code 17} or {@code 1-20}, and then the packages that have
    *     a record {@code Design}
    */

@@ -3,7 +3,6 @@ package labkit.cluster.raft;
 import java.math.BigDecimal;
 import java.time.Duration;
 import java.util.Optional;
-import java.util.function.UnaryOperator;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.TestRun;
 import labkit.events.Event;
@@ -176,13 +175,12 @@ public final class ScriptPlay {
     run.step("the situation was not reached; healing all faults");
     network.stopDisturbing();
     if (network.messageKinds.hasRaftGroups()) {
-      String before = "%s: %s; then, with all faults healed, ".formatted(place(line), problem);
-      run.explainFailures(before::concat);
+      run.prefixFailures("%s: %s; then, with all faults healed, ".formatted(place(line), problem));
       Optional<String> stuck = performer.perform(new ExpectAgreement());
       if (stuck.isPresent()) {
         throw new CheckFailedError(stuck.get(), NO_FRAMES);
       }
-      run.explainFailures(UnaryOperator.identity());
+      run.prefixFailures("");
     }
     run.events().doesNotApply("could not set up %s: %s".formatted(place(line), problem));
   }
