@@ -13,7 +13,7 @@ import java.util.List;
  */
 record PartCalculation(double earned, double most, double floor, double of, double left) {
 
-  /** Without floors and tests that do not count, the points are those of the tests. */
+  /** With no floors and no excluded tests, the part's points are the sum of its tests'. */
   private boolean isSum() {
     return floor == 0 && most == of;
   }

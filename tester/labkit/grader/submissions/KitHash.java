@@ -43,7 +43,7 @@ record KitHash(Path jar, List<Path> libraries, List<Path> files, List<Lab> labs)
     return new KitHash(Path.of(Sandbox.KIT_JAR), libraries, files, Lab.all());
   }
 
-  /** The hash, given that of the reference solution, whose packages a plan can give to students. */
+  /** Includes the reference solution's hash, because a plan can give its packages to students. */
   String of(String solutionHash) throws IOException {
     ShortHash hash = new ShortHash().add(Runtime.version().toString()).add(solutionHash);
     addJar(hash);
