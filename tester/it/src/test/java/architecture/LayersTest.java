@@ -30,15 +30,15 @@ class LayersTest {
    * A part, and what it may use beside itself, the JDK and JSpecify's annotations. "Libraries"
    * stands for all of them. Two dots include the packages below.
    */
-  record Layer(Path root, String part, List<String> mayUse) {
+  record Layer(List<Path> roots, String part, List<String> mayUse) {
 
-    static Layer of(Path root, String line) {
+    static Layer of(List<Path> roots, String line) {
       String[] words = line.strip().split(" +");
-      return new Layer(root, words[0], List.of(words).subList(1, words.length));
+      return new Layer(roots, words[0], List.of(words).subList(1, words.length));
     }
 
     boolean contains(JavaClass javaClass) {
-      return resideInAnyPackage(part).test(javaClass) && Sources.isIn(root, javaClass);
+      return resideInAnyPackage(part).test(javaClass) && Sources.isIn(roots, javaClass);
     }
 
     ArchRule rule(DescribedPredicate<JavaClass> who) {

@@ -2,13 +2,15 @@ package architecture;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import com.tngtech.archunit.core.domain.JavaClasses;
+import java.util.stream.Collectors;
+import java.util.ArrayList;
+import com.tngtech.archunit.core.domain.JavaClass;
 import java.io.File;
 import java.io.IOException;
 import java.lang.module.ModuleDescriptor;
 import java.lang.module.ModuleFinder;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Set;
@@ -26,6 +28,8 @@ import org.junit.jupiter.params.provider.MethodSource;
  * takes for the user's would be simulated and shown as if a student had written it.
  */
 class OriginTest {
+
+  private static final JavaClasses CLASSES = Sources.classes();
 
   /** The kit's code that takes part in a simulation. All else below labkit only observes it. */
   private static final Set<String> SIMULATED_PACKAGES =
@@ -60,8 +64,9 @@ class OriginTest {
   private static final String SHARED_BY_TESTS = "labkit.cluster.clients";
 
   @Test
-  void eachClassOfTheKitAndTheSolutionIsWhatItsPackageIs() throws IOException {
-    List<String> classes = classesBelow(Sources.MAIN, Sources.TESTER);
+  void eachClassOfTheKitAndTheSolutionIsWhatItsPackageIs() {
+    List<String> classes = classesBelow(Sources.MAIN);
+    classes.addAll(classesBelow(Sources.TESTER));
     assertThat(classes)
         .hasSizeGreaterThan(300)
         .containsAll(SIMULATED_CLASSES)
@@ -124,7 +129,8 @@ class OriginTest {
   static Stream<Path> libraries() {
     return Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
         .filter(entry -> entry.endsWith(".jar"))
-        .map(Path::of);
+        .map(Path::of)
+        .filter(jar -> !Sources.isModule(jar));
   }
 
   @ParameterizedTest
@@ -141,24 +147,12 @@ class OriginTest {
     }
   }
 
-  /** The names of all classes whose sources are below these roots, nested ones as well. */
-  private static List<String> classesBelow(Path... sourceRoots) throws IOException {
-    List<String> names = new ArrayList<>();
-    for (Path home : List.of(Path.of("target", "classes"), Path.of("target", "test-classes"))) {
-      try (Stream<Path> files = Files.walk(home)) {
-        files
-            .map(file -> home.relativize(file).toString())
-            .filter(file -> file.endsWith(".class") && isSourceBelow(file, sourceRoots))
-            .map(file -> file.replace(".class", "").replace(File.separatorChar, '.'))
-            .forEach(names::add);
-      }
-    }
-    return names;
-  }
-
-  private static boolean isSourceBelow(String classFile, Path... sourceRoots) {
-    String source = classFile.replaceFirst("(\\$.*)?\\.class$", ".java");
-    return Arrays.stream(sourceRoots).anyMatch(root -> Files.exists(root.resolve(source)));
+  /** The names of all classes whose sources are below these roots, including nested ones. */
+  private static List<String> classesBelow(List<Path> roots) {
+    return CLASSES.stream()
+        .filter(type -> Sources.isIn(roots, type))
+        .map(JavaClass::getName)
+        .collect(Collectors.toCollection(ArrayList::new));
   }
 
   private static String packageOf(String className) {

@@ -10,6 +10,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import labkit.TesterSources;
 import org.junit.jupiter.api.Test;
 
 /** A package that has grown too large for one idea is divided. */
@@ -19,7 +20,10 @@ class SizeTest {
 
   @Test
   void noPackageOfTheTesterHasMoreLines() throws IOException {
-    Map<String, Long> lines = linesByPackage(Path.of("tester"));
+    Map<String, Long> lines = new TreeMap<>();
+    for (Path root : TesterSources.roots()) {
+      linesByPackage(root).forEach((name, count) -> lines.merge(name, count, Long::sum));
+    }
     assertThat(lines).containsKeys("labkit/cluster", "labkit/checker");
     assertThat(lines)
         .allSatisfy((name, found) -> assertThat(found).as(name).isLessThanOrEqualTo(MOST_LINES));

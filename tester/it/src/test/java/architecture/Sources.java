@@ -4,35 +4,49 @@ import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import java.net.URL;
+import com.tngtech.archunit.core.importer.Location;
+import java.io.IOException;
+import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import labkit.KitJar;
+import labkit.Lab;
+import labkit.TesterSources;
 import labkit.solution.KitFiles;
-import raft.RaftPeer;
 
 /** The classes of this project by source folder, which a class file does not tell. */
 final class Sources {
 
-  static final Path MAIN = Path.of("src", "main", "java");
-  static final Path TESTER = Path.of("tester");
-  static final Path TESTS = Path.of("src", "test", "java");
+  static final List<Path> MAIN = List.of(Lab.MAIN);
+  static final List<Path> TESTER = testerRoots();
+  static final List<Path> TESTS = List.of(Lab.TESTS);
 
   private Sources() {}
 
+  private static List<Path> testerRoots() {
+    try {
+      return TesterSources.roots();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The modules on the class path: folders in {@code mvn test}, and jars in later phases. */
+  static boolean isModule(Path classPathEntry) {
+    return classPathEntry.toString().contains("labkit-");
+  }
+
   static JavaClasses classes() {
-    // Names are enough of what the project uses: to read the JDK as well would take seconds.
+    // The names of JDK and library classes are enough, and reading them would take seconds.
     ArchConfiguration.get().setResolveMissingDependenciesFromClassPath(false);
     return new ClassFileImporter()
-        .importUrls(List.of(folder(RaftPeer.class), folder(Sources.class)));
+        .importLocations(
+            KitJar.classPath().stream().filter(Sources::isModule).map(Location::of).toList());
   }
 
-  private static URL folder(Class<?> aClass) {
-    return aClass.getProtectionDomain().getCodeSource().getLocation();
-  }
-
-  static boolean isIn(Path root, JavaClass javaClass) {
-    return Files.exists(root.resolve(source(javaClass)));
+  static boolean isIn(List<Path> roots, JavaClass javaClass) {
+    return roots.stream().anyMatch(root -> Files.exists(root.resolve(source(javaClass))));
   }
 
   static boolean isOfProject(JavaClass javaClass) {

@@ -18,6 +18,7 @@ import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import labkit.FileTree;
 import labkit.Lab;
+import labkit.TesterSources;
 import labkit.solution.KitFiles;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.junit.jupiter.api.Tag;
@@ -296,7 +297,10 @@ class HandoutTest {
   // ---- steps
 
   private static ReferenceLines referenceLines() throws IOException {
-    List<Path> kit = new ArrayList<>(FileTree.files(Path.of("tester")));
+    List<Path> kit = new ArrayList<>();
+    for (Path root : TesterSources.roots()) {
+      kit.addAll(FileTree.files(root));
+    }
     kit.addAll(contracts());
     kit.addAll(KitFiles.tests());
     return new ReferenceLines(kit);

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.FileTime;
 import java.util.List;
 import labkit.FileTree;
 import org.junit.jupiter.api.BeforeEach;
@@ -13,7 +12,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Which JDK {@code build/env} chooses. The JDKs are folders without a JVM, and their releases later
+ * Which JDK {@code build/jdk} chooses. The JDKs are folders without a JVM, and their releases later
  * than any that may be on this machine.
  */
 class JdkChoiceTest {
@@ -25,19 +24,9 @@ class JdkChoiceTest {
 
   @BeforeEach
   void aProjectForRelease900() throws IOException {
-    for (String script : List.of("build/env", "build/jdk")) {
-      FileTree.copy(Path.of(script), folder.resolve(script));
-    }
+    FileTree.copy(Path.of("build/jdk"), folder.resolve("build/jdk"));
     Files.writeString(
         folder.resolve("pom.xml"), "<maven.compiler.release>900</maven.compiler.release>\n");
-    program(
-        "mvn",
-        """
-        echo run >>maven-runs
-        for word; do
-          case $word in -Dlists=*) echo pom.xml >"${word#*=}.all"; : >"${word#*=}.solution" ;; esac
-        done
-        """);
   }
 
   @Test
@@ -83,17 +72,18 @@ class JdkChoiceTest {
   @Test
   void whatWasFoundIsRemembered() throws IOException {
     Path usual = jdk("home/.jdks/usual", 900, HOTSPOT);
-    String old = jdk("old", 899, HOTSPOT).toString();
     assertThat(chosen("")).isEqualTo(usual);
+    onPath(jdk("installed-later", 900, HOTSPOT));
     assertThat(chosen("")).isEqualTo(usual);
-    assertThat(chosen(usual.toString())).isEqualTo(usual);
-    assertThat(folder.resolve("maven-runs")).hasContent("run");
-    Path file = folder.resolve("target/env.mk");
-    FileTime time = Files.getLastModifiedTime(file);
-    assertThat(chosen(old)).isEqualTo(usual);
-    assertThat(look(old).err()).isEmpty();
-    assertThat(folder.resolve("maven-runs")).hasContent("run");
-    assertThat(Files.getLastModifiedTime(file)).isEqualTo(time);
+  }
+
+  @Test
+  void aDeletedJdkIsForgotten() throws IOException {
+    Path first = jdk("home/.jdks/first", 900, HOTSPOT);
+    Path later = jdk("home/.jdks/later", 901, HOTSPOT);
+    assertThat(chosen("")).isEqualTo(first);
+    FileTree.delete(first);
+    assertThat(chosen("")).isEqualTo(later);
   }
 
   @Test
@@ -110,8 +100,8 @@ class JdkChoiceTest {
   @Test
   void aJdkWithoutHotspotIsNotEnough() throws IOException {
     Path openj9 = jdk("home/.jdks/semeru", 900, OPENJ9);
-    assertThat(look("").out())
-        .containsExactly(
+    assertThat(look("").err().strip())
+        .isEqualTo(
             "The JVM of %s is OpenJ9, and the kit needs HotSpot. No JDK 900 or newer was found:"
                     .formatted(openj9)
                 + " install one (say, from adoptium.net) or set JAVA_HOME to it");
@@ -119,21 +109,16 @@ class JdkChoiceTest {
 
   // ---- steps
 
-  /** The JDK that is written down for make. */
-  private Path chosen(String javaHome) throws IOException {
-    assertThat(look(javaHome).out()).isEmpty();
-    List<String> lines = Files.readAllLines(folder.resolve("target/env.mk"));
-    return lines.stream()
-        .filter(line -> line.startsWith("JDK := "))
-        .map(line -> Path.of(line.substring("JDK := ".length())))
-        .findFirst()
-        .orElseThrow();
+  private Path chosen(String javaHome) {
+    List<String> printed = look(javaHome).out();
+    assertThat(printed).hasSize(1);
+    return Path.of(printed.getFirst());
   }
 
   private Repository.Printed look(String javaHome) {
     return Repository.type(
         folder,
-        "HOME='%1$s/home' PATH='%1$s/bin':\"$PATH\" JAVA_HOME='%2$s' sh build/env mvn"
+        "HOME='%1$s/home' PATH='%1$s/bin':\"$PATH\" JAVA_HOME='%2$s' sh build/jdk"
             .formatted(folder, javaHome));
   }
 

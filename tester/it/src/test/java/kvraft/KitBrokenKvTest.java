@@ -19,12 +19,14 @@ import labkit.cluster.Outcome;
 import labrpc.ClientEnd;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import raft.Persister;
 import raft.RaftPeer;
 
 /** The tests of Lab 4B and 4C must fail on wrong solutions, and say what is wrong. */
 @SuppressWarnings("NullAway") // wrong answers are null, too
+@Tag("simulated")
 class KitBrokenKvTest {
 
   /** As after a lost reply, had the version not been checked. */

@@ -10,11 +10,11 @@ import java.util.List;
 import java.util.stream.Stream;
 import mistakes.Finder.Sign;
 
-/** The solutions that the text files of this folder and of src/test/java/correct describe. */
+/** The solutions that the text files in the resource folders mistakes and correct describe. */
 public final class Catalogue {
 
-  private static final Path MISTAKES = Path.of("src", "test", "java", "mistakes");
-  private static final Path VARIANTS = Path.of("src", "test", "java", "correct");
+  private static final Path MISTAKES = Path.of("tester/it/src/test/resources/mistakes");
+  private static final Path VARIANTS = Path.of("tester/it/src/test/resources/correct");
   private static final Path UNFINISHED = MISTAKES.resolve("unfinished.txt");
 
   private Catalogue() {}

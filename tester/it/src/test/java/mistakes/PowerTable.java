@@ -19,7 +19,8 @@ import labkit.runner.workers.WorkerSetup.Search;
  */
 final class PowerTable {
 
-  private static final Path FILE = Path.of("tester", "labkit", "grader", "marks", "power.txt");
+  private static final Path FILE =
+      Path.of("tester/grader/src/main/resources/labkit/grader/marks/power.txt");
 
   private static final List<String> HEAD =
       List.of(

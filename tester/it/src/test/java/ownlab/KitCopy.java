@@ -7,15 +7,11 @@ import labkit.runner.TypedCommand;
 /** A copy of this repository, in which a test adds a lab as an instructor would. */
 public record KitCopy(Path folder) {
 
-  /** Copies the sources, and what the first build has found out about this machine. */
+  /** Copies the sources; the first command in the copy builds them. */
   public static KitCopy in(Path folder) throws IOException, InterruptedException {
     String command =
         """
-        cp -R LICENSE Makefile README.md build docs lab pom.xml scripts src tester '%1$s'
-        mkdir '%1$s/target'
-        for file in env.mk solution.jars; do
-          [ ! -e target/$file ] || cp -p target/$file '%1$s/target'
-        done
+        cp -R .mvn LICENSE Makefile README.md build docs lab pom.xml scripts src tester '%s'
         """
             .formatted(folder);
     String errors = TypedCommand.run(command).text();

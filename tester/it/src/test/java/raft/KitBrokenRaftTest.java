@@ -15,10 +15,12 @@ import labkit.cluster.Outcome;
 import labkit.cluster.TestRun;
 import labkit.cluster.raft.RaftCluster;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The course's tests must fail on a Raft that is broken, and say why. */
 @SuppressWarnings("NullAway") // wrong answers are null, too
+@Tag("simulated")
 class KitBrokenRaftTest {
 
   /** The course's tests, run on other Rafts. */

@@ -11,6 +11,7 @@ import java.util.function.Predicate;
 import java.util.stream.Stream;
 import labkit.FileTree;
 import labkit.Lab;
+import labkit.TesterSources;
 import labkit.solution.KitFiles;
 import org.junit.jupiter.api.Test;
 
@@ -48,8 +49,10 @@ class NamesTest {
 
   @Test
   void noPackageIsTakenThatWasFree() throws IOException {
-    Set<String> taken = new TreeSet<>(foldersWithSources(Path.of("tester")));
-    taken.addAll(foldersWithSources(Lab.MAIN));
+    Set<String> taken = new TreeSet<>(foldersWithSources(Lab.MAIN));
+    for (Path root : TesterSources.roots()) {
+      taken.addAll(foldersWithSources(root));
+    }
     taken.removeAll(Lab.allPackages()); // a teacher may add labs
     assertThat(taken).containsExactlyInAnyOrder("codec", "labkit", "labrpc", "runner", "trace");
   }

@@ -8,6 +8,7 @@ import java.util.function.Supplier;
 import labkit.cluster.Outcome;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import raft.RaftPeer;
 import rsm.Counter.IncRep;
@@ -16,6 +17,7 @@ import rsm.SubmitResult.WrongLeader;
 
 /** The tests of Lab 4A must fail on wrong solutions, and say what is wrong. */
 @SuppressWarnings("NullAway") // wrong answers are null, too
+@Tag("simulated")
 class KitBrokenRsmTest {
 
   /** A submit that is always turned away. */

@@ -182,7 +182,7 @@ public final class Refusals {
   }
 
   private static Object fileLock() throws Exception {
-    try (FileChannel file = FileChannel.open(Path.of("pom.xml"))) {
+    try (FileChannel file = FileChannel.open(Path.of("build/sim.args"))) {
       return file.lock();
     }
   }

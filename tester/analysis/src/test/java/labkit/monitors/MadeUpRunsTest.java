@@ -30,7 +30,7 @@ import org.junit.jupiter.params.provider.MethodSource;
  */
 class MadeUpRunsTest {
 
-  private static final Path FOLDER = Path.of("src", "test", "fixtures", "runs");
+  private static final Path FOLDER = Path.of("tester/analysis/src/test/resources/runs");
 
   record Run(Path file, String text) {
 

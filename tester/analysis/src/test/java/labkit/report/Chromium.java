@@ -27,7 +27,6 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.LinkedBlockingQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import labkit.runner.ChildProcess;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -81,7 +80,7 @@ final class Chromium implements AutoCloseable {
     List<String> command = new ArrayList<>(List.of(program.toString()));
     command.addAll(FLAGS);
     command.addAll(List.of("--user-data-dir=" + folder, "about:blank"));
-    ProcessBuilder builder = ChildProcess.of(command).redirectErrorStream(true);
+    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     // Whatever it keeps goes where its other files go.
     builder.environment().put("HOME", folder.toString());
     process = builder.start();

@@ -22,6 +22,7 @@ import labkit.CodeOrigin;
 import labkit.KitJar;
 import labkit.Lab;
 import labkit.SourceText;
+import labkit.TesterSources;
 import org.jspecify.annotations.Nullable;
 
 /** The files of the kit, by their paths below a source root, and its packages. */
@@ -190,8 +191,11 @@ public final class KitFiles {
   /** The text of a file of the kit; empty if the kit has none of this name any more. */
   private static String kitsText(Path file, @Nullable ZipFile jar) throws IOException {
     // In a handout the contracts may have been edited, too.
-    List<Path> roots =
-        KitJar.isInHandout() ? List.of(Lab.TESTS) : List.of(Lab.MAIN, Lab.TESTS, Path.of("tester"));
+    List<Path> roots = new ArrayList<>(List.of(Lab.TESTS));
+    if (!KitJar.isInHandout()) {
+      roots.addFirst(Lab.MAIN);
+      roots.addAll(TesterSources.roots());
+    }
     for (Path root : roots) {
       if (Files.exists(root.resolve(file))) {
         return SourceText.of(root.resolve(file)).text();

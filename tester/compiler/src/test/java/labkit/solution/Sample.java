@@ -16,7 +16,7 @@ import java.util.stream.Stream;
  */
 record Sample(Rule rule, String what, String code) {
 
-  private static final Path FOLDER = Path.of("src", "test", "java", "labkit", "solution");
+  private static final Path FOLDER = Path.of("tester/compiler/src/test/resources/labkit/solution");
 
   /** An entry of the file, up to the first line that is not indented. */
   private static final Pattern REFUSED =

@@ -68,10 +68,10 @@ class SolutionSourcesTest {
         "src/test/java/raft/RaftTest.java",
         "src/test/java/kvraft/KvCluster.java",
         "src/main/java/labrpc/ClientEnd.java",
-        "tester/labkit/cluster/LabTest.java"
+        "tester/harness/src/main/java/labkit/cluster/LabTest.java"
       })
   void aCopyOfAKitsFileIsNotUsedAndNamedIfItWasEdited(String kits) throws Exception {
-    String file = kits.replaceFirst("^(tester|src/\\w+/java)/", "");
+    String file = kits.replaceFirst("^.*src/\\w+/java/", "");
     String kitsText = Files.readString(Path.of(kits));
     for (String text : List.of(kitsText, kitsText.replace("\n", "\r\n"), "package mine;")) {
       write(file, text);

@@ -104,6 +104,9 @@ public final class HandoutCommand {
     leaks.notes().forEach(HandoutCommand::note);
     List<Lab> labs = all.stream().filter(lab -> parts.contains(lab.part())).toList();
     Path folder = out.resolve(NAME);
+    FileTree.delete(folder);
+    Path zip = out.resolve(NAME + ".zip");
+    Files.deleteIfExists(zip);
     try {
       new HandoutCommand(folder, labs, System.getenv()).write();
     } catch (SolutionRejectedException e) {
@@ -111,7 +114,6 @@ public final class HandoutCommand {
     }
     SolutionLeaks.copiesIn(folder).forEach(HandoutCommand::note);
     DeadLinks.in(folder).forEach(System.err::println);
-    Path zip = out.resolve(NAME + ".zip");
     Archive.write(zip, out, folder);
     System.out.printf("%s: %d files, %d KB%n", zip, filesIn(folder).size(), Files.size(zip) >> 10);
   }

@@ -23,6 +23,7 @@ import java.util.stream.Collectors;
 import labkit.GivenPackages;
 import labkit.KitJar;
 import labkit.Lab;
+import labkit.TesterSources;
 import labkit.solution.KitFiles;
 
 /** The folder {@code lib} of a handout: the compiled kit, its sources, and its libraries. */
@@ -136,7 +137,9 @@ final class HandoutLibraries {
 
   private void writeSources() throws IOException {
     Map<String, byte[]> entries = new TreeMap<>();
-    addSources(Path.of("tester"), _ -> true, entries);
+    for (Path root : TesterSources.roots()) {
+      addSources(root, _ -> true, entries);
+    }
     addSources(Lab.MAIN, KitFiles::isContract, entries);
     Archive.write(folder.resolve("kit-sources.jar"), entries);
   }

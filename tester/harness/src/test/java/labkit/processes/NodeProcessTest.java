@@ -7,7 +7,6 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import labkit.runner.ChildProcess;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -67,6 +66,6 @@ class NodeProcessTest {
   /** A process that does something, and then nothing. */
   private static NodeProcess start(String command) throws IOException {
     return new NodeProcess(
-        ChildProcess.of(List.of("sh", "-c", command + "\nexec sleep 1000")).start());
+        new ProcessBuilder(List.of("sh", "-c", command + "\nexec sleep 1000")).start());
   }
 }

@@ -14,7 +14,6 @@ import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import labkit.runner.ChildProcess;
-import org.apache.commons.lang3.StringUtils;
 
 /** Runs the grader, with the kit that make has built, and the scripts around it. */
 public final class GradeCommand {
@@ -58,9 +57,7 @@ public final class GradeCommand {
    * @param instead classes in place of the kit's, with the separator of a class path; or nothing
    */
   public static ProcessBuilder process(String instead, String... arguments) throws IOException {
-    String jars =
-        StringUtils.substringBetween(
-            Files.readString(Path.of("target", "env.mk")), "JARS := ", "\n");
+    String jars = Files.readString(Path.of("target", "kit.classpath"));
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));

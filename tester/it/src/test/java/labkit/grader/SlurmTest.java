@@ -32,7 +32,7 @@ import org.junit.jupiter.api.io.TempDir;
 class SlurmTest {
 
   private static final String SCRIPT =
-      Path.of("src", "test", "java", "labkit", "grader", "slurm.sh").toString();
+      Path.of("tester/it/src/test/resources/labkit/grader/slurm.sh").toString();
 
   private static final String PLAN =
       """

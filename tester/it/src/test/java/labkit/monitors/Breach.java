@@ -24,7 +24,7 @@ record Breach(
     String says,
     List<Change> changes) {
 
-  private static final Path FILE = Path.of("src", "test", "fixtures", "breaches.txt");
+  private static final Path FILE = Path.of("tester/it/src/test/resources/breaches.txt");
 
   static List<Breach> all() {
     try {

@@ -21,15 +21,12 @@ public final class ChildProcess {
 
   private static final List<Path> MAKE_FILES =
       List.of(
-          Path.of("Makefile"),
-          Path.of("build", "kit.mk"),
-          Path.of("build", "bench.mk"),
-          Path.of("src", "handout", "Makefile"));
+          Path.of("Makefile"), Path.of("build", "bench.mk"), Path.of("src", "handout", "Makefile"));
 
   /** What a make that runs the tests hands down. */
   private static final Set<String> OF_MAKE =
       Set.of(
-          "LAB_KIT",
+          "MORE_CLASSES",
           "LAB_PROGRAM",
           "LAB_TERMINAL",
           "LAB_TYPED",

@@ -13,14 +13,14 @@ import org.junit.jupiter.api.Test;
 /** Whatever variables the tests are run with, they look at the same. */
 class ChildProcessTest {
 
-  private static final Path TESTS = Path.of("src", "test", "java");
+  private static final Path TESTS = Path.of("tester/it/src/test/java");
 
   @Test
   void knowsWhatTheRunnerAndTheMakefilesRead() {
     assertThat(ChildProcess.variables())
         .containsAll(Flags.variables())
         .contains("RUN", "SOLUTION", "RAFT", "PARTS", "OUT", "AOT", "HISTORY", "MISTAKE")
-        .contains("LIBS", "LIBS_OF_POM", "LAB_TYPED", "MAKEFLAGS", "RELEASE_FLAG", "N")
+        .contains("LIBS", "LIBS_OF_POM", "LAB_TYPED", "MAKEFLAGS", "N")
         .doesNotContain("PATH", "HOME", "JAVA_HOME", "MVN", "LABS", "MAVEN", "KIT");
   }
 
@@ -44,7 +44,6 @@ class ChildProcessTest {
               "fixtures/InTrouble.java",
               "labkit/grader/hostile/Packages.java",
               "labkit/grader/hostile/Sources.java",
-              "simulated/Refusals.java", // and in the code that is tested
               "labkit/grader/SubmissionRunnerTest.java");
     }
   }

@@ -22,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import simulated.ChoiceSamples;
 
 /** Each adverse choice of a run can be had without the others. */
+@Tag("simulated")
 class ChoicesTest {
 
   private static final String TESTS = "raft.RaftTest";

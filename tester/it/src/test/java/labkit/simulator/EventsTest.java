@@ -15,6 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** That a run is watched must not change it: else a failure of a sweep could not be replayed. */
+@Tag("simulated")
 class EventsTest {
 
   private static final int SEEDS = 3;

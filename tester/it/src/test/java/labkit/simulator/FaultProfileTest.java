@@ -8,10 +8,12 @@ import labkit.cluster.RunSettings;
 import labkit.events.Traces;
 import labkit.runner.execution.SimulatedTestExecutor;
 import labkit.runner.execution.SimulatedTestExecutor.Runs;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import simulated.FaultProfiles;
 
 /** What a test class asks for decides how bad the conditions of its runs may be. */
+@Tag("simulated")
 class FaultProfileTest {
 
   private static final int SEEDS = 24;

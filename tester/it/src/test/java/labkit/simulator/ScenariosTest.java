@@ -12,6 +12,7 @@ import java.util.stream.Stream;
 import labkit.report.ScriptText;
 import labkit.runner.execution.ScriptRunner;
 import labkit.script.ScriptFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
@@ -19,9 +20,10 @@ import org.junit.jupiter.params.provider.MethodSource;
  * What scripts do on the reference, line by line. {@code make scenarios} writes the files anew: of
  * a new one, type only the lines of the script.
  */
+@Tag("simulated")
 class ScenariosTest {
 
-  private static final Path FOLDER = Path.of("src", "test", "fixtures", "scenarios");
+  private static final Path FOLDER = Path.of("tester/it/src/test/resources/scenarios");
   private static final String TABLE = "server ";
 
   /** In the order of their labs: a process prepares one lab after another. */

@@ -12,11 +12,13 @@ import labkit.runner.execution.ScriptRunner.ScriptRun;
 import labkit.script.ScriptException;
 import labkit.script.ScriptFile;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs scripts on the reference solution as a program does that shows their runs. */
+@Tag("simulated")
 class ScriptRunsTest {
 
   private static final String VOTE =

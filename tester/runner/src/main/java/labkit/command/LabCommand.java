@@ -13,6 +13,7 @@ import java.util.stream.Stream;
 import labkit.FileTree;
 import labkit.GivenPackages;
 import labkit.KitJar;
+import labkit.KitVersion;
 import labkit.Lab;
 import labkit.runner.CheckHistoryCommand;
 import labkit.runner.UsageException;
@@ -63,6 +64,10 @@ public final class LabCommand {
     // property once, when the first file or socket channel is opened, so it must come first.
     System.setProperty("java.net.preferIPv4Stack", "true");
     Locale.setDefault(Locale.Category.FORMAT, Locale.US); // javac may speak the user's language
+    if (List.of(arguments).contains("--version") || List.of(arguments).contains("-version")) {
+      System.out.println("Raft lab kit " + KitVersion.number() + ", Java " + Runtime.version());
+      return;
+    }
     try {
       requireProject();
       int status = new LabCommand(typed(arguments)).run();

@@ -24,7 +24,8 @@ import org.xml.sax.SAXException;
 /** A report is valid at each moment, and has the names that JUnit's own writer gives. */
 class XmlReportTest {
 
-  private static final Path SCHEMA = Path.of("src/test/java/labkit/runner/report.xsd");
+  private static final Path SCHEMA =
+      Path.of("tester/runner/src/test/resources/labkit/runner/report.xsd");
 
   @TempDir private Path folder;
 

@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Arrays;
 import java.util.List;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import simulated.BuggyPrograms;
 
 /** Schedules that make small programs go wrong are found soon: the table of docs/simulation.md. */
+@Tag("simulated")
 class BuggyProgramsTest {
 
   private static final int HUNTS = 11;

@@ -14,6 +14,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import simulated.Escapes;
 
 /** What differs from run to run on a JVM is the same in each run of a seed. */
+@Tag("simulated")
 class EscapesTest {
 
   private static final int SEEDS = 50;

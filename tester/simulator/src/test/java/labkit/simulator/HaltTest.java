@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.locks.LockSupport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import simulated.HostSamples;
 
 /** Who looks at a run from outside sees it stand still, and does not change it. */
+@Tag("simulated")
 class HaltTest {
 
   private static final int LOOKS = 10;

@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.HashSet;
 import java.util.Set;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -12,6 +13,7 @@ import simulated.LambdaNames;
 import simulated.LostUpdates;
 
 /** Parts of the JDK that libraries use more often than solutions do. */
+@Tag("simulated")
 class JdkFeaturesTest {
 
   private static final int SEEDS = 30;

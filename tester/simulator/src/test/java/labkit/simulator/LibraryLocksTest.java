@@ -12,6 +12,7 @@ import java.util.concurrent.locks.ReentrantLock;
 import java.util.function.Consumer;
 import java.util.stream.IntStream;
 import labkit.simulator.Simulation.Outcome;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -19,6 +20,7 @@ import simulated.LockInInitializer;
 import simulated.PrintSamples;
 
 /** A monitor that the JVM hands on when it likes does not change a run. */
+@Tag("simulated")
 class LibraryLocksTest {
 
   private static final int LINES = 60;

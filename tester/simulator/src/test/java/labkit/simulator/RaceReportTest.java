@@ -14,11 +14,13 @@ import labkit.simulator.hooks.AccessSite;
 import labkit.simulator.hooks.Actor;
 import labkit.simulator.hooks.DataRace;
 import labkit.simulator.hooks.TestActor;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** A report says where to take which lock. */
+@Tag("simulated")
 class RaceReportTest {
 
   /** An access in a class, which Ticker.java:53 has called. */

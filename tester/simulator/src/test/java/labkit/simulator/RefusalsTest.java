@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import labkit.simulator.Simulation.Outcome;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -13,6 +14,7 @@ import simulated.Refusals;
 import simulated.Refusals.Refusal;
 
 /** What cannot be simulated is refused at once, by its name, file and line; never silently real. */
+@Tag("simulated")
 class RefusalsTest {
 
   private static final Pattern MESSAGE =

@@ -11,11 +11,13 @@ import java.lang.reflect.Field;
 import java.security.ProtectionDomain;
 import labkit.simulator.rewriting.ClassRewriter;
 import labkit.simulator.rewriting.RewritingGoal;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** What the samples cannot show of the rewriting. */
+@Tag("simulated")
 class RewriterTest {
 
   private static final ClassDesc CLASS = ClassDesc.of("simulated.Generated");

@@ -11,7 +11,6 @@ import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.Stream;
-import labkit.runner.ChildProcess;
 import labkit.simulator.Simulation.Outcome;
 
 /** Runs samples of package simulated. Each test class prepares those that it needs. */
@@ -56,7 +55,7 @@ public final class Samples {
     String classPath = System.getProperty("java.class.path");
     List<String> command =
         List.of(java, "@build/jvm.args", "@build/sim.args", "-cp", classPath, main.getName());
-    Process other = ChildProcess.of(command).redirectErrorStream(true).start();
+    Process other = new ProcessBuilder(command).redirectErrorStream(true).start();
     String printed = new String(other.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     assertThat(other.waitFor(1, TimeUnit.MINUTES)).isTrue();
     return printed.lines();

@@ -9,11 +9,13 @@ import java.util.stream.Collectors;
 import java.util.stream.LongStream;
 import labkit.simulator.ScheduleParameters.FaultProfile;
 import labkit.simulator.ScheduleParameters.SchedulingPolicy;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Few seeds cover all conditions. */
+@Tag("simulated")
 class ScheduleParametersTest {
 
   private static final double NANOS_PER_MS = 1e6;

@@ -15,6 +15,7 @@ import org.junit.jupiter.api.Test;
 import simulated.HostSamples;
 
 /** Hosts crash, pause and go wrong as they are asked to; who waits for whom is found. */
+@Tag("simulated")
 class SimulatedHostTest {
 
   static {

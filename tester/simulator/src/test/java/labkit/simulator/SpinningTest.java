@@ -13,6 +13,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 import simulated.LoopSamples;
 
 /** A busy loop is one that its thread has chosen. */
+@Tag("simulated")
 class SpinningTest {
 
   private static final int SEEDS = 4;

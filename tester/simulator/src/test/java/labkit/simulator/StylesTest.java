@@ -1,10 +1,12 @@
 package labkit.simulator;
 
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import simulated.Styles;
 
 /** Threaded code of every style has the same outcome simulated as in real time. */
+@Tag("simulated")
 class StylesTest {
 
   private static final int SEEDS = 20;

@@ -93,7 +93,9 @@ class TestListTest {
   void eachKnownTestIsThere() throws IOException {
     TestList tests = TestList.read();
     List<String> all = tests.parts().stream().flatMap(part -> tests.tests(part).stream()).toList();
-    assertThat(Files.readAllLines(Path.of("tester", "labkit", "grader", "marks", "tests.txt")))
+    assertThat(
+            Files.readAllLines(
+                Path.of("tester/grader/src/main/resources/labkit/grader/marks/tests.txt")))
         .filteredOn(line -> !line.isEmpty() && !line.startsWith("#"))
         .hasSizeGreaterThan(50)
         .allSatisfy(line ->

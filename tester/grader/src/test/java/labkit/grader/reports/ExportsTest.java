@@ -45,7 +45,8 @@ import org.xml.sax.SAXException;
 @Tag("long")
 class ExportsTest {
 
-  private static final Path SCHEMAS = Path.of("src", "test", "java", "labkit", "grader", "reports");
+  private static final Path SCHEMAS =
+      Path.of("tester/grader/src/test/resources/labkit/grader/reports");
 
   @TempDir private Path out;
 

@@ -5,7 +5,6 @@ import java.io.InputStream;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
-import labkit.runner.ChildProcess;
 
 /** A process that is not there, but output something. */
 final class FakeProcess extends Process {
@@ -23,7 +22,7 @@ final class FakeProcess extends Process {
 
   private static ProcessHandle ended() {
     try {
-      Process process = ChildProcess.of(List.of("true")).start();
+      Process process = new ProcessBuilder(List.of("true")).start();
       process.onExit().join();
       return process.toHandle();
     } catch (IOException e) {

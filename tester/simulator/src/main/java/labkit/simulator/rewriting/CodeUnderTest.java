@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.security.CodeSource;
 import java.security.ProtectionDomain;
 import labkit.CodeOrigin;
+import labkit.KitJar;
 import org.jspecify.annotations.Nullable;
 
 /** Distinguishes the classes that are simulated from those that only observe. */
@@ -14,8 +15,11 @@ public final class CodeUnderTest {
 
   private static final String JAR = "jar:";
 
+  /** How the jars of the kit's Maven modules are named. They can stand in for kit.jar. */
+  private static final String MODULE_JAR = "labkit-";
+
   private static final SolutionJars SOLUTION =
-      new SolutionJars(System.getProperty("java.class.path", ""), home());
+      new SolutionJars(System.getProperty("java.class.path", ""), KitJar.path());
 
   private CodeUnderTest() {}
 
@@ -56,12 +60,9 @@ public final class CodeUnderTest {
     if (!place.startsWith("file:") || !place.endsWith(".jar")) {
       return place.startsWith("file:");
     }
-    return place.endsWith("/" + SolutionJars.KIT_JAR) || SOLUTION.contain(path(place));
-  }
-
-  private static Path home() {
-    CodeSource source = CodeUnderTest.class.getProtectionDomain().getCodeSource();
-    return path(source.getLocation().toString());
+    return place.endsWith("/" + SolutionJars.KIT_JAR)
+        || place.startsWith(MODULE_JAR, place.lastIndexOf('/') + 1)
+        || SOLUTION.contain(path(place));
   }
 
   private static Path path(String place) {

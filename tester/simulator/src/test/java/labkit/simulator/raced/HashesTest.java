@@ -12,6 +12,7 @@ import org.junit.jupiter.api.Test;
 
 /** To look for races changes nothing: a seed gives the same run. */
 @Tag("long")
+@Tag("raced")
 class HashesTest {
 
   private static final int SEEDS = 3;

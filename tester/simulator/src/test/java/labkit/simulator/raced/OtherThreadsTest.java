@@ -9,6 +9,7 @@ import org.junit.jupiter.api.Test;
 
 /** What other threads of the process do with locks meanwhile is not taken for the simulation's. */
 @Tag("long")
+@Tag("raced")
 class OtherThreadsTest {
 
   private static final int SEEDS = 60;

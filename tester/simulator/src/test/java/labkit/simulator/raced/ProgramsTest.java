@@ -13,6 +13,7 @@ import simulated.Styles;
 
 /** What has a race is found with each seed, and what only looks so is never taken for one. */
 @Tag("long")
+@Tag("raced")
 class ProgramsTest {
 
   private static final int SEEDS = 20;

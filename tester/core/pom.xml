@@ -1,0 +1,43 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>raftlab</groupId>
+    <artifactId>raft-lab-kit</artifactId>
+    <version>1.1.0</version>
+    <relativePath>../..</relativePath>
+  </parent>
+  <artifactId>labkit-core</artifactId>
+  <description>The events of a run, the script language, and the basics that all other modules share.</description>
+
+  <dependencies>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-lang3</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.commons</groupId>
+      <artifactId>commons-text</artifactId>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <resources>
+      <resource>
+        <directory>src/main/resources</directory>
+        <filtering>true</filtering>
+      </resource>
+      <resource>
+        <!-- The bundled scripts, which tests run. -->
+        <directory>../../scripts</directory>
+        <targetPath>scripts</targetPath>
+        <includes>
+          <include>**/*.play</include>
+        </includes>
+        <excludes>
+          <exclude>**/.*</exclude>
+        </excludes>
+      </resource>
+    </resources>
+  </build>
+</project>

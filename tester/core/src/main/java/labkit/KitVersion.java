@@ -1,0 +1,23 @@
+package labkit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.Objects;
+
+/** The kit's version number, which the build copies from pom.xml. */
+public final class KitVersion {
+
+  private KitVersion() {}
+
+  /** The version, such as {@code 1.1.0}. */
+  public static String number() {
+    try (InputStream in = KitVersion.class.getResourceAsStream("version.txt")) {
+      return new String(Objects.requireNonNull(in, "version.txt").readAllBytes(), UTF_8).strip();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

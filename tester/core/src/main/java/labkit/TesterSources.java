@@ -1,0 +1,31 @@
+package labkit;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+
+/** Where the sources of kit.jar's modules are in the kit's repository. */
+public final class TesterSources {
+
+  private static final Path MODULES = Path.of("tester");
+  private static final Path BENCHMARKS = MODULES.resolve("bench");
+
+  private TesterSources() {}
+
+  /** Each module's source and resource folder. Empty in a handout or an autograder export. */
+  public static List<Path> roots() throws IOException {
+    if (!Files.isDirectory(MODULES)) {
+      return List.of();
+    }
+    try (Stream<Path> modules = Files.list(MODULES)) {
+      return modules
+          .filter(module -> !module.equals(BENCHMARKS))
+          .sorted()
+          .flatMap(module -> Stream.of("src/main/java", "src/main/resources").map(module::resolve))
+          .filter(Files::isDirectory)
+          .toList();
+    }
+  }
+}

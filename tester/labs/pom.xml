@@ -1,0 +1,103 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <parent>
+    <groupId>raftlab</groupId>
+    <artifactId>raft-lab-kit</artifactId>
+    <version>1.1.0</version>
+    <relativePath>../..</relativePath>
+  </parent>
+  <artifactId>labkit-labs</artifactId>
+  <description>
+    The reference solutions in src/main/java, and the labs' tests in src/test/java. `mvn verify` runs every lab
+    in simulation. This module is never published.
+  </description>
+
+  <properties>
+    <solution>${root}/src/main/java</solution>
+    <maven.install.skip>true</maven.install.skip>
+    <maven.deploy.skip>true</maven.deploy.skip>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>raftlab</groupId>
+      <artifactId>labkit-dist</artifactId>
+      <version>${project.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>org.junit.jupiter</groupId>
+      <artifactId>junit-jupiter</artifactId>
+    </dependency>
+  </dependencies>
+
+  <build>
+    <testSourceDirectory>../../src/test/java</testSourceDirectory>
+    <plugins>
+      <plugin>
+        <artifactId>maven-antrun-plugin</artifactId>
+        <executions>
+          <execution>
+            <?m2e ignore?>
+            <id>contracts</id>
+            <phase>initialize</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <exportAntProperties>true</exportAntProperties>
+              <target>
+                <exec executable="sh" dir="${root}" outputproperty="contracts" failonerror="true">
+                  <arg line="build/kit contracts" />
+                </exec>
+              </target>
+            </configuration>
+          </execution>
+          <execution>
+            <?m2e ignore?>
+            <id>simulate</id>
+            <phase>integration-test</phase>
+            <goals>
+              <goal>run</goal>
+            </goals>
+            <configuration>
+              <skip>${skipTests}</skip>
+              <target>
+                <exec executable="sh" dir="${root}" failonerror="true">
+                  <env key="AOT" value="" />
+                  <arg line="lab SEEDS=1-1 SEED= RUN= all" />
+                </exec>
+              </target>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>default-compile</id>
+            <configuration>
+              <!-- Not the sourceDirectory, because editors allow a folder in only one module. -->
+              <compileSourceRoots>
+                <root>${solution}</root>
+              </compileSourceRoots>
+              <excludes combine.self="override">${contracts},**/.*</excludes>
+              <!-- Lint only warns about a solution. -->
+              <failOnWarning>false</failOnWarning>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <configuration>
+          <!-- The labs' tests take minutes in real time, so they run only by name: -Dtest=RsmTest. -->
+          <includes>
+            <include>*/Kit*Test.java</include>
+          </includes>
+        </configuration>
+      </plugin>
+    </plugins>
+  </build>
+</project>
