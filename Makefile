@@ -15,7 +15,7 @@ help::
 	@echo '  grade             marks for a class, see docs/grading.md'
 
 .PHONY: FORCE tools test test-all kit-tests long-kit-tests soak-kit-tests all-kit-tests simulated smoke realtime lint \
-  format handout grade freeze pictures scenarios checker-soak designs quick-designs show-designs
+  format handout grade freeze pictures golden scenarios checker-soak designs quick-designs show-designs
 
 AGAIN = $(MAKE) --no-print-directory
 MAVEN := sh build/kit maven -T2
@@ -99,8 +99,8 @@ lint:
 pictures: tools
 	@$(TOOL) labkit.report.ManualPictures $(PICTURE)
 
-scenarios:
-	@SCENARIOS=write $(AGAIN) TEST=ScenariosTest,MadeUpRunsTest kit-tests
+golden scenarios:
+	@$(MAVEN) $(if $(TEST),-Dtest='$(TEST)',-Dsuite=golden) $(MODULE:%=-pl tester/% -am) -Dgolden.write=true test
 
 # ---- The handout. PARTS names its labs; what they need from other labs is included compiled, and so is RAFT, if set.
 

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import java.util.stream.Stream;
+import labkit.GoldenFile;
 import labkit.timeline.EventFormatter;
 import labkit.timeline.MadeUpRun;
 import labkit.timeline.Script;
@@ -19,15 +20,17 @@ import labkit.timeline.ShardOwners;
 import labkit.timeline.Timeline;
 import labkit.timeline.UnreadMessages;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
  * What is said of runs that were made up. People type a title and the steps of {@link MadeUpRun};
- * {@code make scenarios} writes the indented lines anew. They tell what is wrong, at {@code ?} or
- * at the end, and at {@code S1?} what is known of S1: its role, term, vote, log, and how much of
- * that is committed and applied. {@link #answer} has further questions.
+ * {@code make golden} writes the indented lines anew. They tell what is wrong, at {@code ?} or at
+ * the end, and at {@code S1?} what is known of S1: its role, term, vote, log, and how much of that
+ * is committed and applied. {@link #answer} has further questions.
  */
+@Tag("golden")
 class MadeUpRunsTest {
 
   private static final Path FOLDER = Path.of("tester/analysis/src/test/resources/runs");
@@ -70,7 +73,7 @@ class MadeUpRunsTest {
       wrong(run.script()).forEach(row -> now.add("    " + row));
     }
     String text = String.join("\n", now);
-    if (System.getenv("SCENARIOS") != null) {
+    if (GoldenFile.isRewriting()) {
       Files.writeString(known.file, Files.readString(known.file).replace(known.text, text));
     } else {
       assertThat(text).isEqualTo(known.text);

@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import labkit.GoldenFile;
 import labkit.report.ScriptText;
 import labkit.runner.execution.ScriptRunner;
 import labkit.script.ScriptFile;
@@ -17,10 +18,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What scripts do on the reference, line by line. {@code make scenarios} writes the files anew: of
- * a new one, type only the lines of the script.
+ * What scripts do on the reference, line by line. {@code make golden} writes the files anew: of a
+ * new one, type only the lines of the script.
  */
 @Tag("simulated")
+@Tag("golden")
 class ScenariosTest {
 
   private static final Path FOLDER = Path.of("tester/it/src/test/resources/scenarios");
@@ -45,7 +47,7 @@ class ScenariosTest {
     ScriptRunner runner = new ScriptRunner(FOLDER.relativize(file).getName(0).toString());
     List<String> now = new ArrayList<>(known.stream().filter(it -> it.startsWith("#")).toList());
     now.addAll(ScriptText.of(runner.run(new ScriptFile("scenario", script)).recording()));
-    if (System.getenv("SCENARIOS") != null) {
+    if (GoldenFile.isRewriting()) {
       Files.write(file, now);
     } else {
       assertThat(now).isEqualTo(known);
