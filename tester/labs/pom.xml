@@ -73,23 +73,6 @@
         </executions>
       </plugin>
       <plugin>
-        <artifactId>maven-compiler-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>default-compile</id>
-            <configuration>
-              <!-- Not the sourceDirectory, because editors allow a folder in only one module. -->
-              <compileSourceRoots>
-                <root>${solution}</root>
-              </compileSourceRoots>
-              <excludes combine.self="override">${contracts},**/.*</excludes>
-              <!-- Lint only warns about a solution. -->
-              <failOnWarning>false</failOnWarning>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
           <!-- The labs' tests take minutes in real time, so they run only by name: -Dtest=RsmTest. -->
@@ -100,4 +83,36 @@
       </plugin>
     </plugins>
   </build>
+
+  <profiles>
+    <profile>
+      <!-- Editors allow a folder in only one module, and they find the solutions in labkit-api. -->
+      <id>outside-eclipse</id>
+      <activation>
+        <property>
+          <name>!m2e.version</name>
+        </property>
+      </activation>
+      <build>
+        <plugins>
+          <plugin>
+            <artifactId>maven-compiler-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>default-compile</id>
+                <configuration>
+                  <compileSourceRoots>
+                    <root>${solution}</root>
+                  </compileSourceRoots>
+                  <excludes combine.self="override">${contracts},**/.*</excludes>
+                  <!-- Lint only warns about a solution. -->
+                  <failOnWarning>false</failOnWarning>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
+  </profiles>
 </project>

@@ -14,8 +14,10 @@ import java.util.Set;
 import labkit.runner.ChildProcess;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import ownlab.KitCopy;
 
-/** Editors read the handout as a Maven project; here it has a given Raft. */
+/** Editors import the checkout and a handout as Maven projects. This handout has a given Raft. */
 @Tag("long")
 class EditorsTest {
 
@@ -34,8 +36,7 @@ class EditorsTest {
 
   @Test
   void vsCodeImportsItWithAllLibraries() throws Exception {
-    int status = ChildProcess.of(List.of("sh", "build/language-server")).start().waitFor();
-    assumeThat(status).as("the language server cannot be had here").isZero();
+    assumeLanguageServer();
     Path project = HANDOUT.folder().toRealPath();
     Map<String, Object> settings =
         new Gson()
@@ -54,5 +55,25 @@ class EditorsTest {
           .hasSizeGreaterThan(10)
           .allMatch(file -> classPath.contains(file.toString()));
     }
+  }
+
+  @Tag("soak")
+  @Test
+  void vsCodeImportsTheCheckoutWithoutErrors(@TempDir Path folder) throws Exception {
+    assumeLanguageServer();
+    Path checkout = KitCopy.in(folder.toRealPath()).folder();
+    Files.writeString(
+        checkout.resolve("tester/it/src/test/java/Planted.java"), "class Planted { Missing it; }");
+
+    try (var server = new LanguageServerProcess(SERVER, checkout, Map.of())) {
+      assertThat(server.errors()).singleElement().asString().contains("Planted.java");
+      assertThat(String.valueOf(server.execute("java.project.getAll")))
+          .contains("tester/api", "tester/labs", "tester/it");
+    }
+  }
+
+  private static void assumeLanguageServer() throws IOException, InterruptedException {
+    int status = ChildProcess.of(List.of("sh", "build/language-server")).start().waitFor();
+    assumeThat(status).as("the language server could not be installed").isZero();
   }
 }

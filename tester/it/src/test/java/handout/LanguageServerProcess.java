@@ -19,8 +19,9 @@ import org.eclipse.lsp4j.MessageParams;
 import org.eclipse.lsp4j.PublishDiagnosticsParams;
 import org.eclipse.lsp4j.RegistrationParams;
 import org.eclipse.lsp4j.ShowMessageRequestParams;
+import org.eclipse.lsp4j.jsonrpc.Launcher;
 import org.eclipse.lsp4j.jsonrpc.services.JsonNotification;
-import org.eclipse.lsp4j.launch.LSPLauncher;
+import org.eclipse.lsp4j.jsonrpc.services.JsonRequest;
 import org.eclipse.lsp4j.services.LanguageClient;
 import org.eclipse.lsp4j.services.LanguageServer;
 
@@ -28,8 +29,16 @@ import org.eclipse.lsp4j.services.LanguageServer;
 final class LanguageServerProcess implements LanguageClient, AutoCloseable {
 
   private final Process process;
-  private final LanguageServer server;
+  private final JavaLanguageServer server;
   private final CompletableFuture<Void> isReady = new CompletableFuture<>();
+
+  private final Path log;
+
+  /** The request with which VS Code has the server compile everything. */
+  interface JavaLanguageServer extends LanguageServer {
+    @JsonRequest("java/buildWorkspace")
+    CompletableFuture<Object> buildWorkspace(boolean fromScratch);
+  }
 
   /** What the server does at the moment. */
   record Status(String type, String message) {}
@@ -42,10 +51,12 @@ final class LanguageServerProcess implements LanguageClient, AutoCloseable {
    */
   LanguageServerProcess(Path home, Path project, Map<String, Object> settings) throws IOException {
     Path workspace = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "workspace-");
+    log = workspace.resolve(".metadata/.log");
     process =
         ChildProcess.of(
                 List.of(
                     Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                    "-XX:TieredStopAtLevel=1",
                     "-Declipse.application=org.eclipse.jdt.ls.core.id1",
                     "-Declipse.product=org.eclipse.jdt.ls.core.product",
                     "-Dosgi.bundles.defaultStartLevel=4",
@@ -59,7 +70,8 @@ final class LanguageServerProcess implements LanguageClient, AutoCloseable {
             .start();
     process.onExit().thenRun(() -> isReady.completeExceptionally(new IOException("it has ended")));
     var launcher =
-        LSPLauncher.createClientLauncher(this, process.getInputStream(), process.getOutputStream());
+        Launcher.createLauncher(
+            this, JavaLanguageServer.class, process.getInputStream(), process.getOutputStream());
     launcher.startListening();
     server = launcher.getRemoteProxy();
     String folder = project.toUri().toString();
@@ -77,6 +89,18 @@ final class LanguageServerProcess implements LanguageClient, AutoCloseable {
         Files.newDirectoryStream(home.resolve("plugins"), "org.eclipse.equinox.launcher_*.jar")) {
       return found.iterator().next();
     }
+  }
+
+  /**
+   * Compiles all projects, and returns the errors in their import, sources and poms. They are read
+   * from the server's log, because its diagnostics come with no sign that the last one has arrived.
+   */
+  List<String> errors() throws IOException {
+    server.buildWorkspace(false).join();
+    return Files.readAllLines(log).stream()
+        .filter(line -> line.startsWith(" message: ") || line.contains("Failed to import"))
+        .distinct()
+        .toList();
   }
 
   /** Executes one of the server's commands. */

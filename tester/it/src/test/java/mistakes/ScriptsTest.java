@@ -191,6 +191,7 @@ class ScriptsTest {
         Release.all().map(release -> release.file("java")));
   }
 
+  /** A few seeds are enough here: {@code make designs} varies timing far more than seeds do. */
   @Tag("long")
   @ParameterizedTest
   @MethodSource("solutions")
@@ -201,7 +202,7 @@ class ScriptsTest {
             Lab.all().stream().filter(it -> it.testPackage().equals(lab)).findFirst().orElseThrow();
         TypedCommand.Printed said =
             TypedCommand.run(
-                "make SOLUTION=%s SCRIPT=scripts/%s SEEDS=1-50 %s"
+                "make SOLUTION=%s SCRIPT=scripts/%s SEEDS=1-5 %s"
                     .formatted(solution, lab, first.name()));
         assertThat(said.status()).as(said.text()).isZero();
       }

@@ -43,9 +43,17 @@ class SolutionsTest {
 
   @Tag("long")
   @ParameterizedTest
-  @MethodSource({"solutions", "rafts"})
+  @MethodSource("solutions")
   void passAllLabsSimulated(String solution) throws Exception {
     assertPasses("make " + solution + " SEEDS=1-1 all");
+  }
+
+  /** Each jar holds the Raft of a solution above, so this only has to show that it links. */
+  @Tag("long")
+  @ParameterizedTest
+  @MethodSource("rafts")
+  void compiledRaftsPassLab4A(String raft) throws Exception {
+    assertPasses("make " + raft + " SEEDS=1-1 rsm1");
   }
 
   @Tag("long")

@@ -29,7 +29,7 @@ public final class LostUpdates {
     AtomicIntegerArray array = new AtomicIntegerArray(1);
     Counter counter = new Counter();
     int[] elements = new int[1];
-    twice(
+    Increment increment =
         switch (style) {
           case "VarHandle" -> () -> field.setVolatile(it, (int) field.getVolatile(it) + 1);
           case "array VarHandle" -> {
@@ -53,7 +53,8 @@ public final class LostUpdates {
             yield () -> set.accept(get.getAsInt() + 1);
           }
           default -> throw new IllegalArgumentException(style);
-        });
+        };
+    twice(increment);
     return it.count + array.get(0) + counter.get() + elements[0];
   }
 

@@ -1,0 +1,99 @@
+package architecture;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.attribute.FileTime;
+import java.util.List;
+import java.util.zip.ZipEntry;
+import java.util.zip.ZipFile;
+import labkit.runner.TypedCommand;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import ownlab.KitCopy;
+
+/** Builds a copy of the kit whose reference Raft does not compile. */
+@Tag("long")
+class BuildTest {
+
+  private static final String BUILD = "make target/kit.jar";
+  private static final String BUILDING = "Building the kit";
+
+  @TempDir private static Path folder;
+
+  private static KitCopy kit;
+  private static TypedCommand.Printed firstBuilds;
+
+  @BeforeAll
+  static void startTwoBuildsAtOnce() throws Exception {
+    kit = KitCopy.in(folder);
+    Files.writeString(folder.resolve("src/main/java/raft/Log.java"), "package raft; class Log {");
+    firstBuilds = kit.run("{ %1$s & %1$s && wait $!; }".formatted(BUILD));
+  }
+
+  @Test
+  void aBrokenSolutionDoesNotStopTheBuild() throws Exception {
+    assertThat(firstBuilds.status()).as(firstBuilds.text()).isZero();
+    assertThat(entries()).contains("raft/RaftPeer.class").doesNotContain("raft/Raft.class");
+    assertThat(kit.run("make SIM=1 raft1").text()).contains("Log.java:1: error");
+  }
+
+  @Test
+  void theSecondOfTwoBuildsWaitsForTheFirst() {
+    assertThat(firstBuilds.text()).containsOnlyOnce(BUILDING);
+  }
+
+  @Test
+  void editingASolutionDoesNotStartMaven() throws Exception {
+    build();
+    Files.writeString(folder.resolve("src/main/java/rsm/Helper.java"), "package rsm; class H {}");
+
+    assertThat(build()).isEmpty();
+  }
+
+  @Test
+  void aContractCannotUseASolution() throws Exception {
+    Path contract = folder.resolve("src/main/java/labrpc/Leak.java");
+    Files.writeString(contract, "package labrpc; class Leak { kvsrv.KvServer server; }");
+    TypedCommand.Printed refused = kit.run(BUILD);
+    Files.delete(contract);
+
+    assertThat(refused.status()).isNotZero();
+    assertThat(refused.text()).contains("Leak.java");
+  }
+
+  @Test
+  void noticesFilesThatWereDeletedOrReplacedByOlderOnes() throws Exception {
+    Path script = folder.resolve("scripts/raft/added.play");
+    Path source = folder.resolve("tester/grader/src/main/java/labkit/grader/Added.java");
+    Files.writeString(script, "elect S0\n");
+    Files.writeString(source, "package labkit.grader; class Added {}");
+    build();
+    assertThat(entries()).contains("scripts/raft/added.play");
+
+    Files.delete(script);
+    Files.writeString(source, "package labkit.grader; class Added { class Older {} }");
+    Files.setLastModifiedTime(source, FileTime.fromMillis(0));
+    build();
+
+    assertThat(entries())
+        .contains("labkit/grader/Added$Older.class")
+        .doesNotContain("scripts/raft/added.play");
+  }
+
+  private static String build() throws IOException, InterruptedException {
+    TypedCommand.Printed printed = kit.run(BUILD);
+    assertThat(printed.status()).as(printed.text()).isZero();
+    return printed.text();
+  }
+
+  private static List<String> entries() throws IOException {
+    try (ZipFile jar = new ZipFile(folder.resolve("target/kit.jar").toFile())) {
+      return jar.stream().map(ZipEntry::getName).toList();
+    }
+  }
+}
