@@ -11,6 +11,8 @@
   <description>The benchmarks behind docs/performance.md. Built only with -Pbench; build/bench.mk runs them.</description>
 
   <properties>
+    <!-- The benchmarks are test sources only because they use the tests' helpers. -->
+    <skipTests>true</skipTests>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
   </properties>
@@ -20,34 +22,40 @@
       <groupId>raftlab</groupId>
       <artifactId>labkit-labs</artifactId>
       <version>${project.version}</version>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>raftlab</groupId>
       <artifactId>labkit-labs</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>raftlab</groupId>
       <artifactId>labkit-checker</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>raftlab</groupId>
       <artifactId>labkit-analysis</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>raftlab</groupId>
       <artifactId>labkit-it</artifactId>
       <version>${project.version}</version>
       <type>test-jar</type>
+      <scope>test</scope>
     </dependency>
     <dependency>
       <groupId>org.openjdk.jmh</groupId>
       <artifactId>jmh-generator-annprocess</artifactId>
+      <scope>test</scope>
     </dependency>
   </dependencies>
 
@@ -71,7 +79,7 @@
           <execution>
             <?m2e ignore?>
             <id>class-path</id>
-            <phase>process-classes</phase>
+            <phase>test-compile</phase>
             <goals>
               <goal>run</goal>
             </goals>

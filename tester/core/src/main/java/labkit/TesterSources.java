@@ -10,7 +10,6 @@ import java.util.stream.Stream;
 public final class TesterSources {
 
   private static final Path MODULES = Path.of("tester");
-  private static final Path BENCHMARKS = MODULES.resolve("bench");
 
   private TesterSources() {}
 
@@ -21,7 +20,6 @@ public final class TesterSources {
     }
     try (Stream<Path> modules = Files.list(MODULES)) {
       return modules
-          .filter(module -> !module.equals(BENCHMARKS))
           .sorted()
           .flatMap(module -> Stream.of("src/main/java", "src/main/resources").map(module::resolve))
           .filter(Files::isDirectory)

@@ -1,7 +1,7 @@
 package handout;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assumptions.assumeThat;
+import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import com.google.gson.Gson;
 import com.google.gson.reflect.TypeToken;
@@ -74,6 +74,6 @@ class EditorsTest {
 
   private static void assumeLanguageServer() throws IOException, InterruptedException {
     int status = ChildProcess.of(List.of("sh", "build/language-server")).start().waitFor();
-    assumeThat(status).as("the language server could not be installed").isZero();
+    assumeTrue(status == 0, "the language server could not be installed");
   }
 }
