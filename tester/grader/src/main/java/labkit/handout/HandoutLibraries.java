@@ -80,7 +80,7 @@ final class HandoutLibraries {
   }
 
   /**
-   * Writes the jars.
+   * Writes the jars, and their third-party notices beside the folder.
    *
    * @param classes has a folder for each given package
    */
@@ -89,6 +89,7 @@ final class HandoutLibraries {
     for (Path library : libraries) {
       Files.copy(library, folder.resolve(library.getFileName()));
     }
+    ThirdPartyNotices.write(libraries, folder.resolve(".."));
     Archive.write(
         folder.resolve("hooks.jar"), entries(KitJar.path().resolveSibling("hooks.jar"), _ -> true));
     writeKit();

@@ -17,6 +17,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.FileTree;
 import labkit.KitJar;
+import labkit.handout.ThirdPartyNotices;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 
@@ -119,6 +120,11 @@ public final class Autograders {
     }
     for (Path library : libraries) {
       copy(library, to.resolve("lib").resolve(library.getFileName()));
+    }
+    for (String jar : ThirdPartyNotices.write(libraries, to)) {
+      System.err.println(
+          "note: the license of %s is unknown; add it to %s"
+              .formatted(jar, to.resolve(ThirdPartyNotices.NAME)));
     }
     for (Path jar : List.of(KitJar.path(), KitJar.path().resolveSibling("hooks.jar"))) {
       copy(jar, to.resolve(jar));

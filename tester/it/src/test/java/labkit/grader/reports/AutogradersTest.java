@@ -14,12 +14,16 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import labkit.FileTree;
 import labkit.grader.GradeCommand;
+import labkit.handout.ThirdPartyNotices;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.EnumSource;
 
 /**
  * The folders for hosted autograders, and what their scripts do if a grading ends in an unusual
@@ -94,6 +98,41 @@ class AutogradersTest {
     Files.writeString(raft.resolve("$(touch x) 'Raft.java"), "");
     Files.createSymbolicLink(autograder.resolve("submission/link"), Path.of("/etc"));
     return autograder;
+  }
+
+  @ParameterizedTest
+  @EnumSource
+  void everyShippedJarHasItsLicenseInTheNotices(Autograders.Host host) throws IOException {
+    List<Path> libraries =
+        Stream.of(Files.readString(Path.of("target", "kit.classpath")).strip().split(":"))
+            .map(Path::of)
+            .toList();
+    Path to = folder.resolve("export");
+    Autograders.write(
+        host,
+        libraries,
+        "lab4",
+        Set.of("raft"),
+        folder.resolve("my plan.json"),
+        folder.resolve("my.key"),
+        to);
+
+    List<Path> shipped = FileTree.files(to.resolve("kit/lib"));
+    assertThat(ThirdPartyNotices.write(shipped, folder))
+        .as("jars that labkit/handout/libraries.txt lacks")
+        .isEmpty();
+    Path notices = to.resolve("kit").resolve(ThirdPartyNotices.NAME);
+    assertThat(notices).hasSameTextualContentAs(folder.resolve(ThirdPartyNotices.NAME));
+    assertThat(Files.readAllLines(notices))
+        .filteredOn(line -> line.startsWith("| `"))
+        .hasSameSizeAs(libraries);
+    assertThat(notices)
+        .content()
+        .contains(
+            "Apache License",
+            "Eclipse Public License - v 2.0",
+            "hamcrest.org\n",
+            "Apache Commons CSV");
   }
 
   @Test
@@ -206,7 +245,7 @@ class AutogradersTest {
           .extracting(ZipArchiveEntry::getName)
           .as("no submissions or marks that are in the kit's folder, too")
           .allMatch(
-              name -> name.matches("[\\w.]+|kit/(build|src)/.*|kit/[\\w.]+|kit/target/\\w+.jar"));
+              name -> name.matches("[\\w.]+|kit/(build|src)/.*|kit/[\\w.-]+|kit/target/\\w+.jar"));
     }
   }
 

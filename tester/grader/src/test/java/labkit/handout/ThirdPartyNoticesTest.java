@@ -1,0 +1,52 @@
+package labkit.handout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class ThirdPartyNoticesTest {
+
+  @TempDir private Path folder;
+
+  private Path jar(String name, String entry, String text) throws IOException {
+    Path jar = folder.resolve(name);
+    Archive.write(jar, Map.of(entry, text.getBytes(StandardCharsets.UTF_8)));
+    return jar;
+  }
+
+  @Test
+  void printsASharedTextOnceAndSuppliesAMissingLicense() throws IOException {
+    List<Path> jars =
+        List.of(
+            jar("gson-2.1.jar", "META-INF/NOTICE", "Some notice"),
+            jar("commons-lang3-3.4.jar", "META-INF/NOTICE.txt", "Some  notice\r\n"));
+
+    assertThat(ThirdPartyNotices.write(jars, folder)).isEmpty();
+
+    assertThat(folder.resolve(ThirdPartyNotices.NAME))
+        .content()
+        .contains("| `gson-2.1.jar` | 2.1 | Apache-2.0 | https://github.com/google/gson |")
+        .contains("| `commons-lang3-3.4.jar` | 3.4 |")
+        .containsOnlyOnce("Some ")
+        .containsOnlyOnce("END OF TERMS AND CONDITIONS");
+  }
+
+  @Test
+  void reportsAJarThatHasNoEntryOrNoLicenseText() throws IOException {
+    List<Path> jars =
+        List.of(
+            jar("other-1.0.jar", "META-INF/LICENSE", "Its own terms"),
+            jar("junit-jupiter-5.0.jar", "A.class", ""));
+
+    assertThat(ThirdPartyNotices.write(jars, folder))
+        .containsExactly("junit-jupiter-5.0.jar", "other-1.0.jar");
+
+    assertThat(folder.resolve(ThirdPartyNotices.NAME)).content().contains("Its own terms");
+  }
+}
