@@ -149,18 +149,15 @@ class HandoutTest {
   void hasNothingElse() {
     String expected =
         """
-        README.md LICENSE Makefile pom.xml lab lab.cmd
+        README.md LICENSE THIRD-PARTY-NOTICES.md Makefile pom.xml lab lab.cmd
         .gitattributes .gitignore .github/workflows/ci.yml
         .run/attach-to-make.run.xml .run/simulated-test.run.xml
         .vscode/launch.json .vscode/settings.json .vscode/tasks.json
         build/allowed build/jdk build/jvm.args build/kit-files build/lab build/lab-tests build/labs
         build/sim.args build/usage
         docs/command-line.md docs/debugging.md docs/faq.md docs/getting-started.md
-        docs/lab1.md docs/lab2.md docs/lab3.md docs/lab4.md docs/lab5.md
+        docs/lab3.md docs/lab4.md
         docs/mistakes.md docs/rpc.md docs/scripts.md docs/simulation.md docs/submission-rules.md
-        docs/pictures/deadlock.png
-        docs/pictures/snapshot-forgotten.png docs/pictures/split-votes.png
-        docs/pictures/stale-read.png
         lib/kit.jar lib/kit-sources.jar lib/hooks.jar
         lib/apiguardian-api.jar lib/commons-lang3.jar lib/commons-text.jar lib/gson.jar
         lib/jspecify.jar lib/opentest4j.jar lib/picocli.jar
@@ -170,6 +167,7 @@ class HandoutTest {
         """;
     assertThat(Repository.whole().files())
         .filteredOn(file -> !file.startsWith("src") && !file.startsWith("scripts"))
+        .filteredOn(file -> !file.startsWith("docs/pictures"))
         .map(file -> file.toString().replaceFirst("-[0-9.]+jar$", ".jar"))
         .containsExactlyInAnyOrder(expected.split("\\s+"));
   }
@@ -198,8 +196,56 @@ class HandoutTest {
   }
 
   @Test
-  void linksLeadSomewhere() throws IOException {
+  void hasOnlyThePicturesThatItsPagesShow() throws IOException {
     Repository handout = Repository.whole();
+    StringBuilder pages = new StringBuilder();
+    for (Path file : handout.files()) {
+      if (file.toString().endsWith(".md")) {
+        pages.append(Files.readString(handout.folder().resolve(file)));
+      }
+    }
+    assertThat(handout.files())
+        .filteredOn(file -> file.startsWith("docs/pictures"))
+        .isNotEmpty()
+        .allMatch(file -> pages.indexOf("pictures/" + file.getFileName()) >= 0);
+  }
+
+  @Test
+  void noticesListExactlyTheShippedLibraries() throws IOException {
+    Repository handout = Repository.whole();
+    List<String> shipped =
+        handout.files().stream()
+            .filter(file -> file.startsWith("lib"))
+            .map(file -> file.getFileName().toString())
+            .filter(name -> !List.of("kit.jar", "kit-sources.jar", "hooks.jar").contains(name))
+            .toList();
+    assertThat(Files.readAllLines(handout.folder().resolve("THIRD-PARTY-NOTICES.md")))
+        .filteredOn(line -> line.startsWith("| `"))
+        .noneMatch(row -> row.contains("unknown"))
+        .map(row -> row.split("`", -1)[1])
+        .containsExactlyInAnyOrderElementsOf(shipped);
+  }
+
+  @Test
+  void aHandoutWithAGivenRaftHasOnlyItsOwnLabPage() throws IOException {
+    Repository handout = Repository.make("pages", "PARTS=4");
+    assertThat(handout.files())
+        .map(Path::toString)
+        .filteredOn(file -> file.startsWith("docs/lab"))
+        .containsExactly("docs/lab4.md");
+    assertThat(handout.folder().resolve("README.md"))
+        .content()
+        .contains("`raft` (Lab 3)")
+        .doesNotContainPattern("lab[1235]\\.md");
+    assertLinksResolve(handout);
+  }
+
+  @Test
+  void linksLeadSomewhere() throws IOException {
+    assertLinksResolve(Repository.whole());
+  }
+
+  private static void assertLinksResolve(Repository handout) throws IOException {
     for (Path file : handout.files()) {
       if (!file.toString().endsWith(".md")) {
         continue;

@@ -36,7 +36,6 @@ public final class HandoutCommand {
   private static final Path DOCUMENTS = Path.of("docs");
   private static final Path RULES = DOCUMENTS.resolve("submission-rules.md");
   private static final Path PICTURES = DOCUMENTS.resolve("pictures");
-  private static final Pattern OF_A_LAB = Pattern.compile("docs/lab\\d+\\.md");
 
   /** What editors, merges and compilers leave behind. It may hold an earlier text of a file. */
   private static final Pattern LEFTOVER =
@@ -57,6 +56,7 @@ public final class HandoutCommand {
 
   private final Path folder;
   private final List<Lab> labs;
+  private final LabPages pages;
 
   /** The packages that students write. */
   private final Set<String> written;
@@ -67,9 +67,11 @@ public final class HandoutCommand {
   /** The packages that students get compiled. */
   private final Set<String> given;
 
-  private HandoutCommand(Path folder, List<Lab> labs, Map<String, String> variables) {
+  private HandoutCommand(Path folder, List<Lab> labs, Map<String, String> variables)
+      throws IOException {
     this.folder = folder;
     this.labs = labs;
+    pages = new LabPages(labs, Lab.all());
     written = labs.stream().map(Lab::testPackage).collect(Collectors.toSet());
     needed = Lab.packagesOf(labs);
     given = Lab.packagesOfOthers(labs);
@@ -139,8 +141,29 @@ public final class HandoutCommand {
     copyImportedContracts();
     Map<String, String> texts = new HashMap<>(new LabTexts(folder, labs, given).byPlace());
     texts.put("@libraries", libraries.dependencies());
-    for (Path file : filesIn(OWN_FILES)) {
-      replace(OWN_FILES.relativize(file), texts);
+    for (Path file : ownFiles()) {
+      replace(file, texts);
+    }
+    removeLinksToOtherLabs();
+    copyLinkedPictures();
+  }
+
+  /** The files of src/handout that belong in this handout, by their paths in it. */
+  private List<Path> ownFiles() throws IOException {
+    return filesIn(OWN_FILES).stream()
+        .map(OWN_FILES::relativize)
+        .filter(file -> !pages.isOmitted(file))
+        .toList();
+  }
+
+  private void removeLinksToOtherLabs() throws IOException {
+    for (Path file : filesIn(folder)) {
+      if (file.toString().endsWith(".md")) {
+        // Keeps the bytes of a page that an instructor wrote in another encoding.
+        String page = Files.readString(file, StandardCharsets.ISO_8859_1);
+        Files.writeString(
+            file, pages.adapt(folder.relativize(file), page), StandardCharsets.ISO_8859_1);
+      }
     }
   }
 
@@ -149,14 +172,13 @@ public final class HandoutCommand {
       copy(Path.of(file), Path.of(file));
     }
     for (Path file : filesIn(DOCUMENTS)) {
-      if (OF_A_LAB.matcher(file.toString()).matches()) {
+      if (LabPages.isNumbered(file) && !pages.isOmitted(file)) {
         copy(file, file);
       }
     }
-    for (Path file : filesIn(OWN_FILES)) {
-      copy(file, OWN_FILES.relativize(file));
+    for (Path file : ownFiles()) {
+      copy(OWN_FILES.resolve(file), file);
     }
-    copyLinkedPictures();
     if (Files.exists(SCRIPTS)) {
       copyPackages(SCRIPTS, SCRIPTS, written, _ -> true);
     }
@@ -164,14 +186,14 @@ public final class HandoutCommand {
 
   /** Other pictures may show a solution, or the grades of a class. */
   private void copyLinkedPictures() throws IOException {
-    StringBuilder pages = new StringBuilder();
+    StringBuilder markdown = new StringBuilder();
     for (Path file : filesIn(folder)) {
       if (file.toString().endsWith(".md")) {
-        pages.append(SourceText.of(file).text().replace("%20", " "));
+        markdown.append(SourceText.of(file).text().replace("%20", " "));
       }
     }
     for (Path picture : filesIn(PICTURES)) {
-      if (pages.indexOf(DOCUMENTS.relativize(picture).toString()) >= 0) {
+      if (markdown.indexOf(DOCUMENTS.relativize(picture).toString()) >= 0) {
         copy(picture, picture);
       }
     }
@@ -188,7 +210,7 @@ public final class HandoutCommand {
   /** Writes the files that depend on the labs, or on the place of the kit. */
   private void writeLists() throws IOException {
     text(Path.of("build", "labs"), labLines());
-    text(RULES, LabTexts.withPackages(Files.readString(RULES), Lab.all()));
+    text(RULES, LabTexts.withPackages(Files.readString(RULES), labs));
     Stream<String> tests = KitFiles.tests().stream().map(file -> Lab.TESTS.relativize(file) + "\n");
     text(Path.of("build", "lab-tests"), tests.sorted().collect(Collectors.joining()));
     Path flags = Path.of("build", "sim.args");

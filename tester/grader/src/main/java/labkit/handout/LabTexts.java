@@ -51,7 +51,7 @@ final class LabTexts {
         "@first-test-class", labs.getFirst().testClass());
   }
 
-  /** The rules for submissions, with the packages of all labs in their table. */
+  /** The rules for submissions, with the packages of these labs in their table. */
   static String withPackages(String rules, List<Lab> all) {
     SortedMap<String, Set<String>> packages = new TreeMap<>();
     all.stream()
@@ -104,8 +104,10 @@ final class LabTexts {
           given.stream()
               .map(name -> "`%s` (%s)".formatted(name, nameOf(partWith(name, all))))
               .collect(Collectors.joining(", "));
-      tasks.add("* **Given to you**, compiled, in `lib`: " + packages + ".");
-      tasks.add("  If you have written one yourself, copy it to `src/main/java`, and it is used.");
+      tasks.add("* **Provided in compiled form**, in `lib`: " + packages + ".");
+      tasks.add(
+          "  You can build on this code without doing the lab it comes from; the interfaces you call are in `src/main/java`.");
+      tasks.add("  To use your own implementation instead, copy it into `src/main/java`.");
     }
     return tasks;
   }
@@ -138,19 +140,15 @@ final class LabTexts {
     return Character.isDigit(part.charAt(0)) ? "Lab " + part : part;
   }
 
-  private Path document(String part) {
-    return Path.of("docs", nameOf(part).replace("Lab ", "lab") + ".md");
-  }
-
   private String title(String part) throws IOException {
-    Path document = folder.resolve(document(part));
+    Path document = folder.resolve(LabPages.pageOf(part));
     return Files.exists(document)
         ? Files.readAllLines(document).getFirst().replaceFirst("^#+ *", "")
         : nameOf(part);
   }
 
   private String link(String part) {
-    Path document = document(part);
+    Path document = LabPages.pageOf(part);
     return Files.exists(folder.resolve(document))
         ? " The task is in [%s](%s).".formatted(document, document)
         : "";

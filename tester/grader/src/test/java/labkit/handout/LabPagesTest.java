@@ -1,0 +1,47 @@
+package labkit.handout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Set;
+import labkit.Lab;
+import org.junit.jupiter.api.Test;
+
+class LabPagesTest {
+
+  private final LabPages pages =
+      new LabPages(List.of(lab("4")), List.of(lab("3"), lab("4"), lab("backup")));
+
+  private static Lab lab(String part) {
+    return new Lab(part, part, "p.PTest", Set.of("p"), Set.of(), "");
+  }
+
+  @Test
+  void omitsOnlyThePagesOfOtherLabs() {
+    assertThat(List.of("lab1", "lab3", "lab4", "backup", "faq"))
+        .filteredOn(name -> pages.isOmitted(Path.of("docs", name + ".md")))
+        .containsExactly("lab1", "lab3", "backup");
+  }
+
+  @Test
+  void turnsLinksToOtherLabsIntoText() {
+    String kept = " [4A](lab4.md#part-a), [FAQ](faq.md), [$1](https://example.edu/docs/lab3.md)";
+    assertThat(
+            pages.adapt(
+                Path.of("docs/rpc.md"), "[your\n$Raft](lab3.md#part-b), [lab3.md](lab3.md)" + kept))
+        .isEqualTo("your\n$Raft, Lab 3" + kept);
+  }
+
+  @Test
+  void dropsTableRowsAboutOtherLabs() {
+    String table =
+        """
+        | lab | page |
+        | 3 | [Raft](docs/lab3.md) |
+        | 4 | [Service](docs/lab4.md), after [Raft](docs/lab3.md) |
+        """;
+    assertThat(pages.adapt(Path.of("README.md"), table))
+        .isEqualTo("| lab | page |\n| 4 | [Service](docs/lab4.md), after Raft |\n");
+  }
+}
