@@ -41,7 +41,7 @@ record EarlierGrading(OutFolder out, List<String> others) {
       return named;
     }
     Facts before = out.facts();
-    if (!before.equals(facts)) {
+    if (!before.kit().equals(facts.kit()) || !before.keyHash().equals(facts.keyHash())) {
       throw new UsageException(
           "%s has the marks of %s, made with another %s; name another folder with --out"
               .formatted(out.path(), names(), before.kit().equals(facts.kit()) ? "key" : "kit"));

@@ -3,6 +3,7 @@ package labkit.grader;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
+import labkit.KitVersion;
 import labkit.grader.marks.FileFormat.UnknownFormatException;
 import labkit.grader.marks.Marks;
 import labkit.grader.marks.Plan;
@@ -71,6 +72,10 @@ public final class GraderCommand {
   @SuppressWarnings("UnusedVariable") // picocli reads it
   private boolean isHelpWanted;
 
+  @Option(names = "--version", versionHelp = true, description = "Prints the kit's version.")
+  @SuppressWarnings("UnusedVariable") // picocli reads it
+  private boolean isVersionWanted;
+
   @Spec private CommandSpec spec = CommandSpec.create();
 
   private GraderCommand() {}
@@ -94,6 +99,7 @@ public final class GraderCommand {
             .setUsageHelpWidth(100)
             .setParameterExceptionHandler((e, _) -> isMistyped(e))
             .setExecutionExceptionHandler((e, _, _) -> failed(e));
+    line.getCommandSpec().version("raft-lab-kit " + KitVersion.number());
     line.getCommandSpec().usageMessage().footerHeading("%nExample:%n");
     line.getSubcommands().values().stream()
         .map(command -> command.getCommandSpec().usageMessage())
@@ -181,8 +187,9 @@ public final class GraderCommand {
     OutFolder.Facts facts = out.facts();
     Plan plan = out.plan(testList);
     out.unknownIds(plan, List.of()).forEach(System.err::println);
-    return new ComputedResults(new Marks(plan, testList, facts.kit(), facts.keyHash()), out)
-        .merge();
+    // The results keep the version of the kit that made the runs, which may not be this one.
+    Marks marks = new Marks(plan, testList, facts.kit(), facts.keyHash(), facts.kitVersion());
+    return new ComputedResults(marks, out).merge();
   }
 
   @Command(

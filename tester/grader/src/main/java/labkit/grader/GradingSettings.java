@@ -3,6 +3,7 @@ package labkit.grader;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import labkit.KitVersion;
 import labkit.Lab;
 import labkit.grader.marks.Isolation;
 import labkit.grader.marks.Marks;
@@ -16,7 +17,7 @@ record GradingSettings(
     Plan plan, TestList testList, KitClasses kit, SeedKey key, Isolation level, OutFolder out) {
 
   Marks marks() {
-    return new Marks(plan, testList, kit.hash(), key.hash());
+    return new Marks(plan, testList, kit.hash(), key.hash(), KitVersion.number());
   }
 
   ComputedResults results() {

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import labkit.KitVersion;
 import labkit.grader.marks.AboutFile;
 import labkit.grader.marks.AuditFile;
 import labkit.grader.marks.DecidedRun.GradingIdentity;
@@ -28,6 +29,7 @@ import labkit.grader.marks.TestList;
 import labkit.grader.reports.ClassReport;
 import labkit.grader.reports.Exports;
 import labkit.runner.UsageException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The folder of a grading, with all that is needed to continue it or to compute its results again.
@@ -41,8 +43,18 @@ record OutFolder(Path path) {
   /** Has the folders of those who have left the class. */
   private static final String LEFT = ".left";
 
-  /** The kit and the key of the grading, as hashes. */
-  record Facts(String kit, String keyHash) {}
+  /**
+   * The hashes of the kit and the key that made the runs.
+   *
+   * @param kitVersion null if that kit did not record its version
+   */
+  record Facts(String kit, String keyHash, @Nullable String kitVersion) {
+
+    /** The facts of runs that this kit makes. */
+    Facts(String kit, String keyHash) {
+      this(kit, keyHash, KitVersion.number());
+    }
+  }
 
   /** Opens the folder of an earlier grading, and requires that this kit knows everything in it. */
   static OutFolder open(Path path) throws IOException {

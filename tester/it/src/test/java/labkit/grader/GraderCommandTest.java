@@ -6,6 +6,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
+import labkit.KitVersion;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -38,6 +39,11 @@ class GraderCommandTest {
         .skip(1)
         .takeWhile(line -> !line.isBlank())
         .map(line -> line.strip().replaceFirst(" .*", ""));
+  }
+
+  @Test
+  void printsTheKitsVersion() throws Exception {
+    assertThat(said("--version")).endsWith(" " + KitVersion.number() + "\nstatus 0");
   }
 
   @Test

@@ -2,8 +2,11 @@ package labkit.grader.marks;
 
 import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
+import com.google.gson.JsonNull;
 import com.google.gson.JsonObject;
+import com.google.gson.JsonPrimitive;
 import java.io.IOException;
+import java.util.List;
 
 /**
  * The number of the format in which the grader stores files. It is the first field of each JSON
@@ -13,6 +16,10 @@ import java.io.IOException;
  * <p>Format 2 adds runs that do not apply: the outcome {@code SKIPPED} in a journal, and the field
  * {@code skipped} in a result. Only lines and results that have such runs get this number, so all
  * other files keep the bytes that earlier kits wrote.
+ *
+ * <p>An optional field needs no new number: a file without it keeps its bytes, and an older kit
+ * refuses a file that has it, naming the field, instead of misreading it. The fields {@code
+ * kitVersion} and {@code outdated} are optional.
  *
  * <p>A change after which an older kit would misread a file needs the next number:
  *
@@ -34,6 +41,14 @@ public final class FileFormat {
 
   private static final String FIELD = "format";
   private static final String SKIPPED = "skipped";
+  private static final String OUTDATED = "outdated";
+
+  /** Fields that are left out of a file when they are null. */
+  private static final List<String> OPTIONAL = List.of("kitVersion", OUTDATED);
+
+  /** Results without the field {@code outdated} store this exact value in {@code why} instead. */
+  private static final JsonPrimitive LEGACY_OUTDATED =
+      new JsonPrimitive("this mark is that of an earlier plan; runs for the new one are missing");
 
   /** A regular expression for the beginning of a line in a known format. */
   static final String KNOWN_START = "\\{\"" + FIELD + "\":[1-" + LATEST + "],";
@@ -82,10 +97,13 @@ public final class FileFormat {
 
   /** Adds the fields that an earlier format did not have. */
   static JsonElement upgraded(JsonElement json, Class<? extends Record> type) {
-    if (type == SubmissionResult.class
-        && json instanceof JsonObject result
-        && !result.has(SKIPPED)) {
-      result.add(SKIPPED, new JsonArray());
+    if (type == SubmissionResult.class && json instanceof JsonObject result) {
+      if (!result.has(SKIPPED)) {
+        result.add(SKIPPED, new JsonArray());
+      }
+      if (result.get("why") instanceof JsonArray why && why.contains(LEGACY_OUTDATED)) {
+        result.addProperty(OUTDATED, true);
+      }
     }
     return json;
   }
@@ -105,6 +123,7 @@ public final class FileFormat {
     if (!hasSkipped) {
       numbered.remove(SKIPPED);
     }
+    OPTIONAL.forEach(name -> numbered.asMap().remove(name, JsonNull.INSTANCE));
     return numbered;
   }
 }

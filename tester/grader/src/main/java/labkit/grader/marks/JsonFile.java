@@ -13,18 +13,17 @@ import com.google.gson.stream.JsonToken;
 import com.google.gson.stream.JsonWriter;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
+import labkit.AtomicFile;
 import labkit.grader.marks.FileFormat.UnknownFormatException;
 
 /**
@@ -91,28 +90,17 @@ public final class JsonFile {
     writeText(file, LINE.toJson(FileFormat.numbered(LINE.toJsonTree(content))) + "\n");
   }
 
-  /**
-   * Writes a text and replaces an existing file. It first writes a temporary file to the disk and
-   * then renames it, so readers find either the old or the new file, even after a crash.
-   */
+  /** Replaces a file atomically, and returns once the file and its name are on the disk. */
   public static void writeText(Path file, String text) throws IOException {
     Path folder = Files.createDirectories(file.toAbsolutePath().getParent());
-    Path beside = Files.createTempFile(folder, "." + file.getFileName() + ".", ".tmp");
-    try {
-      try (FileChannel out = FileChannel.open(beside, StandardOpenOption.WRITE)) {
-        ByteBuffer bytes = StandardCharsets.UTF_8.encode(text);
-        while (bytes.hasRemaining()) {
-          out.write(bytes);
-        }
-        out.force(true);
-      }
-      Files.move(beside, file, StandardCopyOption.ATOMIC_MOVE, StandardCopyOption.REPLACE_EXISTING);
-    } finally {
-      Files.deleteIfExists(beside);
-    }
-    // The new name is part of the folder, which must reach the disk too.
-    try (FileChannel entries = FileChannel.open(folder, StandardOpenOption.READ)) {
-      entries.force(true);
+    AtomicFile.write(file, text);
+    flush(file);
+    flush(folder);
+  }
+
+  private static void flush(Path path) throws IOException {
+    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+      channel.force(true);
     }
   }
 

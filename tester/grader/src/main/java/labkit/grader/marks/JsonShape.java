@@ -68,6 +68,8 @@ final class JsonShape {
       expect(isWhole(json, 0, most), path, "a whole number, " + range, json);
     } else if (type == double.class || type == Double.class) {
       expect(isNumber(json), path, "a number", json);
+    } else if (type == Boolean.class) {
+      expect(json instanceof JsonPrimitive value && value.isBoolean(), path, "true or false", json);
     } else if (type == String.class) {
       expect(isText(json), path, "a string", json);
     } else if (type instanceof Class<?> choices && choices.isEnum()) {

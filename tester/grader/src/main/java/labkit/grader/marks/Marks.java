@@ -22,13 +22,16 @@ import labkit.grader.marks.SubmissionResult.Status;
 import labkit.grader.marks.TestResult.FailureGroup;
 import org.apache.commons.statistics.interval.BinomialConfidenceInterval;
 import org.apache.commons.statistics.interval.Interval;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Computes the results of submissions by a plan.
  *
  * @param key the hash of the key of the hidden seeds
+ * @param kitVersion the version of the kit that ran the tests; null if it is unknown
  */
-public record Marks(Plan plan, TestList testList, String kit, String key) {
+public record Marks(
+    Plan plan, TestList testList, String kit, String key, @Nullable String kitVersion) {
 
   private static final double ERROR = 0.05;
 
@@ -36,6 +39,11 @@ public record Marks(Plan plan, TestList testList, String kit, String key) {
   private static final double MOST_WITH_A_FAILURE = 0.9;
 
   private static final double DIGITS = 1e4;
+
+  /** For runs by a kit whose version is unknown. */
+  public Marks(Plan plan, TestList testList, String kit, String key) {
+    this(plan, testList, kit, key, null);
+  }
 
   /** Identifies the runs that count for these files of a submission. */
   public GradingIdentity identity(String submission) {
@@ -89,6 +97,7 @@ public record Marks(Plan plan, TestList testList, String kit, String key) {
         intake.id(),
         intake.submission(),
         kit,
+        kitVersion,
         new PlanId(plan.name(), plan.hash()),
         key,
         journal.isolation().orElse(plan.isolation()),
@@ -102,7 +111,8 @@ public record Marks(Plan plan, TestList testList, String kit, String key) {
         tests.stream().map(ScoredTest::result).filter(TestResult::applies).toList(),
         tests.stream().flatMap(test -> test.skipped().stream()).toList(),
         Audit.NOT_RUN,
-        new Cost(journal.size(), journal.cpuSeconds()));
+        new Cost(journal.size(), journal.cpuSeconds()),
+        null);
   }
 
   // ---- Tests

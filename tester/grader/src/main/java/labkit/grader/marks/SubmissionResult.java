@@ -7,12 +7,14 @@ import java.util.List;
 import java.util.OptionalDouble;
 import labkit.grader.marks.JsonFile.BrokenFileException;
 import org.apache.commons.lang3.Validate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * {@code result.json}: the result of one submission. It is determined by the files, the plan, the
  * kit and the key, except for its {@link Cost}.
  *
  * @param id the submission's id, which is the name of its folder
+ * @param kitVersion the version of the kit that ran the tests; null if that kit did not record it
  * @param keyHash a hash of the key of the hidden seeds
  * @param isolation the weakest isolation of all its runs
  * @param why the reasons for the status, a sentence each
@@ -20,11 +22,14 @@ import org.apache.commons.lang3.Validate;
  * @param of the maximum of points
  * @param tests the tests that had at least one applicable run
  * @param skipped the runs that did not apply, of all tests
+ * @param outdated true if the plan has changed since this grade was computed; otherwise null, which
+ *     is not stored
  */
 public record SubmissionResult(
     String id,
     String submission,
     String kit,
+    @Nullable String kitVersion,
     PlanId plan,
     String keyHash,
     Isolation isolation,
@@ -36,12 +41,13 @@ public record SubmissionResult(
     List<TestResult> tests,
     List<SkippedRuns> skipped,
     Audit audit,
-    Cost cost) {
+    Cost cost,
+    @Nullable Boolean outdated) {
 
   public static final String NAME = "result.json";
 
   private static final String OF_EARLIER_PLAN =
-      "this mark is that of an earlier plan; runs for the new one are missing";
+      "this grade was computed with an earlier plan; the runs for the current plan have not finished";
 
   public SubmissionResult {
     Validate.isTrue(!id.isBlank(), "id is empty");
@@ -98,12 +104,32 @@ public record SubmissionResult(
 
   /** The same mark, while runs for a newer plan are missing. */
   public SubmissionResult ofEarlierPlan() {
-    return isOfEarlierPlan() ? this : withNote(OF_EARLIER_PLAN);
+    if (isOfEarlierPlan()) {
+      return this;
+    }
+    return new SubmissionResult(
+        id,
+        submission,
+        kit,
+        kitVersion,
+        plan,
+        keyHash,
+        isolation,
+        status,
+        withNote(OF_EARLIER_PLAN).why,
+        points,
+        of,
+        parts,
+        tests,
+        skipped,
+        audit,
+        cost,
+        true);
   }
 
   /** Whether its mark is that of an earlier plan than the class has now. */
   public boolean isOfEarlierPlan() {
-    return status == Status.GRADED && why.contains(OF_EARLIER_PLAN);
+    return status == Status.GRADED && Boolean.TRUE.equals(outdated);
   }
 
   private SubmissionResult with(
@@ -116,6 +142,7 @@ public record SubmissionResult(
         id,
         submission,
         kit,
+        kitVersion,
         plan,
         keyHash,
         isolation,
@@ -127,7 +154,8 @@ public record SubmissionResult(
         tests,
         skipped,
         itsAudit,
-        itsCost);
+        itsCost,
+        outdated);
   }
 
   public record PlanId(String name, String hash) {

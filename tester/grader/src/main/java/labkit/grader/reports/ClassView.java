@@ -8,6 +8,7 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.TreeMap;
 import java.util.function.ToDoubleFunction;
@@ -59,6 +60,8 @@ public final class ClassView {
         result,
         "name",
         about.map(AboutFile::label).orElse(result.id()),
+        "kitVersion",
+        kitVersion(result),
         "unwritten",
         code.unwrittenInWords(result),
         "causes",
@@ -94,6 +97,19 @@ public final class ClassView {
         .map(result -> result.plan().name() + " (" + result.plan().hash() + ")")
         .distinct()
         .collect(Collectors.joining(", "));
+  }
+
+  /** The versions of the kits that ran the tests, such as {@code 1.1.0, not recorded}. */
+  public String kitVersions() {
+    return all.results().stream()
+        .map(ClassView::kitVersion)
+        .distinct()
+        .sorted()
+        .collect(Collectors.joining(", "));
+  }
+
+  private static String kitVersion(SubmissionResult result) {
+    return Objects.requireNonNullElse(result.kitVersion(), "not recorded");
   }
 
   /** All results, the best first. */

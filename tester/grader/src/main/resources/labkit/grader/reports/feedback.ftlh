@@ -86,5 +86,6 @@ td.name { white-space: nowrap; }
 <#list notes as note><li><bdi>${note}</bdi></li></#list>
 </ul>
 </#if>
+<p class="faint" id="version">Kit version: <bdi>${plain.line(kitVersion, 40)}</bdi></p>
 </body>
 </html>

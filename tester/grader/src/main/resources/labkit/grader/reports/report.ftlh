@@ -143,5 +143,6 @@ td.cell + td:not(.cell) { padding-left: 12px; }
 </section>
 </div>
 
+<#if results?size gt 0><p class="faint" id="version">Kit version: <bdi>${plain.line(it.kitVersions(), 200)}</bdi></p></#if>
 </body>
 </html>

@@ -76,6 +76,29 @@ class ResultFileTest {
   }
 
   @Test
+  void hasThePermissionsOfAnyNewFile() throws IOException {
+    assertThat(Files.getPosixFilePermissions(file))
+        .isEqualTo(Files.getPosixFilePermissions(Files.createFile(out.resolve("other"))));
+  }
+
+  @Test
+  void remembersThatItsPlanIsOutdated() throws IOException {
+    SubmissionResult current = SubmissionResult.read(folder);
+    assertThat(current.isOfEarlierPlan()).isFalse();
+    current.ofEarlierPlan().write(folder);
+    SubmissionResult outdated = SubmissionResult.read(folder);
+    assertThat(outdated.isOfEarlierPlan()).isTrue();
+    assertThat(outdated.ofEarlierPlan()).isEqualTo(outdated);
+  }
+
+  @Test
+  void readsHowEarlierKitsStoredAnOutdatedPlan() throws IOException {
+    String stored = "this mark is that of an earlier plan; runs for the new one are missing";
+    Files.writeString(file, Files.readString(file).replace("One sentence.", stored));
+    assertThat(SubmissionResult.read(folder).isOfEarlierPlan()).isTrue();
+  }
+
+  @Test
   void nothingButTheFileIsLeft() throws IOException {
     try (Stream<Path> left = Files.list(folder)) {
       assertThat(left).containsExactly(file);

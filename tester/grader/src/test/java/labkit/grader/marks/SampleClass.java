@@ -169,6 +169,7 @@ public final class SampleClass {
         id,
         "5ub" + Integer.toHexString(id.hashCode()),
         "k17",
+        "1.1.0",
         new PlanId("lab3", "p1a4"),
         "ke7",
         Isolation.BOX,
@@ -180,6 +181,7 @@ public final class SampleClass {
         tests,
         List.of(),
         audit,
-        new Cost(tests.size() * 100, tests.size() * 41.5));
+        new Cost(tests.size() * 100, tests.size() * 41.5),
+        null);
   }
 }

@@ -26,6 +26,7 @@ public final class Samples {
         id,
         "5a5a",
         "k1",
+        null,
         new PlanId("lab4", "p1"),
         "key1",
         Isolation.BOX,
@@ -37,7 +38,8 @@ public final class Samples {
         List.of(tests),
         List.of(),
         new SubmissionResult.Audit(SubmissionResult.Audit.Verdict.AGREES, List.of()),
-        new SubmissionResult.Cost(2200, 812));
+        new SubmissionResult.Cost(2200, 812),
+        null);
   }
 
   /** The plan that allows single submissions these items. */

@@ -1,0 +1,58 @@
+package labkit.grader;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import labkit.KitVersion;
+import labkit.grader.marks.DefaultPlan;
+import labkit.grader.marks.IntakeFile;
+import labkit.grader.marks.SubmissionResult;
+import labkit.grader.marks.SubmissionResult.Status;
+import labkit.grader.marks.TestList;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
+
+/** A result records the version of the kit that ran its tests, whichever kit merges it later. */
+@ResourceLock(Resources.SYSTEM_OUT)
+class KitVersionTest {
+
+  @TempDir private Path out;
+
+  private SubmissionResult merge(OutFolder.Facts facts) throws IOException {
+    new OutFolder(out).begin(DefaultPlan.of(TestList.read(), List.of("3A"), 1), facts);
+    Path folder = out.resolve("ada");
+    new IntakeFile("ada", "class/ada", "files", "kit", Status.REFUSED, List.of()).write(folder);
+    assertThat(GraderCommand.run("merge", out.toString())).isEqualTo(GraderCommand.SOME_NOT);
+    return SubmissionResult.read(folder);
+  }
+
+  @Test
+  void newResultsHaveThisKitsVersion() throws IOException {
+    assertThat(merge(new OutFolder.Facts("kit", "key")).kitVersion())
+        .isEqualTo(KitVersion.number());
+  }
+
+  @Test
+  void mergeKeepsTheVersionThatMadeTheRunsAndBothPagesShowIt() throws IOException {
+    assertThat(merge(new OutFolder.Facts("kit", "key", "0.7.3")).kitVersion()).isEqualTo("0.7.3");
+    for (String page : List.of("report.html", "ada/feedback/index.html")) {
+      assertThat(out.resolve(page)).content().contains("0.7.3").doesNotContain(KitVersion.number());
+    }
+    assertThat(out.resolve("grades.csv")).content().doesNotContain("0.7.3");
+  }
+
+  @Test
+  void resultsWithoutAVersionAreNotAttributedToThisKit() throws IOException {
+    assertThat(merge(new OutFolder.Facts("kit", "key", null)).kitVersion()).isNull();
+    for (String file :
+        List.of("grading.json", "ada/result.json", "report.html", "ada/feedback/index.html")) {
+      assertThat(Files.readString(out.resolve(file)))
+          .doesNotContain("kitVersion", KitVersion.number());
+    }
+  }
+}
