@@ -329,10 +329,10 @@ class HandoutTest {
   @Tag("long")
   @ParameterizedTest
   @CsvSource({
-    "PARTS=9, PARTS: there is no part 9; say",
-    "PARTS=, PARTS: say 1",
-    "RAFT=docs, RAFT=docs is neither a jar nor",
-    "PARTS=4 RAFT=none.jar, RAFT=none.jar is neither a jar nor",
+    "PARTS=9, PARTS: unknown lab 9;",
+    "PARTS=, '1, 2, 3'",
+    "RAFT=docs, RAFT=docs",
+    "PARTS=4 RAFT=none.jar, RAFT=none.jar",
   })
   void refusesWhatItCannotMake(String variables, String message) {
     Repository.Printed refusal = Repository.tryToMake("refused", variables);

@@ -69,7 +69,10 @@ public final class Auditor {
         if (failure.isEmpty()) {
           return new Finding(test, "");
         }
-        last = failure.get().reason().isBlank() ? "it has failed" : failure.get().reason();
+        last =
+            failure.get().reason().isBlank()
+                ? "the test failed without giving a reason"
+                : failure.get().reason();
       }
     }
     return new Finding(test, last);

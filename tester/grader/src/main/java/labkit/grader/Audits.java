@@ -113,7 +113,7 @@ public record Audits(RaftSetting raft) {
       if (result.status() == Status.GRADED && !AUDITED.contains(lab.testPackage())) {
         all =
             all.withNote(
-                "%s has no audit: PROCESS=1 shows whether its servers share memory"
+                "%s was not audited; run it with PROCESS=1 to check whether its servers share state"
                     .formatted(lab.name()));
       }
     }
@@ -136,14 +136,16 @@ public record Audits(RaftSetting raft) {
     }
     if (!missing(result, audit).isEmpty()) {
       return result.withoutMark(
-          Status.INCOMPLETE, "its audit is missing; to grade again goes on with it", Audit.NOT_RUN);
+          Status.INCOMPLETE,
+          "the audit has not finished; rerun the grader to resume it",
+          Audit.NOT_RUN);
     }
     List<String> differing = differing(result, audit);
     return differing.isEmpty()
         ? result.with(new Audit(Audit.Verdict.AGREES, List.of()))
         : result.withoutMark(
             Status.REVIEW,
-            "with each server as a process of its own it does not pass %s: do they share something?"
+            "the submission fails %s when each server runs in a separate process; check whether the servers share state"
                 .formatted(String.join(", ", differing)),
             new Audit(Audit.Verdict.DIFFERS, differing));
   }

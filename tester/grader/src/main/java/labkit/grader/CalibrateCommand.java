@@ -21,8 +21,8 @@ import picocli.CommandLine.Option;
 @Command(
     name = "calibrate",
     description = {
-      "Writes into a plan what the skeleton passes, so that it earns no points.",
-      "This is only needed for tests of your own: the skeleton passes none of the kit's."
+      "Adjusts a plan so that the unmodified skeleton earns no points.",
+      "You need this only for your own tests; the skeleton passes none of the kit's tests."
     },
     footer = "  build/grade calibrate --plan plan.json",
     exitCodeList = {
@@ -37,7 +37,7 @@ final class CalibrateCommand implements Callable<Integer> {
 
   @Mixin private RunOptions options = new RunOptions();
 
-  @Option(names = "--out", description = "Where its runs are kept.", hidden = true)
+  @Option(names = "--out", description = "The folder for the skeleton's runs.", hidden = true)
   private Path out = Path.of("target", "grader", "calibration");
 
   @Override
@@ -65,8 +65,8 @@ final class CalibrateCommand implements Callable<Integer> {
             .toList();
     System.out.println(
         passes.isEmpty()
-            ? "the skeleton passes nothing"
-            : "the skeleton passes, at least with some seeds: " + String.join(", ", passes));
+            ? "the skeleton passes no tests"
+            : "the skeleton passes these tests on at least one seed: " + String.join(", ", passes));
     return GraderCommand.ALL_GRADED;
   }
 }

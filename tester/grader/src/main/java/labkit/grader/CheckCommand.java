@@ -31,14 +31,14 @@ import picocli.CommandLine.Parameters;
 /** Compiles and verifies submissions, and says what a grading would reject. */
 @Command(
     name = "check",
-    description = "Prints which submissions would be rejected, and why. It runs no test.",
+    description = "Reports which submissions would be refused and why, without running tests.",
     footer = {
-      "  build/grade check submissions            # each one in this folder, or in a zip of the class",
+      "  build/grade check submissions            # every submission in a folder or in an LMS zip",
       "  build/grade check submissions/ada.zip"
     },
     exitCodeList = {
-      "0:all are accepted",
-      "1:some would be rejected, or do not compile",
+      "0:all submissions are accepted",
+      "1:some submissions would be refused or do not compile",
       GraderCommand.IS_UNUSABLE
     })
 final class CheckCommand implements Callable<Integer> {
@@ -46,20 +46,20 @@ final class CheckCommand implements Callable<Integer> {
   @Parameters(
       paramLabel = "SUBMISSION",
       arity = "1..*",
-      description = "Folders or archives; or one folder or zip with those of a class.")
+      description = "Submission folders or archives, or one folder or zip with the whole class.")
   private List<Path> sources = List.of();
 
   @Option(
       names = "--isolation",
       paramLabel = "LEVEL",
       defaultValue = "box",
-      description = "One of ${COMPLETION-CANDIDATES}; default: ${DEFAULT-VALUE}.")
+      description = "The sandbox level: ${COMPLETION-CANDIDATES}; default: ${DEFAULT-VALUE}.")
   private Isolation isolation = Isolation.BOX;
 
   @Option(
       names = "--plan",
       paramLabel = "FILE",
-      description = "Check as a grading run with this plan would: its labs, Raft and exceptions.")
+      description = "Use this plan's labs, Raft setting and per-student exceptions.")
   private @Nullable Path planFile;
 
   private int refused;
@@ -84,7 +84,8 @@ final class CheckCommand implements Callable<Integer> {
     }
     if (all.size() > 1) {
       System.out.printf(
-          "%d submissions: %d accepted, %d not%n", all.size(), all.size() - refused, refused);
+          "%d submissions: %d accepted, %d not accepted%n",
+          all.size(), all.size() - refused, refused);
     }
     return refused == 0 ? GraderCommand.ALL_GRADED : GraderCommand.SOME_NOT;
   }
@@ -119,7 +120,7 @@ final class CheckCommand implements Callable<Integer> {
       SubmissionPreparation preparation,
       Path home)
       throws IOException, MachineException {
-    List<String> why = List.of("there is no such file");
+    List<String> why = List.of("file not found");
     if (submission.isPresent()) {
       Path folder = Files.createTempDirectory(home, "check-");
       try {

@@ -19,13 +19,13 @@ final class ClassOption {
       names = "--submissions",
       paramLabel = "FOLDER",
       required = true,
-      description = "A folder with a folder, zip or tar for each student (make: SUBMISSIONS).")
+      description = "A folder with one folder, zip or tar per student (make: SUBMISSIONS).")
   Path folder = Path.of("");
 
   /** The ids of the class, at least one. Those that have results in OUT are kept. */
   List<String> ids(OutFolder out) throws IOException {
     if (!Files.exists(folder)) {
-      throw new UsageException("there is no folder " + folder);
+      throw new UsageException("submissions folder not found: " + folder);
     }
     List<String> all;
     try {
@@ -34,7 +34,7 @@ final class ClassOption {
       throw new UsageException(folder + " is neither a folder nor a zip");
     }
     if (all.isEmpty()) {
-      throw new UsageException("there is no submission in " + folder);
+      throw new UsageException("no submissions found in " + folder);
     }
     return all;
   }

@@ -38,7 +38,7 @@ record ComputedResults(Marks marks, OutFolder out) {
       if (intake.isPresent()) {
         all.add(of(intake.get()));
       } else {
-        System.err.println(id + ": its intake.json is broken; grade it again");
+        System.err.println(id + ": intake.json is corrupt; regrade this submission");
       }
     }
     keepEarlierMarks(ids);
@@ -113,7 +113,7 @@ record ComputedResults(Marks marks, OutFolder out) {
     List<String> damage = new ArrayList<>(journal(id, result.submission()).damage());
     Optional<SubmissionResult> mark = mark(id).filter(before -> isOfSameFiles(before, result));
     if (mark.isPresent() && !damage.isEmpty()) {
-      damage.add("its mark is kept; grade it again to make the missing runs");
+      damage.add("keeping the previous grade; regrade this submission to repeat the lost runs");
     } else if (mark.isEmpty() || !mark.get().isOfEarlierPlan()) {
       result.write(out.folder(id));
     }

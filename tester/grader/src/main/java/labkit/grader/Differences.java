@@ -30,7 +30,7 @@ final class Differences {
       SubmissionResult first = before.get(id);
       SubmissionResult second = after.get(id);
       if (first == null || second == null) {
-        lines.add(id + ": has a result in " + (first == null ? other : one) + " only");
+        lines.add(id + ": graded only in " + (first == null ? other : one));
       } else {
         between(first, second).forEach(line -> lines.add(id + ": " + line));
       }
@@ -56,7 +56,7 @@ final class Differences {
       lines = between(failures(first), failures(second));
     }
     return lines.isEmpty() && !first.withoutCost().equals(second.withoutCost())
-        ? List.of("its texts differ")
+        ? List.of("the results differ only in details such as explanations")
         : lines;
   }
 
@@ -81,7 +81,7 @@ final class Differences {
     facts.put("isolation", result.isolation().toString());
     facts.put("status", result.status().name());
     facts.put(
-        "points", result.points().isPresent() ? "" + result.points().getAsDouble() : "no mark");
+        "points", result.points().isPresent() ? "" + result.points().getAsDouble() : "no grade");
     result.tests().forEach(test -> facts.put(test.name(), test.passed() + " of " + test.seeds()));
     return facts;
   }

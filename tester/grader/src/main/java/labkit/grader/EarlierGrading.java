@@ -35,7 +35,7 @@ record EarlierGrading(OutFolder out, List<String> others) {
     if (others.isEmpty()) {
       if (!out.hasPlan(named, testList)) {
         System.err.println(
-            "%s has changed since the last grading; it replaces %s"
+            "%s has changed since the last grading run and replaces %s"
                 .formatted(file, out.planFile()));
       }
       return named;
@@ -43,13 +43,13 @@ record EarlierGrading(OutFolder out, List<String> others) {
     Facts before = out.facts();
     if (!before.kit().equals(facts.kit()) || !before.keyHash().equals(facts.keyHash())) {
       throw new UsageException(
-          "%s has the marks of %s, made with another %s; name another folder with --out"
+          "%s already contains grades for %s that were made with a different %s; choose another folder with --out"
               .formatted(out.path(), names(), before.kit().equals(facts.kit()) ? "key" : "kit"));
     }
     Plan plan = out.plan(testList);
     if (!plan.hash().equals(named.hash())) {
       System.err.println(
-          "%s differs from the plan of %s, which is used instead; to change it for all, replace %s"
+          "ignoring %s: using the plan that %s had, so that all grades are comparable; to change the plan for everyone, replace %s"
               .formatted(file, names(), out.planFile()));
     }
     return plan.allowingAsIn(named);

@@ -20,7 +20,7 @@ import picocli.CommandLine.Parameters;
 /** Writes what a hosted autograder needs to grade by a plan. */
 @Command(
     name = "export-autograder",
-    description = "Writes the folder and the zip for a hosted autograder.",
+    description = "Creates the folder and zip to upload to a hosted autograder.",
     footer =
         "  build/grade export-autograder gradescope upload --plan plan.json --key plan.json.key",
     exitCodeList = {GraderCommand.IS_DONE, GraderCommand.IS_UNUSABLE})
@@ -32,21 +32,21 @@ final class ExportAutograderCommand implements Callable<Integer> {
   @Parameters(
       index = "1",
       paramLabel = "FOLDER",
-      description = "A new folder, or an earlier export for PrairieLearn.")
+      description = "A new folder, or an earlier PrairieLearn export to update.")
   private Path folder = Path.of("");
 
   @Option(
       names = "--plan",
       paramLabel = "FILE",
       required = true,
-      description = "What is graded. It needs \"isolation\": \"uid\" and \"audit\": \"none\".")
+      description = "The grading plan. It must set \"isolation\": \"uid\" and \"audit\": \"none\".")
   private Path planFile = Path.of("");
 
   @Option(
       names = "--key",
       paramLabel = "FILE",
       required = true,
-      description = "The key of the hidden seeds, created if it is missing.")
+      description = "The secret key for the hidden seeds; created if it does not exist.")
   private Path key = Path.of("");
 
   @Override
@@ -55,11 +55,11 @@ final class ExportAutograderCommand implements Callable<Integer> {
     Plan plan = PlanFile.read(planFile, testList);
     if (!Isolation.UID.isAtLeast(plan.isolation())) {
       throw new UsageException(
-          "the plan demands isolation box, which these hosts do not allow; change it to uid");
+          "hosted autograders do not support isolation box; set \"isolation\" to \"uid\" in the plan");
     }
     if (plan.audit() != AuditChoice.NONE) {
       throw new UsageException(
-          "the plan demands an audit, for which these hosts are too slow; change it to none");
+          "hosted autograders are too slow for the audit; set \"audit\" to \"none\" in the plan");
     }
     SeedKey.of(key);
     Set<String> packages = Lab.packagesOf(plan.labs(testList));

@@ -55,7 +55,9 @@ final class GradeVariables {
         .filter(variable -> areOfMake() && !isTyped(variable))
         .filter(variable -> StringUtils.isNotBlank(System.getenv(variable)))
         .sorted()
-        .map("note: %1$s in the environment does nothing; type make grade %1$s=..."::formatted)
+        .map(
+            "note: ignoring environment variable %1$s; to use it, run make grade %1$s=..."
+                ::formatted)
         .toList();
   }
 

@@ -28,13 +28,13 @@ import picocli.CommandLine.Spec;
 @Command(
     name = "build/grade",
     synopsisSubcommandLabel = "COMMAND",
-    description = "Grades the submissions of a class by a plan. docs/grading.md is the manual.",
+    description = "Grades a class's submissions according to a plan. See docs/grading.md.",
     commandListHeading = "%nCommands:%n",
     footer = {
       "  build/grade run --submissions FOLDER",
       "  build/grade help run",
       "",
-      "make grade SUBMISSIONS=FOLDER does the same as the first one."
+      "make grade SUBMISSIONS=FOLDER is equivalent to the first example."
     },
     subcommands = {
       PlanCommand.class,
@@ -59,10 +59,11 @@ public final class GraderCommand {
   static final int INCOMPLETE = 3;
 
   // Parts of the help.
-  static final String IS_DONE = "0:done";
-  static final String IS_UNUSABLE = "2:the command, plan, isolation or a stored file is unusable";
-  static final String KEY = "The key of the hidden seeds, for example grading/plan.json.key.";
-  static final String OUT = "The folder of a grading, for example grading/marks.";
+  static final String IS_DONE = "0:success";
+  static final String IS_UNUSABLE =
+      "2:invalid arguments, plan or stored file, or the sandbox does not work";
+  static final String KEY = "The secret key for the hidden seeds, such as grading/plan.json.key.";
+  static final String OUT = "The results folder, such as grading/marks.";
 
   @Option(
       names = {"-h", "--help"},
@@ -117,7 +118,7 @@ public final class GraderCommand {
     String command = e.getCommandLine().getCommandSpec().qualifiedName();
     String more = "; see " + command + " --help";
     if (GradeVariables.areOfMake()) {
-      more = e instanceof MissingParameterException ? "; type: make grade SUBMISSIONS=FOLDER" : "";
+      more = e instanceof MissingParameterException ? "; run make grade SUBMISSIONS=FOLDER" : "";
     }
     System.err.println(GradeVariables.inThoseOfMake(problem(e)) + more);
     return USAGE;
@@ -128,11 +129,11 @@ public final class GraderCommand {
     List<String> unknown = command.getUnmatchedArguments();
     if (!unknown.isEmpty()) {
       boolean isCommand = command.getParent() == null && !unknown.getFirst().startsWith("-");
-      return "there is no %s %s".formatted(isCommand ? "command" : "option", unknown.getFirst());
+      return "unknown %s %s".formatted(isCommand ? "command" : "option", unknown.getFirst());
     }
     if (e instanceof MissingParameterException missing) {
       List<String> names = missing.getMissing().stream().map(GraderCommand::name).toList();
-      return String.join(" and ", names) + (names.size() == 1 ? " is missing" : " are missing");
+      return String.join(" and ", names) + (names.size() == 1 ? " is required" : " are required");
     }
     return String.valueOf(e.getMessage()).lines().findFirst().orElse("");
   }
@@ -148,24 +149,24 @@ public final class GraderCommand {
         yield USAGE;
       }
       case IOException _ -> {
-        System.err.println("a file cannot be read or written: " + e.getMessage());
+        System.err.println("cannot read or write a file: " + e.getMessage());
         yield INCOMPLETE;
       }
       default -> throw e;
     };
   }
 
-  @Command(name = "help", description = "Prints the help of a command.")
+  @Command(name = "help", description = "Prints help for a command.")
   int help(
       @Parameters(
               paramLabel = "COMMAND",
               arity = "0..1",
-              description = "One of the commands that build/grade lists.")
+              description = "Any command that build/grade --help lists.")
           @Nullable String command) {
     CommandLine whole = spec.commandLine();
     CommandLine named = command == null ? whole : whole.getSubcommands().get(command);
     if (named == null) {
-      throw new UsageException("there is no command " + command + "; see build/grade --help");
+      throw new UsageException("unknown command " + command + "; see build/grade --help");
     }
     named.usage(System.out);
     return ALL_GRADED;
@@ -176,8 +177,8 @@ public final class GraderCommand {
   @Command(
       name = "merge",
       description = {
-        "Computes all results again, from the runs in OUT.",
-        "Use it after you have changed the points in OUT/plan.json."
+        "Recomputes all grades from the runs stored in OUT.",
+        "Run this after changing the points in OUT/plan.json. No tests are rerun."
       },
       footer = "  build/grade merge grading/marks",
       exitCodeList = {RunCommand.ALL, RunCommand.SOME, IS_UNUSABLE, RunCommand.MISSING})
@@ -194,7 +195,7 @@ public final class GraderCommand {
 
   @Command(
       name = "export",
-      description = "Writes the results for another program, such as Excel.",
+      description = "Exports the results for another program, such as Excel.",
       footer = "  build/grade export excel grading/marks",
       exitCodeList = {IS_DONE, IS_UNUSABLE})
   int export(
@@ -210,44 +211,58 @@ public final class GraderCommand {
 
   @Command(
       name = "diff",
-      description = "Prints the differences between the results of two gradings.",
+      description = "Compares the results of two grading runs.",
       footer = "  build/grade diff grading/marks grading/marks-again",
-      exitCodeList = {"0:no differences", "1:there are differences", IS_UNUSABLE})
+      exitCodeList = {"0:no differences", "1:the results differ", IS_UNUSABLE})
   int diff(
       @Parameters(paramLabel = "OUT1", description = OUT) Path one,
-      @Parameters(paramLabel = "OUT2", description = "Another one.") Path other)
+      @Parameters(paramLabel = "OUT2", description = "The results folder to compare it with.")
+          Path other)
       throws IOException {
     OutFolder.open(one);
     OutFolder.open(other);
     List<String> lines = Differences.between(one, other);
     lines.forEach(System.out::println);
-    System.out.println(lines.isEmpty() ? "no differences" : lines.size() + " differences");
+    System.out.println(
+        lines.isEmpty()
+            ? "no differences"
+            : lines.size() + (lines.size() == 1 ? " difference" : " differences"));
     return lines.isEmpty() ? ALL_GRADED : SOME_NOT;
   }
 
   @Command(
       name = "replay",
-      description = {"Prints the command that repeats a run.", "It contains a hidden seed."},
+      description = {
+        "Prints the command that replays one graded run.",
+        "The command contains a hidden seed, so keep it private."
+      },
       footer = "  build/grade replay grading/marks ada TestBasic4A 17 --key grading/plan.json.key",
       exitCodeList = {IS_DONE, IS_UNUSABLE})
   int replay(
       @Parameters(paramLabel = "OUT", description = OUT) Path out,
-      @Parameters(paramLabel = "ID", description = "The submission: a folder in OUT.") String id,
-      @Parameters(paramLabel = "TEST", description = "A test of the plan.") String test,
-      @Parameters(paramLabel = "K", description = "The number of the seed, from 1.") int k,
+      @Parameters(
+              paramLabel = "ID",
+              description = "The submission's ID, which is its folder name in OUT.")
+          String id,
+      @Parameters(paramLabel = "TEST", description = "A test in the plan.") String test,
+      @Parameters(
+              paramLabel = "K",
+              description = "Which of the test's seeds to use, counting from 1.")
+          int k,
       @Option(names = "--key", paramLabel = "FILE", required = true, description = KEY) Path key)
       throws IOException {
     System.out.println(HiddenSeedReplays.open(out, key).command(id, test, k));
-    System.err.println("It runs the submission without isolation: read it first.");
+    System.err.println(
+        "This command runs the student's code outside the sandbox, so read the code first.");
     return ALL_GRADED;
   }
 
   @Command(
       name = "reveal",
       description = {
-        "Shows students the hidden seeds of their failures.",
-        "Their pages get the commands that repeat these failures. Use it after the deadline, and",
-        "another name or key for the next plan."
+        "Reveals the hidden seeds of failed runs to students.",
+        "Adds a replay command for each failure to the feedback pages. Run this only after the",
+        "deadline, and use a different plan name or key for the next assignment."
       },
       footer = "  build/grade reveal grading/marks --key grading/plan.json.key",
       exitCodeList = {IS_DONE, IS_UNUSABLE})
@@ -256,7 +271,7 @@ public final class GraderCommand {
       @Option(names = "--key", paramLabel = "FILE", required = true, description = KEY) Path key)
       throws IOException {
     System.out.printf(
-        "%d results have their seeds; the next plan needs another name%n",
+        "revealed the seeds for %d submissions; give your next plan a different name so that it gets new seeds%n",
         HiddenSeedReplays.open(out, key).reveal());
     return ALL_GRADED;
   }

@@ -64,12 +64,12 @@ final class Grading {
         && !queue.isStopped()
         && !equal.copies().isEmpty()) {
       equal.shareRuns();
-      progress.begin("submissions with the same files as others", equal.copies().size());
+      progress.begin("duplicate submissions", equal.copies().size());
       grade(equal.copies());
     }
     String why = fatal.get();
     if (why != null) {
-      System.err.println(why + "; decided runs are kept, and the same command continues");
+      System.err.println(why + "; completed runs are saved, so rerun the same command to resume");
       summary.fail();
     }
   }
@@ -95,7 +95,7 @@ final class Grading {
     if (!queue.isStopped()) {
       String text = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
       boolean isOfFile = e instanceof IOException;
-      fatal.compareAndSet(null, (isOfFile ? "a file cannot be read or written: " : "") + text);
+      fatal.compareAndSet(null, (isOfFile ? "cannot read or write a file: " : "") + text);
     }
     queue.stop();
   }

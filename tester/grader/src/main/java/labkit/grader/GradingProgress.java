@@ -77,7 +77,7 @@ final class GradingProgress implements AutoCloseable {
     String speed =
         runs == 0
             ? ""
-            : ", %d runs, %s a second".formatted(runs, PlainText.number(runs / seconds, 1));
+            : ", %d runs, %s per second".formatted(runs, PlainText.number(runs / seconds, 1));
     double done = (double) finished / Math.max(1, all);
     if (runsOfEach > 0) {
       done = Math.clamp((double) runs / all / runsOfEach, done, 1);

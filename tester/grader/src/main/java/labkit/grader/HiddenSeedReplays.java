@@ -25,7 +25,9 @@ record HiddenSeedReplays(OutFolder out, Plan plan, TestList testList, SeedKey ke
     OutFolder out = OutFolder.open(path);
     SeedKey key = SeedKey.of(keyFile);
     if (!out.facts().keyHash().equals(key.hash())) {
-      throw new UsageException("%s was graded with another key".formatted(path));
+      throw new UsageException(
+          "%s was graded with a different key; pass the original key file with --key"
+              .formatted(path));
     }
     TestList testList = TestList.read();
     return new HiddenSeedReplays(out, out.plan(testList), testList, key);
@@ -35,14 +37,15 @@ record HiddenSeedReplays(OutFolder out, Plan plan, TestList testList, SeedKey ke
   String command(String id, String test, int k) {
     Path source = out.folder(id).resolve("src");
     if (!Files.isDirectory(source)) {
-      throw new UsageException("there is no submission %s in %s".formatted(id, out.path()));
+      throw new UsageException("submission %s not found in %s".formatted(id, out.path()));
     }
     int seeds =
         plan.test(test)
             .orElseThrow(() -> new UsageException("the plan has no test " + test))
             .seeds();
     if (k < 1 || k > seeds) {
-      throw new UsageException("%s has the seeds 1 to %d, not %d".formatted(test, seeds, k));
+      throw new UsageException(
+          "the seed number for %s must be between 1 and %d, not %d".formatted(test, seeds, k));
     }
     boolean isOnGiven = plan.rafts(testList.lab(test)).getFirst() == RaftChoice.GIVEN;
     return withSeed("SOLUTION=" + source + (isOnGiven ? " RAFT=src/main/java " : " "), test, k);

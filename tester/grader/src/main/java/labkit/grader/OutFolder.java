@@ -60,7 +60,7 @@ record OutFolder(Path path) {
   static OutFolder open(Path path) throws IOException {
     OutFolder out = new OutFolder(path);
     if (Files.notExists(path.resolve(FACTS))) {
-      throw new UsageException(path + " is not the folder of a grading: it has no " + FACTS);
+      throw new UsageException(path + " is not a results folder: it does not contain " + FACTS);
     }
     out.requireKnown(_ -> true);
     return out;
@@ -166,7 +166,10 @@ record OutFolder(Path path) {
     }
     if (2 * gone.size() > before.size()) {
       System.err.println(
-          path + " also has the marks of others, which stay in the tables: " + names);
+          "most students in "
+              + path
+              + " have no submission this time, so their earlier grades stay in the tables: "
+              + names);
       return;
     }
     Files.createDirectories(left);
@@ -174,7 +177,7 @@ record OutFolder(Path path) {
       Files.move(folder(id), left.resolve(id));
     }
     System.err.printf(
-        "no longer in the tables, as there is no submission: %s; the marks are in %s%n",
+        "removed from the tables because they have no submission: %s; their grades are kept in %s%n",
         names, left);
   }
 
@@ -190,7 +193,7 @@ record OutFolder(Path path) {
       if (!known.contains(named)) {
         String similar = String.join(" or ", similarIds(named, known));
         notes.add(
-            "note: the plan allows something to %s, but there is no such submission%s"
+            "note: the plan lists %s under \"allowed\", but no submission has that ID%s"
                 .formatted(named, similar.isEmpty() ? "" : "; did you mean " + similar + "?"));
       }
     }

@@ -23,15 +23,18 @@ import picocli.CommandLine.Spec;
 /** Writes a first plan, which teachers can edit. */
 @Command(
     name = "plan",
-    description = "Writes a first plan, whose tests, points and seeds you can edit.",
+    description = "Creates a grading plan with default tests, points and seeds for you to edit.",
     footer = {
-      "  build/grade plan --update --seeds 100  # more seeds; all else stays as it is in the plan",
-      "  build/grade plan --labs 4              # Lab 4 alone",
-      "  build/grade plan --labs 5 --given      # Lab 5, whose handout has the other packages compiled",
-      "  build/grade plan 3a.json --labs 3A     # a part of a lab",
-      "  build/grade plan --labs backup         # a lab of your own"
+      "  build/grade plan --update --seeds 100  # change the number of seeds and nothing else",
+      "  build/grade plan --labs 4              # only Lab 4",
+      "  build/grade plan --labs 5 --given      # Lab 5, with earlier labs provided in compiled form",
+      "  build/grade plan 3a.json --labs 3A     # one part of a lab",
+      "  build/grade plan --labs backup         # a custom lab"
     },
-    exitCodeList = {GraderCommand.IS_DONE, "2:the file exists already, or the command is wrong"})
+    exitCodeList = {
+      GraderCommand.IS_DONE,
+      "2:the file already exists, or the arguments are invalid"
+    })
 final class PlanCommand implements Callable<Integer> {
 
   @Parameters(
@@ -46,31 +49,31 @@ final class PlanCommand implements Callable<Integer> {
       paramLabel = "LAB",
       split = ",",
       defaultValue = "3,4",
-      description = "Labs or parts of them, such as 4 or 3A,3B; default: ${DEFAULT-VALUE}.")
+      description = "The labs or parts to grade, such as 4 or 3A,3B; default: ${DEFAULT-VALUE}.")
   private List<String> labs = List.of();
 
   @Option(
       names = "--seeds",
       paramLabel = "N",
       description = {
-        "How often each of the course's tests is run; the kit's own have a quarter of it.",
-        "Default: for each test as many as the known mistakes need."
+        "Seeds per course test. Script, contract and torture tests get a quarter as many.",
+        "By default, each test gets enough seeds to catch the kit's mutants, up to 100."
       })
   private @Nullable Integer seeds;
 
   @Option(
       names = "--given",
       description = {
-        "The handout had only these labs, and gave the packages of the others compiled:",
-        "submissions without one are graded with the kit's."
+        "Use this if the handout provided the other labs' packages in compiled form.",
+        "A submission that lacks one of those packages is graded with the kit's version."
       })
   private boolean isRestGiven;
 
   @Option(
       names = "--update",
       description = {
-        "Changes only the number of seeds in the plan that is there.",
-        "Finished runs are kept."
+        "Changes the number of seeds in an existing plan and leaves the rest as it is.",
+        "Completed runs are reused."
       })
   private boolean isUpdate;
 
@@ -86,7 +89,7 @@ final class PlanCommand implements Callable<Integer> {
     }
     if (Files.exists(file)) {
       throw new UsageException(
-          file + " exists already; --update changes its seeds, and another name keeps it");
+          file + " already exists; use --update to change its seeds, or choose another file name");
     }
     TestList testList = TestList.read();
     Plan plan = plan(testList, labs, seeds);
@@ -95,19 +98,20 @@ final class PlanCommand implements Callable<Integer> {
     }
     DefaultFiles.hideFromGit(file);
     PlanFile.write(file, plan);
-    System.out.println(file + " is a first plan; change its points and parts as you like");
+    System.out.println("created " + file + "; edit its parts and points to suit your course");
     return GraderCommand.ALL_GRADED;
   }
 
   private int update() throws IOException {
     if (spec.commandLine().getParseResult().hasMatchedOption("--labs")) {
-      throw new UsageException("--update changes only seeds; without it, --labs writes a new plan");
+      throw new UsageException(
+          "--update cannot be combined with --labs; to grade different labs, create a new plan");
     }
     Plan old = PlanFile.read(file, TestList.read());
     Plan plan = seeds == null ? DefaultPlan.withNeededSeeds(old) : old.withSeeds(seeds);
     PlanFile.write(file, plan);
     int runs = plan.tests().mapToInt(test -> test.seeds()).sum();
-    System.out.println(file + " has now " + runs + " runs for each submission");
+    System.out.println("updated " + file + ": " + runs + " runs per submission");
     return GraderCommand.ALL_GRADED;
   }
 
@@ -124,8 +128,7 @@ final class PlanCommand implements Callable<Integer> {
               .findFirst()
               .orElseThrow(() ->
                   new UsageException(
-                      "there is no lab %s; there are %s"
-                          .formatted(lab, String.join(", ", names)))));
+                      "unknown lab %s; choose from %s".formatted(lab, String.join(", ", names)))));
     }
     Plan plan =
         seeds == null ? DefaultPlan.of(testList, chosen) : DefaultPlan.of(testList, chosen, seeds);

@@ -94,7 +94,8 @@ final class PublicSeedSearch {
 
   private static void hasEnded(Exception e, GradingProgress progress) {
     progress.clear();
-    System.err.println("the search for public seeds has ended: " + e.getMessage());
+    System.err.println(
+        "the search for public seeds stopped early (grades are not affected): " + e.getMessage());
   }
 
   /** A job for each test whose search is missing. There are none for parts that are not written. */

@@ -19,14 +19,14 @@ import picocli.CommandLine.Option;
     name = "run",
     description = {
       "Grades the submissions in a folder.",
-      "It writes the marks, a page about the class and a page for each student.",
-      "You can stop it at any time: the same command continues."
+      "Writes the grades, a class report, and a feedback page for each student.",
+      "You can interrupt grading at any time and rerun the same command to resume."
     },
     footer = {
       "  build/grade run --submissions submissions",
       "  build/grade run --submissions submissions --only ada,bob",
       "",
-      "make grade SUBMISSIONS=submissions does the same, but ends with 0 instead of 1."
+      "make grade SUBMISSIONS=submissions is equivalent, but exits with status 0 instead of 1."
     },
     exitCodeList = {
       RunCommand.ALL,
@@ -37,9 +37,9 @@ import picocli.CommandLine.Option;
     })
 final class RunCommand implements Callable<Integer> {
 
-  static final String ALL = "0:all submissions are graded";
-  static final String SOME = "1:some were rejected, do not compile, or need a review";
-  static final String MISSING = "3:runs are missing; the same command continues";
+  static final String ALL = "0:all submissions were graded";
+  static final String SOME = "1:some submissions were refused, do not compile, or need review";
+  static final String MISSING = "3:grading is incomplete; use build/grade run to resume";
 
   @Mixin private RunOptions options = new RunOptions();
   @Mixin private ClassOption submissions = new ClassOption();
@@ -48,15 +48,15 @@ final class RunCommand implements Callable<Integer> {
       names = "--out",
       paramLabel = "FOLDER",
       defaultValue = DefaultFiles.MARKS,
-      description = "The folder for the results; default: ${DEFAULT-VALUE} (make: OUT).")
+      description = "The results folder; default: ${DEFAULT-VALUE} (make: OUT).")
   private Path out = Path.of("");
 
   @Option(
       names = "--only",
       paramLabel = "ID",
       description = {
-        "Only these submissions, separated by commas (make: ONLY).",
-        "The marks of the others do not change."
+        "Grades only these submissions, separated by commas (make: ONLY).",
+        "All other grades stay as they are."
       })
   private List<String> only = List.of();
 
@@ -65,8 +65,8 @@ final class RunCommand implements Callable<Integer> {
       paramLabel = "N",
       defaultValue = "200",
       description = {
-        "Students get commands that show their failures, with seeds from 1 to N;",
-        "default: ${DEFAULT-VALUE}; 0: no commands."
+        "Searches seeds 1 to N for commands that let students reproduce their failures;",
+        "default: ${DEFAULT-VALUE}. Use 0 to skip the search."
       })
   private int publicSeeds;
 
@@ -123,8 +123,7 @@ final class RunCommand implements Callable<Integer> {
     List<String> chosen = only.stream().flatMap(typed -> typedIds(typed, all)).distinct().toList();
     for (String id : chosen) {
       if (!all.contains(id)) {
-        throw new UsageException(
-            "there is no submission %s in %s".formatted(id, submissions.folder));
+        throw new UsageException("submission %s not found in %s".formatted(id, submissions.folder));
       }
     }
     return chosen;

@@ -24,8 +24,8 @@ final class RunOptions {
       paramLabel = "FILE",
       defaultValue = DefaultFiles.PLAN,
       description = {
-        "What is graded; default: " + DefaultFiles.PLAN + ",",
-        "which is written if it is missing (make: PLAN)."
+        "The grading plan; default: " + DefaultFiles.PLAN + ",",
+        "which is created if it does not exist (make: PLAN)."
       })
   Path planFile = Path.of("");
 
@@ -33,21 +33,23 @@ final class RunOptions {
       names = "--key",
       paramLabel = "FILE",
       description = {
-        "The key of the hidden seeds, created if it is missing;",
-        "default: the plan's name with .key (make: KEY)."
+        "The secret key for the hidden seeds, created if it does not exist;",
+        "default: the plan's file name plus .key (make: KEY)."
       })
   private @Nullable Path keyFile;
 
   @Option(
       names = {"--jobs", "-j"},
       paramLabel = "N",
-      description = "The number of runs at once; default: as many as this machine can (make: J).")
+      description =
+          "The number of parallel runs; default: as many as the CPUs and memory allow (make: J).")
   private int jobs = Runtime.getRuntime().availableProcessors();
 
   @Option(
       names = "--isolation",
       paramLabel = "LEVEL",
-      description = "One of ${COMPLETION-CANDIDATES}; default: that of the plan (make: ISOLATION).")
+      description =
+          "The sandbox level: ${COMPLETION-CANDIDATES}; default: the plan's level (make: ISOLATION).")
   private @Nullable Isolation isolation;
 
   Path keyFile() {
@@ -58,7 +60,8 @@ final class RunOptions {
   Isolation level(Plan plan) {
     if (isolation != null && !isolation.isAtLeast(plan.isolation())) {
       throw new UsageException(
-          "the plan demands isolation %s; %s is weaker".formatted(plan.isolation(), isolation));
+          "the plan requires isolation %s, and %s is weaker; to allow it, change \"isolation\" in the plan"
+              .formatted(plan.isolation(), isolation));
     }
     return isolation == null ? plan.isolation() : isolation;
   }
@@ -74,16 +77,17 @@ final class RunOptions {
     int most = Math.min(memory.mostRuns(), processors);
     if (heapMb < plan.limits().heapMb()) {
       System.err.println(
-          "a run gets a heap of %d MB instead of %d MB, because there are %d MB of memory"
+          "limiting each run's heap to %d MB instead of %d MB, because this machine has only %d MB of memory"
               .formatted(heapMb, plan.limits().heapMb(), memory.totalMb()));
     }
     if (jobs > most) {
       String why =
           most == processors
-              ? "that is the number of processors"
-              : "a run may need a heap of %d MB, and there are %d MB"
+              ? "this machine has no more CPUs"
+              : "each run may need a %d MB heap, and this machine has %d MB of memory"
                   .formatted(heapMb, memory.totalMb());
-      System.err.println("%d at once instead of %d: %s".formatted(most, jobs, why));
+      System.err.println(
+          "limiting parallel runs to %d instead of %d: %s".formatted(most, jobs, why));
     }
     return Math.min(jobs, most);
   }
@@ -93,7 +97,7 @@ final class RunOptions {
     if (Files.notExists(planFile) && planFile.equals(GradeVariables.path(DefaultFiles.PLAN))) {
       DefaultFiles.hideFromGit(planFile);
       PlanFile.write(planFile, DefaultPlan.of(testList, List.of("3", "4")));
-      System.err.println(planFile + " is new: the default plan");
+      System.err.println("created the default plan in " + planFile);
     }
     return PlanFile.read(planFile, testList);
   }

@@ -58,7 +58,7 @@ public record RunResults(GradingIdentity identity, Isolation isolation, Lab lab,
   }
 
   private static String nothingHappened(TaskResult result) {
-    return "nothing happened: the test has passed with %d RPCs for %d operations"
+    return "too few RPCs: the solution sent %d RPCs for %d operations, so it cannot have done the work over the network"
         .formatted(result.work().rpcs(), result.work().operations());
   }
 

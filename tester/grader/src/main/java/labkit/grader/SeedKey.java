@@ -48,7 +48,7 @@ public final class SeedKey {
     } catch (IllegalArgumentException _) {
       // Reported below.
     }
-    throw new IOException(file + " is no key: it must hold 64 hexadecimal digits");
+    throw new IOException(file + " is not a valid key file: it must contain 64 hexadecimal digits");
   }
 
   // Writes a temporary file first, so that no other process reads half a key.
@@ -80,7 +80,7 @@ public final class SeedKey {
       byte[] code = mac.doFinal((plan + "/" + test + "/" + k).getBytes(StandardCharsets.UTF_8));
       return FIRST_SEED + (ByteBuffer.wrap(code).getLong() & SEED_MASK);
     } catch (GeneralSecurityException e) {
-      throw new IllegalStateException("each JDK has " + ALGORITHM, e);
+      throw new IllegalStateException("every JDK supports " + ALGORITHM, e);
     }
   }
 }

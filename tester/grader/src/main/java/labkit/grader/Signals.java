@@ -36,7 +36,7 @@ final class Signals {
               } catch (InterruptedException _) {
                 // Ends without waiting.
               }
-              System.err.println("stopped; the same command continues");
+              System.err.println("interrupted; rerun the same command to resume");
             });
     try {
       Runtime.getRuntime().addShutdownHook(hook);

@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
     name = "slurm",
     description = {
       "Writes scripts that grade a class on a Slurm cluster.",
-      "It prints the command that starts them. All paths must be the same on all nodes."
+      "Prints the command that submits the jobs. Paths must be identical on every node."
     },
     footer = "  build/grade slurm --submissions submissions --out marks --cpus 4",
     exitCodeList = {GraderCommand.IS_DONE, GraderCommand.IS_UNUSABLE})
@@ -45,7 +45,7 @@ final class SlurmCommand implements Callable<Integer> {
       paramLabel = "FOLDER",
       defaultValue = DefaultFiles.MARKS,
       description = {
-        "The folder for the results, on a disk that all nodes share;",
+        "The results folder, on a file system that all nodes share;",
         "default: ${DEFAULT-VALUE} (make: OUT)."
       })
   private Path out = Path.of("");
@@ -54,21 +54,21 @@ final class SlurmCommand implements Callable<Integer> {
       names = "--cpus",
       paramLabel = "N",
       defaultValue = "2",
-      description = "Processors for each job; default: ${DEFAULT-VALUE}.")
+      description = "CPUs per job; default: ${DEFAULT-VALUE}.")
   private int cpus;
 
   @Option(
       names = "--memory",
       paramLabel = "SIZE",
       defaultValue = "4G",
-      description = "Memory for each job; default: ${DEFAULT-VALUE}.")
+      description = "Memory per job; default: ${DEFAULT-VALUE}.")
   private String memory = "";
 
   @Option(
       names = "--minutes",
       paramLabel = "N",
       defaultValue = "240",
-      description = "The most time for each job; default: ${DEFAULT-VALUE}.")
+      description = "Time limit per job; default: ${DEFAULT-VALUE}.")
   private int minutes;
 
   @Override
@@ -108,7 +108,7 @@ final class SlurmCommand implements Callable<Integer> {
   static Path write(Path out, List<String> ids, Map<String, Object> settings) throws IOException {
     for (String id : ids) {
       if (id.isEmpty() || id.chars().anyMatch(Character::isISOControl)) {
-        throw new UsageException("an id must be one line, not empty");
+        throw new UsageException("a submission ID must not be empty or contain control characters");
       }
     }
     Path folder = Files.createDirectories(out.toAbsolutePath().resolve(".slurm"));

@@ -76,7 +76,7 @@ final class SubmissionRunner implements AutoCloseable {
       return run.isLike(first.run(order))
           ? run
           : run.notDeterministic(
-              "not deterministic: its process came to an end once (%s), and not once more"
+              "not deterministic: the test process died on the first attempt (%s), but the rerun ended differently"
                   .formatted(run.reason()));
     }
     return key.k() % COMPARED_EVERY == 0 ? compared(run, order) : run;
@@ -90,7 +90,7 @@ final class SubmissionRunner implements AutoCloseable {
     return run.isLike(other)
         ? run
         : run.notDeterministic(
-            "not deterministic: in another process the same seed gives another run");
+            "not deterministic: the same seed produced a different run in a second process");
   }
 
   /** The sandbox for everything but simulated runs. */
@@ -192,7 +192,7 @@ final class SubmissionRunner implements AutoCloseable {
     private Failure tooLong() {
       return Failure.of(
           Failure.Kind.PANIC,
-          "no end after %d s in real time; the process was killed"
+          "the test process was killed because it was still running after %d s of real time"
               .formatted(limits.longestRun().toSeconds()));
     }
 

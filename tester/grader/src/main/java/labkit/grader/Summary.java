@@ -39,7 +39,7 @@ final class Summary {
   }
 
   synchronized String line() {
-    return "%d graded, %d refused, not compiling or for review, %d incomplete"
+    return "%d graded; %d refused, not compiled or awaiting review; %d incomplete"
         .formatted(graded, others, all - graded - others);
   }
 
@@ -50,7 +50,7 @@ final class Summary {
             ? PlainText.number(result.points().getAsDouble(), 2)
                 + " of "
                 + PlainText.number(result.of(), 2)
-            : "no mark";
+            : "no grade";
     String why = result.why().isEmpty() ? "" : ": " + result.why().getFirst();
     return "%s\t%s\t%s\t%d runs%s"
         .formatted(

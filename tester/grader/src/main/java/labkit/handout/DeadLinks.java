@@ -31,7 +31,7 @@ final class DeadLinks {
         if (!ADDRESS.matcher(target).matches()
             && Files.notExists(file.resolveSibling(target.replace("%20", " ")))) {
           notes.add(
-              "note: %s links to %s, which is not in the handout; put your own pages into src/handout/docs"
+              "note: %s links to %s, which is not in the handout; put your own pages in src/handout/docs"
                   .formatted(folder.relativize(file), target));
         }
       }

@@ -85,14 +85,17 @@ public final class HandoutCommand {
     List<String> parts = Stream.of(arguments[1].split("\\s+")).filter(p -> !p.isEmpty()).toList();
     List<Lab> all = Lab.all();
     String choice =
-        all.stream().map(Lab::part).distinct().collect(Collectors.joining(", ", "say ", ""));
+        all.stream()
+            .map(Lab::part)
+            .distinct()
+            .collect(Collectors.joining(", ", "choose from ", ""));
     for (String part : parts) {
       if (all.stream().noneMatch(lab -> lab.part().equals(part))) {
-        refuse("PARTS: there is no part " + part + "; " + choice + ", or several in quotes");
+        refuse("PARTS: unknown lab " + part + "; " + choice + " (put several in quotes)");
       }
     }
     if (parts.isEmpty()) {
-      refuse("PARTS: " + choice + ", or several in quotes");
+      refuse("PARTS: no labs selected; " + choice + " (put several in quotes)");
     }
     try {
       AllowList.ofKit(); // students get this file
@@ -203,8 +206,10 @@ public final class HandoutCommand {
     Set<Path> withheld = SolutionLeaks.privateTests();
     copyPackages(
         Lab.TESTS, Lab.TESTS, needed, file -> KitFiles.isLabTest(file) && !withheld.contains(file));
-    withheld.forEach(
-        file -> note(Lab.TESTS.resolve(file) + " is left out: build/lab-tests does not list it"));
+    withheld.forEach(file ->
+        note(
+            Lab.TESTS.resolve(file)
+                + " is left out of the handout, because build/lab-tests does not list it"));
   }
 
   /** Writes the files that depend on the labs, or on the place of the kit. */

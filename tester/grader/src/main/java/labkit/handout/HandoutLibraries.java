@@ -69,7 +69,8 @@ final class HandoutLibraries {
     own.add(folder.resolve("kit.jar"));
     libraries = KitJar.classPath().stream().filter(it -> GROUPS.containsKey(artifact(it))).toList();
     if (libraries.size() != GROUPS.size()) {
-      throw new IllegalStateException("not all libraries are on the class path: " + libraries);
+      throw new IllegalStateException(
+          "some libraries are missing from the class path; found only: " + libraries);
     }
   }
 

@@ -76,7 +76,7 @@ final class LabTexts {
         .filter(lab -> !lab.isTorture())
         .forEach(lab -> commands.add(command(lab.name(), lab.description())));
     if (labs.stream().anyMatch(lab -> lab.forScripts().isPresent())) {
-      commands.add(command("play", "a page on which you drive a cluster of your own servers"));
+      commands.add(command("play", "the playground: drive a cluster of your own servers by hand"));
     }
     return commands;
   }
@@ -96,7 +96,7 @@ final class LabTexts {
           files.add("%s in `src/main/java/%s`".formatted(String.join(", ", skeletons), name));
         }
       }
-      tasks.add("  You write " + String.join(", ", files) + ".");
+      tasks.add("  You implement " + String.join(", ", files) + ".");
     }
     if (!given.isEmpty()) {
       List<Lab> all = Lab.all();
@@ -150,7 +150,7 @@ final class LabTexts {
   private String link(String part) {
     Path document = LabPages.pageOf(part);
     return Files.exists(folder.resolve(document))
-        ? " The task is in [%s](%s).".formatted(document, document)
+        ? " See [%s](%s) for the assignment.".formatted(document, document)
         : "";
   }
 }

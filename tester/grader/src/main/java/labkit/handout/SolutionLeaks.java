@@ -54,7 +54,7 @@ final class SolutionLeaks {
   }
 
   private static String describeUnused(Path file) {
-    return ("students get every file in a package rpc, but no skeleton or test uses %s. If it is part"
+    return ("students get every file in an rpc package, but no skeleton or test uses %s. If it is part"
             + " of your solution, add the line !%s to build/kit-files; if students should have it,"
             + " add the line %s")
         .formatted(Lab.MAIN.resolve(file), file, file);
@@ -111,7 +111,7 @@ final class SolutionLeaks {
       for (Path file : files) {
         if (Files.size(file) == Files.size(solution) && Files.mismatch(file, solution) < 0) {
           copies.add(
-              "the handout's %s is identical to %s of your solution"
+              "the handout's %s is identical to your solution's %s; make sure that students should see it"
                   .formatted(handout.relativize(file), solution));
         }
       }

@@ -1,7 +1,7 @@
 #!/bin/sh
-# Hands a class to Slurm: submit.sh [--missing]
-# An element of the array is one submission; the results are merged when all have ended, however they
-# have. --missing: only those that have left no whole result. What is decided is never run again.
+# Submits a class to Slurm for grading. Usage: submit.sh [--missing]
+# Each array element grades one submission. A final job merges the results once all elements have ended, even if some
+# failed. With --missing, only submissions without a complete result are submitted. Completed runs are never repeated.
 set -eu
 GRADE_JOB=$(cd "$(dirname "$0")" && pwd)
 export GRADE_JOB
@@ -14,12 +14,12 @@ case "${1-}" in
   *) echo "usage: submit.sh [--missing]" >&2; exit 2 ;;
 esac
 
-# Each field of the file stands on a line of its own, and no text within it holds a line's end.
+# grep is safe here: result.json has one field per line, and its strings contain no raw newlines.
 has_result() {
   [ -s "$OUT/$1/result.json" ] && ! grep -q '^  "status": "INCOMPLETE"' "$OUT/$1/result.json"
 }
 
-# The lines of the file of ids, from 0.
+# Prints the zero-based line numbers of the IDs to grade.
 wanted() {
   line=0
   while IFS= read -r id; do
@@ -28,7 +28,7 @@ wanted() {
   done <"$GRADE_JOB/ids"
 }
 
-# Arrays that the cluster takes: its first line, and the indexes from there, such as 0-7,9.
+# Splits the line numbers into arrays that the cluster accepts. Prints each one's offset and indexes, such as 0-7,9.
 arrays() {
   awk -v size="$1" '
     function close_range() { if (n) spec = spec (spec == "" ? "" : ",") (first == last ? first : first "-" last) }
@@ -40,7 +40,7 @@ arrays() {
 }
 
 # The highest index is below MaxArraySize. An array may also have at most max_array_tasks elements, which is one
-# of the SchedulerParameters. Where MaxArraySize is 0 there are no arrays, so each submission is a job.
+# of the SchedulerParameters. If MaxArraySize is 0, arrays are disabled and each submission is a separate job.
 config=$(scontrol show config)
 size=$(echo "$config" | sed -n 's/^MaxArraySize *= *\([0-9][0-9]*\).*/\1/p')
 tasks=$(echo "$config" | sed -n 's/^SchedulerParameters *= *\(.*,\)*max_array_tasks=\([0-9][0-9]*\).*/\2/p')
@@ -51,7 +51,7 @@ has_arrays=yes
 jobs=
 wanted | arrays "$size" >"$GRADE_JOB/arrays"
 if [ ! -s "$GRADE_JOB/arrays" ]; then
-  echo "no result is missing"
+  echo "all submissions have results; nothing to submit"
   exit 0
 fi
 while read -r GRADE_BASE spec; do
@@ -59,9 +59,9 @@ while read -r GRADE_BASE spec; do
   job=$(sbatch --parsable --export=ALL --job-name=grade ${has_arrays:+"--array=$spec"} --cpus-per-task="$CPUS" --mem="$MEMORY" \
     --time="$MINUTES" --output="$GRADE_JOB/log-%A-%a.txt" --chdir="$KIT" "$GRADE_JOB/element.sh")
   job=${job%%;*}
-  echo "job $job: submissions $spec after the first $GRADE_BASE"
+  echo "job $job: submissions $spec (offset $GRADE_BASE)"
   jobs=$jobs:$job
 done <"$GRADE_JOB/arrays"
 job=$(sbatch --parsable --export=ALL --job-name=grade-merge --dependency="afterany$jobs" --time="$MINUTES" \
   --output="$GRADE_JOB/log-merge-%A.txt" --chdir="$KIT" "$GRADE_JOB/merge.sh")
-echo "job ${job%%;*}: merges their results"
+echo "job ${job%%;*}: merges the results"

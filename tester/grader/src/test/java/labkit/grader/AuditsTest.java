@@ -13,10 +13,14 @@ import labkit.grader.marks.SampleClass;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.SubmissionResult.Audit;
 import labkit.grader.marks.SubmissionResult.Status;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** How the findings of an audit change a result. */
+@Tag("golden")
 class AuditsTest {
+
+  private static final GoldenEntries WORDING = new GoldenEntries("audits");
 
   private static final String FIRST = "TestInitialElection3A";
   private static final String SECOND = "TestPersist13C";
@@ -33,6 +37,7 @@ class AuditsTest {
   void isIncompleteUntilTheTestIsAuditedThatCoversTheOthers() {
     assertThat(audits.missing(result, audit)).containsExactly(SECOND);
     assertThat(audits.audited(result, audit).status()).isEqualTo(Status.INCOMPLETE);
+    WORDING.assertMatches("unfinished", audits.audited(result, audit).why().getFirst());
 
     audit = audit.with(new Finding(SECOND, ""));
     assertThat(audits.missing(result, audit)).isEmpty();
@@ -53,8 +58,8 @@ class AuditsTest {
     Lab own = new Lab("backup", "backup", "backup.BackupTest", Set.of("backup"), Set.of(), "");
 
     assertThat(Audits.withUnaudited(result, List.of(known))).isEqualTo(result);
-    assertThat(Audits.withUnaudited(result, List.of(known, own)).why())
-        .containsExactly("backup has no audit: PROCESS=1 shows whether its servers share memory");
+    List<String> why = Audits.withUnaudited(result, List.of(known, own)).why();
+    WORDING.assertMatches("a custom lab", String.join("\n", why));
   }
 
   @Test
@@ -65,5 +70,6 @@ class AuditsTest {
     SubmissionResult audited = audits.audited(result, audit);
     assertThat(audited.status()).isEqualTo(Status.REVIEW);
     assertThat(audited.why().getFirst()).contains(FIRST).doesNotContain(SECOND);
+    WORDING.assertMatches("a test fails", audited.why().getFirst());
   }
 }

@@ -23,6 +23,7 @@ class DeadLinksTest {
     assertThat(DeadLinks.in(folder))
         .singleElement()
         .asString()
-        .startsWith("note: README.md links to docs/dates.md, which is not in the handout; ");
+        .startsWith("note: README.md ")
+        .contains("docs/dates.md");
   }
 }

@@ -21,6 +21,7 @@ import labkit.grader.marks.SubmissionResult.Status;
 import labkit.grader.marks.TestList;
 import labkit.runner.UsageException;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -29,7 +30,10 @@ import org.junit.jupiter.api.parallel.Resources;
 /** To grade some submissions again changes nothing for the others. */
 @ResourceLock(Resources.SYSTEM_ERR)
 @ResourceLock(Resources.SYSTEM_OUT)
+@Tag("golden")
 class EarlierGradingTest {
+
+  private static final GoldenEntries WORDING = new GoldenEntries("grader-regrading");
 
   private static final Facts FACTS = new Facts("kit", "key");
 
@@ -61,12 +65,7 @@ class EarlierGradingTest {
       allowed.put(id, List.of("TestBasic4A"));
     }
     Plan plan = Samples.allowing(named, allowed);
-    String unknown = "note: the plan allows something to %s, but there is no such submission";
-    assertThat(out.unknownIds(plan, List.of("s03")))
-        .containsExactly(
-            unknown.formatted("Müller, Ada") + "; did you mean s02?",
-            unknown.formatted("S01") + "; did you mean s01?",
-            unknown.formatted("s04"));
+    WORDING.assertMatches("unknown IDs", String.join("\n", out.unknownIds(plan, List.of("s03"))));
   }
 
   private record Chosen(Plan plan, String printed) {}
@@ -86,18 +85,14 @@ class EarlierGradingTest {
   void anAppealIsGradedByThePlanOfTheOthers() throws Exception {
     Chosen appeal = plan(FACTS, "s01");
     assertThat(appeal.plan()).isEqualTo(stored);
-    assertThat(appeal.printed())
-        .isEqualTo(
-            "my.json differs from the plan of s02, which is used instead; to change it for all, replace %s\n"
-                .formatted(out.planFile()));
+    assertWording("an appeal", appeal.printed());
   }
 
   @Test
   void thePlanOfAWholeClassIsReplacedButNotSilently() throws Exception {
     Chosen whole = plan(FACTS, "s01", "s02");
     assertThat(whole.plan()).isEqualTo(named);
-    assertThat(whole.printed())
-        .startsWith("my.json has changed since the last grading; it replaces");
+    assertWording("a new plan", whole.printed());
     out.begin(named, FACTS);
     assertThat(plan(FACTS, "s01", "s02").printed()).isEmpty();
     assertThat(plan(FACTS, "s01").printed()).isEmpty();
@@ -125,8 +120,14 @@ class EarlierGradingTest {
   void anotherKeyOrKitNeedsAnotherFolder() {
     assertThatThrownBy(() -> plan(new Facts("kit", "new"), "s01"))
         .isInstanceOf(UsageException.class)
-        .hasMessageContaining("has the marks of s02, made with another key");
+        .message()
+        .satisfies(message -> assertWording("a different key", message));
     assertThatThrownBy(() -> plan(new Facts("new", "key"), "s03"))
-        .hasMessageContaining("has the marks of s01 and 1 other, made with another kit");
+        .message()
+        .satisfies(message -> assertWording("a different kit", message));
+  }
+
+  private void assertWording(String key, String text) {
+    WORDING.assertMatches(key, text.replace(folder.toString(), "OUT"));
   }
 }

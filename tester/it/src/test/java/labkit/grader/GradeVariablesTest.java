@@ -6,11 +6,15 @@ import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
 import labkit.grader.GradeCommand.Said;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** Other programs export variables with the names of make's. */
+@Tag("golden")
 class GradeVariablesTest {
+
+  private static final GoldenEntries WORDING = new GoldenEntries("grader-variables");
 
   @TempDir private Path folder;
 
@@ -25,7 +29,7 @@ class GradeVariablesTest {
   @Test
   void buildGradeReadsNone() throws Exception {
     Said said = GradeCommand.runWith(exported(), folder, "run");
-    assertThat(said.err()).startsWith("--submissions is missing; ").hasLineCount(1);
+    assertThat(said.err()).startsWith("--submissions ").hasLineCount(1);
   }
 
   @Test
@@ -34,9 +38,7 @@ class GradeVariablesTest {
     variables.putAll(Map.of("GRADE_BY", "make", "GRADE_TYPED", "PLAN SUBMISSIONS OUT"));
     variables.put("SUBMISSIONS", "nowhere");
     Said said = GradeCommand.runWith(variables, folder, "run");
-    assertThat(said.err().lines())
-        .containsExactly(
-            "note: KEY in the environment does nothing; type make grade KEY=...",
-            "there is no folder nowhere");
+    assertThat(said.status()).isEqualTo(2);
+    WORDING.assertMatches("KEY is exported", said.err());
   }
 }

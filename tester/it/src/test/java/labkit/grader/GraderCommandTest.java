@@ -15,11 +15,14 @@ import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** What the commands print about themselves and about mistyped words. */
 @ResourceLock(Resources.SYSTEM_ERR)
 @ResourceLock(Resources.SYSTEM_OUT)
 class GraderCommandTest {
+
+  private static final GoldenEntries WORDING = new GoldenEntries("grader-usage");
 
   @TempDir private Path folder;
 
@@ -47,13 +50,16 @@ class GraderCommandTest {
   }
 
   @Test
+  @Tag("golden")
   void listsItsCommandsEachInALine() throws Exception {
     assertThat(commands()).containsAll(COMMANDS).contains("help").hasSize(COMMANDS.size() + 1);
     assertThat(said("--help")).endsWith("status 0");
+    WORDING.assertMatches("--help", said("--help"));
   }
 
   @ParameterizedTest
   @FieldSource("COMMANDS")
+  @Tag("golden")
   void eachCommandExplainsItsWordsWithAnExampleAndItsStatuses(String command) throws Exception {
     String help = said(command, "--help");
 
@@ -65,28 +71,31 @@ class GraderCommandTest {
         .as("words without a description")
         .isEmpty();
     assertThat(said("help", command)).isEqualTo(help);
+    WORDING.assertMatches(command + " --help", help);
   }
 
   @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      value = {
-        "run                    | --submissions is missing; see build/grade run --help",
-        "merge                  | OUT is missing; see build/grade merge --help",
-        "replay                 | OUT is missing; see build/grade replay --help",
-        "mrege out              | there is no command mrege; see build/grade --help",
-        "help mrege             | there is no command mrege; see build/grade --help",
-        "run --plam p           | there is no option --plam; see build/grade run --help",
-        "plan x --seeds 0       | --seeds must be at least 1, not 0",
+  @ValueSource(
+      strings = {
+        "run",
+        "merge",
+        "replay",
+        "mrege out",
+        "help mrege",
+        "run --plam p",
+        "plan x --seeds 0",
       })
-  void aWrongWordIsNamedInOneLine(String typed, String sentence) throws Exception {
-    assertThat(said(typed.split(" "))).isEqualTo(sentence + "\nstatus 2");
+  @Tag("golden")
+  void aWrongWordIsNamedInOneLine(String typed) throws Exception {
+    String said = said(typed.split(" "));
+    assertThat(said).endsWith("\nstatus 2").hasLineCount(2);
+    WORDING.assertMatches(typed, said);
   }
 
   @Test
   void aWrongLabIsNamedWithThoseThatThereAre() throws Exception {
     assertThat(said("plan", "x", "--labs", "55"))
-        .startsWith("there is no lab 55; there are 1, 2, 3, 4, ")
+        .containsSubsequence("55", "1, 2, 3, 4, ")
         .contains(", 2A, 2B, 3A, ")
         .endsWith("status 2");
   }
@@ -107,7 +116,7 @@ class GraderCommandTest {
     assertThat(Files.readAllLines(file).stream().filter(line -> line.startsWith("      \"name\"")))
         .containsExactlyElementsOf(
             List.of(parts.split(" ")).stream().map("      \"name\": \"%s\","::formatted).toList());
-    assertThat(said("plan", file.toString())).contains("exists already").endsWith("status 2");
+    assertThat(said("plan", file.toString())).contains("--update").endsWith("status 2");
   }
 
   @Test
@@ -125,8 +134,8 @@ class GraderCommandTest {
       Files.createDirectory(folder.resolve(name));
     }
     assertThat(said("check", folder.toString(), "--isolation", "none"))
-        .contains(folder + "/bob: the submission has no file ")
-        .containsPattern("/Lee, Ann \\(Lee_Ann-[0-9a-f]{8}\\): the submission has no file ");
+        .contains(folder + "/bob: ", "raft/NAME.java")
+        .containsPattern("/Lee, Ann \\(Lee_Ann-[0-9a-f]{8}\\): .*raft/NAME.java");
   }
 
   /** The points that a teacher has edited stay, and so do the name and the runs. */
@@ -150,8 +159,10 @@ class GraderCommandTest {
         .content()
         .contains(points + 7);
     assertThat(said("plan", file, "--update", "--labs", "3"))
-        .isEqualTo("--update changes only seeds; without it, --labs writes a new plan\nstatus 2");
+        .contains("--update", "--labs")
+        .endsWith("status 2");
     assertThat(said("plan", folder.resolve("none.json").toString(), "--update"))
-        .startsWith("there is no plan ");
+        .contains("none.json")
+        .endsWith("status 2");
   }
 }

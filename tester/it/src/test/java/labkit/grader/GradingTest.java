@@ -49,7 +49,9 @@ class GradingTest extends GradingSteps {
     assertThat(forges.points()).hasValue(0);
     assertThat(forges.why())
         .anySatisfy(why ->
-            assertThat(why).startsWith("raft/Forges.java:4: java.io.FileOutputStream is refused"));
+            assertThat(why)
+                .startsWith("raft/Forges.java:4: ")
+                .contains("java.io.FileOutputStream"));
     assertThat(result("half").points()).as("Lab 3 needs no rsm").hasValue(4);
     assertThat(said.out().lines()).hasSize(6);
     assertThat(said.out().lines().toList().getLast())
@@ -110,7 +112,7 @@ class GradingTest extends GradingSteps {
     Said merged = merge();
 
     assertThat(merged.status()).isEqualTo(3);
-    assertThat(merged.err()).contains("is cut off or damaged; its run does not count");
+    assertThat(merged.err()).containsPattern("reference: runs-\\S+jsonl, line \\d+ ");
     assertThat(result("reference").points()).as("the mark is kept").hasValue(10);
     assertThat(run().status()).isZero();
     assertThat(journals()).hasSize(2);
@@ -137,7 +139,7 @@ class GradingTest extends GradingSteps {
     }
 
     assertThat(grader.exitValue()).isEqualTo(143);
-    assertThat(said).content().endsWith("stopped; the same command continues\n");
+    assertThat(said).content().containsPattern("(?m)^interrupted;.*\n\\z");
     assertThat(result("ada").status()).isEqualTo(Status.INCOMPLETE);
     assertThat(result("ada").cost().runs()).isPositive();
   }
@@ -174,8 +176,8 @@ class GradingTest extends GradingSteps {
         .doesNotContain("SEED=" + seed)
         .as("a public seed shows it")
         .contains("make SIM=1 SEED=1 RUN=");
-    assertUsage("there is no submission ada", replay("ada", 1, key));
-    assertUsage("has the seeds 1 to 3, not 4", replay("wrong", 4, key));
+    assertUsage(" ada ", replay("ada", 1, key));
+    assertUsage("3, not 4", replay("wrong", 4, key));
 
     assertThat(grade("reveal", out.toString(), "--key", key).status()).isZero();
     assertThat(Files.readString(feedback)).contains("SEED=" + seed);
@@ -197,7 +199,7 @@ class GradingTest extends GradingSteps {
 
     Said appeal = run("--only", "s01");
 
-    assertThat(appeal.err()).contains(" differs from the plan of s02, which is used instead");
+    assertThat(appeal.err()).contains("s02", out.resolve("plan.json").toString());
     assertThat(merge().status()).isZero();
     assertThat(out.resolve("grades.csv")).hasContent(grades);
   }
@@ -217,7 +219,7 @@ class GradingTest extends GradingSteps {
     assertThat(runs()).isEqualTo(runs);
     assertThat(out.resolve("bob/feedback/index.html"))
         .content()
-        .contains("TestInitialElection3A does not count for this submission");
+        .containsPattern("3A</bdi></b>: <bdi>TestInitialElection3A ");
     assertThat(Files.readAllLines(out.resolve("submissions.csv")))
         .anyMatch(line -> line.startsWith("bob,bob,GRADED,TestInitialElection3A,"));
   }
@@ -263,26 +265,26 @@ class GradingTest extends GradingSteps {
 
   private void assertThatTheSkeletonPassesNothing(Path plan) throws Exception {
     Said said = grade("calibrate", "--plan", plan.toString(), "--out", out.toString());
-    assertThat(said.out()).contains("the skeleton passes nothing");
+    assertThat(said.out()).contains("skeleton\tgraded\t0 of ").doesNotContain("Test");
     assertThat(said.status()).isZero();
   }
 
   @Test
   void whatCannotBeFollowedIsSaidInASentence() throws Exception {
     handIn("reference");
-    assertUsage("there is no submission ada", run("--only", "ada"));
+    assertUsage(" ada ", run("--only", "ada"));
     assertUsage("expected one of [BOX, UID, NONE]", run("--isolation", "vm"));
-    assertUsage("--jobs must be at least 1", run("-j", "0"));
+    assertUsage("--jobs", run("-j", "0"));
     writePlan(PLAN.replaceFirst("none", "box"));
-    assertUsage("the plan demands isolation box", run("--isolation", "none"));
+    assertUsage("isolation box", run("--isolation", "none"));
     writePlan(PLAN.replace("4A\"", "4Z\""));
-    assertUsage("there is no test TestBasic4Z", run());
-    assertUsage("is not the folder of a grading", grade("merge", folder.toString()));
-    assertUsage("--submissions is missing", grade("run"));
+    assertUsage("TestBasic4Z", run());
+    assertUsage("grading.json", grade("merge", folder.toString()));
+    assertUsage("--submissions", grade("run"));
   }
 
-  private static void assertUsage(String sentence, Said said) {
-    assertThat(said.err()).contains(sentence).hasLineCount(1);
+  private static void assertUsage(String culprit, Said said) {
+    assertThat(said.err()).contains(culprit).hasLineCount(1);
     assertThat(said.status()).isEqualTo(2);
   }
 

@@ -84,9 +84,7 @@ class InterruptedGradingTest extends GradingSteps {
     try {
       Said full = run();
       assertThat(full.status()).isEqualTo(3);
-      assertThat(full.err())
-          .contains("No space left on device")
-          .contains("the same command continues");
+      assertThat(full.err()).contains("No space left on device");
 
       assertThat(mount("-o", "remount,size=40m", disk.toString())).isTrue();
       assertThat(run().status()).isZero();

@@ -68,7 +68,7 @@ class SlurmScriptsTest {
   @Test
   void aClassThatIsLargerThanAnArrayIsSeveral() throws Exception {
     cluster.write(IntStream.range(0, 2500).mapToObj(i -> "id" + i).toList());
-    assertThat(submit()).endsWith("merges their results\nstatus 0");
+    assertThat(submit()).contains("\njob 4: ").endsWith("status 0");
     assertThat(asked()).hasSize(4);
     assertThat(asked().get(0)).startsWith("0 ").contains(" --array=0-1000 ");
     assertThat(asked().get(1)).startsWith("1001 ").contains(" --array=0-1000 ");
@@ -129,7 +129,7 @@ class SlurmScriptsTest {
     Files.writeString(
         cluster.out().resolve("ada").resolve("result.json"),
         "{\n  \"status\": \"GRADED\",\n  \"why\": [\"\\n  \\\"status\\\": \\\"INCOMPLETE\\\"\"]\n}");
-    assertThat(submit("--missing")).isEqualTo("no result is missing\nstatus 0");
+    assertThat(submit("--missing")).hasLineCount(2).endsWith("status 0");
     assertThat(folder.resolve("asked")).doesNotExist();
   }
 

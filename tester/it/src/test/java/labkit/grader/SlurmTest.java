@@ -85,14 +85,13 @@ class SlurmTest {
         .containsExactlyInAnyOrder(results("ada", "o'neil", "refused", "half", "eve", "a b"));
 
     Files.delete(cluster.out().resolve("merged"));
-    assertThat(shell("sh", submit.toString(), "--missing"))
-        .contains("submissions 2,4 after the first 0")
-        .endsWith("status 0");
+    assertThat(shell("sh", submit.toString(), "--missing")).contains(" 2,4 ").endsWith("status 0");
     awaitMerge(cluster);
     assertThat(Files.readAllLines(cluster.out().resolve("merged")))
         .containsExactlyInAnyOrder(results(ids.toArray(String[]::new)));
     assertThat(shell("sh", submit.toString(), "--missing"))
-        .isEqualTo("no result is missing\nstatus 0");
+        .doesNotContain("job ")
+        .endsWith("status 0");
 
     Map<String, Long> runs =
         Files.readAllLines(cluster.out().resolve("calls")).stream()

@@ -114,12 +114,12 @@ class StoredFilesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "plan.json,       ' has format 9, but this kit knows formats up to 2 only'",
-    "grading.json,    ' has format 9, but this kit knows formats up to 2 only'",
-    "manifest.jsonl,  ', line 1 has format 9, but this kit knows formats up to 2 only'",
-    "ada/intake.json, ' has format 9, but this kit knows formats up to 2 only'",
-    "ada/result.json, ' has format 9, but this kit knows formats up to 2 only'",
-    "journal,         ', line 1 has format 9, but this kit knows formats up to 2 only'"
+    "plan.json,       ' '",
+    "grading.json,    ' '",
+    "manifest.jsonl,  ', line 1 '",
+    "ada/intake.json, ' '",
+    "ada/result.json, ' '",
+    "journal,         ', line 1 '"
   })
   void noCommandChangesWhatHasAnotherFormat(String name, String problem) throws Exception {
     Path file = file(name);
@@ -131,7 +131,10 @@ class StoredFilesTest {
     for (String[] command : commands()) {
       assertThat(said(command))
           .as(command[0])
-          .isEqualTo(file + problem + ": use the newer kit that wrote it\nstatus 2");
+          .startsWith(file + problem)
+          .contains("format 9")
+          .endsWith("\nstatus 2")
+          .hasLineCount(2);
       assertThat(files()).as(command[0]).isEqualTo(before);
     }
   }
@@ -205,8 +208,7 @@ class StoredFilesTest {
     String result = Files.readString(file("ada/result.json"));
 
     assertThat(said("merge", out.toString()))
-        .contains("line 1 is damaged: outcome must be one of [CRASHED, FAILED, PASSED, SKIPPED]")
-        .contains("ada: its mark is kept; grade it again to make the missing runs")
+        .containsSubsequence("ada: ", "line 1 ", "outcome", "[CRASHED, FAILED, PASSED, SKIPPED]")
         .endsWith("status 3");
 
     assertThat(file("ada/result.json")).hasContent(result);

@@ -183,8 +183,8 @@ class SubmissionRunnerTest {
     DecidedRun run = run("doesNothing", 1);
 
     assertThat(run.hasPassed()).isFalse();
-    assertThat(run.reason())
-        .isEqualTo("nothing happened: the test has passed with 0 RPCs for 0 operations");
+    assertThat(run.kind()).isEqualTo("NOTHING_HAPPENED");
+    assertThat(run.reason()).contains("0 RPCs", "0 operations");
   }
 
   @Tag("long")

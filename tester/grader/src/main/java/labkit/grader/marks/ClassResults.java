@@ -36,7 +36,7 @@ public record ClassResults(Path out, List<SubmissionResult> results, List<Missin
     for (Path folder : submissions(out)) {
       String id = folder.getFileName().toString();
       if (Files.notExists(folder.resolve(SubmissionResult.NAME))) {
-        missing.add(new Missing(id, "It has no result yet."));
+        missing.add(new Missing(id, "this submission has not been graded yet"));
         continue;
       }
       try {

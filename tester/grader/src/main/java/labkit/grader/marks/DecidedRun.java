@@ -35,12 +35,12 @@ public record DecidedRun(
 
     String difference(GradingIdentity other) {
       if (!submission.equals(other.submission)) {
-        return "other files of the submission";
+        return "a different version of the submission";
       }
       if (!plan.equals(other.plan)) {
-        return "another plan";
+        return "a different plan";
       }
-      return kit.equals(other.kit) ? "another key" : "another kit";
+      return kit.equals(other.kit) ? "a different key" : "a different kit";
     }
   }
 

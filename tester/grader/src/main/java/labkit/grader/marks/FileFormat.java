@@ -81,7 +81,7 @@ public final class FileFormat {
     }
     if (!JsonShape.isWhole(number, FIRST, LATEST)) {
       throw new UnknownFormatException(
-          "%s has format %s, but this kit knows formats up to %d only: use the newer kit that wrote it"
+          "%s uses format %s, but this kit supports only formats up to %d; use the newer kit that wrote the file"
               .formatted(place, PlainText.line(number.toString(), 40), LATEST));
     }
   }

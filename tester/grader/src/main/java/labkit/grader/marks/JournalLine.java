@@ -47,14 +47,14 @@ final class JournalLine {
   /** Another kit's line may look different, but it has the number of its format. */
   private static String damage(String place, String line) throws UnknownFormatException {
     if (!(JsonFile.parse(line) instanceof JsonObject object)) {
-      return "is cut off or damaged";
+      return "is truncated or corrupt";
     }
     FileFormat.require(place, object);
     if (!object.has("run")) {
-      return "is damaged: run is missing";
+      return "is corrupt: the field run is missing";
     }
     List<String> problems = JsonShape.problems(object.get("run"), DecidedRun.class);
-    return "is damaged: "
-        + (problems.isEmpty() ? "its checksum is that of another text" : problems.getFirst());
+    return "is corrupt: "
+        + (problems.isEmpty() ? "the checksum does not match" : problems.getFirst());
   }
 }

@@ -186,20 +186,20 @@ public final class JsonFile {
     String problem;
     try {
       if (Files.size(file) > MOST_BYTES) {
-        problem = "it has more than %s bytes".formatted(MOST_BYTES);
+        problem = "the file is larger than %s bytes".formatted(MOST_BYTES);
       } else {
         JsonElement json = parse(Files.readString(file));
         if (!json.isJsonNull()) {
           return json;
         }
-        problem = "it is no JSON, or only half of it";
+        problem = "the file is truncated or is not valid JSON";
       }
     } catch (NoSuchFileException _) {
-      problem = "there is no such file";
+      problem = "file not found";
     } catch (CharacterCodingException _) {
-      problem = "this is no UTF-8 text";
+      problem = "the file is not valid UTF-8";
     } catch (IOException e) {
-      problem = "it cannot be read: " + e.getMessage();
+      problem = "cannot read the file: " + e.getMessage();
     }
     throw new BrokenFileException(file, problem);
   }

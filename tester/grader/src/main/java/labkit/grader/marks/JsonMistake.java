@@ -16,12 +16,14 @@ final class JsonMistake {
   static String describe(String text, String message) {
     Matcher place = PLACE.matcher(message);
     if (!place.find()) {
-      return "this is no JSON";
+      return "invalid JSON";
     }
     int line = Integer.parseInt(place.group(1));
     List<String> lines = text.lines().toList();
     if (message.contains("End of input") || line > lines.size()) {
-      return "line " + lines.size() + ": the text ends too early; a bracket or brace is missing";
+      return "line "
+          + lines.size()
+          + ": unexpected end of file; a closing bracket or brace is missing";
     }
     String before = String.join("\n", lines.subList(0, line - 1));
     String current = lines.get(line - 1);
@@ -32,20 +34,20 @@ final class JsonMistake {
 
   private static String reason(String before, String rest) {
     if (before.endsWith(",") && (rest.startsWith("]") || rest.startsWith("}"))) {
-      return "there is a comma too much before " + rest.charAt(0);
+      return "trailing comma before '" + rest.charAt(0) + "'";
     }
     if (rest.startsWith("//") || rest.startsWith("/*") || rest.startsWith("#")) {
-      return "JSON has no comments; delete this one";
+      return "JSON does not allow comments; remove this one";
     }
     if (rest.startsWith("'") || rest.startsWith("\u201C") || rest.startsWith("\u201D")) {
-      return "texts are in \"straight double quotes\", unlike this: " + beginning(rest);
+      return "strings must use \"straight double quotes\": " + beginning(rest);
     }
     if ((rest.startsWith("\"") || rest.startsWith("{")) && before.matches("(?s).*[\"}\\]\\w]")) {
-      return "a comma is missing before " + beginning(rest);
+      return "missing comma before " + beginning(rest);
     }
     return rest.isEmpty()
-        ? "something is missing at its end"
-        : "this is no JSON from here on: " + beginning(rest);
+        ? "something is missing at the end of the line"
+        : "invalid JSON starting at: " + beginning(rest);
   }
 
   private static String beginning(String rest) {

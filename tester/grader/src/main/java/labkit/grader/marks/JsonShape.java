@@ -79,7 +79,7 @@ final class JsonShape {
     } else if (json instanceof JsonObject object) {
       checkFields(object, COMPONENTS.get((Class<?>) type), path);
     } else {
-      expect(false, path.isEmpty() ? "it" : path, "an object", json);
+      expect(false, path.isEmpty() ? "the top-level value" : path, "an object", json);
     }
   }
 
@@ -101,7 +101,7 @@ final class JsonShape {
         problems.add(prefix + name + " is missing");
       }
     }
-    unknown.forEach(name -> problems.add("there is no field " + prefix + PlainText.line(name, 40)));
+    unknown.forEach(name -> problems.add("unknown field " + prefix + PlainText.line(name, 40)));
   }
 
   private void checkMap(JsonElement json, Type value, String path) {

@@ -42,7 +42,7 @@ record KnownTest(Pattern name, Map<String, String> facts) {
 
   private static KnownTest parse(String line) {
     if (!LINE.matcher(line).matches()) {
-      throw new IllegalArgumentException(FILE + " has a wrong line: " + line);
+      throw new IllegalArgumentException(FILE + " contains an invalid line: " + line);
     }
     String[] words = line.split(" ", -1);
     Map<String, String> facts = new HashMap<>();

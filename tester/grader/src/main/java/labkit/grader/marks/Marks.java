@@ -79,8 +79,11 @@ public record Marks(
   }
 
   private static String missing(List<String> tests) {
-    String others = tests.size() == 1 ? "" : " and of %d other tests".formatted(tests.size() - 1);
-    return "runs of %s%s are missing; to grade again goes on with them"
+    String others =
+        tests.size() == 1
+            ? ""
+            : " and %d other test%s".formatted(tests.size() - 1, tests.size() == 2 ? "" : "s");
+    return "grading has not finished for %s%s; rerun the grader to resume it"
         .formatted(tests.getFirst(), others);
   }
 

@@ -25,13 +25,15 @@ record PartCalculation(double earned, double most, double floor, double of, doub
 
   List<String> inWords(String part) {
     List<String> words = new ArrayList<>();
-    words.add("Its tests earn %s of %s points.".formatted(text(earned), text(most)));
+    words.add(
+        "The tests that count in this part earned %s of %s points."
+            .formatted(text(earned), text(most)));
     if (floor > 0) {
-      String without = "A solution without %s earns %s".formatted(part, text(floor));
+      String without = "A solution that skips %s would earn %s".formatted(part, text(floor));
       words.add(
           earned <= floor
-              ? without + ", so they do not count."
-              : "%s of them, too, which do not count: %s of %s are left."
+              ? without + ", and only points above that count."
+              : "%s, so that much is subtracted, leaving %s of %s."
                   .formatted(without, text(earned - floor), text(most - floor)));
     }
     if (earned <= floor) {
@@ -42,10 +44,12 @@ record PartCalculation(double earned, double most, double floor, double of, doub
             ? text(earned)
             : "%s / %s × %s".formatted(text(earned - floor), text(most - floor), text(of));
     if (left < 1) {
-      words.add("Failed runs cost %s %% of that.".formatted(text(100 * (1 - left))));
+      words.add(
+          "Because at least one run failed, the score is reduced by %s%%."
+              .formatted(text(100 * (1 - left))));
       product += " × " + text(left);
     }
-    words.add("So %s has %s = %s points.".formatted(part, product, text(points())));
+    words.add("The score for %s is %s = %s points.".formatted(part, product, text(points())));
     return words;
   }
 

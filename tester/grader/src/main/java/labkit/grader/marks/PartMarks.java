@@ -114,7 +114,7 @@ final class PartMarks {
 
   private PartResult withoutNeeded(LabPart part, List<String> lacking) {
     String why =
-        "%s does not count without half of the points of %s; its tests alone are worth %s"
+        "%s counts only if you earn at least half of the points in %s. Its tests would otherwise have earned %s points."
             .formatted(
                 part.name(),
                 String.join(" and ", lacking),
@@ -138,7 +138,7 @@ final class PartMarks {
       why.add(whyExcused(excused));
     } else if (excused.isEmpty() && !failedAfterOthers.isEmpty()) {
       why.add(
-          "A bug in %s may also fail tests of this part. They still count, because no other test shows that the part works."
+          "A bug in %s may have caused failures in this part too. The affected tests still count, because no other test can show that this part works."
               .formatted(namesOfFailedParts(failedAfterOthers)));
     }
     double left = hasPassed ? 1 : part.leftWithFailures();
@@ -160,7 +160,8 @@ final class PartMarks {
         .allMatch(test -> isAllowed(test) || result(test).format1SkipReason().isPresent())) {
       return new PartResult(part.name(), of, of, String.join(" ", why));
     }
-    why.add("No test is left to show that %s works, so it earns no points.".formatted(part.name()));
+    why.add(
+        "No remaining test can show that %s works, so it earns no points.".formatted(part.name()));
     return new PartResult(part.name(), 0, of, String.join(" ", why));
   }
 
@@ -178,20 +179,22 @@ final class PartMarks {
   private String whyExcused(List<PlannedTest> excused) {
     boolean isOne = excused.size() == 1;
     List<String> failed = failed(excused).stream().map(PlannedTest::name).toList();
-    return "%d of its tests %s not count, because the bug that fails a test of %s could also affect %s%s."
+    return "%d %s left out of this part's score, pass or fail, because a bug in %s could also affect %s.%s"
         .formatted(
             excused.size(),
-            isOne ? "does" : "do",
+            isOne ? "test is" : "tests are",
             namesOfFailedParts(excused),
             isOne ? "it" : "them",
-            failed.isEmpty() ? "" : "; so failing " + String.join(", ", failed) + " costs nothing");
+            failed.isEmpty()
+                ? ""
+                : " You lose no points for failing " + String.join(", ", failed) + ".");
   }
 
   private List<String> whyTestsDoNotCount(LabPart part) {
     List<String> why = new ArrayList<>();
     for (PlannedTest test : part.tests()) {
       if (isAllowed(test)) {
-        why.add(test.name() + " does not count for this submission: the teacher has allowed it.");
+        why.add(test.name() + " does not count for this submission: the instructor has waived it.");
       }
     }
     for (PlannedTest test : part.tests()) {

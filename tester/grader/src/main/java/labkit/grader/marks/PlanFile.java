@@ -56,7 +56,7 @@ public final class PlanFile {
    */
   public static Plan read(Path file, TestList testList) throws UnknownFormatException {
     if (!(FileFormat.unnumbered(file.toString(), parse(file)) instanceof JsonObject json)) {
-      throw new UsageException(file + " is no plan: it is not an object in braces");
+      throw new UsageException(file + " is not a valid plan: it must contain a JSON object");
     }
     if (json.has("seeds")) { // reported once, not for each test that inherits it
       requireNone(file, JsonShape.problems(json.get("seeds"), int.class, "seeds"));
@@ -90,11 +90,11 @@ public final class PlanFile {
       return JsonFile.withoutByteOrderMark(Files.readString(file));
     } catch (NoSuchFileException _) {
       throw new UsageException(
-          "there is no plan %s; build/grade plan %s writes one".formatted(file, file));
+          "plan %s not found; create it with build/grade plan %s".formatted(file, file));
     } catch (CharacterCodingException _) {
-      throw new UsageException(file + " is no UTF-8 text");
+      throw new UsageException(file + " is not valid UTF-8");
     } catch (IOException _) {
-      throw new UsageException(file + " cannot be read");
+      throw new UsageException("cannot read " + file);
     }
   }
 
@@ -139,16 +139,16 @@ public final class PlanFile {
     Set<String> seen = new HashSet<>();
     for (PlannedTest test : plan.tests().toList()) {
       check(test, testList);
-      require(seen.add(test.name()), "%s is in the plan twice", test.name());
+      require(seen.add(test.name()), "%s is listed twice", test.name());
     }
-    require(!seen.isEmpty(), "there is no test in it");
+    require(!seen.isEmpty(), "the plan contains no tests");
     for (String id : plan.allowed().keySet().stream().sorted().toList()) {
       for (String test : plan.uncounted(id)) {
-        require(testList.has(test), "allowed.%s: there is no test %s", id, test);
+        require(testList.has(test), "allowed.%s: unknown test %s", id, test);
       }
     }
     for (String name : plan.given()) {
-      require(testList.packages().contains(name), "given: no lab has a package %s", name);
+      require(testList.packages().contains(name), "given: no lab has a package named %s", name);
     }
     RunLimits limits = plan.limits();
     require(limits.patienceSeconds() >= 1, "limits: 'patienceSeconds' must be at least 1");
@@ -172,14 +172,14 @@ public final class PlanFile {
       for (String needed : part.needs()) {
         require(
             before.contains(needed),
-            "part %s needs %s, but there is no such part before it",
+            "part %s needs %s, but no earlier part has that name",
             part.name(),
             needed);
       }
-      require(before.add(part.name()), "there are two parts %s", part.name());
+      require(before.add(part.name()), "two parts are named %s", part.name());
       require(
           part.leftWithFailures() >= 0 && part.leftWithFailures() <= 1,
-          "part %s: 'withFailures' is %s; it must be from 0 to 1",
+          "part %s: 'withFailures' is %s; it must be between 0 and 1",
           part.name(),
           part.leftWithFailures());
       part.tests().forEach(test -> checkAfter(test, before));
@@ -197,22 +197,27 @@ public final class PlanFile {
     boolean isOwn =
         plan.parts().stream()
             .anyMatch(part -> part.name().equals(after) && part.tests().contains(test));
-    require(!isLater && !isOwn, "%s is after %s, which is no earlier part", test.name(), after);
+    require(
+        !isLater && !isOwn,
+        "%s: 'after' is %s, but it must name an earlier part",
+        test.name(),
+        after);
   }
 
   private void check(PlannedTest test, TestList testList) {
     String name = test.name();
     testList.problem(name).ifPresent(problems::add);
-    require(test.points() >= 0, "%s has %s points; they must not be negative", name, test.points());
+    require(
+        test.points() >= 0, "%s has %s points; points must not be negative", name, test.points());
     require(
         test.seeds() >= 1 && test.seeds() <= MOST_SEEDS,
-        "%s has %d seeds; there must be 1 to %d",
+        "%s has %d seeds; the number must be between 1 and %d",
         name,
         test.seeds(),
         MOST_SEEDS);
     require(
         test.floor() >= 0 && test.floor() <= 1,
-        "%s has a floor of %s; it must be from 0 to 1",
+        "%s has a floor of %s; it must be between 0 and 1",
         name,
         test.floor());
   }

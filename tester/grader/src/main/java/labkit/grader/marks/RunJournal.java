@@ -90,19 +90,19 @@ public final class RunJournal {
         if (!run.of().equals(identity)) {
           others.merge(run.of().difference(identity), 1, Integer::sum);
         } else if (!run.isolation().isAtLeast(least)) {
-          others.merge("a lower isolation than the plan's", 1, Integer::sum);
+          others.merge("weaker isolation than the plan requires", 1, Integer::sum);
         } else {
           add(run);
         }
       } catch (ParseException e) {
         damage.add(
-            "%s, line %d %s; its run does not count"
+            "%s, line %d %s; ignoring that run"
                 .formatted(file.getFileName(), number, e.getMessage()));
       }
     }
     others.forEach((what, lines) ->
         foreign.add(
-            "%s has %d %s of %s, which do not count here"
+            "%s: ignoring %d %s made with %s"
                 .formatted(file.getFileName(), lines, lines == 1 ? "run" : "runs", what)));
   }
 
@@ -118,7 +118,8 @@ public final class RunJournal {
         .map(first ->
             same.stream().allMatch(first::isLike)
                 ? first
-                : first.notDeterministic("the same seed has given different runs"));
+                : first.notDeterministic(
+                    "not deterministic: the same seed produced different runs"));
   }
 
   /**

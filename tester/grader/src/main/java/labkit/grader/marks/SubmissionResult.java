@@ -71,7 +71,9 @@ public record SubmissionResult(
     Path name = folder.toAbsolutePath().normalize().getFileName();
     if (name == null || !name.toString().equals(result.id())) {
       throw new BrokenFileException(
-          file, "it is the result of \"%s\"".formatted(PlainText.line(result.id(), 80)));
+          file,
+          "this result belongs to a different submission, \"%s\""
+              .formatted(PlainText.line(result.id(), 80)));
     }
     return result;
   }

@@ -141,7 +141,7 @@ public final class TestList {
   private LabTest test(String name) {
     LabTest test = byName.get(name);
     if (test == null) {
-      throw new IllegalArgumentException("there is no test " + name);
+      throw new IllegalArgumentException("unknown test " + name);
     }
     return test;
   }
@@ -191,11 +191,11 @@ public final class TestList {
     List<Path> files =
         all.stream().filter(test -> test.name().equals(name)).map(LabTest::file).toList();
     return switch (files.size()) {
-      case 0 -> Optional.of("there is no test " + name + similar(name));
+      case 0 -> Optional.of("unknown test " + name + similar(name));
       case 1 -> Optional.empty();
       default ->
           Optional.of(
-              "there are two tests %s, in %s and %s; rename one"
+              "two tests are named %s, in %s and %s; rename one of them"
                   .formatted(name, files.get(0), files.get(1)));
     };
   }

@@ -35,7 +35,7 @@ public record TestPower(String test, int failed, int runs, String mistake) {
   private static TestPower parse(String line) {
     Matcher parts = LINE.matcher(line);
     if (!parts.matches()) {
-      throw new IllegalArgumentException(FILE + " has a wrong line: " + line);
+      throw new IllegalArgumentException(FILE + " contains an invalid line: " + line);
     }
     return new TestPower(
         parts.group(1),

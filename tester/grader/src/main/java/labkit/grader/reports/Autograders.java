@@ -141,7 +141,7 @@ public final class Autograders {
     if (Files.exists(folder)) {
       try (Stream<Path> entries = Files.list(folder)) {
         if (!entries.allMatch(entry -> allowed.contains(entry.getFileName().toString()))) {
-          throw new IOException(folder + " is not empty");
+          throw new IOException(folder + " is not empty; export to a new folder");
         }
       }
     }

@@ -169,11 +169,11 @@ public final class ClassCode {
                 .formatted(
                     part,
                     missing.contains(part)
-                        ? "was not handed in"
+                        ? "was not submitted"
                         : parts.contains(part)
-                            ? "is not written yet"
-                            : "needs an earlier part that is not written yet",
-                    tests == 1 ? "a test fails" : tests + " tests fail")));
+                            ? "is not implemented yet"
+                            : "depends on an earlier part that is not implemented yet",
+                    tests == 1 ? "1 test fails" : tests + " tests fail")));
     return sentences;
   }
 }

@@ -66,7 +66,7 @@ public final class ClassReport {
       names.put("words", classes.get(FeedbackText.class.getName()));
       TEMPLATES.getTemplate(template).process(names, page);
     } catch (TemplateException e) {
-      throw new IllegalStateException("the template " + template + " does not fit its data", e);
+      throw new IllegalStateException("the template " + template + " does not match its data", e);
     }
     Files.createDirectories(file.toAbsolutePath().getParent());
     Files.writeString(file, page.toString());

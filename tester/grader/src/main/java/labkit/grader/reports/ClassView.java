@@ -183,7 +183,7 @@ public final class ClassView {
     List<String> reasons = new ArrayList<>();
     String unwritten = code.unwrittenParts(result);
     if (!unwritten.isEmpty()) {
-      reasons.add("not written: " + unwritten);
+      reasons.add("not implemented: " + unwritten);
     }
     result.tests().stream()
         .filter(test -> !test.failures().isEmpty() && !code.isUnwritten(result, test))

@@ -67,7 +67,7 @@ public final class Exports {
     for (SubmissionResult result : all.results()) {
       Path file = all.folder(result).resolve("exports").resolve(format.fileName);
       if (!write(format, result, file)) {
-        notes.add(result.id() + ": it has no mark, so there is no file for " + format + ".");
+        notes.add(result.id() + ": not exported to " + format + ", because it has no grade yet");
       }
     }
     return notes;
@@ -101,7 +101,7 @@ public final class Exports {
       throws IOException {
     Optional<String> text =
         switch (format) {
-          case CSV, EXCEL -> throw new IllegalArgumentException("tables are of a whole class");
+          case CSV, EXCEL -> throw new IllegalArgumentException("tables cover the whole class");
           case GRADESCOPE -> GradescopeOutput.of(result);
           case PRAIRIELEARN -> Optional.of(PrairieLearnOutput.of(result));
           case AUTOLAB -> autolab(result);

@@ -29,10 +29,10 @@ public final class FeedbackText {
     lines.add(
         switch (result.status()) {
           case GRADED -> "Graded: " + points(result.points().orElseThrow(), result.of());
-          case REFUSED -> "Refused: it was not run, and has no points.";
-          case NOT_COMPILED -> "It does not compile, and has no points.";
-          case REVIEW -> "There is no mark yet: a person must look at it.";
-          case INCOMPLETE -> "There is no mark yet: runs are missing.";
+          case REFUSED -> "Refused: the submission was not run and earns no points.";
+          case NOT_COMPILED -> "The submission does not compile and earns no points.";
+          case REVIEW -> "No grade yet: the course staff must review this submission.";
+          case INCOMPLETE -> "No grade yet: grading has not finished.";
         });
     result.why().forEach(why -> lines.add(PlainText.line(why, 2000)));
     result.parts().stream()
@@ -46,7 +46,7 @@ public final class FeedbackText {
   }
 
   private static String skipped(SkippedRuns runs) {
-    return "%s: %d %s not apply, at no cost: %s"
+    return "%s: %d %s not apply, which costs no points: %s"
         .formatted(
             PlainText.line(runs.test(), 80),
             runs.count(),
@@ -57,9 +57,9 @@ public final class FeedbackText {
   public static String inWords(Status status) {
     return switch (status) {
       case GRADED -> "graded";
-      case REFUSED -> "rejected";
+      case REFUSED -> "refused";
       case NOT_COMPILED -> "does not compile";
-      case REVIEW -> "needs a review";
+      case REVIEW -> "needs review";
       case INCOMPLETE -> "incomplete";
     };
   }
@@ -69,7 +69,7 @@ public final class FeedbackText {
         ? PlainText.number(result.points().getAsDouble(), 1)
             + " of "
             + PlainText.number(result.of(), 1)
-        : "no mark yet";
+        : "no grade yet";
   }
 
   private static String points(double points, double of) {
@@ -79,7 +79,7 @@ public final class FeedbackText {
   /** The result of a test in one line. */
   static String outcome(TestResult test) {
     String passed = test.passed() + " of " + test.seeds() + " seeds passed";
-    return test.notRun() == 0 ? passed : passed + ", " + test.notRun() + " were not run";
+    return test.notRun() == 0 ? passed : passed + ", " + test.notRun() + " not run";
   }
 
   /**
@@ -94,7 +94,7 @@ public final class FeedbackText {
           .limit(MOST_KINDS)
           .forEach(failure -> lines.add(failure(failure, mostCharacters)));
       if (test.failures().size() > MOST_KINDS) {
-        lines.add("and " + (test.failures().size() - MOST_KINDS) + " more kinds of failures");
+        lines.add("and " + (test.failures().size() - MOST_KINDS) + " more kinds of failure");
       }
     }
     return String.join("\n", lines);
@@ -134,14 +134,16 @@ public final class FeedbackText {
   /** Describes a kind of failure for people who do not know the kit. */
   public static String kind(String kind) {
     return switch (kind) {
-      case "FATAL" -> "a check of the test failed";
-      case "STANDSTILL" -> "nothing moved any more";
-      case "ASSERTION" -> "an assertion of the test failed";
-      case "PANIC" -> "an exception, or the process ended";
-      case "RACE" -> "a data race";
+      case "FATAL" -> "a check in the test failed";
+      case "STANDSTILL" -> "the run stopped making progress";
+      case "ASSERTION" -> "an assertion in the test failed";
+      case "PANIC" -> "an exception was thrown or the process died";
+      case "RACE" -> "a data race was detected";
       case "STOPPED" -> "the run was stopped";
-      case "CRASHED" -> "its process came to an end";
-      case "NOT_DETERMINISTIC" -> "the same seed gave another run";
+      case "CRASHED" -> "the test process died";
+      case "NOT_DETERMINISTIC" -> "the same seed produced different runs";
+      case "NOTHING_HAPPENED" -> "the solution sent too few RPCs";
+      case "SKIPPED" -> "the test was skipped";
       default -> PlainText.line(kind.toLowerCase(Locale.ROOT).replace('_', ' '), 80);
     };
   }

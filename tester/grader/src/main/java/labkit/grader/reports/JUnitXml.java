@@ -30,7 +30,7 @@ final class JUnitXml {
       new JUnitXml(out).write(result);
       out.close();
     } catch (XMLStreamException e) {
-      throw new IllegalStateException("a text in memory cannot be written", e);
+      throw new IllegalStateException("cannot write XML to a string", e);
     }
     return text + "\n";
   }

@@ -69,7 +69,7 @@ final class ArchiveReader {
     try (SeekableByteChannel channel = bytes.get()) {
       if (channel.size() > MOST_BYTES) {
         throw new SubmissionRejectedException(
-            "is larger than %d MB; hand in the sources alone".formatted(MOST_BYTES >> 20));
+            "is larger than %d MB; submit only the source files".formatted(MOST_BYTES >> 20));
       }
       if (isZip(name)) {
         try (ZipFile zip = ZipFile.builder().setSeekableByteChannel(channel).get()) {
@@ -117,7 +117,7 @@ final class ArchiveReader {
   private static InputStream open(ZipFile zip, ZipArchiveEntry entry) throws IOException {
     if (!zip.canReadEntryData(entry)) {
       throw new SubmissionRejectedException(
-          "has an entry that is encrypted, or packed in a way that is not known: "
+          "contains a file that is encrypted or uses an unsupported compression method: "
               + SubmissionNames.quoted(entry.getName()));
     }
     return zip.getInputStream(entry);
@@ -132,7 +132,7 @@ final class ArchiveReader {
         TarArchiveInputStream tar = new TarArchiveInputStream(unpacked)) {
       TarArchiveEntry entry = tar.getNextEntry();
       if (entry == null) {
-        throw new SubmissionRejectedException("is an empty archive, or none");
+        throw new SubmissionRejectedException("is empty or is not an archive");
       }
       for (; entry != null; entry = tar.getNextEntry()) {
         long time = entry.getLastModifiedTime().toMillis();

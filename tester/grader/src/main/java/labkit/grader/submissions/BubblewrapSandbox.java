@@ -41,7 +41,7 @@ final class BubblewrapSandbox extends Sandbox {
 
   static BubblewrapSandbox open(Path program) throws MachineException, IOException {
     if (!Files.isExecutable(program)) {
-      throw new MachineException(Isolation.BOX, "there is no " + program, INSTALL);
+      throw new MachineException(Isolation.BOX, program + " is not installed", INSTALL);
     }
     Process process =
         new ProcessBuilder(program.toString(), "--help").redirectErrorStream(true).start();
@@ -114,17 +114,17 @@ final class BubblewrapSandbox extends Sandbox {
   // ---- Advice
 
   private static final String INSTALL =
-      "let root run build/box, or try ISOLATION=uid (as root), or grade on a machine that allows it";
+      "run build/box as root, try ISOLATION=uid as root, or grade on a machine that allows bubblewrap";
 
   /** AppArmor, which Ubuntu uses to restrict bubblewrap, has two typical errors. */
   @Override
   String advice(String why) {
     if (why.contains("setting up uid map") || why.contains("Failed RTM_NEWADDR")) {
-      return "on Ubuntu, AppArmor forbids it to users: run 'sudo build/box', which loads the profile"
-          + " bwrap-userns-restrict of the package apparmor-profiles";
+      return "on Ubuntu, AppArmor blocks bubblewrap for ordinary users: run 'sudo build/box' to load the profile"
+          + " bwrap-userns-restrict from the package apparmor-profiles";
     }
     if (why.startsWith("setpriv:")) {
-      return "on Ubuntu, AppArmor's profile bwrap-userns-restrict forbids it to root only: grade as"
+      return "on Ubuntu, the AppArmor profile bwrap-userns-restrict blocks the sandbox for root only: grade as"
           + " another user, or try ISOLATION=uid";
     }
     return INSTALL;

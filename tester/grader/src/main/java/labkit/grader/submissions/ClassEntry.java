@@ -33,7 +33,8 @@ record ClassEntry(String name, boolean isFolder, Path source, String time, Reade
           if (kind == Kind.FOLDER) {
             content.addFolder(file, path.isEmpty() ? "" : path + "/");
           } else if (kind != Kind.FILE) {
-            throw new SubmissionRejectedException("is a link, or no file");
+            throw new SubmissionRejectedException(
+                "is a link or a special file; submit a folder or an archive");
           } else if (path.isEmpty()) {
             ArchiveReader.read(name, () -> Files.newByteChannel(file), content, "");
           } else {

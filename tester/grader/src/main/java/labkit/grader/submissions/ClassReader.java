@@ -96,7 +96,7 @@ final class ClassReader {
       return submission(id(handed.name()), List.of(handed), packages);
     } catch (IOException _) {
       String name = FileNames.of(source);
-      String why = "the submission cannot be read: there is no such file";
+      String why = "the submission cannot be read: file not found";
       return refused(SubmissionNames.id(name), name, source, why);
     }
   }
@@ -173,7 +173,8 @@ final class ClassReader {
     if (byAttempt.isEmpty()) {
       Handed text = handed.getLast();
       String why =
-          "no file was handed in, only a text: " + SubmissionNames.quoted(text.entry.name());
+          "no files were submitted, only a text entry: "
+              + SubmissionNames.quoted(text.entry.name());
       return refused(id, text.name().name(), text.entry.source(), why);
     }
     List<List<Handed>> attempts = List.copyOf(byAttempt.reversed().values());
@@ -187,8 +188,8 @@ final class ClassReader {
     String which = SubmissionNames.quoted(attempts.get(index).stream().map(it -> it.entry.name()));
     return counts.with(
         index == 0
-            ? "there are %d attempts, and the last one counts: %s".formatted(read.size(), which)
-            : "%s counts, as the last of %d attempts cannot be used: %s"
+            ? "grading the latest of %d attempts: %s".formatted(read.size(), which)
+            : "grading %s, because the latest of %d attempts cannot be used: %s"
                 .formatted(which, read.size(), read.getFirst().refusals().getFirst()));
   }
 
@@ -202,12 +203,12 @@ final class ClassReader {
         boolean isAlone = handed.size() == 1 && !each.entry().name().endsWith(".java");
         if (isAlone && !each.entry().isFolder() && !ArchiveReader.isNamed(each.entry().name())) {
           throw new SubmissionRejectedException(
-              "is neither a folder nor a .zip, .tar, .tar.gz or .tgz");
+              "is not a folder or a .zip, .tar, .tar.gz or .tgz archive");
         }
         each.entry().reader().readInto(content, isAlone ? "" : each.path());
       }
       Submission read = new FileSelection(content).asSubmission(id, name.name(), source);
-      return name.isLate() ? read.with("the learning system marks it as late") : read;
+      return name.isLate() ? read.with("the LMS marked this submission as late") : read;
     } catch (SubmissionRejectedException e) {
       return refused(id, name.name(), source, "the submission " + e.getMessage());
     } catch (IOException | RuntimeException e) {

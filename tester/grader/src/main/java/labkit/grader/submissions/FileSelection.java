@@ -50,7 +50,7 @@ final class FileSelection {
         unused.add(path);
       }
     });
-    note(unused, "not used, as no package of the labs mentions them");
+    note(unused, "ignored these files, because no lab package refers to them");
     checkLimits();
     return new Submission(id, name, origin, taken, refusals, notes);
   }
@@ -71,7 +71,7 @@ final class FileSelection {
       }
       files.remove(copy.toString());
     }
-    note(edited, "the kit uses its own files in place of these, which are different");
+    note(edited, "ignored your changes to these files, because grading uses the kit's originals");
   }
 
   /** Else a package with the name of a lab's can be the student's own. */
@@ -104,15 +104,16 @@ final class FileSelection {
 
   private void take(String path, Source source) {
     if (path.getBytes(StandardCharsets.UTF_8).length > LONGEST_PATH) {
-      refuse(path, "its path has more than %d bytes".formatted(LONGEST_PATH));
+      refuse(path, "the path is longer than %d bytes".formatted(LONGEST_PATH));
     } else if (!SourceNames.arePlain(path)) {
-      refuse(path, "names of files may have letters, digits, _ and $ only");
+      refuse(path, "file names may contain only letters, digits, _ and $");
     } else if (source.isTooLarge()) {
-      refuse(path, "it is larger than " + (SubmissionContent.MOST_FILE_BYTES >> 10) + " KB");
+      refuse(path, "the file is larger than " + (SubmissionContent.MOST_FILE_BYTES >> 10) + " KB");
     } else {
       SourceText read = SourceText.of(source.bytes());
       if (!read.isUtf()) {
-        notes.add(path + " is not in UTF-8: letters such as ä may be wrong");
+        notes.add(
+            path + " is not encoded in UTF-8, so non-ASCII characters such as ä may be misread");
       }
       taken.put(
           path, read.isPlain() ? source.bytes() : read.text().getBytes(StandardCharsets.UTF_8));
@@ -132,7 +133,7 @@ final class FileSelection {
           "has more than " + (MOST_BYTES >> 20) + " MB of source files");
     }
     if (taken.isEmpty() && refusals.isEmpty()) {
-      throw new SubmissionRejectedException("has no file that is not the kit's");
+      throw new SubmissionRejectedException("contains only the kit's own files");
     }
   }
 }

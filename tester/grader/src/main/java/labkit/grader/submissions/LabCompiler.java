@@ -56,8 +56,8 @@ record LabCompiler(Sandbox sandbox, List<Lab> labs, Collection<String> notes) {
       return error;
     }
     notes.add(
-        "%s does not compile, so its tests fail: %s"
-            .formatted(String.join(" or ", leftOut), error.get()));
+        "a compile error prevents testing %s, so those tests fail: %s"
+            .formatted(String.join(" and ", leftOut), error.get()));
     return Optional.empty();
   }
 
@@ -101,7 +101,8 @@ record LabCompiler(Sandbox sandbox, List<Lab> labs, Collection<String> notes) {
     if (end.status() == 0) {
       PROBLEM.matcher(end.output()).results().forEach(it -> problems.put(it.group(1), it.group(2)));
     } else {
-      testClasses.forEach(test -> problems.put(test, "status %d".formatted(end.status())));
+      testClasses.forEach(
+          test -> problems.put(test, "the compiler exited with status %d".formatted(end.status())));
     }
     return problems;
   }

@@ -13,6 +13,6 @@ public final class MachineException extends Exception {
 
   /** A level of isolation does not work. The message says why, and what to do. */
   MachineException(Isolation level, String why, String advice) {
-    super("isolation %s does not work here: %s; %s".formatted(level, why, advice));
+    super("isolation %s does not work on this machine: %s; %s".formatted(level, why, advice));
   }
 }

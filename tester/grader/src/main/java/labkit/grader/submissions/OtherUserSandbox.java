@@ -46,13 +46,13 @@ final class OtherUserSandbox extends Sandbox {
     if (!SandboxUser.isRoot()) {
       throw new MachineException(
           Isolation.UID,
-          "only root can be another user",
+          "only root can run code as another user",
           "grade as root, or on a machine where ISOLATION=box works");
     }
     for (String program : List.of("/usr/bin/setpriv", "/usr/bin/prlimit")) {
       if (!Files.isExecutable(Path.of(program))) {
         throw new MachineException(
-            Isolation.UID, "there is no " + program, "install the package util-linux");
+            Isolation.UID, program + " is not installed", "install the package util-linux");
       }
     }
     return new OtherUserSandbox(SandboxUser.take(Isolation.UID));

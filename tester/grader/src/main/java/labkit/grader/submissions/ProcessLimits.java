@@ -16,7 +16,7 @@ public record ProcessLimits(
 
   public ProcessLimits {
     if (heapMb <= 0 || processes <= 0 || fileMb < 0 || cpuSeconds <= 0 || temporaryMb <= 0) {
-      throw new IllegalArgumentException("a limit is not positive");
+      throw new IllegalArgumentException("process limits must be positive");
     }
   }
 

@@ -144,7 +144,7 @@ public abstract sealed class Sandbox implements AutoCloseable
       return STARTER.submit(builder::start).get();
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IOException("interrupted while a process was started", e);
+      throw new IOException("interrupted while starting a process", e);
     } catch (ExecutionException e) {
       throw new IOException(e.getCause());
     }
@@ -162,7 +162,7 @@ public abstract sealed class Sandbox implements AutoCloseable
     }
     cleanUp();
     if (!hasEnded && process.isAlive()) {
-      throw new IOException("process " + process.pid() + " of a sandbox does not end");
+      throw new IOException("process " + process.pid() + " in a sandbox could not be killed");
     }
   }
 
@@ -204,7 +204,7 @@ public abstract sealed class Sandbox implements AutoCloseable
             ProcessLimits.ofCompiler());
     try {
       if (!process.waitFor(CHECK_SECONDS, TimeUnit.SECONDS)) {
-        String why = "a command does not end within %d s".formatted(CHECK_SECONDS);
+        String why = "a test command did not finish within %d s".formatted(CHECK_SECONDS);
         throw new MachineException(level, why, advice(why));
       }
       if (process.exitValue() != 0) {

@@ -76,7 +76,9 @@ final class SandboxUser implements AutoCloseable {
       }
     }
     throw new MachineException(
-        level, "all " + COUNT + " users for sandboxes are taken", "wait until other gradings end");
+        level,
+        "all " + COUNT + " sandbox user IDs are in use",
+        "wait for other grading runs to finish");
   }
 
   /**
@@ -109,7 +111,7 @@ final class SandboxUser implements AutoCloseable {
   void endAll() throws IOException {
     for (int round = 0; hasProcesses(); round++) {
       if (round == MOST_ROUNDS) {
-        throw new IOException("processes of user " + id + " do not end");
+        throw new IOException("cannot kill the processes of sandbox user " + id);
       }
       List<String> command = new ArrayList<>(prefix());
       // The target -1 means all processes at once, so that none can start another in between.
@@ -120,7 +122,7 @@ final class SandboxUser implements AutoCloseable {
         Thread.sleep(round);
       } catch (InterruptedException e) {
         Thread.currentThread().interrupt();
-        throw new IOException("interrupted while a sandbox was closed", e);
+        throw new IOException("interrupted while closing a sandbox", e);
       }
     }
   }

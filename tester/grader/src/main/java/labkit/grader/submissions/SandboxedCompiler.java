@@ -64,17 +64,17 @@ public final class SandboxedCompiler {
       return switch (end.status()) {
         case 0 -> copyClasses(written, classes);
         case 1 -> Optional.of(end.output());
-        case End.STOPPED -> Optional.of("it does not compile " + end.output());
+        case End.STOPPED -> Optional.of("the compiler " + end.output());
         default ->
             Optional.of(
-                "the compiler gives up on it (status %d): %s"
+                "the compiler crashed with exit status %d: %s"
                     .formatted(end.status(), firstLine(end.output())));
       };
     }
   }
 
   private static String firstLine(String text) {
-    return text.lines().filter(line -> !line.isBlank()).findFirst().orElse("it says nothing");
+    return text.lines().filter(line -> !line.isBlank()).findFirst().orElse("no output");
   }
 
   private static List<String> arguments(Path folder, List<String> sources, Path classes)
@@ -117,10 +117,10 @@ public final class SandboxedCompiler {
   private static Optional<String> copyClasses(Path from, Path to) throws IOException {
     List<Path> files = FileTree.files(from, LinkOption.NOFOLLOW_LINKS);
     if (files.size() > MOST_CLASSES) {
-      return Optional.of("it has more than %,d classes".formatted(MOST_CLASSES));
+      return Optional.of("the code compiles to more than %,d classes".formatted(MOST_CLASSES));
     }
     if (SandboxedProgram.bytesIn(from) > MOST_BYTES) {
-      return Optional.of("its classes have more than %d MB".formatted(MOST_BYTES >> 20));
+      return Optional.of("the compiled classes take more than %d MB".formatted(MOST_BYTES >> 20));
     }
     FileTree.delete(to);
     Files.createDirectories(to);

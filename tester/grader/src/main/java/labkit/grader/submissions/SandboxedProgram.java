@@ -42,7 +42,7 @@ record SandboxedProgram(Sandbox sandbox, Path folder, Duration limit) implements
   private static final int LOOK_MS = 200;
   private static final long MOST_BYTES = 64L << 20;
   private static final int MOST_OUTPUT = 64 * 1024;
-  private static final String CUT = "\n... (more is left out)\n";
+  private static final String CUT = "\n... (output truncated)\n";
 
   /**
    * How the program ended.
@@ -101,7 +101,7 @@ record SandboxedProgram(Sandbox sandbox, Path folder, Duration limit) implements
       return new End(status, why.isEmpty() ? printed : why);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
-      throw new IOException("interrupted while a submission was compiled", e);
+      throw new IOException("interrupted while compiling a submission", e);
     } finally {
       if (process.isAlive()) {
         sandbox.end(process);
@@ -130,10 +130,10 @@ record SandboxedProgram(Sandbox sandbox, Path folder, Duration limit) implements
     long endNanos = System.nanoTime() + BUSY * limit.toNanos();
     while (!process.waitFor(LOOK_MS, TimeUnit.MILLISECONDS)) {
       if (cpu(process).compareTo(limit) > 0 || System.nanoTime() > endNanos) {
-        return "within %d s".formatted(limit.toSeconds());
+        return "did not finish within %d s".formatted(limit.toSeconds());
       }
       if (bytesIn(folder) > MOST_BYTES) {
-        return "to less than %d MB".formatted(MOST_BYTES >> 20);
+        return "wrote more than %d MB".formatted(MOST_BYTES >> 20);
       }
     }
     return "";

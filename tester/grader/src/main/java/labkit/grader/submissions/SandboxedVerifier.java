@@ -45,9 +45,13 @@ public final class SandboxedVerifier {
     }
     return switch (end.status()) {
       case 0, 1 -> read(end);
-      case End.STOPPED -> Verified.refused("its classes cannot be verified " + end.output());
+      case End.STOPPED ->
+          Verified.refused(
+              "the submission's classes cannot be verified: the verifier " + end.output());
       default ->
-          Verified.refused("its classes cannot be verified (status %d)".formatted(end.status()));
+          Verified.refused(
+              "the submission's classes cannot be verified (exit status %d)"
+                  .formatted(end.status()));
     };
   }
 
@@ -64,7 +68,8 @@ public final class SandboxedVerifier {
     try {
       End end = run(none, List.of());
       if (!isFinished(end)) {
-        throw new IOException("the kit can verify no submission: " + end.output().strip());
+        throw new IOException(
+            "the verifier does not work, even on an empty submission: " + end.output().strip());
       }
     } finally {
       FileTree.delete(none);
@@ -88,7 +93,7 @@ public final class SandboxedVerifier {
       }
     }
     return end.status() == 1 && refusals.isEmpty()
-        ? Verified.refused("its classes cannot be verified (status 1)")
+        ? Verified.refused("the submission's classes cannot be verified (exit status 1)")
         : new Verified(end.status() == 0 ? List.of() : refusals, notes);
   }
 }

@@ -74,7 +74,9 @@ final class SourceRoots {
         if (roots.size() > 1) {
           Stream<String> others =
               roots.stream().map(Root::path).filter(it -> !it.equals(root.path));
-          notes.add("not used, as there are packages above: " + SubmissionNames.quoted(others));
+          notes.add(
+              "ignored these folders, because an enclosing folder has the same lab packages: "
+                  + SubmissionNames.quoted(others));
         }
         return root.files();
       }
@@ -124,11 +126,11 @@ final class SourceRoots {
     if (having.stream().map(root -> content.archiveOf(root.path)).distinct().count()
         < having.size()) {
       throw new SubmissionRejectedException(
-          "has packages of the labs in several folders (%s); hand in one of them"
+          "has lab packages in several folders (%s); submit only one of them"
               .formatted(SubmissionNames.quoted(having.stream().map(Root::path).sorted())));
     }
     notes.add(
-        "there are %d versions of the package %s; that in %s counts, the last one"
+        "found %d versions of package %s; grading the latest, in %s"
             .formatted(having.size(), lab, SubmissionNames.quoted(having.getLast().path())));
   }
 
@@ -157,7 +159,7 @@ final class SourceRoots {
         String other = origins.put(path, file.getKey());
         if (other != null) {
           throw new SubmissionRejectedException(
-              "has %s twice, by its files' packages: %s and %s; hand in one of them"
+              "has two files that both belong at %s: %s and %s; submit only one of them"
                   .formatted(
                       SubmissionNames.quoted(path),
                       SubmissionNames.quoted(other),
@@ -168,12 +170,12 @@ final class SourceRoots {
     Set<String> labs = content.packages();
     if (placed.keySet().stream().noneMatch(path -> labs.contains(path.replaceFirst("/.*", "")))) {
       throw new SubmissionRejectedException(
-          "has no file "
+          "contains no file named "
               + listed(labs.stream().map(lab -> lab + "/NAME.java").toList(), "or")
               + content.problems().stream().map(each -> "; " + each).collect(Collectors.joining()));
     }
     notes.add(
-        "its files were in no folders %s; their packages tell the place"
+        "the files were not in the package folders (%s), so they were placed according to their package declarations"
             .formatted(listed(List.copyOf(labs), "and")));
     return placed;
   }

@@ -119,7 +119,7 @@ final class SubmissionContent {
     }
     boolean isSource = path.endsWith(".java");
     if (kind == Kind.FILE && ArchiveReader.isOfUnknownKind(path)) {
-      unreadable.put(path, "is no zip or tar, and was not read");
+      unreadable.put(path, "was ignored, because only zip and tar archives are supported");
     }
     if (kind == Kind.FILE && WITH_SUFFIX.matcher(path).matches()) {
       withSuffix.add(path);
@@ -134,8 +134,8 @@ final class SubmissionContent {
     if (kind != Kind.FILE) {
       String why =
           kind == Kind.LINK
-              ? "has a link, %s; hand in the file itself"
-              : "has an entry that is no file: %s; hand in files alone";
+              ? "contains a link, %s; submit the file itself"
+              : "contains a special file, %s; submit only regular files";
       throw new SubmissionRejectedException(why.formatted(SubmissionNames.quoted(path)));
     }
     if (isSource) {
@@ -156,7 +156,7 @@ final class SubmissionContent {
       throw tooManyEntries(MOST_SOURCES);
     }
     if (sources.containsKey(path)) {
-      throw new SubmissionRejectedException("has " + SubmissionNames.quoted(path) + " twice");
+      throw new SubmissionRejectedException("contains " + SubmissionNames.quoted(path) + " twice");
     }
     byte[] read = read(opener, MOST_FILE_BYTES + 1);
     bytes += read.length;
@@ -184,12 +184,12 @@ final class SubmissionContent {
 
   private static SubmissionRejectedException tooManyEntries(int most) {
     return new SubmissionRejectedException(
-        "has more than %d entries; hand in the sources alone".formatted(most));
+        "has more than %d entries; submit only the source files".formatted(most));
   }
 
   static SubmissionRejectedException tooMuch() {
     return new SubmissionRejectedException(
-        "unpacks to more than %d MB; hand in the sources alone".formatted(MOST_BYTES >> 20));
+        "unpacks to more than %d MB; submit only the source files".formatted(MOST_BYTES >> 20));
   }
 
   // ---- Archives inside
@@ -259,16 +259,16 @@ final class SubmissionContent {
     if (!withSuffix.isEmpty()) {
       int more = withSuffix.size() - 1;
       problems.add(
-          "%s%s not read: remove .txt from the name"
+          "%s%s ignored; remove the .txt extension"
               .formatted(
                   SubmissionNames.quoted(withSuffix.first()),
-                  more == 0 ? " was" : " and %d more such files were".formatted(more)));
+                  more == 0 ? " was" : " and %d more like it were".formatted(more)));
     }
     unreadable.forEach((path, why) -> problems.add(SubmissionNames.quoted(path) + " " + why));
     if (!archives.isEmpty()) {
       problems.add(
           SubmissionNames.quoted(archives.firstKey())
-              + " was not opened: there are packages of the labs beside it");
+              + " was not opened, because the lab packages were found outside it");
     }
     return problems;
   }

@@ -89,24 +89,24 @@ final class SubmissionNames {
   /** A path in an archive without needless parts. It must be valid and not lead out of it. */
   static String normalized(String path) throws SubmissionRejectedException {
     if (path.isBlank() || path.codePoints().anyMatch(Character::isISOControl)) {
-      throw new SubmissionRejectedException(
-          "has an entry whose name is no file name: " + quoted(path));
+      throw new SubmissionRejectedException("contains an invalid file name: " + quoted(path));
     }
     if (path.length() > PATH_CHARACTERS) {
       throw new SubmissionRejectedException(
-          "has an entry whose path has more than %d characters: %s"
+          "contains a path of more than %d characters: %s"
               .formatted(PATH_CHARACTERS, quoted(path)));
     }
     if (path.startsWith("/") || path.indexOf('\\') >= 0 || DRIVE.matcher(path).matches()) {
       throw new SubmissionRejectedException(
-          "has an entry with an absolute path or a backslash: "
+          "contains an absolute path or a path with a backslash: "
               + quoted(path)
-              + "; pack a folder, with / in its paths");
+              + "; create the archive with relative paths that use /");
     }
     List<String> parts = new ArrayList<>(List.of(path.split("/")));
     parts.removeIf(part -> part.isEmpty() || part.equals("."));
     if (parts.contains("..")) {
-      throw new SubmissionRejectedException("has an entry that leads out of it: " + quoted(path));
+      throw new SubmissionRejectedException(
+          "contains a path that leads outside the archive: " + quoted(path));
     }
     return String.join("/", parts);
   }

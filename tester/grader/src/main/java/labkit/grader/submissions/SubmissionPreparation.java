@@ -101,7 +101,8 @@ public final class SubmissionPreparation {
     }
     LabCompiler compiler = new LabCompiler(sandbox, job.labs, job.notes);
     if (raft == RaftChoice.OWN && !job.submission.has(RAFT) && rafts.contains(RaftChoice.GIVEN)) {
-      job.notes.add("it has no package raft, so only its results on the kit's Raft count");
+      job.notes.add(
+          "the submission has no raft package, so only its results on the kit's Raft count");
       if (!compilesWithoutRaft(job.labs, sources, classes)) {
         Files.createDirectories(classes);
         return Optional.empty();
@@ -130,7 +131,7 @@ public final class SubmissionPreparation {
     }
     missing.forEach((name, labs) ->
         job.notes.add(
-            "it has no package %s, so the tests of %s fail"
+            "the submission has no %s package, which the tests of %s need"
                 .formatted(name, String.join(", ", labs))));
   }
 
@@ -175,7 +176,8 @@ public final class SubmissionPreparation {
     } catch (UncheckedIOException e) {
       throw e.getCause();
     } catch (IllegalArgumentException | IllegalStateException e) {
-      return List.of("its classes cannot be prepared: " + e.getMessage());
+      return List.of(
+          "the submission's classes cannot be instrumented for simulation: " + e.getMessage());
     }
   }
 }

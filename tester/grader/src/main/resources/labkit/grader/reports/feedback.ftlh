@@ -21,7 +21,7 @@ td.name { white-space: nowrap; }
 <#list result.parts as part><#if plain.line(part.why, 2000)?has_content><p><b><bdi>${plain.line(part.name, 40)}</bdi></b>: <bdi>${plain.line(part.why, words.MAX_PART_REASON)}</bdi></p></#if></#list>
 
 <#if unwritten?size gt 0>
-<h2>Not written yet</h2>
+<h2>Not implemented yet</h2>
 <ul>
 <#list unwritten as part><li><bdi>${plain.line(part, 200)}</bdi></li></#list>
 </ul>
@@ -33,33 +33,33 @@ td.name { white-space: nowrap; }
 <#assign example = cause.exampleForStudent, firstWrong = words.firstWrong(example.failure, 2000)>
 <div class="cause">
 <#if firstWrong?has_content>
-<div class="first">Wrong first: <bdi>${firstWrong}</bdi></div>
-<div>Later in such a run, ${words.kind(example.failure.kind)}:</div>
+<div class="first">First violation: <bdi>${firstWrong}</bdi></div>
+<div>Later in the same run, ${words.kind(example.failure.kind)}:</div>
 <#else>
 <div class="first">${words.kind(example.failure.kind)?cap_first}:</div>
 </#if>
 <pre>${words.reason(example.failure, 2000)}</pre>
 <#assign runs>${cause.runs} run<#if cause.runs != 1>s</#if></#assign>
 <#if cause.tests?size lte 6>
-<div>In <bdi>${cause.tests?join(", ")}</bdi>: ${runs}.</div>
+<div>Seen in <bdi>${cause.tests?join(", ")}</bdi>: ${runs}.</div>
 <#else>
-<details><summary>In ${cause.tests?size} tests: ${runs}</summary><bdi>${cause.tests?join(", ")}</bdi></details>
+<details><summary>Seen in ${cause.tests?size} tests: ${runs}</summary><bdi>${cause.tests?join(", ")}</bdi></details>
 </#if>
 <#if example.replay?has_content>
-<div>To see it on your machine: <code>${example.replay}</code></div>
+<div>To reproduce it, run <code>${example.replay}</code></div>
 <#else>
-<div class="faint">No public seed is known that fails so. Run these tests with many seeds: <code>SEEDS=1-1000</code>.</div>
+<div class="faint">No public seed is known to reproduce this failure. To look for one, run these tests with <code>SEEDS=1-1000</code>.</div>
 </#if>
 </div>
 </#list>
 </#if>
 
 <#if failed?size gt 0>
-<h2>Tests that fail</h2>
+<h2>Failed tests</h2>
 <table>
-<tr><th>test</th><th class="number">runs that pass</th><th class="number">points</th></tr>
+<tr><th>test</th><th class="number">runs passed</th><th class="number">points</th></tr>
 <#list failed as test>
-<tr><td><bdi>${plain.line(test.name, 80)}</bdi></td><td class="number">${test.passed} of ${test.seeds}<#if test.notRun gt 0>, ${test.notRun} not made</#if></td><td class="number">${plain.number(test.points, 1)} of ${plain.number(test.of, 1)}</td></tr>
+<tr><td><bdi>${plain.line(test.name, 80)}</bdi></td><td class="number">${test.passed} of ${test.seeds}<#if test.notRun gt 0>, ${test.notRun} not run</#if></td><td class="number">${plain.number(test.points, 1)} of ${plain.number(test.of, 1)}</td></tr>
 </#list>
 </table>
 </#if>
@@ -77,11 +77,11 @@ td.name { white-space: nowrap; }
 
 <#assign passed = result.tests?filter(test -> test.hasPassed)>
 <#if passed?size gt 0>
-<h2>Tests that pass</h2>
+<h2>Passed tests</h2>
 <p><bdi>${passed?map(test -> plain.line(test.name, 80))?join(", ")}</bdi></p>
 </#if>
 <#if notes?size gt 0>
-<h2>Notes on the files</h2>
+<h2>Notes on your submission</h2>
 <ul>
 <#list notes as note><li><bdi>${note}</bdi></li></#list>
 </ul>

@@ -40,7 +40,7 @@ td.cell + td:not(.cell) { padding-left: 12px; }
   a { color: inherit; text-decoration: none; }
   details::details-content { content-visibility: visible; block-size: auto; }
 }
-<#-- The fewer points, the more of the colour of what is wrong. -->
+<#-- The lower the score, the stronger the red. -->
 <#list 0..9 as tenths>
 .part-${tenths} { background: color-mix(in srgb, var(--wrong) ${(10 - tenths) * 4 + 6}%, transparent); }
 </#list>
@@ -52,9 +52,9 @@ td.cell + td:not(.cell) { padding-left: 12px; }
 <div class="numbers">
 <span><b>${submissions}</b> submissions</span>
 <span><b>${graded?size}</b> graded</span>
-<span><b>${graded?filter(result -> result.points.asDouble gte result.of)?size}</b> with full marks</span>
+<span><b>${graded?filter(result -> result.points.asDouble gte result.of)?size}</b> with full credit</span>
 <span><b>${submissions - graded?size}</b> not graded</span>
-<span>half of the graded have at least <b>${it.median()?string("0.#")}</b> of ${(results?map(result -> result.of)?max!0)?string("0.#")} points</span>
+<span>median <b>${it.median()?string("0.#")}</b> of ${(results?map(result -> result.of)?max!0)?string("0.#")} points</span>
 </div>
 
 <#macro link to><#if to.page?has_content><a href="${to.page}"><bdi>${to.name}</bdi></a><#else><bdi>${to.name}</bdi></#if></#macro>
@@ -63,7 +63,7 @@ td.cell + td:not(.cell) { padding-left: 12px; }
 <section>
 <h2 id="help">Who needs help</h2>
 <#assign help = it.help()>
-<#if help?size == 0><p>Nobody: all are graded and have at least half of the points.</p></#if>
+<#if help?size == 0><p>Nobody: every submission was graded and earned at least half of the points.</p></#if>
 <ul class="help">
 <#list help as each>
 <li><@link each.link/> <span class="wrong">${each.status}</span><#list each.why as why><div><bdi>${why}</bdi></div></#list></li>
@@ -75,9 +75,9 @@ td.cell + td:not(.cell) { padding-left: 12px; }
 <h2 id="mistakes">What the class got wrong</h2>
 <#assign unwritten = it.unwritten(), mistakes = it.mistakes(), shown = 10, ran = results?filter(result -> result.tests?size gt 0)?size>
 <#if unwritten?size gt 0>
-<p id="unwritten">Not written yet: <#list unwritten as parts, same>${parts} (<@links same/>)<#sep>, </#list></p>
+<p id="unwritten">Not implemented yet: <#list unwritten as parts, same>${parts} (<@links same/>)<#sep>, </#list></p>
 </#if>
-<#if mistakes?size == 0><p>No run has failed<#if unwritten?size gt 0> for another reason</#if>.</p></#if>
+<#if mistakes?size == 0><p>No runs failed<#if unwritten?size gt 0> for any other reason</#if>.</p></#if>
 <ol class="mistakes">
 <#list mistakes[0..*shown] as mistake>
 <#assign example = mistake.exampleForTeacher, students = mistake.submissions>
@@ -86,9 +86,9 @@ td.cell + td:not(.cell) { padding-left: 12px; }
 <span class="bar"><i style="width:${(100 * students?size / ran)?round}%"></i></span></div>
 <div>
 <div class="what">${mistake?counter}. <bdi>${words.cause(example.failure, 300)}</bdi></div>
-<#if plain.line(example.failure.firstWrong, 300)?has_content><div>and so: <bdi>${plain.line(example.failure.reason, 300)}</bdi></div><#else><div class="faint">${words.kind(example.failure.kind)}; what was wrong first is not known</div></#if>
+<#if plain.line(example.failure.firstWrong, 300)?has_content><div>resulting failure: <bdi>${plain.line(example.failure.reason, 300)}</bdi></div><#else><div class="faint">${words.kind(example.failure.kind)}; no earlier violation was detected</div></#if>
 <div>in <bdi>${mistake.tests?join(", ")}</bdi>, ${mistake.runs} run<#if mistake.runs != 1>s</#if></div>
-<div class="faint">see it: <code>${it.replay(example)}</code></div>
+<div class="faint">replay: <code>${it.replay(example)}</code></div>
 <#if students?size lte 12>
 <div>submissions: <@links students/></div>
 <#else>
@@ -98,7 +98,7 @@ td.cell + td:not(.cell) { padding-left: 12px; }
 </li>
 </#list>
 </ol>
-<#if mistakes?size gt shown><p class="faint">and ${mistakes?size - shown} more, each in fewer submissions; see the pages of the students, and tests.csv</p></#if>
+<#if mistakes?size gt shown><p class="faint">and ${mistakes?size - shown} more; see the students' feedback pages and tests.csv</p></#if>
 </section>
 </div>
 
@@ -110,8 +110,8 @@ td.cell + td:not(.cell) { padding-left: 12px; }
 <table>
 <tr><th>submission</th><th class="number">points</th><#list parts as part><th class="number"><bdi>${plain.line(part, 40)}</bdi></th></#list><th>status</th></tr>
 <#list it.ranked() as result>
-<#assign status = result.isOfEarlierPlan()?then("graded by an earlier plan", words.inWords(result.status))>
-<tr><td><@link it.link(result)/></td><td class="number"><#if result.points.present>${plain.number(result.points.asDouble, 1)}<#else>no mark</#if></td><@cells result/><td<#if status != "graded"> class="wrong"</#if>>${status}</td></tr>
+<#assign status = result.isOfEarlierPlan()?then("graded with an earlier plan", words.inWords(result.status))>
+<tr><td><@link it.link(result)/></td><td class="number"><#if result.points.present>${plain.number(result.points.asDouble, 1)}<#else>no grade</#if></td><@cells result/><td<#if status != "graded"> class="wrong"</#if>>${status}</td></tr>
 </#list>
 </table>
 </div>
@@ -121,9 +121,9 @@ td.cell + td:not(.cell) { padding-left: 12px; }
 <h2 id="tests">Pass rate by test</h2>
 <div class="wide">
 <table>
-<tr><th>test</th><th>part</th><th class="rate">runs that pass</th><th></th><th class="number">pass all seeds</th><th class="number">pass none</th></tr>
+<tr><th>test</th><th>part</th><th class="rate">runs passed</th><th></th><th class="number">passed all seeds</th><th class="number">passed none</th></tr>
 <#list it.tests() as same>
-<tr><td><bdi>${plain.line(same[0].name, 80)}</bdi></td><td><bdi>${plain.line(same[0].part, 40)}</bdi></td><td class="rate"><span class="bar"><i style="width:${it.percent(same)?string("0.#")}%"></i></span></td><td class="number">${it.percent(same)?string("0.0")} %</td><td class="number">${same?filter(test -> test.hasPassed)?size} of ${same?size}</td><td class="number">${same?filter(test -> test.passed == 0)?size}</td></tr>
+<tr><td><bdi>${plain.line(same[0].name, 80)}</bdi></td><td><bdi>${plain.line(same[0].part, 40)}</bdi></td><td class="rate"><span class="bar"><i style="width:${it.percent(same)?string("0.#")}%"></i></span></td><td class="number">${it.percent(same)?string("0.0")}%</td><td class="number">${same?filter(test -> test.hasPassed)?size} of ${same?size}</td><td class="number">${same?filter(test -> test.passed == 0)?size}</td></tr>
 </#list>
 </table>
 </div>
@@ -131,15 +131,15 @@ td.cell + td:not(.cell) { padding-left: 12px; }
 <section>
 <h2 id="kinds">Failures by kind</h2>
 <table>
-<tr><th>how a run failed</th><th class="number">submissions</th><th class="number">runs</th></tr>
+<tr><th>how the run failed</th><th class="number">submissions</th><th class="number">runs</th></tr>
 <#list it.kinds() as kind>
 <tr><td><bdi>${words.kind(kind.occurrences[0].failure.kind)}</bdi></td><td class="number">${kind.submissions?size}</td><td class="number">${kind.runs}</td></tr>
 </#list>
 </table>
 <h2 id="cost">Cost</h2>
 <#assign costs = it.costs()>
-<p>${costs.runs} runs, ${costs.cpuHours?string("0.00")} core hours; ${costs.minutesEach?string("0.0")} core minutes a submission.</p>
-<#if costs.most?has_content><p class="faint">Most: <bdi>${plain.line(costs.most, 60)}</bdi>, ${costs.mostMinutes?string("0.0")} core minutes.</p></#if>
+<p>${costs.runs} runs, ${costs.cpuHours?string("0.00")} CPU hours; ${costs.minutesEach?string("0.0")} CPU minutes per submission.</p>
+<#if costs.most?has_content><p class="faint">Most expensive: <bdi>${plain.line(costs.most, 60)}</bdi>, ${costs.mostMinutes?string("0.0")} CPU minutes.</p></#if>
 </section>
 </div>
 

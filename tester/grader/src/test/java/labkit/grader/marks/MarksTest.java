@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.util.List;
 import java.util.Map;
+import labkit.grader.GoldenEntries;
 import labkit.grader.marks.Plan.AuditChoice;
 import labkit.grader.marks.Plan.LabPart;
 import labkit.grader.marks.Plan.PlannedTest;
@@ -16,11 +17,15 @@ import labkit.grader.marks.SubmissionResult.PartResult;
 import labkit.grader.marks.SubmissionResult.Status;
 import labkit.grader.marks.TestResult.FailureGroup;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
+@Tag("golden")
 class MarksTest {
+
+  private static final GoldenEntries WORDING = new GoldenEntries("score-explanations");
 
   private static final int SEEDS = 100;
   private static final String FIRST = "TestReElection3A";
@@ -81,9 +86,7 @@ class MarksTest {
     assertThat(partsWith(60)).last().extracting(PartResult::points).isEqualTo(4.0);
     PartResult without = partsWith(50).getLast();
     assertThat(without.points()).isZero();
-    assertThat(without.why())
-        .isEqualTo(
-            "4A does not count without half of the points of 3A; its tests alone are worth 4");
+    WORDING.assertMatches("a needed part has less than half", without.why());
   }
 
   private List<PartResult> partsWith(int passedOfNeeded) {
@@ -94,41 +97,27 @@ class MarksTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "100, 8,    ''",
-    "99,  6.8076, 'Its tests earn 7.56 of 8 points. Failed runs cost 10 % of that. So 3A has 7.56 × 0.9 = 6.81 points.'",
-    "0,   3.6,  'Its tests earn 4 of 8 points. Failed runs cost 10 % of that. So 3A has 4 × 0.9 = 3.6 points.'"
-  })
-  void aFailureInOneTestCostsAShareOfTheWholePart(int passed, double points, String why) {
+  @CsvSource({"100, 8", "99,  6.8076", "0,   3.6"})
+  void aFailureInOneTestCostsAShareOfTheWholePart(int passed, double points) {
     Plan plan = plan(strictPart("3A", test(FIRST, 4), test(SECOND, 4)));
 
-    assertThat(result(plan, SEEDS, passed).parts())
-        .containsExactly(new PartResult("3A", points, 8, why));
+    assertLastPart("one test passes " + passed, result(plan, SEEDS, passed), points, 8);
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "100, 100, 8,     ''",
-    "0,   100, 0,     'Its tests earn 4 of 8 points. A solution without 3A earns 4, so they do not count.'",
-    "50,  100, 3.24,  'Its tests earn 5.8 of 8 points. A solution without 3A earns 4 of them, too, which do not count: 1.8 of 4 are left. Failed runs cost 10 % of that. So 3A has 1.8 / 4 × 8 × 0.9 = 3.24 points.'",
-    "100, 50,  3.24,  'Its tests earn 5.8 of 8 points. A solution without 3A earns 4 of them, too, which do not count: 1.8 of 4 are left. Failed runs cost 10 % of that. So 3A has 1.8 / 4 × 8 × 0.9 = 3.24 points.'",
-    "0,   0,   0,     ''"
-  })
-  void whatPassesWithoutAPartIsWorthNothing(int first, int second, double points, String why) {
+  @CsvSource({"100, 100, 8", "0,   100, 0", "50,  100, 3.24", "100, 50,  3.24", "0,   0,   0"})
+  void whatPassesWithoutAPartIsWorthNothing(int first, int second, double points) {
     Plan plan = plan(strictPart("3A", test(FIRST, 4), new PlannedTest(SECOND, 4, SEEDS, 1)));
 
-    assertThat(result(plan, first, second).parts())
-        .containsExactly(new PartResult("3A", points, 8, why));
+    assertLastPart(
+        "a floor; tests pass " + first + " and " + second, result(plan, first, second), points, 8);
   }
 
   @Test
   void aMistakeOfAnEarlierPartCostsNothingInALaterOne() {
     Plan plan = plan(PART_3A, strictPart("4A", test(SECOND, 3), after("3A", "TestSpeed4B", 1)));
-    String why =
-        "1 of its tests does not count, because the bug that fails a test of 3A could also affect it;"
-            + " so failing TestSpeed4B costs nothing.";
 
-    assertThat(result(plan, 99, SEEDS, 10).parts()).endsWith(new PartResult("4A", 4, 4, why));
+    assertLastPart("a failed test is excused", result(plan, 99, SEEDS, 10), 4, 4);
     assertThat(result(plan, SEEDS, SEEDS, 10).parts().getLast().points()).isLessThan(3);
   }
 
@@ -150,13 +139,9 @@ class MarksTest {
   void testsThatAreAllAfterAPartWithAMistakeCount() {
     PlannedTest worthless = new PlannedTest("TestSpeed4B", 1, SEEDS, 1);
     Plan plan = plan(PART_3A, strictPart("4A", after("3A", SECOND, 3), worthless));
-    String why =
-        "A bug in 3A may also fail tests of this part. They still count, because no other test shows"
-            + " that the part works. Its tests earn 1 of 4 points. A solution without 4A earns 1,"
-            + " so they do not count.";
 
     assertThat(result(plan, 99, SEEDS, SEEDS).parts()).endsWith(new PartResult("4A", 4, 4, ""));
-    assertThat(result(plan, 99, 0, SEEDS).parts()).endsWith(new PartResult("4A", 0, 4, why));
+    assertLastPart("no test can be excused", result(plan, 99, 0, SEEDS), 0, 4);
   }
 
   /** A mistake of 3A fails a test of 4A, which does not count, and so also one that is after 4A. */
@@ -174,10 +159,8 @@ class MarksTest {
   @Test
   void aTestThatIsAllowedToFailDoesNotCountForThatSubmission() {
     Plan plan = plan(strictPart("3A", test(FIRST, 3), test(SECOND, 1)));
-    String why = FIRST + " does not count for this submission: the teacher has allowed it.";
 
-    assertThat(result(allowingFirst("ada", plan), 50, SEEDS).parts())
-        .containsExactly(new PartResult("3A", 4, 4, why));
+    assertLastPart("a test is waived", result(allowingFirst("ada", plan), 50, SEEDS), 4, 4);
     assertThat(result(allowingFirst("bob", plan), 50, SEEDS)).isEqualTo(result(plan, 50, SEEDS));
     assertThat(result(plan, 50, SEEDS).points().getAsDouble()).isLessThan(4);
   }
@@ -199,6 +182,7 @@ class MarksTest {
     assertThat(result.status()).isEqualTo(Status.INCOMPLETE);
     assertThat(result.points()).isEmpty();
     assertThat(result.why()).first().asString().contains(SECOND);
+    WORDING.assertMatches("runs are missing", result.why().getFirst());
   }
 
   @Test
@@ -244,6 +228,13 @@ class MarksTest {
   }
 
   // ---- Plans
+
+  private static void assertLastPart(
+      String key, SubmissionResult result, double points, double of) {
+    PartResult part = result.parts().getLast();
+    assertThat(part).returns(points, PartResult::points).returns(of, PartResult::of);
+    WORDING.assertMatches(key, part.why());
+  }
 
   private static PlannedTest test(String name, double points) {
     return new PlannedTest(name, points, SEEDS, 0);

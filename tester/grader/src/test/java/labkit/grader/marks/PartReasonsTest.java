@@ -5,13 +5,18 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
+import labkit.grader.GoldenEntries;
 import labkit.grader.marks.Plan.LabPart;
 import labkit.grader.marks.Plan.PlannedTest;
 import labkit.grader.marks.SubmissionResult.PartResult;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The explanation of a part's points says only what happened. */
+@Tag("golden")
 class PartReasonsTest {
+
+  private static final GoldenEntries WORDING = new GoldenEntries("part-reasons");
 
   private final RunOutcomes runs = new RunOutcomes();
   private final LabPart failed3C = part("3C", runs.test("TestPersist13C", "PF"));
@@ -31,9 +36,9 @@ class PartReasonsTest {
 
   @Test
   void aPassingTestIsNotSaidToFail() throws IOException {
-    assertThat(runs.score(failed3C, part4A("F", "P")).parts().getLast().why())
-        .isEqualTo(
-            "1 of its tests does not count, because the bug that fails a test of 3C could also affect it.");
+    String why = runs.score(failed3C, part4A("F", "P")).parts().getLast().why();
+    assertThat(why).doesNotContain("TestRestartReplay4A");
+    WORDING.assertMatches("the excused test passes", why);
   }
 
   @Test
@@ -47,8 +52,9 @@ class PartReasonsTest {
     LabPart part4B =
         part("4B", runs.test("TestBasic4B", "P"), runs.testAfter("4A", "TestSpeed4B", "F"));
 
-    assertThat(runs.score(failed3C, part4A("P", "P"), part4B).parts().getLast().why())
-        .contains("fails a test of 3C", "failing TestSpeed4B costs nothing");
+    String why = runs.score(failed3C, part4A("P", "P"), part4B).parts().getLast().why();
+    assertThat(why).contains("3C", "TestSpeed4B").doesNotContain("4A");
+    WORDING.assertMatches("the failed part is two parts earlier", why);
   }
 
   @Test
@@ -57,8 +63,8 @@ class PartReasonsTest {
     List<PlannedTest> tests =
         List.of(runs.test("TestBasic4B", "PF"), new PlannedTest("TestSpeed4B", 2, 1, 1));
 
-    assertThat(runs.score(new LabPart("4B", List.of(), 0.0, tests)).parts().getFirst().why())
-        .contains("Failed runs cost 100 % of that.")
-        .doesNotContain("so they do not count");
+    WORDING.assertMatches(
+        "failures cost everything",
+        runs.score(new LabPart("4B", List.of(), 0.0, tests)).parts().getFirst().why());
   }
 }

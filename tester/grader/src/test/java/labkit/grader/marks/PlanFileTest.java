@@ -2,6 +2,7 @@ package labkit.grader.marks;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.io.IOException;
 import java.nio.file.Files;
@@ -9,6 +10,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import labkit.grader.GoldenEntries;
 import labkit.grader.marks.Plan.AuditChoice;
 import labkit.grader.marks.Plan.LabPart;
 import labkit.grader.marks.Plan.PlannedTest;
@@ -18,13 +20,17 @@ import labkit.grader.marks.Plan.RunLimits;
 import labkit.grader.marks.Plan.StopRules;
 import labkit.runner.UsageException;
 import org.apache.commons.lang3.StringUtils;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class PlanFileTest {
+
+  private static final GoldenEntries WORDING = new GoldenEntries("plan-errors");
 
   private static final String PLAN =
       """
@@ -101,42 +107,40 @@ class PlanFileTest {
       quoteCharacter = '`',
       textBlock =
           """
-          "seeds": 7            | "seed": 7          | there is no field seed
-          "name": "small"       | "format": 3, "x": 1 | has format 3, but this kit knows formats up to 2 only
-          "name": "small"       | "format": "1"      | format must be a whole number, at least 1, not "1"
-          "name": "small"       | "name": 2026       | name must be a string, not 2026
-          "seeds": 3            | "seeds": 3000000000 | seeds must be a whole number, at most 2147483647
-          "seeds": 3            | "seeds": 1e-99999999999 | seeds must be a whole number
-          "points": 1,          | "points": 1, "x":1,| there is no field parts[4A].tests[TestBasic4A].x
-          TestReElection3A      | TestReelection3A   | there is no test TestReelection3A; did you mean TestReElection3A?
-          "points": 2.5         | "points": -2.5     | TestReElection3A has -2.5 points; they must not be negative
-          "points": 2.5         | "points": "two"    | parts[3A].tests[TestReElection3A].points must be a number
-          "seeds": 3            | "seeds": 0         | TestBasic4A has 0 seeds
-          "seeds": 3            | "seeds": 2.5       | parts[4A].tests[TestBasic4A].seeds must be a whole number
-          "floor": 0.5          | "floor": 1.5       | TestBasic4A has a floor of 1.5
-          "raft": "both"        | "raft": "mine"     | raft must be one of [both, given, own], not "mine"
-          "isolation": "none"   | "isolation": "vm"  | isolation must be one of [box, none, uid], not "vm"
-          "raft": "both"        | "allowed": {"ada": "x"} | allowed.ada must be a list
-          "raft": "both"        | "allowed": {"ada": ["TestBasic4a"]} | allowed.ada: there is no test TestBasic4a
-          "raft": "both"        | "allowed": ["ada"] | allowed must be an object
-          "raft": "both"        | "given": ["raft1"] | given: no lab has a package raft1
-          "audit": "none"       | "audit": "all"     | audit must be one of [none, processes], not "all"
-          "needs": ["3A"]       | "withFailures": 2  | part 4A: 'withFailures' is 2.0; it must be from 0 to 1
-          "needs": ["3A"]       | "withFailures": "" | parts[4A].withFailures must be a number
-          "floor": 0.5          | "after": "4A"      | TestBasic4A is after 4A, which is no earlier part
-          "needs": ["3A"]       | "needs": ["4A"]    | part 4A needs 4A, but there is no such part before it
-          "name": "4A"          | "name": "3A"       | there are two parts 3A
-          TestBasic4A           | TestReElection3A   | TestReElection3A is in the plan twice
-          "name": "small"       | "name": ""         | the plan needs a name
-          "heapMb": 512         | "heapMb": 1        | 'heapMb' must be at least 64
+          "seeds": 7            | "seed": 7
+          "name": "small"       | "format": 3, "x": 1
+          "name": "small"       | "format": "1"
+          "name": "small"       | "name": 2026
+          "seeds": 3            | "seeds": 3000000000
+          "seeds": 3            | "seeds": 1e-99999999999
+          "points": 1,          | "points": 1, "x":1,
+          TestReElection3A      | TestReelection3A
+          "points": 2.5         | "points": -2.5
+          "points": 2.5         | "points": "two"
+          "seeds": 3            | "seeds": 0
+          "seeds": 3            | "seeds": 2.5
+          "floor": 0.5          | "floor": 1.5
+          "raft": "both"        | "raft": "mine"
+          "isolation": "none"   | "isolation": "vm"
+          "raft": "both"        | "allowed": {"ada": "x"}
+          "raft": "both"        | "allowed": {"ada": ["TestBasic4a"]}
+          "raft": "both"        | "allowed": ["ada"]
+          "raft": "both"        | "given": ["raft1"]
+          "audit": "none"       | "audit": "all"
+          "needs": ["3A"]       | "withFailures": 2
+          "needs": ["3A"]       | "withFailures": ""
+          "floor": 0.5          | "after": "4A"
+          "needs": ["3A"]       | "needs": ["4A"]
+          "name": "4A"          | "name": "3A"
+          TestBasic4A           | TestReElection3A
+          "name": "small"       | "name": ""
+          "heapMb": 512         | "heapMb": 1
           """)
-  void saysInASentenceWhatIsWrong(String written, String instead, String sentence) {
+  @Tag("golden")
+  void saysInASentenceWhatIsWrong(String written, String instead) {
     assertThat(PLAN).contains(written);
-
-    assertThatThrownBy(() -> read(PLAN.replace(written, instead)))
-        .message()
-        .contains(sentence)
-        .contains("plan.json");
+    WORDING.assertMatches(
+        written + " -> " + instead, error(() -> read(PLAN.replace(written, instead))));
   }
 
   /** Mistakes that people make when they edit a plan by hand. */
@@ -144,27 +148,37 @@ class PlanFileTest {
   @CsvSource(
       delimiter = '|',
       value = {
-        "{'parts': [~  {'name': '3A'},~ ]~} | line 3: there is a comma too much before ]",
-        "{~'name': 'x',~} | line 3: there is a comma too much before }",
-        "{~  // my plan~'name': 'x'} | line 2: JSON has no comments; delete this one",
-        "{~# my plan~'name': 'x'} | line 2: JSON has no comments; delete this one",
-        "{~'name': 'x'~'raft': 'own'} | line 3: a comma is missing before 'raft': 'own'}",
-        "{~'parts': [{'name': '3A'}~{'name': '3B'}]} | line 3: a comma is missing before {'name': '3B'}]}",
-        "{~“name”: 'x'} | line 2: texts are in 'straight double quotes', unlike this: “name”: 'x'}",
-        "{~'name': x} | line 2: this is no JSON from here on: x}",
-        "{~'name': 'x' | line 2: the text ends too early; a bracket or brace is missing",
+        "{'parts': [~  {'name': '3A'},~ ]~} | 3",
+        "{~'name': 'x',~} | 3",
+        "{~  // my plan~'name': 'x'} | 2",
+        "{~# my plan~'name': 'x'} | 2",
+        "{~'name': 'x'~'raft': 'own'} | 3",
+        "{~'parts': [{'name': '3A'}~{'name': '3B'}]} | 3",
+        "{~“name”: 'x'} | 2",
+        "{~'name': x} | 2",
+        "{~'name': 'x' | 2",
       })
-  void aMistakeInItsJsonIsNamedWithItsLine(String text, String expected) {
-    assertThatThrownBy(() -> read(text.replace('~', '\n').replace('\'', '"')))
-        .isInstanceOf(UsageException.class)
-        .hasMessage(folder.resolve("plan.json") + ", " + expected.replace('\'', '"'));
+  @Tag("golden")
+  void aMistakeInItsJsonIsNamedWithItsLine(String text, int line) {
+    String error = error(() -> read(text.replace('~', '\n').replace('\'', '"')));
+    assertThat(error).startsWith("plan.json, line " + line + ": ");
+    WORDING.assertMatches(text, error);
+  }
+
+  /** The message that some code fails with, without the temporary folder. */
+  private String error(ThrowingCallable code) {
+    Throwable thrown = catchThrowable(code);
+    assertThat(thrown)
+        .isInstanceOfAny(UsageException.class, FileFormat.UnknownFormatException.class);
+    return String.valueOf(thrown.getMessage()).replace(folder + "/", "");
   }
 
   @Test
+  @Tag("golden")
   void aWrongDefaultForSeedsIsReportedOnceWhereItIsWritten() {
-    assertThatThrownBy(() -> read(PLAN.replace("\"seeds\": 7", "\"seeds\": \"7\"")))
-        .hasMessage(
-            folder.resolve("plan.json") + ": seeds must be a whole number, at least 0, not \"7\"");
+    String error = error(() -> read(PLAN.replace("\"seeds\": 7", "\"seeds\": \"7\"")));
+    assertThat(error).hasLineCount(1);
+    WORDING.assertMatches("the default for seeds is a string", error);
   }
 
   @Test
@@ -184,10 +198,10 @@ class PlanFileTest {
   }
 
   @Test
+  @Tag("golden")
   void aPlanThatIsNotThereIsNamed() {
-    assertThatThrownBy(() -> PlanFile.read(folder.resolve("none.json"), testList))
-        .message()
-        .startsWith("there is no plan ");
+    WORDING.assertMatches(
+        "no file", error(() -> PlanFile.read(folder.resolve("none.json"), testList)));
   }
 
   @Test

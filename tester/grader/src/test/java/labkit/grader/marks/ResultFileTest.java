@@ -5,6 +5,7 @@ import static labkit.grader.marks.Samples.result;
 import static labkit.grader.marks.Samples.test;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -13,9 +14,11 @@ import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Stream;
+import labkit.grader.GoldenEntries;
 import labkit.grader.marks.FileFormat.UnknownFormatException;
 import labkit.grader.marks.JsonFile.BrokenFileException;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -23,7 +26,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** result.json can be read again; errors are reported in one sentence. */
+@Tag("golden")
 class ResultFileTest {
+
+  private static final GoldenEntries WORDING = new GoldenEntries("result-errors");
 
   @TempDir private Path out;
 
@@ -125,61 +131,46 @@ class ResultFileTest {
       quoteCharacter = '`',
       textBlock =
           """
-          "id": "ada",        |                          | id is missing
-          "passed": 97        | "passed": 101            | passed is 101 of 100
-          "passed": 97        | "passed": 9.7            | tests[TestBasic4A].passed must be a whole number
-          "passed": 97        | "passed": -1             | tests[TestBasic4A].passed must be a whole number
-          "passed": 97        | "passed": 99             | 3 failures of 1 seeds
-          "points": 12.5      | "points": null           | status GRADED must have points
-          "points": 12.5      | "points": 101            | points are 101.0 of 100.0
-          "points": 12.5      | "points": "12.5"         | points must be a number
-          "status": "GRADED"  | "status": "REVIEW"       | status REVIEW must have no points
-          "status": "GRADED"  | "status": "FINE"         | status must be one of
-          "isolation": "box"  | "isolation": "BOX"       | isolation must be one of [box, none, uid]
-          "runs": 2200        | "runs": 2200, "more": 1  | there is no field cost.more
-          "plan": {           | "plan": [], "plan2": {   | plan must be an object
+          "id": "ada",        |
+          "passed": 97        | "passed": 101
+          "passed": 97        | "passed": 9.7
+          "passed": 97        | "passed": -1
+          "passed": 97        | "passed": 99
+          "points": 12.5      | "points": null
+          "points": 12.5      | "points": 101
+          "points": 12.5      | "points": "12.5"
+          "status": "GRADED"  | "status": "REVIEW"
+          "status": "GRADED"  | "status": "FINE"
+          "isolation": "box"  | "isolation": "BOX"
+          "runs": 2200        | "runs": 2200, "more": 1
+          "plan": {           | "plan": [], "plan2": {
           """)
-  void whatIsWrongIsNamed(String written, String replacement, String problem) throws IOException {
+  void whatIsWrongIsNamed(String written, String replacement) throws IOException {
     String text = Files.readString(file);
     assertThat(text).contains(written);
     Files.writeString(file, text.replace(written, replacement == null ? "" : replacement));
-    assertThatExceptionOfType(UnknownFormatException.class)
-        .isThrownBy(() -> SubmissionResult.read(folder))
-        .withMessageStartingWith(file + ": " + problem)
-        .withMessageNotContaining("\n");
+    assertError(UnknownFormatException.class, written + " -> " + replacement);
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "'\"id\": \"ada\"', '\"id\": \"eve\"', it is the result of \"eve\"",
-    "12.5, NaN, 'it is no JSON, or only half of it'"
-  })
-  void whatIsBrokenOrElsewhereIsNamed(String written, String replacement, String problem)
-      throws IOException {
+  @CsvSource({"'\"id\": \"ada\"', '\"id\": \"eve\"'", "12.5, NaN"})
+  void whatIsBrokenOrElsewhereIsNamed(String written, String replacement) throws IOException {
     Files.writeString(file, Files.readString(file).replace(written, replacement));
-    assertThatExceptionOfType(BrokenFileException.class)
-        .isThrownBy(() -> SubmissionResult.read(folder))
-        .withMessage(file + ": " + problem);
+    assertError(BrokenFileException.class, written + " -> " + replacement);
   }
 
   /** The format is checked first, so the rest of the file may be anything. */
   @Test
   void aLaterFormatIsRefused() throws IOException {
     Files.writeString(file, "{\"result\": {}, \"format\": 3}");
-    assertThatExceptionOfType(UnknownFormatException.class)
-        .isThrownBy(() -> SubmissionResult.read(folder))
-        .withMessage(
-            file
-                + " has format 3, but this kit knows formats up to 2 only: use the newer kit that wrote it");
+    assertError(UnknownFormatException.class, "format 3");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"0", "-1", "1.5", "1e99", "\"1\"", "null", "[1]"})
   void aMalformedFormatNumberIsNotBlamedOnANewerKit(String number) throws IOException {
     Files.writeString(file, "{\"result\": {}, \"format\": " + number + "}");
-    assertThatExceptionOfType(UnknownFormatException.class)
-        .isThrownBy(() -> SubmissionResult.read(folder))
-        .withMessage(file + ": format must be a whole number, at least 1, not " + number);
+    assertError(UnknownFormatException.class, "format " + number);
   }
 
   @Test
@@ -202,9 +193,7 @@ class ResultFileTest {
     // The last byte is the line end, which may be missing.
     for (int length = 0; length < whole.length - 1; length++) {
       Files.write(file, Arrays.copyOf(whole, length));
-      assertThatExceptionOfType(BrokenFileException.class)
-          .isThrownBy(() -> SubmissionResult.read(folder))
-          .withMessage(file + ": it is no JSON, or only half of it");
+      assertError(BrokenFileException.class, "truncated");
     }
   }
 
@@ -212,16 +201,19 @@ class ResultFileTest {
   void whatIsNoTextIsBroken() throws IOException {
     Files.write(
         file, Files.readString(file).replace("ada", "ä").getBytes(StandardCharsets.ISO_8859_1));
-    assertThatExceptionOfType(BrokenFileException.class)
-        .isThrownBy(() -> SubmissionResult.read(folder))
-        .withMessage(file + ": this is no UTF-8 text");
+    assertError(BrokenFileException.class, "Latin-1");
   }
 
   @Test
-  void aFileThatIsNotThereIsSaid() {
-    assertThatExceptionOfType(BrokenFileException.class)
-        .isThrownBy(() -> SubmissionResult.read(out.resolve("bob")))
-        .withMessageEndingWith("there is no such file");
+  void aFileThatIsNotThereIsSaid() throws IOException {
+    Files.delete(file);
+    assertError(BrokenFileException.class, "no file");
+  }
+
+  private void assertError(Class<? extends IOException> type, String key) {
+    Throwable thrown = catchThrowable(() -> SubmissionResult.read(folder));
+    assertThat(thrown).isInstanceOf(type).message().startsWith(file.toString()).hasLineCount(1);
+    WORDING.assertMatches(key, String.valueOf(thrown.getMessage()).replace(out + "/", ""));
   }
 
   @Test
@@ -233,10 +225,10 @@ class ResultFileTest {
     Files.writeString(file, "{");
     ClassResults read = ClassResults.read(out);
     assertThat(read.results()).extracting(SubmissionResult::id).containsExactly("bob");
-    assertThat(read.missing())
-        .containsExactly(
-            new ClassResults.Missing("ada", file + ": it is no JSON, or only half of it"),
-            new ClassResults.Missing("cyd", "It has no result yet."));
+    assertThat(read.missing()).map(ClassResults.Missing::id).containsExactly("ada", "cyd");
+    for (ClassResults.Missing missing : read.missing()) {
+      WORDING.assertMatches("no result for " + missing.id(), missing.why().replace(out + "/", ""));
+    }
   }
 
   @Test

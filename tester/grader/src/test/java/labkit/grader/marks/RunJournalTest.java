@@ -17,6 +17,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.OptionalInt;
 import java.util.Random;
+import labkit.grader.GoldenEntries;
 import labkit.grader.marks.DecidedRun.GradingIdentity;
 import labkit.grader.marks.DecidedRun.RunKey;
 import labkit.grader.marks.FileFormat.UnknownFormatException;
@@ -24,12 +25,15 @@ import labkit.grader.marks.Plan.PlannedTest;
 import labkit.grader.marks.Plan.RaftChoice;
 import labkit.grader.marks.Plan.StopRules;
 import labkit.grader.marks.RunJournal.TestRecord;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class RunJournalTest {
+
+  private static final GoldenEntries WORDING = new GoldenEntries("journal-problems");
 
   private static final PlannedTest TEST = new PlannedTest("TestX", 1, 20, 0);
 
@@ -49,6 +53,7 @@ class RunJournalTest {
   }
 
   @Test
+  @Tag("golden")
   void aLineThatWasBeingWrittenDoesNotCount() throws IOException {
     Path file = write("a", passed("TestX", 1), passed("TestX", 2));
     String text = Files.readString(file);
@@ -60,7 +65,7 @@ class RunJournalTest {
       assertThat(journal.run(key(2))).isEmpty();
       assertThat(journal.damage())
           .hasSize(length == text.indexOf('\n') + 1 ? 0 : 1)
-          .allMatch(sentence -> sentence.startsWith("runs-a.jsonl, line 2 is cut off or damaged"));
+          .allSatisfy(sentence -> WORDING.assertMatches("truncated", sentence));
     }
   }
 
@@ -112,7 +117,8 @@ class RunJournalTest {
 
     assertThatThrownBy(this::read)
         .isInstanceOf(UnknownFormatException.class)
-        .hasMessageStartingWith(file + ", line 2 has format 3, but this kit knows");
+        .hasMessageStartingWith(file + ", line 2 ")
+        .hasMessageContaining("format 3");
   }
 
   @Test
@@ -137,6 +143,7 @@ class RunJournalTest {
   }
 
   @Test
+  @Tag("golden")
   void runsOfAnotherGradingDoNotCountAndAreCountedUp() throws IOException {
     write(
         "a",
@@ -150,12 +157,7 @@ class RunJournalTest {
     RunJournal journal = read();
 
     assertThat(journal.size()).isEqualTo(1);
-    assertThat(journal.problems())
-        .containsExactlyInAnyOrder(
-            "runs-a.jsonl has 2 runs of another plan, which do not count here",
-            "runs-a.jsonl has 1 run of other files of the submission, which do not count here",
-            "runs-a.jsonl has 1 run of another key, which do not count here",
-            "runs-a.jsonl has 1 run of another kit, which do not count here");
+    WORDING.assertMatches("runs of other grading runs", String.join("\n", journal.problems()));
   }
 
   @Test

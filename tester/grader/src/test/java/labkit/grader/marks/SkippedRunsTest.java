@@ -9,12 +9,14 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import labkit.grader.GoldenEntries;
 import labkit.grader.marks.Plan.LabPart;
 import labkit.grader.marks.Plan.RaftChoice;
 import labkit.grader.marks.Plan.RaftSetting;
 import labkit.grader.marks.SubmissionResult.PartResult;
 import labkit.grader.reports.ClassReport;
 import labkit.grader.reports.Exports;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** A run that does not apply costs nothing and earns nothing. */
 class SkippedRunsTest {
+
+  private static final GoldenEntries WORDING = new GoldenEntries("skipped-runs");
 
   private static final String COURSE = "TestPersist13C";
   private static final String SCRIPT = "TestScriptLateVote3C";
@@ -61,12 +65,12 @@ class SkippedRunsTest {
   }
 
   @Test
+  @Tag("golden")
   void aPartInWhichNothingAppliesEarnsNothing() throws IOException {
     PartResult result = runs.score(part("3C", runs.test(SCRIPT, "--"))).parts().getFirst();
 
     assertThat(result.points()).isZero();
-    assertThat(result.why())
-        .endsWith("No test is left to show that 3C works, so it earns no points.");
+    WORDING.assertMatches("nothing applies", result.why());
   }
 
   @Test
@@ -120,7 +124,7 @@ class SkippedRunsTest {
         .contains("ada," + SCRIPT + ",3C,2,2," + REASON);
     assertThat(folder.resolve("exports/gradescope.json"))
         .content()
-        .contains("2 runs did not apply, at no cost: " + REASON);
+        .containsSubsequence(SCRIPT + ": 2 ", REASON);
   }
 
   @Test

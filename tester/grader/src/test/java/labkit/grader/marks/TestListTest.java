@@ -83,7 +83,7 @@ class TestListTest {
     TestList testList = TestList.read(sources, List.of(one, two));
 
     assertThat(testList.problem("TestPut").orElseThrow())
-        .startsWith("there are two tests TestPut, in ")
+        .contains("TestPut")
         .contains("OneTest.java")
         .contains("TwoTest.java");
     assertThat(DefaultPlan.of(testList, List.of("two"), 1).tests()).hasSize(1);

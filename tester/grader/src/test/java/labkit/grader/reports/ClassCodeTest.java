@@ -6,6 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import labkit.grader.GoldenEntries;
 import labkit.grader.marks.ClassResults;
 import labkit.grader.marks.PlanFile;
 import labkit.grader.marks.Samples;
@@ -14,6 +15,7 @@ import labkit.grader.marks.TestResult;
 import labkit.grader.marks.TestResult.FailureGroup;
 import labkit.grader.submissions.ReadableFiles;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -21,6 +23,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** What a failure says depends on the code that was handed in, and on the Raft below it. */
 class ClassCodeTest {
+
+  private static final GoldenEntries WORDING = new GoldenEntries("unimplemented-parts");
 
   private static final Path SOLUTION = Path.of("src", "main", "java");
 
@@ -104,8 +108,9 @@ class ClassCodeTest {
   }
 
   @Test
+  @Tag("golden")
   void aPackageThatWasForgottenIsNoMistakeInIt() throws IOException {
     handIn(SOLUTION, "raft");
-    assertThat(unwritten()).containsExactly("4A was not handed in, so a test fails.");
+    WORDING.assertMatches("a package is missing", String.join("\n", unwritten()));
   }
 }

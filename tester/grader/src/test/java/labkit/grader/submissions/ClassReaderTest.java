@@ -13,7 +13,10 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import labkit.FileTree;
 import labkit.Lab;
+import labkit.grader.GoldenEntries;
 import labkit.grader.marks.StudentsFile.Student;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -22,6 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A class is read as learning systems export it: a submission for each student, and no others. */
 class ClassReaderTest {
+
+  private static final GoldenEntries WORDING = new GoldenEntries("class-notes");
 
   private static final Map<String, byte[]> FILES =
       Packed.files("raft/Raft.java", "raft/Log.java = package raft; class Log {}");
@@ -75,19 +80,13 @@ class ClassReaderTest {
   }
 
   @Test
+  @Tag("golden")
   void notesSayWhatCounts() throws IOException {
     ClassForms.write(folder, FILES);
     Map<String, List<String>> notes = byId(Submission::notes);
-    assertThat(notes.get("jdoe"))
-        .containsExactly(
-            "there are 2 attempts, and the last one counts:"
-                + " \"Lab3_jdoe_attempt_2026-11-02-10-11-12_lab3.zip\"");
-    assertThat(notes.get("Roe_John_1234502"))
-        .containsExactly(
-            "there are 2 versions of the package raft; that in \"lab3-final.zip/\" counts, the last"
-                + " one");
-    assertThat(notes.get("doejane_12345")).containsExactly("the learning system marks it as late");
-    assertThat(notes.get("Muller-a7842989")).singleElement().asString().contains("not in UTF-8");
+    for (String id : List.of("jdoe", "Roe_John_1234502", "doejane_12345", "Muller-a7842989")) {
+      assertWording("note for " + id, notes.get(id));
+    }
     assertThat(notes.get("ada")).isEmpty();
     assertThat(notes.get("Doe_Jane_1234501")).isEmpty();
   }
@@ -206,6 +205,7 @@ class ClassReaderTest {
   }
 
   @Test
+  @Tag("golden")
   void whoHasTypedOnlyATextIsToldSo() throws IOException {
     String moodle = "Text Tina_2_assignsubmission_onlinetext_";
     String blackboard = "Lab 3_jdoe_attempt_2026-11-01-23-59-59.txt";
@@ -213,25 +213,23 @@ class ClassReaderTest {
     put(moodle + "/onlinetext.html", blackboard, canvas, "names.csv");
     put("Doe Jane_1_assignsubmission_file_/raft/Raft.java");
     put("Doe Jane_1_assignsubmission_onlinetext_/onlinetext.html");
-    String why = "no file was handed in, only a text: \"%s\"";
-    assertThat(byId(Submission::refusals))
-        .containsOnly(
-            entry("Doe_Jane_1", List.of()),
-            entry("Text_Tina_2", List.of(why.formatted(moodle))),
-            entry("jdoe", List.of(why.formatted(blackboard))),
-            entry("anon_x2Ya9", List.of(why.formatted(canvas))));
+    Map<String, List<String>> refusals = byId(Submission::refusals);
+    assertThat(refusals)
+        .containsOnlyKeys("Doe_Jane_1", "Text_Tina_2", "jdoe", "anon_x2Ya9")
+        .containsEntry("Doe_Jane_1", List.of());
+    for (String id : List.of("Text_Tina_2", "jdoe", "anon_x2Ya9")) {
+      assertWording("only text from " + id, refusals.get(id));
+    }
   }
 
   @Test
+  @Tag("golden")
   void theLastAttemptThatCanBeReadCounts() throws IOException {
     put(
         "L_ada_attempt_2026-11-01-00-00-00_lab.zip",
         "L_ada_attempt_2026-11-02-00-00-00_report.pdf");
     assertThat(byId(Submission::isRefused)).containsOnly(entry("ada", false));
-    assertThat(byId(Submission::notes).get("ada"))
-        .singleElement()
-        .asString()
-        .contains("cannot be used");
+    assertWording("the latest attempt is unusable", byId(Submission::notes).get("ada"));
   }
 
   @ParameterizedTest
@@ -246,11 +244,12 @@ class ClassReaderTest {
   }
 
   @Test
+  @Tag("golden")
   void saysWhichArchivesItCannotRead() throws IOException {
     put("ada.rar", "bob/lab3.7z", "cyd/raft/Raft.java");
     Packed.put(folder, "cyd/backup.zip", new byte[9]);
     Map<String, List<String>> refusals = byId(Submission::refusals);
-    assertThat(refusals.get("ada.rar")).singleElement().asString().contains("neither a folder nor");
+    assertWording("a rar file", refusals.get("ada.rar"));
     assertThat(refusals.get("bob")).singleElement().asString().contains("lab3.7z");
     assertThat(refusals.get("cyd")).isEmpty();
   }
@@ -264,6 +263,10 @@ class ClassReaderTest {
       files.put(path, path.endsWith(".zip") ? Packed.zip(FILES) : Packed.RAFT);
     }
     return files;
+  }
+
+  private static void assertWording(String key, @Nullable List<String> sentences) {
+    assertThat(sentences).singleElement().satisfies(one -> WORDING.assertMatches(key, one));
   }
 
   private void put(String... paths) throws IOException {

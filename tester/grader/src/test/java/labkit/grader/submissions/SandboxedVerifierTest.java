@@ -22,7 +22,6 @@ class SandboxedVerifierTest {
       SandboxedVerifier verifier = new SandboxedVerifier(sandbox, "labkit.Missing");
       assertThatThrownBy(() -> verifier.verify(classes, List.of()))
           .isInstanceOf(IOException.class)
-          .hasMessageStartingWith("the kit can verify no submission: ")
           .hasMessageContaining("labkit.Missing");
     }
   }

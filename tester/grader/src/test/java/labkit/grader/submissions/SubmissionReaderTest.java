@@ -15,10 +15,13 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.function.Consumer;
 import labkit.Lab;
+import labkit.grader.GoldenEntries;
 import org.apache.commons.compress.archivers.tar.TarArchiveEntry;
 import org.apache.commons.compress.archivers.tar.TarConstants;
 import org.assertj.core.api.AbstractStringAssert;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,6 +31,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** Reads valid submissions, and refuses others with a reason. */
 class SubmissionReaderTest {
+
+  private static final GoldenEntries WORDING = new GoldenEntries("refusals");
 
   private static final String RAFT = "raft/Raft.java";
 
@@ -166,27 +171,31 @@ class SubmissionReaderTest {
   // ---- What is refused
 
   @ParameterizedTest
-  @CsvSource({
-    "../raft/Raft.java, leads out of it",
-    "raft/../../Raft.java, leads out of it",
-    "/etc/raft/Raft.java, absolute path",
-    "C:/raft/Raft.java, absolute path",
-    "raft\\Raft.java, backslash",
-    "raft/a\u0007.java, no file name",
-    "raft/Raft.class, raft/NAME.java",
-    "notes.txt, raft/NAME.java",
-  })
-  void refusesNames(String name, String why) throws IOException {
-    assertRefusal(put("b.tgz", files(name))).contains(why);
+  @ValueSource(
+      strings = {
+        "../raft/Raft.java",
+        "raft/../../Raft.java",
+        "/etc/raft/Raft.java",
+        "C:/raft/Raft.java",
+        "raft\\Raft.java",
+        "raft/a\u0007.java",
+        "raft/Raft.class",
+        "notes.txt",
+      })
+  @Tag("golden")
+  void refusesNames(String name) throws IOException {
+    String key = "a file named " + SubmissionNames.quoted(name);
+    assertRefusal(put("b.tgz", files(name))).satisfies(wording(key));
     if (!name.contains("\\")) { // in a zip of Windows' it is a /
-      assertRefusal(files(name)).contains(why);
+      assertRefusal(files(name)).satisfies(wording(key));
     }
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"raft/a b.java", "raft/$(reboot).java", "raft/@args.java"})
+  @Tag("golden")
   void refusesFilesByName(String name) throws IOException {
-    assertRefusal(files(RAFT, name)).contains(name, "names of files may have");
+    assertRefusal(files(RAFT, name)).contains(name).satisfies(wording("a file named " + name));
   }
 
   @ParameterizedTest
@@ -198,22 +207,26 @@ class SubmissionReaderTest {
         TarConstants.LF_BLK,
         TarConstants.LF_FIFO,
       })
+  @Tag("golden")
   void refusesWhatIsNoFileInATar(byte type) throws IOException {
     TarArchiveEntry entry = new TarArchiveEntry(RAFT, type);
     entry.setLinkName("elsewhere");
     byte[] tar = new byte[TarConstants.DEFAULT_BLKSIZE];
     entry.writeEntryHeader(tar);
-    assertRefusal(Packed.put(folder, "a.tar", tar)).containsPattern("has a link|that is no file");
+    assertRefusal(Packed.put(folder, "a.tar", tar))
+        .satisfies(wording("tar entry of type " + (char) type));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0120777, 0020666, 0060666, 0010666, 0140777})
+  @Tag("golden")
   void refusesWhatIsNoFileInAZip(int mode) throws IOException {
     assertRefusal(Packed.put(folder, "a.zip", Packed.zip(files(RAFT), mode)))
-        .containsPattern("has a link|that is no file");
+        .satisfies(wording("zip entry of mode " + Integer.toOctalString(mode)));
   }
 
   @Test
+  @Tag("golden")
   void refusesLinksInAFolder() throws IOException {
     Path ada = put("ada", files(RAFT));
     Path bob = put("bob", files(RAFT));
@@ -221,15 +234,17 @@ class SubmissionReaderTest {
     Files.createSymbolicLink(bob.resolve("kvraft"), ada.resolve("raft"));
     assertThat(Submission.allIn(folder))
         .hasSize(2)
-        .allSatisfy(
-            one -> assertThat(one.refusals()).singleElement().asString().contains("has a link"));
+        .allSatisfy(one ->
+            assertThat(one.refusals())
+                .singleElement()
+                .satisfies(wording("a link in the folder of " + one.id())));
   }
 
   @Test
   void refusesTooMuch() throws IOException {
-    assertRefusal(numbered(201, 10)).contains("more than 200 source files");
-    assertRefusal(numbered(9, 512 << 10)).contains("more than 4 MB");
-    assertRefusal(numbered(10_000, 1)).contains("more than 5000 entries");
+    assertRefusal(numbered(201, 10)).contains(" 200 ");
+    assertRefusal(numbered(9, 512 << 10)).contains(" 4 MB");
+    assertRefusal(numbered(10_000, 1)).contains(" 5000 ");
     assertThat(taken(numbered(200, 20 << 10))).hasSize(200);
   }
 
@@ -243,9 +258,8 @@ class SubmissionReaderTest {
 
   @Test
   void refusesPathsThatNoDiskHas() throws IOException {
-    assertRefusal(files(RAFT, "raft/" + "x".repeat(300) + ".java")).contains("more than 200 bytes");
-    assertRefusal(files(RAFT, "a/".repeat(20_000) + "X.java"))
-        .contains("more than 1000 characters");
+    assertRefusal(files(RAFT, "raft/" + "x".repeat(300) + ".java")).contains(" 200 bytes");
+    assertRefusal(files(RAFT, "a/".repeat(20_000) + "X.java")).contains(" 1000 ");
   }
 
   /** Each package mentions the next one. The time must not grow with the square of their number. */
@@ -256,11 +270,11 @@ class SubmissionReaderTest {
     for (int i = 0; i < 4_000; i++) {
       files.putAll(files("p%d/X.java = import p%d.X;".formatted(i, i + 1) + " ".repeat(500)));
     }
-    assertRefusal(files).contains("more than 200 source files");
+    assertRefusal(files).contains(" 200 ");
   }
 
   @ParameterizedTest
-  @CsvSource({"a.zip, larger than 512 KB", "a.tgz, unpacks to more than 64 MB"})
+  @CsvSource({"a.zip, 512 KB", "a.tgz, 64 MB"})
   void refusesABombWhileReading(String name, String why) throws IOException {
     Path file = put(name, Map.of(RAFT, new byte[100 << 20]));
     assertThat(Files.size(file)).isLessThan(1 << 20);
@@ -284,7 +298,7 @@ class SubmissionReaderTest {
     new Random(1).nextBytes(text);
     byte[] whole = Files.readAllBytes(put(name, Map.of(RAFT, text)));
     assertRefusal(Packed.put(folder, name, Arrays.copyOf(whole, whole.length / 2)))
-        .contains("cannot be read as a");
+        .contains(name.endsWith("zip") ? "zip" : "tar");
   }
 
   @Test
@@ -295,28 +309,25 @@ class SubmissionReaderTest {
   }
 
   @Test
+  @Tag("golden")
   void refusesTwoFoldersWithPackages() throws IOException {
     assertRefusal(files("old/" + RAFT, "new/" + RAFT + " = package raft;"))
-        .isEqualTo(
-            "the submission has packages of the labs in several folders (\"new/\", \"old/\");"
-                + " hand in one of them");
+        .satisfies(wording("two source folders"));
   }
 
   @Test
+  @Tag("golden")
   void refusesAFileThatComesTwice() throws IOException {
-    assertRefusal(put("a.tar", files(RAFT, "./" + RAFT)))
-        .isEqualTo("the submission has \"raft/Raft.java\" twice");
+    assertRefusal(put("a.tar", files(RAFT, "./" + RAFT))).satisfies(wording("a duplicate entry"));
   }
 
   @Test
+  @Tag("golden")
   void namesTheFilesThatMustBeRenamedOrRemoved() throws IOException {
     assertRefusal(put("ada", files("Log.java.txt", "Raft.java.txt", "._Raft.java.txt")))
-        .endsWith(
-            "; \"Log.java.txt\" and 1 more such files were not read: remove .txt from the name");
+        .satisfies(wording("sources that end in .txt"));
     assertRefusal(put("bob", files("Raft.java", "Raft (2).java")))
-        .isEqualTo(
-            "the submission has \"raft/Raft.java\" twice, by its files' packages: \"Raft (2).java\""
-                + " and \"Raft.java\"; hand in one of them");
+        .satisfies(wording("two copies of a class"));
   }
 
   @Test
@@ -326,6 +337,10 @@ class SubmissionReaderTest {
   }
 
   // ---- steps
+
+  private static Consumer<String> wording(String key) {
+    return refusal -> WORDING.assertMatches(key, refusal);
+  }
 
   private Path put(String name, Map<String, byte[]> files) throws IOException {
     return Packed.put(folder, name, files);

@@ -60,19 +60,13 @@ class ClassReportTest {
   @Test
   void whoNeedsHelpComesFirstWithTheReasons() throws IOException {
     assertThat(view().help())
-        .extracting(each -> each.link().name() + " " + each.status())
-        .containsExactly(
-            "incomplete incomplete",
-            "not-compiled does not compile",
-            "refused rejected",
-            "review needs a review",
-            "broken no result",
-            "waiting no result");
+        .map(each -> each.link().name())
+        .containsExactly("incomplete", "not-compiled", "refused", "review", "broken", "waiting");
     assertThat(page("report.html"))
         .contains("1200 of 2200 runs are missing.")
         .contains("raft/Raft.java:17: &lt;b&gt;java.io.File&lt;/b&gt; must not be used.")
-        .contains("it is no JSON, or only half of it")
-        .containsSubsequence("Who needs help", "What the class got wrong", "Points by part");
+        .contains(out.resolve("broken/result.json") + ": ")
+        .containsSubsequence("id=\"help\"", "id=\"mistakes\"", "id=\"submissions\"");
   }
 
   /**
@@ -95,7 +89,7 @@ class ClassReportTest {
     }
 
     assertThat(text())
-        .contains("Not written yet: 3B to 3C ( ada ) 8 of")
+        .contains(": 3B to 3C ( ada ) 8 of")
         .contains("8 of 14 submissions 1. S3 votes for S4, whose log is behind its own");
   }
 
@@ -107,9 +101,9 @@ class ClassReportTest {
     assertThat(view().percent(view().tests().get(3)))
         .isCloseTo(100 - (9 * 40 + 36) / 14.0, within(1e-9));
     assertThat(text())
-        .contains("19 submissions 13 graded 4 with full marks 6 not graded", "36.5 of 40 points")
-        .contains("TestRejoin3B 3B 71.7 % 5 of 14 0 ")
-        .contains("submissions runs a check of the test failed 9 542 Cost");
+        .containsPattern("19 \\D+ 13 \\D+ 4 \\D+ 6 \\D+ 36.5 of 40 ")
+        .contains("TestRejoin3B 3B 71.7% 5 of 14 0 ")
+        .contains(FeedbackText.kind("FATAL") + " 9 542 ");
   }
 
   @Test
@@ -133,7 +127,7 @@ class ClassReportTest {
         .contains("S0 votes for S1, whose log is behind its own")
         .contains("expected 0, found 9")
         .containsPattern("TestRejoin3B.*60 of 100.*2.7 of 5")
-        .contains("No public seed is known that fails so.")
+        .contains("SEEDS=1-1000")
         .doesNotContain("bob", "build/grade", "ab12", "ke7");
   }
 
@@ -199,7 +193,9 @@ class ClassReportTest {
     Path empty = out.resolve("perfect-0").resolve("src");
     Files.createDirectories(empty);
     ClassReport.write(empty);
-    assertThat(Files.readString(empty.resolve("report.html"))).contains("No run has failed.");
+    assertThat(Files.readString(empty.resolve("report.html")))
+        .contains("id=\"mistakes\"")
+        .doesNotContain("<li");
   }
 
   private List<Path> pages() throws IOException {

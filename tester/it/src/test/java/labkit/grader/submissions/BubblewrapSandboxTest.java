@@ -78,7 +78,7 @@ class BubblewrapSandboxTest {
     "'" + UID_MAP + "', run 'sudo build/box'",
     "bwrap: loopback: Failed RTM_NEWADDR: Operation not permitted, run 'sudo build/box'",
     "'" + NO_RIGHTS + "', grade as another user",
-    "bwrap: No permissions to create new namespace, let root run build/box"
+    "bwrap: No permissions to create new namespace, run build/box as root"
   })
   void whatHelpsIsSaid(String error, String advice) throws Exception {
     Path bwrap = script("bwrap", "echo '" + error + "' >&2; exit 1");
@@ -86,7 +86,8 @@ class BubblewrapSandboxTest {
     assertThatThrownBy(() -> Sandbox.tested(BubblewrapSandbox.open(bwrap)))
         .isInstanceOf(MachineException.class)
         .message()
-        .startsWith("isolation box does not work here: " + error + "; ")
+        .startsWith("isolation box ")
+        .contains(": " + error + "; ")
         .contains(advice)
         .hasLineCount(1);
   }
@@ -128,7 +129,7 @@ class BubblewrapSandboxTest {
             .formatted(folder, UID_MAP);
 
     assertThat(install(untilLoaded, "1000", Map.of()))
-        .contains("AppArmor forbids it to users; 'sudo build/box' loads the profile")
+        .contains("AppArmor", "'sudo build/box'")
         .endsWith("status 0");
     assertThat(folder.resolve("calls")).doesNotExist();
 
@@ -145,7 +146,7 @@ class BubblewrapSandboxTest {
   @Test
   void theScriptSaysThatRootHasTooFewRights() throws Exception {
     assertThat(install("echo '" + NO_RIGHTS + "' >&2; exit 1", "0", Map.of()))
-        .contains("forbids it to root; grade as another user")
+        .contains("AppArmor", "root", "ISOLATION=uid")
         .endsWith("status 0");
   }
 }

@@ -45,7 +45,7 @@ class LabCompilerTest {
     assertThat(notes)
         .singleElement()
         .asString()
-        .startsWith("kvraft or rsm does not compile, so its tests fail: rsm/A.java:1: error:");
+        .containsSubsequence("kvraft", "rsm", ": rsm/A.java:1: error:");
     assertThat(compiled("kvsrv")).exists();
     assertThat(compiled("raft")).exists();
     assertThat(compiled("rsm")).doesNotExist();
@@ -54,7 +54,11 @@ class LabCompilerTest {
   @Test
   void labsBesideABrokenPackageAreNot() throws IOException {
     assertThat(compile("kvsrv")).isEmpty();
-    assertThat(notes).singleElement().asString().startsWith("kvsrv does not compile");
+    assertThat(notes)
+        .singleElement()
+        .asString()
+        .contains(": kvsrv/A.java:1: error:")
+        .doesNotContain("raft", "rsm");
     assertThat(compiled("kvsrv")).doesNotExist();
     assertThat(compiled("kvraft")).exists();
   }

@@ -296,6 +296,7 @@ class SandboxTest {
   @Test
   void sayInASentenceThatALevelDoesNotWork() {
     assertThat(new MachineException(Isolation.BOX, "there is no bwrap", "install it"))
-        .hasMessage("isolation box does not work here: there is no bwrap; install it");
+        .message()
+        .containsSubsequence("box", "there is no bwrap", "install it");
   }
 }

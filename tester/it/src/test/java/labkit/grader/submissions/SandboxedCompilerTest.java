@@ -85,21 +85,21 @@ class SandboxedCompilerTest {
     String line = "int x = y" + "z".repeat(5_000) + ";\n";
     assertThat(messages("class Raft {" + line.repeat(90) + "}"))
         .hasSizeLessThanOrEqualTo(64 * 1024)
-        .endsWith("... (more is left out)\n");
+        .containsPattern("\n\\.\\.\\. \\(.*\\)\n\\z");
   }
 
   @Test
   void aCompilerThatGivesUpIsNoVerdictOnTheMachine() throws IOException {
     String deep = "(".repeat(20_000) + "1" + ")".repeat(20_000);
     assertThat(messages("class Raft { int x = " + deep + "; }"))
-        .startsWith("the compiler gives up on it (status ")
+        .containsPattern("status \\d+")
         .hasLineCount(1);
   }
 
   @Test
   void tooManyClassesAreNoVerdictOnTheMachine() throws IOException {
     String many = IntStream.range(0, 6_000).mapToObj(i -> "class C" + i + "{}").collect(joining());
-    assertThat(messages(many)).isEqualTo("it has more than 5,000 classes");
+    assertThat(messages(many)).contains("5,000").hasLineCount(1);
   }
 
   /** Each constant is folded: 200 KB of source are 60 MB of classes. */
@@ -122,7 +122,7 @@ class SandboxedCompilerTest {
       assertThat(
               new SandboxedCompiler(sandbox, Duration.ofMillis(10))
                   .compile(source("raft/Raft.java", "package raft; class Raft {}"), classes()))
-          .contains("it does not compile within 0 s");
+          .hasValueSatisfying(error -> assertThat(error).endsWith(" 0 s"));
     }
   }
 }

@@ -1,5 +1,5 @@
 #!/bin/sh
-# Gradescope calls this once, as root, when it builds the image. Only a missing JDK needs a network.
+# Gradescope runs this once, as root, when it builds the image. It uses the network only to install a missing JDK.
 set -eu
 here=${AUTOGRADER:-/autograder}
 kit=$here/source/kit
@@ -13,7 +13,7 @@ if ! (cd "$kit" && sh build/jdk); then
       tar xz --strip-components=1 -C /opt/jdk-25
   fi
 fi
-# Compiles the tests, so that no submission waits for them.
+# Compile the tests now, so that submissions do not have to wait for it.
 sh "$kit/build/grade" check --isolation none "$kit/src/main/java"
-# What a submission may read is staged for it; this is not.
+# Hide the key and the reference solution. Submissions get copies of the files they may read.
 chmod -R go-rwx "$here/source"
