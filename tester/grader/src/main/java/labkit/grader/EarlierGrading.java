@@ -49,7 +49,7 @@ record EarlierGrading(OutFolder out, List<String> others) {
     Plan plan = out.plan(testList);
     if (!plan.hash().equals(named.hash())) {
       System.err.println(
-          "ignoring %s: using the plan that %s had, so that all grades are comparable; to change the plan for everyone, replace %s"
+          "%s differs from the plan used for %s, so that plan is used instead; to change the plan for everyone, replace %s"
               .formatted(file, names(), out.planFile()));
     }
     return plan.allowingAsIn(named);

@@ -39,7 +39,7 @@ final class RunCommand implements Callable<Integer> {
 
   static final String ALL = "0:all submissions were graded";
   static final String SOME = "1:some submissions were refused, do not compile, or need review";
-  static final String MISSING = "3:grading is incomplete; use build/grade run to resume";
+  static final String MISSING = "3:grading is incomplete; rerun the grader to resume";
 
   @Mixin private RunOptions options = new RunOptions();
   @Mixin private ClassOption submissions = new ClassOption();
