@@ -35,21 +35,21 @@ record EarlierGrading(OutFolder out, List<String> others) {
     if (others.isEmpty()) {
       if (!out.hasPlan(named, testList)) {
         System.err.println(
-            "%s has changed since the last grading; it replaces %s"
+            "%s has changed since the last grading run and replaces %s"
                 .formatted(file, out.planFile()));
       }
       return named;
     }
     Facts before = out.facts();
-    if (!before.equals(facts)) {
+    if (!before.kit().equals(facts.kit()) || !before.keyHash().equals(facts.keyHash())) {
       throw new UsageException(
-          "%s has the marks of %s, made with another %s; name another folder with --out"
+          "%s already contains grades for %s that were made with a different %s; choose another folder with --out"
               .formatted(out.path(), names(), before.kit().equals(facts.kit()) ? "key" : "kit"));
     }
     Plan plan = out.plan(testList);
     if (!plan.hash().equals(named.hash())) {
       System.err.println(
-          "%s differs from the plan of %s, which is used instead; to change it for all, replace %s"
+          "%s differs from the plan used for %s, so that plan is used instead; to change the plan for everyone, replace %s"
               .formatted(file, names(), out.planFile()));
     }
     return plan.allowingAsIn(named);

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
+import labkit.KitVersion;
 import labkit.grader.marks.AboutFile;
 import labkit.grader.marks.AuditFile;
 import labkit.grader.marks.DecidedRun.GradingIdentity;
@@ -28,6 +29,7 @@ import labkit.grader.marks.TestList;
 import labkit.grader.reports.ClassReport;
 import labkit.grader.reports.Exports;
 import labkit.runner.UsageException;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The folder of a grading, with all that is needed to continue it or to compute its results again.
@@ -41,14 +43,24 @@ record OutFolder(Path path) {
   /** Has the folders of those who have left the class. */
   private static final String LEFT = ".left";
 
-  /** The kit and the key of the grading, as hashes. */
-  record Facts(String kit, String keyHash) {}
+  /**
+   * The hashes of the kit and the key that made the runs.
+   *
+   * @param kitVersion null if that kit did not record its version
+   */
+  record Facts(String kit, String keyHash, @Nullable String kitVersion) {
+
+    /** The facts of runs that this kit makes. */
+    Facts(String kit, String keyHash) {
+      this(kit, keyHash, KitVersion.number());
+    }
+  }
 
   /** Opens the folder of an earlier grading, and requires that this kit knows everything in it. */
   static OutFolder open(Path path) throws IOException {
     OutFolder out = new OutFolder(path);
     if (Files.notExists(path.resolve(FACTS))) {
-      throw new UsageException(path + " is not the folder of a grading: it has no " + FACTS);
+      throw new UsageException(path + " is not a results folder: it does not contain " + FACTS);
     }
     out.requireKnown(_ -> true);
     return out;
@@ -154,7 +166,10 @@ record OutFolder(Path path) {
     }
     if (2 * gone.size() > before.size()) {
       System.err.println(
-          path + " also has the marks of others, which stay in the tables: " + names);
+          "most students in "
+              + path
+              + " have no submission this time, so their earlier grades stay in the tables: "
+              + names);
       return;
     }
     Files.createDirectories(left);
@@ -162,7 +177,7 @@ record OutFolder(Path path) {
       Files.move(folder(id), left.resolve(id));
     }
     System.err.printf(
-        "no longer in the tables, as there is no submission: %s; the marks are in %s%n",
+        "removed from the tables because they have no submission: %s; their grades are kept in %s%n",
         names, left);
   }
 
@@ -178,7 +193,7 @@ record OutFolder(Path path) {
       if (!known.contains(named)) {
         String similar = String.join(" or ", similarIds(named, known));
         notes.add(
-            "note: the plan allows something to %s, but there is no such submission%s"
+            "note: the plan lists %s under \"allowed\", but no submission has that ID%s"
                 .formatted(named, similar.isEmpty() ? "" : "; did you mean " + similar + "?"));
       }
     }

@@ -69,7 +69,8 @@ final class HandoutLibraries {
     own.add(folder.resolve("kit.jar"));
     libraries = KitJar.classPath().stream().filter(it -> GROUPS.containsKey(artifact(it))).toList();
     if (libraries.size() != GROUPS.size()) {
-      throw new IllegalStateException("not all libraries are on the class path: " + libraries);
+      throw new IllegalStateException(
+          "some libraries are missing from the class path; found only: " + libraries);
     }
   }
 
@@ -80,7 +81,7 @@ final class HandoutLibraries {
   }
 
   /**
-   * Writes the jars.
+   * Writes the jars, and their third-party notices beside the folder.
    *
    * @param classes has a folder for each given package
    */
@@ -89,6 +90,7 @@ final class HandoutLibraries {
     for (Path library : libraries) {
       Files.copy(library, folder.resolve(library.getFileName()));
     }
+    ThirdPartyNotices.write(libraries, folder.resolve(".."));
     Archive.write(
         folder.resolve("hooks.jar"), entries(KitJar.path().resolveSibling("hooks.jar"), _ -> true));
     writeKit();

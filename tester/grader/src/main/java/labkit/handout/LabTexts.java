@@ -51,7 +51,7 @@ final class LabTexts {
         "@first-test-class", labs.getFirst().testClass());
   }
 
-  /** The rules for submissions, with the packages of all labs in their table. */
+  /** The rules for submissions, with the packages of these labs in their table. */
   static String withPackages(String rules, List<Lab> all) {
     SortedMap<String, Set<String>> packages = new TreeMap<>();
     all.stream()
@@ -76,7 +76,7 @@ final class LabTexts {
         .filter(lab -> !lab.isTorture())
         .forEach(lab -> commands.add(command(lab.name(), lab.description())));
     if (labs.stream().anyMatch(lab -> lab.forScripts().isPresent())) {
-      commands.add(command("play", "a page on which you drive a cluster of your own servers"));
+      commands.add(command("play", "the playground: drive a cluster of your own servers by hand"));
     }
     return commands;
   }
@@ -96,7 +96,7 @@ final class LabTexts {
           files.add("%s in `src/main/java/%s`".formatted(String.join(", ", skeletons), name));
         }
       }
-      tasks.add("  You write " + String.join(", ", files) + ".");
+      tasks.add("  You implement " + String.join(", ", files) + ".");
     }
     if (!given.isEmpty()) {
       List<Lab> all = Lab.all();
@@ -104,8 +104,10 @@ final class LabTexts {
           given.stream()
               .map(name -> "`%s` (%s)".formatted(name, nameOf(partWith(name, all))))
               .collect(Collectors.joining(", "));
-      tasks.add("* **Given to you**, compiled, in `lib`: " + packages + ".");
-      tasks.add("  If you have written one yourself, copy it to `src/main/java`, and it is used.");
+      tasks.add("* **Provided in compiled form**, in `lib`: " + packages + ".");
+      tasks.add(
+          "  You can build on this code without doing the lab it comes from; the interfaces you call are in `src/main/java`.");
+      tasks.add("  To use your own implementation instead, copy it into `src/main/java`.");
     }
     return tasks;
   }
@@ -138,21 +140,17 @@ final class LabTexts {
     return Character.isDigit(part.charAt(0)) ? "Lab " + part : part;
   }
 
-  private Path document(String part) {
-    return Path.of("docs", nameOf(part).replace("Lab ", "lab") + ".md");
-  }
-
   private String title(String part) throws IOException {
-    Path document = folder.resolve(document(part));
+    Path document = folder.resolve(LabPages.pageOf(part));
     return Files.exists(document)
         ? Files.readAllLines(document).getFirst().replaceFirst("^#+ *", "")
         : nameOf(part);
   }
 
   private String link(String part) {
-    Path document = document(part);
+    Path document = LabPages.pageOf(part);
     return Files.exists(folder.resolve(document))
-        ? " The task is in [%s](%s).".formatted(document, document)
+        ? " See [%s](%s) for the assignment.".formatted(document, document)
         : "";
   }
 }

@@ -68,6 +68,8 @@ final class JsonShape {
       expect(isWhole(json, 0, most), path, "a whole number, " + range, json);
     } else if (type == double.class || type == Double.class) {
       expect(isNumber(json), path, "a number", json);
+    } else if (type == Boolean.class) {
+      expect(json instanceof JsonPrimitive value && value.isBoolean(), path, "true or false", json);
     } else if (type == String.class) {
       expect(isText(json), path, "a string", json);
     } else if (type instanceof Class<?> choices && choices.isEnum()) {
@@ -77,7 +79,7 @@ final class JsonShape {
     } else if (json instanceof JsonObject object) {
       checkFields(object, COMPONENTS.get((Class<?>) type), path);
     } else {
-      expect(false, path.isEmpty() ? "it" : path, "an object", json);
+      expect(false, path.isEmpty() ? "the top-level value" : path, "an object", json);
     }
   }
 
@@ -99,7 +101,7 @@ final class JsonShape {
         problems.add(prefix + name + " is missing");
       }
     }
-    unknown.forEach(name -> problems.add("there is no field " + prefix + PlainText.line(name, 40)));
+    unknown.forEach(name -> problems.add("unknown field " + prefix + PlainText.line(name, 40)));
   }
 
   private void checkMap(JsonElement json, Type value, String path) {
