@@ -35,7 +35,7 @@ public final class AllowList {
     for (String line : lines) {
       String entry = line.replaceFirst("#.*", "").strip();
       if (!entry.isEmpty() && !allowList.add(List.of(entry.split("\\s+")))) {
-        throw new IllegalArgumentException("build/allowed: this line cannot be read: " + entry);
+        throw new IllegalArgumentException("build/allowed: cannot parse this line: " + entry);
       }
     }
     return allowList;
@@ -51,8 +51,7 @@ public final class AllowList {
     Members members = new Members(sense, words.stream().skip(2).collect(Collectors.toSet()));
     Members before = classes.putIfAbsent(name, members);
     if (before != null && !before.equals(members)) {
-      throw new IllegalArgumentException(
-          "build/allowed: two lines say different things about " + name);
+      throw new IllegalArgumentException("build/allowed: conflicting entries for " + name);
     }
     return Set.of("only", "except").contains(sense);
   }

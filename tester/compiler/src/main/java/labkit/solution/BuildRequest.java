@@ -42,12 +42,11 @@ record BuildRequest(Path solution, Optional<Path> raft, List<Path> given, List<P
 
   static BuildRequest from(Map<String, String> variables) throws SolutionRejectedException {
     Path solution = path("SOLUTION", variables.getOrDefault("SOLUTION", OWN));
-    require(
-        Files.isDirectory(solution), "There is no folder " + solution + ", which SOLUTION names");
+    require(Files.isDirectory(solution), "SOLUTION: no such folder: " + solution);
     Set<String> packages = new TreeSet<>(Lab.allPackages());
     if (!hasPackage(solution, packages)) {
       throw SolutionRejectedException.typed(
-          "SOLUTION=%s: in this folder is no package of a lab (%s)%s"
+          "SOLUTION=%s: this folder contains none of the lab packages (%s)%s"
               .formatted(solution, String.join(", ", packages), suggestion(solution, packages)));
     }
     Map<String, Path> given = GivenPackages.usedBy(Path.of(""), variables);
@@ -72,7 +71,7 @@ record BuildRequest(Path solution, Optional<Path> raft, List<Path> given, List<P
             solution, DEPTH, (path, file) -> file.isDirectory() && hasPackage(path, packages))) {
       return below
           .min(Comparator.comparing((Path path) -> !path.endsWith(OWN)).thenComparing(path -> path))
-          .map(found -> "; do you mean SOLUTION=" + found + "?")
+          .map(found -> "; did you mean SOLUTION=" + found + "?")
           .orElse("");
     } catch (IOException | UncheckedIOException _) { // a folder that cannot be read
       return "";
@@ -91,7 +90,7 @@ record BuildRequest(Path solution, Optional<Path> raft, List<Path> given, List<P
     Path raft = path("RAFT", typed);
     require(
         isJar(raft) ? Files.isRegularFile(raft) : Files.exists(raft.resolve(RAFT_FILE)),
-        "RAFT=" + raft + " is neither a jar nor a folder in which there is a " + RAFT_FILE);
+        "RAFT=" + raft + " is neither a jar nor a folder containing " + RAFT_FILE);
     return Optional.of(raft);
   }
 
@@ -102,7 +101,9 @@ record BuildRequest(Path solution, Optional<Path> raft, List<Path> given, List<P
       Path jar = path("LIBS", name);
       require(
           isJar(jar) && Files.isRegularFile(jar),
-          "LIBS: " + jar + " is not a jar; say LIBS=a.jar:b.jar, with a colon between them");
+          "LIBS: "
+              + jar
+              + " is not a jar file; separate multiple jars with colons, as in LIBS=a.jar:b.jar");
       libraries.add(jar);
     }
     entries(variables, "LIBS_OF_POM").forEach(name -> libraries.add(Path.of(name)));
@@ -121,10 +122,11 @@ record BuildRequest(Path solution, Optional<Path> raft, List<Path> given, List<P
     // The command that replays a failure repeats it in quotes, for any shell.
     if (typed.chars().anyMatch(c -> Character.isISOControl(c) || FORBIDDEN.indexOf(c) >= 0)) {
       throw SolutionRejectedException.typed(
-          "%s=%s: a path may not have %s or control characters, which shells and class paths interpret"
+          ("%s=%s: a path must not contain control characters or these characters, which"
+                  + " are special in shells and class paths: %s")
               .formatted(variable, SourceFolder.quoted(typed), FORBIDDEN.replace("", " ").strip()));
     }
-    require(!typed.isEmpty(), variable + " is empty; name a folder");
+    require(!typed.isEmpty(), variable + " is empty; set it to a folder");
     return Path.of(typed);
   }
 

@@ -82,7 +82,10 @@ public record Compilation(
       }
       solution.stream()
           .filter(file -> !SourceText.of(file).isUtf())
-          .map("note: %s is not in UTF-8: save it so, or letters such as ä may be wrong"::formatted)
+          .map(
+              ("note: %s is not encoded in UTF-8, so characters such as ä may be misread;"
+                      + " save it as UTF-8")
+                  ::formatted)
           .forEach(notes::add);
       notes.addAll(declarations.notes());
     }

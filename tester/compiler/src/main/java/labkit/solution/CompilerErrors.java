@@ -63,7 +63,7 @@ public final class CompilerErrors {
     Matcher error = ERROR.matcher(messages);
     return error.find()
         ? error.group(1) + found(SYMBOL, error.group(2)).map(": "::concat).orElse("")
-        : messages.lines().findFirst().orElse("the compiler does not say why");
+        : messages.lines().findFirst().orElse("the compiler gave no reason");
   }
 
   private static Optional<String> found(Pattern pattern, String text) {

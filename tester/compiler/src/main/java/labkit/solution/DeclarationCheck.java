@@ -40,7 +40,8 @@ final class DeclarationCheck implements TaskListener {
         .map(name ->
             "note: the solution imports "
                 + name
-                + ", a library of the kit's, which is not simulated: its time is real")
+                + " from one of the kit's own libraries, which are not simulated and run"
+                + " in real time")
         .toList();
   }
 
@@ -58,7 +59,7 @@ final class DeclarationCheck implements TaskListener {
     if (declaredPackage != null && KitFiles.isKitPackage(packageName)) {
       refuse(
           declaredPackage,
-          "the package " + packageName + " is the kit's; give yours another name",
+          "the package " + packageName + " is reserved by the kit; choose a different name",
           unit);
       return;
     }
@@ -66,7 +67,7 @@ final class DeclarationCheck implements TaskListener {
       if (type instanceof ClassTree declared) {
         String name = declared.getSimpleName().toString();
         if (KitFiles.hasClass(packageName.isEmpty() ? name : packageName + "." + name)) {
-          refuse(type, name + " is the kit's; give yours another name", unit);
+          refuse(type, name + " is reserved by the kit; choose a different name", unit);
         }
       }
     }
@@ -76,8 +77,8 @@ final class DeclarationCheck implements TaskListener {
       if (name.startsWith(LOMBOK)) {
         refuse(
             imported,
-            "no annotation processor is run, Lombok's neither: the code that is tested must be"
-                + " in the file, where failures point at its lines; write it out, or use records",
+            "Lombok and other annotation processors are not supported, because failures"
+                + " must point to lines in your source; write the code by hand or use records",
             unit);
       } else if (CodeOrigin.of(name) == CodeOrigin.LIBRARY
           && !CodeOrigin.isLogging(name)

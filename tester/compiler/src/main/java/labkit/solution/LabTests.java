@@ -90,7 +90,7 @@ public final class LabTests {
                 lab -> byReason.computeIfAbsent(reason, _ -> new ArrayList<>()).add(lab.name())));
     return byReason.entrySet().stream()
         .map(each ->
-            "the tests of %s do not compile with it: %s"
+            "the tests for %s do not compile against this solution: %s"
                 .formatted(String.join(", ", each.getValue()), each.getKey()))
         .toList();
   }

@@ -8,16 +8,16 @@ import java.util.List;
  */
 public enum Rule {
   STACK_TRACES(
-      "where a call comes from is not a solution's business",
-      "print it with printStackTrace(), or take what you need as an argument",
+      "a solution must not inspect the call stack",
+      "use printStackTrace() for debugging, or pass what you need as an argument",
       """
       java.lang.StackWalker java.lang.StackTraceElement java.lang.Throwable.getStackTrace
       java.lang.Throwable.setStackTrace java.lang.Throwable.printStackTrace
       java.lang.Thread.getStackTrace java.lang.Thread.getAllStackTraces java.lang.Thread.dumpStack
       """),
   EXCEPTION_HANDLERS(
-      "what a thread does not catch belongs to the test",
-      "catch it in the thread's own code",
+      "uncaught exceptions must reach the tester",
+      "catch the exception inside the thread instead",
       """
       java.lang.Thread.setDefaultUncaughtExceptionHandler
       java.lang.Thread.getDefaultUncaughtExceptionHandler
@@ -25,8 +25,8 @@ public enum Rule {
       java.lang.Thread$UncaughtExceptionHandler java.lang.Thread$Builder
       """),
   CLASS_LOADING(
-      "a solution loads no classes and no resources",
-      "name the class in the source",
+      "a solution must not load classes or resources dynamically",
+      "refer to the class directly",
       """
       java.lang.ClassLoader java.lang.Class.forName java.lang.Class.getClassLoader
       java.lang.Class.getResource java.lang.Thread.getContextClassLoader
@@ -35,8 +35,8 @@ public enum Rule {
       java.net.URLClassLoader
       """),
   REFLECTION(
-      "a solution uses no reflection",
-      "call the method or read the field in the source",
+      "a solution must not use reflection",
+      "call the method or access the field directly",
       """
       java.lang.reflect. java.lang.Class java.lang.Package java.beans.
       java.util.concurrent.atomic.AtomicIntegerFieldUpdater
@@ -44,33 +44,33 @@ public enum Rule {
       java.util.concurrent.atomic.AtomicReferenceFieldUpdater
       """),
   METHOD_HANDLES(
-      "a solution looks up no method or variable handles",
-      "use a lambda, or java.util.concurrent.atomic",
+      "a solution must not look up method handles or variable handles",
+      "use a lambda or java.util.concurrent.atomic",
       "java.lang.invoke. java.lang.runtime. java.lang.constant. java.lang.classfile."),
   MEMORY(
-      "a solution has no memory but objects",
+      "a solution must not use off-heap memory",
       "use byte[] or ByteBuffer.allocate",
       """
       java.lang.foreign. java.nio.ByteBuffer.allocateDirect java.nio.MappedByteBuffer sun.misc.
       jdk.internal.
       """),
   COLLECTOR(
-      "when the collector comes is not the same in each run",
-      "keep what you need in a map, and remove it yourself",
+      "garbage collection timing varies from run to run",
+      "use an ordinary map and remove entries explicitly",
       """
       java.lang.ref. java.util.WeakHashMap java.lang.System.gc java.lang.System.runFinalization
       java.lang.Object.finalize
       """),
   PROCESS(
-      "a solution does not touch its process or start others",
-      "return, or throw an exception; for a number of threads write a constant",
+      "a solution must not inspect or control its process, or start new ones",
+      "return or throw instead of exiting, and use a constant for thread counts",
       """
       java.lang.Runtime java.lang.Process java.lang.System.exit java.lang.System.load
       java.lang.Shutdown java.lang.management. javax.management. com.sun. sun.management.
       """),
   SETTINGS(
-      "a solution reads no settings from outside",
-      "write a constant",
+      "a solution must not depend on external settings",
+      "use a constant",
       """
       java.lang.System.getProperty java.lang.System.getProperties java.lang.System.setProperty
       java.lang.System.setProperties java.lang.System.clearProperty java.lang.System.getenv
@@ -78,52 +78,53 @@ public enum Rule {
       java.lang.Boolean.getBoolean java.util.Properties java.util.prefs.
       """),
   SHARED_STATE(
-      "it changes something for all servers, and for the tests",
-      "keep state in the fields of your objects",
+      "it changes global state that all servers and the tests share",
+      "keep state in instance fields",
       """
       java.lang.System.setOut java.lang.System.setErr java.lang.System.setIn
       java.util.Locale.setDefault java.util.TimeZone
       java.lang.InheritableThreadLocal java.util.logging. java.security.
       """),
   THREAD_GROUPS(
-      "a solution sees only the threads that it has started",
-      "keep your threads in a list",
+      "a solution may access only the threads it started",
+      "track your threads in a list",
       """
       java.lang.ThreadGroup java.lang.Thread.enumerate java.lang.Thread.activeCount
       java.lang.Thread.getThreadGroup java.lang.Thread.stop java.lang.Thread.suspend
       java.lang.Thread.resume
       """),
   FILES(
-      "a solution keeps nothing in files",
-      "save with the Persister, print with System.out or Trace",
+      "a solution must not use files or read console input",
+      "persist state with the Persister, and print with System.out or Trace",
       """
       java.io. java.nio. java.lang.System.in java.lang.System.console java.lang.IO java.util.Scanner
       java.util.Formatter java.util.zip. java.util.jar.
       """),
   SERIALIZATION(
-      "objects become bytes by the Codec alone",
+      "Java serialization is not supported",
       "use codec.Codec",
       "java.io.Object java.io.Externalizable java.lang.invoke.SerializedLambda"),
   NETWORK(
-      "servers talk by ClientEnd.call alone",
-      "call a handler of the other server",
+      "servers must communicate only through the lab's RPC system",
+      "use ClientEnd.call",
       "java.net. javax.net. java.rmi. sun.net."),
-  SCRIPTS("a solution is the code that was handed in", "write it in Java", "javax. jdk."),
+  SCRIPTS("a solution may run only the code that was submitted", "write it in Java", "javax. jdk."),
   OWN_NAME(
-      "this name belongs to a class that is not the solution's",
-      "put it into raft, rsm, kvraft or a package of your own, under a name that is free"),
+      "this class name or package is reserved",
+      "give the class an unused name in raft, rsm, kvraft or a package of your own"),
   SEED(
-      "servers could tell each other something by the seed of a Random that they share",
+      "servers could communicate by reseeding a shared Random",
       "give each server its own Random",
       "java.util.Random.setSeed"),
   NATIVE("native code cannot be verified", "write it in Java"),
-  FINALIZER("when the collector comes is not the same in each run", "release in kill()"),
+  FINALIZER("garbage collection timing varies from run to run", "release resources in kill()"),
   SHARED_BY_SERVERS(
-      "all servers and clerks of a test would share it, which real ones could not",
-      "keep it in an object that each of them has, or make it a constant"),
-  KIT("it is the kit's, and no part of the contracts", "use the contracts that the page names"),
-  UNKNOWN("there is no such thing in the JDK or the kit", "compile against this kit"),
-  OTHER("it is not on the list of what a submission may use", "see build/allowed");
+      "all servers and clerks in a test would share it, which is impossible on"
+          + " separate machines",
+      "give each one its own instance, or make it a constant"),
+  KIT("it is internal to the kit", "use only the interfaces described in the lab's documentation"),
+  UNKNOWN("it does not exist in the JDK or the kit", "compile against this version of the kit"),
+  OTHER("it is not on the allowlist for submissions", "see build/allowed");
 
   final String reason;
   final String instead;

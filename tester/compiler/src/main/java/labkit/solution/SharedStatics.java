@@ -77,7 +77,8 @@ public final class SharedStatics {
     int more = notes.size() - MOST_NOTES + 1;
     if (more > 1) {
       notes.subList(MOST_NOTES - 1, notes.size()).clear();
-      notes.add("note: %d more like these; see make check-submission".formatted(more));
+      notes.add(
+          "note: %d more similar notes; run make check-submission to see them all".formatted(more));
     }
     return notes;
   }
@@ -89,7 +90,7 @@ public final class SharedStatics {
       if (field.flags().has(AccessFlag.STATIC)
           && !field.flags().has(AccessFlag.SYNTHETIC)
           && (!field.flags().has(AccessFlag.FINAL) || changing.contains(name))) {
-        report(lines.getOrDefault(name, 0), "the static field " + nameOf(name));
+        report(lines.getOrDefault(name, 0), Rejection.Kind.STATIC_FIELD, nameOf(name));
       }
     }
   }
@@ -97,7 +98,7 @@ public final class SharedStatics {
   private void check(MethodModel method) {
     String name = method.methodName().stringValue();
     if (method.flags().has(AccessFlag.STATIC) && method.flags().has(AccessFlag.SYNCHRONIZED)) {
-      report(0, "the static synchronized method " + nameOf(name));
+      report(0, Rejection.Kind.STATIC_SYNCHRONIZED_METHOD, nameOf(name));
     }
     int line = 0;
     boolean isShared = false; // whether the object on the stack is a class or in a static field
@@ -116,7 +117,7 @@ public final class SharedStatics {
         }
         case MonitorInstruction enter when enter.opcode() == Opcode.MONITORENTER -> {
           if (isShared) {
-            report(line, "the lock of a class or a constant");
+            report(line, Rejection.Kind.SHARED_LOCK, "");
           }
         }
         // javac may put these between loading a lock and entering it.
@@ -144,7 +145,7 @@ public final class SharedStatics {
     return model.thisClass().asInternalName().replace('/', '.').replace('$', '.') + "." + member;
   }
 
-  private void report(int line, String what) {
-    found.add(new Rejection(Verifier.fileOf(model), line, Rule.SHARED_BY_SERVERS, what));
+  private void report(int line, Rejection.Kind kind, String what) {
+    found.add(new Rejection(Verifier.fileOf(model), line, Rule.SHARED_BY_SERVERS, kind, what));
   }
 }

@@ -63,7 +63,8 @@ final class SolutionLibraries {
     for (String entry : entries(jar)) {
       if (entry.equals(PROCESSORS)) {
         notes.add(
-            "note: %s has an annotation processor, which is not run: what it would write is missing"
+            ("note: %s contains an annotation processor, which the kit does not run, so its"
+                    + " generated code will be missing")
                 .formatted(jar));
       } else if (NATIVE.stream().anyMatch(entry::endsWith)) {
         natives.add(entry);
@@ -78,13 +79,14 @@ final class SolutionLibraries {
           kits.add(name);
         } else if (isInKitPackage(name)) {
           refusals.add(
-              "%s is refused: its class %s is in a package of the kit's".formatted(jar, name));
+              "%s is not allowed: its class %s is in a package reserved by the kit"
+                  .formatted(jar, name));
         }
       }
     }
-    note(jar, kits, "the kit uses its own classes in place of these");
-    note(jar, kitsLibraries, "the kit has them already, and does not simulate them");
-    note(jar, natives, "code that is not Java is not simulated");
+    note(jar, kits, "ignored, because the kit uses its own classes");
+    note(jar, kitsLibraries, "already included in the kit, and not simulated");
+    note(jar, natives, "native code is not simulated");
   }
 
   private void note(Path jar, List<String> found, String what) {
@@ -98,7 +100,7 @@ final class SolutionLibraries {
     try (ZipFile zip = new ZipFile(jar.toFile())) {
       return zip.stream().map(ZipEntry::getName).sorted().toList();
     } catch (IOException e) {
-      String problem = e instanceof ZipException ? " is no jar: " : " cannot be read: ";
+      String problem = e instanceof ZipException ? " is not a valid jar: " : " cannot be read: ";
       throw SolutionRejectedException.typed(jar + problem + e.getMessage());
     }
   }

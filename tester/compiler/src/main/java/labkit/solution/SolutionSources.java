@@ -130,7 +130,7 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
           Path other = files.putIfAbsent(file, place);
           if (other != null && !KitFiles.haveSameLines(text(place), text(other))) {
             refusals.add(
-                "%s is refused: there is another %s in %s"
+                "%s is not allowed: it conflicts with a different %s at %s"
                     .formatted(SourceFolder.label(folder, file), file, other));
           }
         }
@@ -145,10 +145,10 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
       List<Path> others = KitFiles.edited(copies);
       if (!others.isEmpty()) { // one note: a solution may come with the whole kit of its time
         String few = SourceNames.few(others.stream().map(SourceFolder::label).toList());
-        notes.add("note: the kit uses its own files in place of these: " + few);
+        notes.add("note: ignoring these files, because the kit uses its own versions: " + few);
       }
       KitFiles.edited(kitsOwn).stream()
-          .map("note: %s is the kit's: your changes there are not used"::formatted)
+          .map("note: %s belongs to the kit, so your changes to it are ignored"::formatted)
           .forEach(notes::add);
       return new SolutionSources(files, notes);
     }

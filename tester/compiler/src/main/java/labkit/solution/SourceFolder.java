@@ -72,7 +72,9 @@ record SourceFolder(List<Path> files, List<String> refusals) {
         return FileVisitResult.SKIP_SUBTREE;
       }
       if (leadsOutside(visited)) {
-        refuse(visited, "it is a link out of the folder; put the files themselves there");
+        refuse(
+            visited,
+            "it is a symbolic link that points outside the folder; copy the files in instead");
         return FileVisitResult.SKIP_SUBTREE;
       }
       return FileVisitResult.CONTINUE;
@@ -85,13 +87,16 @@ record SourceFolder(List<Path> files, List<String> refusals) {
       }
       Path file = folder.relativize(visited);
       if (!label(folder, file).equals(visited.toString())) {
-        refuse(visited, "names may have letters, digits, _ and $ only");
+        refuse(visited, "names may contain only letters, digits, _ and $");
       } else if (leadsOutside(visited)) {
-        refuse(visited, "it is a link out of the folder, or to nowhere; put the file itself there");
+        refuse(
+            visited,
+            "it is a symbolic link that is broken or points outside the folder; copy the"
+                + " file in instead");
       } else if (!attributes.isRegularFile()) {
-        refuse(visited, "it is no file");
+        refuse(visited, "it is not a regular file");
       } else if (file.endsWith("module-info.java")) {
-        refuse(visited, "a solution is no module; do without it");
+        refuse(visited, "a solution must not be a Java module; delete this file");
       } else {
         files.add(file);
       }
@@ -101,7 +106,7 @@ record SourceFolder(List<Path> files, List<String> refusals) {
     @Override
     public FileVisitResult visitFileFailed(Path visited, IOException failure) {
       if (!isHidden(visited)) {
-        refuse(visited, "it cannot be read, or is a link that leads nowhere or in a circle");
+        refuse(visited, "it is unreadable, or is a broken or circular symbolic link");
       }
       return FileVisitResult.CONTINUE;
     }
@@ -120,7 +125,7 @@ record SourceFolder(List<Path> files, List<String> refusals) {
     }
 
     private void refuse(Path visited, String reason) {
-      refusals.add(label(folder, folder.relativize(visited)) + " is refused: " + reason);
+      refusals.add(label(folder, folder.relativize(visited)) + " is not allowed: " + reason);
     }
   }
 }

@@ -70,7 +70,7 @@ public final class VerifierCommand {
         .findFirst()
         .map(first ->
             NOTE
-                + "%s: a grader may refuse %s%s; see make check-submission"
+                + "%s: the grader may reject %s%s; run make check-submission to see why"
                     .formatted(
                         first.place(),
                         first.what(),
@@ -88,7 +88,7 @@ public final class VerifierCommand {
     boolean isRefused = false;
     for (Rejection each : found.stream().sorted().toList()) {
       if (isAllowed(allowed, each)) {
-        System.out.println(NOTE + each.place() + ": the plan allows " + each.what());
+        System.out.println(NOTE + each.place() + ": the grading plan allows " + each.subject());
       } else if (isHarmless(each)) {
         System.out.println(NOTE + each.note());
       } else {
@@ -98,8 +98,8 @@ public final class VerifierCommand {
     }
     System.out.println(
         isRefused
-            ? "check-submission: rejected, see above"
-            : "check-submission: nothing is refused (%d classes)"
+            ? "check-submission: rejected; fix the problems listed above"
+            : "check-submission: accepted (classes checked: %d)"
                 .formatted(SolutionClasses.in(folder).size()));
     return !isRefused;
   }
@@ -113,8 +113,8 @@ public final class VerifierCommand {
     return allowed.stream()
         .anyMatch(name ->
             rejection.what().equals(name)
-                || rejection.what().startsWith(name + ".")
-                || rejection.what().endsWith(" " + name));
+                || (rejection.kind() == Rejection.Kind.NAME
+                    && rejection.what().startsWith(name + ".")));
   }
 
   private static boolean names(Collection<String> names, String what) {

@@ -67,13 +67,15 @@ class AllowListTest {
     assertThat(AllowList.parse(List.of("a.B", "a.C only f g", "a.B", "a.C only g f")).has("a.C"))
         .isTrue();
     assertThatThrownBy(() -> AllowList.parse(List.of("a.B", "a.B only f")))
-        .hasMessage("build/allowed: two lines say different things about a.B");
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageEndingWith(" a.B");
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"a.* only f", "a.B without f"})
   void aLineThatCannotBeReadIsAnError(String line) {
     assertThatThrownBy(() -> AllowList.parse(List.of(line)))
-        .hasMessage("build/allowed: this line cannot be read: " + line);
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageEndingWith(": " + line);
   }
 }

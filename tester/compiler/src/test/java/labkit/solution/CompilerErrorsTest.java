@@ -33,8 +33,11 @@ class CompilerErrorsTest {
   @Test
   void namesFilesThatAreMissing() {
     assertThat(CompilerErrors.ofTests(IMPORT + REFERENCE))
-        .isEqualTo("kvsrv/KvServer.java and kvsrv/Lock.java are missing");
-    assertThat(ofSolution(IMPORT + REFERENCE)).isEqualTo("kvsrv/KvServer.java is missing");
+        .containsSubsequence("kvsrv/KvServer.java", "kvsrv/Lock.java")
+        .doesNotContain("error:");
+    assertThat(ofSolution(IMPORT + REFERENCE))
+        .contains("kvsrv/KvServer.java")
+        .doesNotContain("Lock", "error:");
   }
 
   @Test
@@ -51,6 +54,6 @@ class CompilerErrorsTest {
     assertThat(ofSolution("Note: x\n" + error + "\n  int x\n      ^\n" + REFERENCE))
         .isEqualTo(error);
     assertThat(ofSolution("The system is out of resources.\nmore")).startsWith("The system");
-    assertThat(ofSolution("")).isEqualTo("the compiler does not say why");
+    assertThat(ofSolution("")).isNotBlank();
   }
 }

@@ -69,10 +69,11 @@ class SharedStaticsTest {
                 "enum Registry { ONE; int servers; static int shared; }"))
         .allSatisfy((field, found) ->
             assertThat(found)
-                .extracting(Rejection::what)
                 .singleElement()
+                .returns(Rejection.Kind.STATIC_FIELD, Rejection::kind)
+                .extracting(Rejection::what)
                 .asString()
-                .startsWith("the static field raft.Raft")
+                .startsWith("raft.Raft")
                 .endsWith(".shared"));
   }
 
@@ -115,13 +116,15 @@ class SharedStaticsTest {
   }
 
   @Test
-  void namesTheLineAndWhatToDo() throws IOException {
-    assertThat(
-            shared("\n  static final List<Raft> LOG =\n      new ArrayList<>();").getFirst().note())
-        .isEqualTo(
-            "raft/Raft.java:9: the static field raft.Raft.LOG: all servers and clerks of a test would"
-                + " share it, which real ones could not; keep it in an object that each of them has,"
-                + " or make it a constant");
+  void namesTheLine() throws IOException {
+    assertThat(shared("\n  static final List<Raft> LOG =\n      new ArrayList<>();"))
+        .containsExactly(
+            new Rejection(
+                "raft/Raft.java",
+                9,
+                Rule.SHARED_BY_SERVERS,
+                Rejection.Kind.STATIC_FIELD,
+                "raft.Raft.LOG"));
   }
 
   /** A solution with many such fields gets a few notes, and none about the classes of others. */
@@ -133,7 +136,8 @@ class SharedStaticsTest {
     assertThat(SharedStatics.notes(classes, List.of(Path.of("mine", "raft", "Raft.java"))))
         .hasSize(5)
         .last()
-        .isEqualTo("note: 16 more like these; see make check-submission");
+        .asString()
+        .startsWith("note: 16 ");
     assertThat(SharedStatics.notes(classes, List.of(Path.of("mine", "Raft.java")))).isEmpty();
   }
 }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatCode;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -13,9 +14,11 @@ import java.util.TreeSet;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
 import labkit.FileTree;
+import labkit.GoldenFile;
 import labkit.Lab;
 import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -57,7 +60,6 @@ class SolutionSourcesTest {
     write("raft/" + name + "/Deep.java", "");
     assertThat(refusals(() -> sources(folder)))
         .hasSize(2)
-        .allMatch(line -> line.contains("refused: names may have"))
         .allMatch(line -> line.startsWith("\"" + folder + "/raft/"));
   }
 
@@ -77,9 +79,9 @@ class SolutionSourcesTest {
       write(file, text);
       SolutionSources solution = sources(folder);
       assertThat(solution.files()).containsOnlyKeys(Path.of("raft/Raft.java"));
-      String note = "note: the kit uses its own files in place of these: " + folder + "/" + file;
       assertThat(solution.notes())
-          .isEqualTo(text.equals("package mine;") ? List.of(note) : List.of());
+          .hasSize(text.equals("package mine;") ? 1 : 0)
+          .allMatch(note -> note.startsWith("note: ") && note.contains(folder + "/" + file));
     }
   }
 
@@ -166,7 +168,7 @@ class SolutionSourcesTest {
     assertThat(refusals(() -> SolutionSources.of(request)))
         .singleElement()
         .asString()
-        .contains("wal/Wal.java is refused: there is another");
+        .contains(folder + "/wal/Wal.java", other + "/wal/Wal.java");
   }
 
   // ---- What is typed
@@ -186,15 +188,19 @@ class SolutionSourcesTest {
   void tellsWhereThePackagesAreIfTheWholeProjectIsNamed(@TempDir Path elsewhere)
       throws IOException {
     Map<String, String> typed = Map.of("SOLUTION", elsewhere.toString());
-    String refusal =
-        "SOLUTION=%s: in this folder is no package of a lab (%s)"
-            .formatted(elsewhere, String.join(", ", new TreeSet<>(Lab.packagesOf(Lab.all()))));
-    assertThat(refusals(() -> BuildRequest.from(typed))).containsExactly(refusal);
+    String packages = String.join(", ", new TreeSet<>(Lab.packagesOf(Lab.all())));
+    assertThat(refusals(() -> BuildRequest.from(typed)))
+        .singleElement()
+        .asString()
+        .contains("SOLUTION=" + elsewhere, packages)
+        .doesNotContain("?");
 
     write(elsewhere, "src/skeleton/java/raft/Raft.java", "");
     write(elsewhere, "src/main/java/rsm/Rsm.java", "");
     assertThat(refusals(() -> BuildRequest.from(typed)))
-        .containsExactly(refusal + "; do you mean SOLUTION=" + elsewhere + "/src/main/java?");
+        .singleElement()
+        .asString()
+        .endsWith("SOLUTION=" + elsewhere + "/src/main/java?");
   }
 
   /** Else a handout would have a part of the teacher's solution. */
@@ -208,12 +214,15 @@ class SolutionSourcesTest {
   @Test
   void refusesWhatIsNotThere() {
     assertThat(refusals(() -> BuildRequest.from(Map.of("SOLUTION", folder + "/none"))))
-        .containsExactly("There is no folder " + folder + "/none, which SOLUTION names");
+        .singleElement()
+        .asString()
+        .contains("SOLUTION", folder + "/none");
     assertThat(refusals(() -> BuildRequest.from(Map.of("LIBS", folder + "/none.jar")))).hasSize(1);
   }
 
   // ---- Libraries
 
+  @Tag("golden")
   @Test
   void tellsWhatOfALibraryIsNotUsedOrNotSimulated() throws Exception {
     Path jar =
@@ -223,12 +232,11 @@ class SolutionSourcesTest {
             "native/libdisk.so",
             "META-INF/services/javax.annotation.processing.Processor",
             "mine/Own.class");
-    assertThat(SolutionLibraries.check(List.of(jar)))
-        .hasSize(4)
-        .anyMatch(line -> line.contains("codec.Codec: the kit uses its own"))
-        .anyMatch(line -> line.contains("com.google.gson.Gson: the kit has them already"))
-        .anyMatch(line -> line.contains("libdisk.so"))
-        .anyMatch(line -> line.contains("annotation processor"));
+    List<String> notes = SolutionLibraries.check(List.of(jar));
+
+    assertThat(notes).hasSize(4).allMatch(line -> line.startsWith("note: " + jar));
+    GoldenFile.assertMatches(
+        "library-notes", String.join("\n", notes).replace(jar.toString(), "library.jar"));
     assertThatCode(() -> SolutionLibraries.check(List.of(jar("mine/Own.class"))))
         .doesNotThrowAnyException();
   }
@@ -241,7 +249,7 @@ class SolutionSourcesTest {
     assertThat(SolutionLibraries.extractPackages(request, classes))
         .singleElement()
         .asString()
-        .endsWith("labrpc.Gone (and 1 more): the kit uses its own classes in place of these");
+        .contains("labrpc.Gone (and 1 more)");
     assertThat(folder.resolve("classes/raft")).isDirectoryContaining("glob:**/Mine.class");
     assertThat(folder.resolve("classes/raft/Persister.class")).doesNotExist();
     assertThat(folder.resolve("classes/labrpc")).doesNotExist();
@@ -256,6 +264,34 @@ class SolutionSourcesTest {
         .singleElement()
         .asString()
         .contains("Mine");
+  }
+
+  // ---- Wording
+
+  @Tag("golden")
+  @Test
+  void messagesMatchGoldenFile() throws Exception {
+    write("labrpc/ClientEnd.java", "package labrpc;");
+    List<String> lines = new ArrayList<>(sources(folder).notes());
+    write("raft/a b.java", "");
+    write("module-info.java", "");
+    Files.createSymbolicLink(folder.resolve("raft/Gone.java"), Path.of("nowhere"));
+    Files.createSymbolicLink(folder.resolve("raft/circle"), Path.of("."));
+    lines.addAll(refusals(() -> sources(folder)));
+    for (String variable : List.of("SOLUTION", "RAFT", "LIBS")) {
+      lines.addAll(refusals(() -> BuildRequest.from(Map.of(variable, "none"))));
+    }
+    for (String solution : List.of("", "a;b", "docs")) {
+      lines.addAll(refusals(() -> BuildRequest.from(Map.of("SOLUTION", solution))));
+    }
+    Path jar = jar("labkit/checker/Mine.class");
+    lines.addAll(refusals(() -> SolutionLibraries.check(List.of(jar))));
+
+    GoldenFile.assertMatches(
+        "solution-messages",
+        String.join("\n", lines)
+            .replace(jar.toString(), "library.jar")
+            .replace(folder.toString(), "mine"));
   }
 
   // ---- steps

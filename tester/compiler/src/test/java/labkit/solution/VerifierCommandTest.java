@@ -8,6 +8,10 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import labkit.GoldenFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
@@ -43,7 +47,7 @@ class VerifierCommandTest {
   void harmlessCodeIsANote(String members) throws IOException {
     assertThat(said(members, List.of()))
         .startsWith("note: raft/Raft.java:")
-        .contains("check-submission: nothing is refused")
+        .contains("\ncheck-submission: ")
         .endsWith("true");
   }
 
@@ -58,7 +62,9 @@ class VerifierCommandTest {
         READS_A_SETTING,
       })
   void harmfulCodeIsRefused(String members) throws IOException {
-    assertThat(said(members, List.of())).contains(" is refused: ").endsWith("false");
+    assertThat(said(members, List.of()))
+        .containsPattern("(?m)^raft/Raft.java:1: java\\.")
+        .endsWith("false");
   }
 
   @ParameterizedTest
@@ -71,17 +77,45 @@ class VerifierCommandTest {
       })
   void otherCodeNeedsNoNote(String statement) throws IOException {
     assertThat(said("void f() throws Exception { " + statement + " }", List.of()))
-        .startsWith("check-submission: nothing is refused");
+        .startsWith("check-submission: ")
+        .endsWith("true");
   }
 
   @Test
   void aPlanCanAllowAMemberOrAClass() throws IOException {
     for (String allowed : List.of("java.lang.System.getProperty", "java.lang.System")) {
       assertThat(said(READS_A_SETTING, List.of(allowed)))
-          .startsWith("note: raft/Raft.java:1: the plan allows java.lang.System.getProperty\n")
+          .startsWith("note: raft/Raft.java:1: ")
+          .contains(" java.lang.System.getProperty\n")
           .endsWith("true");
     }
     assertThat(said(READS_A_SETTING, List.of("java.lang.System.get"))).endsWith("false");
+  }
+
+  @Tag("golden")
+  @Test
+  void outputMatchesGoldenFile() throws IOException {
+    String members =
+        """
+        static int allowed; static int shared;
+        static synchronized void f() {}
+        void g() { synchronized (Raft.class) { System.exit(0); } }
+        """;
+    String rejected = said(members + READS_A_SETTING, List.of("raft.Raft.allowed"));
+    String summary = VerifierCommand.summary(folder.resolve("classes")).orElseThrow();
+
+    GoldenFile.assertMatches(
+        "check-submission", String.join("\n", summary, rejected, said("", List.of())));
+  }
+
+  @Tag("golden")
+  @Test
+  void rulesMatchGoldenFile() {
+    GoldenFile.assertMatches(
+        "submission-rules",
+        Stream.of(Rule.values())
+            .map(rule -> new Rejection("raft/Raft.java", 1, rule, rule.name()).sentence())
+            .collect(Collectors.joining("\n")));
   }
 
   private String said(String members, List<String> allowed) throws IOException {
