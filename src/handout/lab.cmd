@@ -1,5 +1,5 @@
 @echo off
-rem The same as the script lab, for Windows: .\lab rsm1 -run 4A
+rem The Windows equivalent of the lab script: .\lab rsm1 -run 4A
 setlocal EnableExtensions DisableDelayedExpansion
 set "LAB_FROM=%CD%"
 set LAB_PROGRAM=.\lab
@@ -9,7 +9,7 @@ set JAVA_TOOL_OPTIONS=
 set JDK_JAVA_OPTIONS=
 set _JAVA_OPTIONS=
 
-rem JAVA_HOME is the user's choice; then come the java on the PATH and the usual folders.
+rem Try JAVA_HOME first, then the java on the PATH, then the usual installation folders.
 set JDK=
 if defined JAVA_HOME call :try "%JAVA_HOME%"
 for %%j in (java.exe) do if not "%%~$PATH:j" == "" call :try "%%~dp$PATH:j.."
@@ -17,11 +17,11 @@ for %%d in ("%ProgramFiles%\Eclipse Adoptium" "%ProgramFiles%\Java" "%ProgramFil
   for /f "delims=" %%j in ('dir /b /ad %%d 2^>nul') do call :try "%%~d\%%j"
 )
 if defined JDK goto run
-echo No JDK 25 or newer with the JVM HotSpot was found: install one (say, from adoptium.net) or set JAVA_HOME to it>&2
+echo Cannot find a HotSpot JDK, version 25 or newer. Install one (for example, from adoptium.net) or point JAVA_HOME at it>&2
 exit /b 2
 
 :run
-rem The output has letters that the usual code pages lack.
+rem Switch to UTF-8, because the output contains characters that the default code pages lack.
 for /f "tokens=2 delims=:." %%p in ('chcp') do set PAGE=%%p
 chcp 65001 >nul
 "%JDK%\bin\java" -Dstdout.encoding=UTF-8 -Dstderr.encoding=UTF-8 -jar lib\kit.jar %*
@@ -29,7 +29,7 @@ set STATUS=%ERRORLEVEL%
 chcp %PAGE% >nul
 exit /b %STATUS%
 
-rem Sets JDK to a folder if it has one that the kit can use.
+rem Sets JDK to the given folder if it contains a JDK that the kit can use.
 :try
 if defined JDK exit /b
 if not exist "%~1\bin\javac.exe" exit /b

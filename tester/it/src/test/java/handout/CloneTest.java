@@ -53,7 +53,7 @@ class CloneTest {
     Repository.Printed printed = clone.type(steps().getFirst());
     Files.delete(file);
     assertThat(printed.status()).isEqualTo(1);
-    assertThat(printed.out() + printed.err()).contains("java.lang.System.exit is refused");
+    assertThat(printed.out() + printed.err()).contains("raft/Stops.java:1: java.lang.System.exit ");
   }
 
   @Tag("long")

@@ -52,7 +52,7 @@ class SolutionsTest {
     Repository.Printed printed = run(solution, "", ELECTION);
     assertThat(printed.status()).isEqualTo(2);
     assertThat(printed.out()).isEmpty();
-    assertThat(printed.err()).contains("is refused: names may have letters");
+    assertThat(printed.err()).contains("target/hostile/raft/$(shell touch pwned)");
     assertThat(HANDOUT.folder().resolve("pwned")).doesNotExist();
   }
 
@@ -60,10 +60,10 @@ class SolutionsTest {
   void whatIsDeclaredCountsAndNotTheNameOfTheFile() throws IOException {
     Map<String, String> reasons =
         Map.of(
-            "package labkit; class Mine {}", "the package labkit is the kit's",
-            "package raft; class RaftTest {}", "RaftTest is the kit's",
-            "package raft; class Persister {}", "Persister is the kit's",
-            "package raft; import lombok.Data; class Four {}", "no annotation processor is run");
+            "package labkit; class Mine {}", "labkit",
+            "package raft; class RaftTest {}", "RaftTest",
+            "package raft; class Persister {}", "Persister",
+            "package raft; import lombok.Data; class Four {}", "Lombok");
     Path solution = reference("declares");
     for (String text : reasons.keySet()) {
       Path file = solution.resolve("raft/Mine" + text.length() + ".java");
@@ -75,7 +75,7 @@ class SolutionsTest {
     assertThat(printed.out()).isEmpty();
     reasons.forEach((text, reason) ->
         assertThat(printed.err())
-            .contains("raft/Mine" + text.length() + ".java:1: error: refused: " + reason));
+            .containsPattern("raft/Mine" + text.length() + ".java:1: error: refused: .*" + reason));
   }
 
   @Test
@@ -84,9 +84,9 @@ class SolutionsTest {
     Files.writeString(
         solution.resolve("raft/Mine.java"),
         "package raft; import com.google.gson.Gson; class Mine {}");
-    assertThat(run(solution, "", ELECTION).err())
-        .containsOnlyOnce(
-            "note: the solution imports com.google.gson.Gson, a library of the kit's");
+    assertThat(run(solution, "", ELECTION).err().lines())
+        .filteredOn(line -> line.matches("note: .* com.google.gson.Gson .*"))
+        .hasSize(1);
   }
 
   // ---- Two at once

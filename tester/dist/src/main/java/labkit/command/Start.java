@@ -17,11 +17,11 @@ public final class Start {
     String release = version.startsWith("1.") ? version.substring(2) : version;
     if (Integer.parseInt(release) < RELEASE) {
       System.err.println(
-          "This is Java "
+          "You are running Java "
               + release
-              + ", and the labs need JDK "
+              + ", but the labs need JDK "
               + RELEASE
-              + ": install it (say, from adoptium.net). If it is installed, ./lab finds it.");
+              + ". Install it (for example, from adoptium.net) and run ./lab, which will find it.");
       System.exit(USAGE);
     }
     Class.forName("labkit.command.LabCommand")

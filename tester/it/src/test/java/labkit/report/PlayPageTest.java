@@ -108,7 +108,7 @@ class PlayPageTest extends BrowserTest {
     browser().await("element('problem').textContent.includes('error: not a statement')");
 
     Files.writeString(raft, right.replace(begin, "System.exit(3); " + begin));
-    browser().await("element('problem').textContent.includes('System.exit(3) was called')");
+    browser().await("element('problem').textContent.includes('System.exit(3)')");
 
     Files.writeString(raft, right.replace(begin, "System.out.println(\"<b>hello\"); " + begin));
     browser().await("element('printed').textContent === '<b>hello'");
@@ -169,7 +169,7 @@ class PlayPageTest extends BrowserTest {
   @Test
   void aScriptThatIsTooLargeIsRefusedAndStaysInTheEditor() {
     browser().evaluate("element('script').value = '#'.repeat(300000); run()");
-    assertThat(textOf("problem")).contains("too large");
+    assertThat(textOf("problem")).contains("100,000");
 
     browser().evaluate("element('name').value = 'large'; save()");
     assertThat(textOf("said")).isEqualTo("Not saved.");

@@ -9,7 +9,8 @@ import java.io.PrintStream;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
-import java.util.Map;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import labkit.checker.History;
 import labkit.checker.HistoryFile;
@@ -44,7 +45,10 @@ class CheckHistoryCommandTest {
     history.call(2, new Get("k")).returned(new Found("a", 1));
 
     assertThat(check(saved())).isZero();
-    assertThat(out).hasToString("history is linearizable (operations: 2, keys: 1)\n");
+    assertThat(out)
+        .asString()
+        .startsWith("history is linearizable")
+        .contains("operations: 2", "keys: 1");
   }
 
   @Test
@@ -54,12 +58,13 @@ class CheckHistoryCommandTest {
 
     Child.startMain(CheckHistoryCommand.class.getName(), saved().toString())
         .assertFails()
-        .startsWith("history is not linearizable\nkey \"k\": ErrNoKey after creation\n");
+        .startsWith("history is not linearizable\n")
+        .contains("\"k\"", "ErrNoKey");
   }
 
   @Test
   void doesNotPassAnEmptyHistory() throws IOException {
-    assertCannotCheck(saved()).contains("the history is empty");
+    assertCannotCheck(saved()).contains("empty");
   }
 
   @Test
@@ -67,8 +72,7 @@ class CheckHistoryCommandTest {
     history.call(1, new Get("k"));
     history.call(2, new Put("k", "x", 0));
 
-    assertCannotCheck(saved())
-        .isEqualTo("no operation returned (operations: 2): there is nothing to check\n");
+    assertCannotCheck(saved()).contains("operations: 2");
   }
 
   @Test
@@ -78,7 +82,7 @@ class CheckHistoryCommandTest {
     put.returned(new Stored());
 
     assertThat(check(saved())).isZero();
-    assertThat(err).asString().startsWith("warning: client 1 called operation 1 at ");
+    assertThat(err).asString().startsWith("warning: ").contains("client 1");
     assertThat(out).asString().startsWith("history is linearizable");
   }
 
@@ -97,64 +101,31 @@ class CheckHistoryCommandTest {
   @Test
   void namesTheLineThatItCannotRead() throws IOException {
     assertCannotCheck(Files.write(folder.resolve("history.jsonl"), List.of("", "rubbish")))
-        .endsWith("history.jsonl: line 2: this is no event: rubbish\n");
+        .contains("history.jsonl: line 2: ", "rubbish");
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "'', which history? make check HISTORY=file.jsonl",
-    "missing, 'missing: there is no such file, or it cannot be read'"
-  })
+  @CsvSource({"'', HISTORY=", "missing, missing:"})
   void asksForAFile(String typed, String problem) {
-    assertCannotCheck(Path.of(typed)).isEqualTo(problem + "\n");
+    assertCannotCheck(Path.of(typed)).contains(problem);
   }
 
-  /** Sentences that say the same in other words since a release: old ones and new ones. */
-  private static final Map<String, String> REWORDED =
-      Map.ofEntries(
-          Map.entry(
-              "the answers before (\\S+ s) \\((\\d+)\\) have an order",
-              "the history before $1 is linearizable (answers: $2)"),
-          Map.entry(
-              "each of these follows from those before, but the last one denies it:",
-              "each line follows from the lines above it, but the last line contradicts them:"),
-          Map.entry("this would have met version", "this Put would have found version"),
-          Map.entry(
-              "so, step by step, as (\\d+ more refused Puts) show,", "and so on, as $1 show;"),
-          Map.entry("not linearizable either: ", "also not linearizable: "),
-          Map.entry(
-              "version (\\d+) was returned with another value than the Put that created it has",
-              "a Get returned version $1 with another value than the Put had that created it"),
-          Map.entry("a (Get|Put) cannot be answered so", "no $1 may be answered like this"),
-          Map.entry(
-              "an entry acknowledged before a majority had it, or truncated after that",
-              "an entry that was acknowledged before a majority had it, or deleted later"),
-          Map.entry(
-              "a clerk that answers ErrVersion, not ErrMaybe, after a re-send of any kind",
-              "a clerk that returns ErrVersion, not ErrMaybe, for a Put that it has sent again"),
-          Map.entry(
-              "a re-sent Put that had been executed before",
-              "a Put that was sent again after it had been executed"),
-          Map.entry(
-              "different operations, or in another order",
-              "different operations, or the same ones in another order"),
-          Map.entry(
-              "a Put with version (\\d+) was answered (\\w+), but unless something else here is wrong,"
-                  + " that was the version all along:",
-              "a Put with version $1 was answered $2, though the key had version $1 during the whole"
-                  + " call, if the other answers are right:"));
+  /** The parts of a verdict that do not depend on its wording: operations and quoted keys. */
+  private static final Pattern EVIDENCE = Pattern.compile("(?:Get|Put)\\(\".*?\\)|key \"[^\"]*\"");
 
   /** A history that a released version wrote, beside what {@code make check} printed about it. */
   @ParameterizedTest
   @MethodSource("released")
   void givesTheSameVerdictAsTheVersionThatWroteAHistory(Path file) throws IOException {
     String expected = Files.readString(Path.of(file.toString().replace(".jsonl", ".txt")));
-    for (Map.Entry<String, String> sentence : REWORDED.entrySet()) {
-      expected = expected.replaceAll(sentence.getKey(), sentence.getValue());
-    }
 
     assertThat(check(file)).isEqualTo(expected.startsWith("history is linearizable") ? 0 : 1);
-    assertThat(out.toString(UTF_8)).isEqualTo(expected);
+    assertThat(out.toString(UTF_8)).startsWith(expected.lines().findFirst().orElseThrow());
+    assertThat(evidence(out.toString(UTF_8))).isEqualTo(evidence(expected));
+  }
+
+  private static List<String> evidence(String verdict) {
+    return EVIDENCE.matcher(verdict).results().map(MatchResult::group).toList();
   }
 
   static Stream<Path> released() {

@@ -33,6 +33,14 @@ final class Child {
 
   private Child(
       Map<String, String> environment, List<String> jvmArguments, List<String> arguments) {
+    this(Path.of(""), environment, jvmArguments, arguments);
+  }
+
+  private Child(
+      Path folder,
+      Map<String, String> environment,
+      List<String> jvmArguments,
+      List<String> arguments) {
     try {
       out = Files.createTempFile("out", "");
       err = Files.createTempFile("err", "");
@@ -45,7 +53,7 @@ final class Child {
       command.addAll(List.of("-Xmx96m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
       command.addAll(List.of("-cp", System.getProperty("java.class.path")));
       command.addAll(arguments);
-      ProcessBuilder builder = ChildProcess.of(command);
+      ProcessBuilder builder = ChildProcess.of(command).directory(folder.toAbsolutePath().toFile());
       builder.environment().putAll(environment);
       process = builder.redirectOutput(out.toFile()).redirectError(err.toFile()).start();
     } catch (IOException e) {
@@ -73,6 +81,13 @@ final class Child {
     List<String> all = new ArrayList<>(List.of(mainClass));
     all.addAll(List.of(arguments));
     return new Child(Map.of(), List.of(), all);
+  }
+
+  /** Starts the runner in another folder, which must contain build/ and target/. */
+  static Child startIn(Path folder, String... arguments) {
+    List<String> all = new ArrayList<>(List.of("labkit.runner.Main"));
+    all.addAll(List.of(arguments));
+    return new Child(folder, Map.of(), List.of(), all);
   }
 
   /** Starts it with variables in its environment. */

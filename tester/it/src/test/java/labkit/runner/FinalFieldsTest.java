@@ -54,9 +54,7 @@ class FinalFieldsTest {
   void withoutPermissionTheFieldIsNamed() throws IOException {
     String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
     assertThat(printed(List.of(java, "-cp", System.getProperty("java.class.path"))))
-        .contains(
-            "Message.term: a final field cannot travel in an RPC"
-                + " (make the class a record, or start Java with @build/jvm.args)");
+        .contains("Message.term", "final", "@build/jvm.args");
   }
 
   private static String printed(List<String> java) throws IOException {

@@ -36,36 +36,24 @@ class PictureTest {
 
   @Test
   void aFailureShowsHowTheServersStoodAndWhatHappenedLast() {
-    assertThat(
-            run("-run", "Fails", "-seed", "7")
-                .out()
-                .replace(folder.toString(), "FOLDER")
-                .replaceAll("#s +", "#s "))
-        .isEqualTo(
-            """
-            === RUN   TestFailsWithServers
-            Test of pictures (reliable network)...
-            Fatal: it had to fail
-                Pictured.java:51
-                server  role
-                S0      running
-                S1      running
-                S2      down
-                what happened last:
-                  #s S0   -    running   started
-                  #s S1   -    running   started
-                  #s S2   -    running   started
-                  #s S0   -    running   note: heard hello
-                  #s S2   -    down      crashed
-                  #s test                FAILED: it had to fail
-                replay: labkit.runner.Main fixtures.Pictured -seed # -run '^TestFailsWithServers$'
-                hunt: labkit.runner.Main fixtures.Pictured -seeds 1-200 -failfast -run '^TestFailsWithServers$'
-            info: wrote history visualization to FOLDER/sub/page.html
-            info: wrote the log to FOLDER/sub/page.log, for Perfetto to FOLDER/sub/page.trace.json.gz
-            --- FAIL: TestFailsWithServers (#s)
-            FAIL
-            FAIL\tfixtures\t#s
-            """);
+    assertThat(run("-run", "Fails", "-seed", "7").out())
+        .containsSubsequence(
+            "=== RUN   TestFailsWithServers\n",
+            "Fatal: it had to fail\n",
+            "Pictured.java:51\n",
+            "S0      running\n",
+            "S1      running\n",
+            "S2      down\n",
+            "heard hello\n",
+            "crashed\n",
+            "FAILED: it had to fail\n",
+            "replay: labkit.runner.Main fixtures.Pictured -seed # -run '^TestFailsWithServers$'\n",
+            "hunt: labkit.runner.Main fixtures.Pictured -seeds 1-200 -failfast",
+            "info: wrote history visualization to " + page(),
+            log().toString(),
+            page().resolveSibling("page.trace.json.gz").toString(),
+            "--- FAIL: TestFailsWithServers (#s)\nFAIL\n")
+        .hasLineCount(22);
   }
 
   @Test
@@ -119,9 +107,7 @@ class PictureTest {
   void aPictureThatCannotBeWrittenIsSaidAndChangesNothing() throws IOException {
     Files.createFile(folder.resolve("sub")); // where a folder is needed
 
-    run("-run", "Fails")
-        .assertFails()
-        .contains("info: the history visualization could not be written: ");
+    run("-run", "Fails").assertFails().containsPattern("info: .*Exception");
   }
 
   @Test

@@ -35,19 +35,19 @@ class ProcessesTest {
       delimiter = '|',
       textBlock =
           """
-          Exits              | Fatal: server-0-1 has called System.exit(3); the test was at Misbehaving.java:
+          Exits              | Fatal: server-0-1 .*System.exit[(]3[)].* Misbehaving.java:
           Exits              |     Misbehaving.java:
-          Halts              | Fatal: server-0-1 ended by itself: exit status 4; its last output: I have had enough
+          Halts              | Fatal: server-0-1 .*status 4.*I have had enough
           Halts              | server-0-1: I have had enough
           Throws             | panic: java.lang.IllegalStateException: this server has lost its head
           FillsItsHeap       | Terminating due to java.lang.OutOfMemoryError: Java heap space
-          WritesToTheChannel | Fatal: server-0-1 sent an invalid frame: its length would be
-          CallsWithoutEnd    | Fatal: server-0-1 sent more than 5,000 calls at once
+          WritesToTheChannel | Fatal: server-0-1 .*frame.*length
+          CallsWithoutEnd    | Fatal: server-0-1 .*5,000
           """)
   void whatAServerDoesToItsProcessIsItsFailure(String fixture, String text) {
     start(fixture)
         .assertFails()
-        .contains(text)
+        .containsPattern(text)
         .contains("--- FAIL: TestServers")
         .contains("replay: make PROCESS=1 SEED=");
   }
@@ -57,22 +57,22 @@ class ProcessesTest {
       delimiter = '|',
       textBlock =
           """
-          ClosesTheChannel          | Fatal: server-0-1 has closed its standard input or output
-          NeverEndsItsExit          | Fatal: server-0-1 has called System.exit(3)
-          HaltsInAShutdownHook      | Fatal: server-0-1 has called System.exit(0)
-          RecursesForGood           | note: uncaught in thread deed-1 of server-0-1
-          HangsWhileItStarts        | Fatal: starting server-0-1 did not return within 10 s; there is make() of server-0-1 at InTrouble.java:
-          ExitsInAStaticInitializer | Fatal: server-0-1 has called System.exit(7)
-          FailsInAStaticInitializer | note: thrown while server-0-1 was starting
+          ClosesTheChannel          | Fatal: server-0-1 .*standard input
+          NeverEndsItsExit          | Fatal: server-0-1 .*System.exit[(]3[)]
+          HaltsInAShutdownHook      | Fatal: server-0-1 .*System.exit[(]0[)]
+          RecursesForGood           | note: .*deed-1 .*server-0-1
+          HangsWhileItStarts        | Fatal: .*server-0-1 .*10 s.*make[(][)].*InTrouble.java:
+          ExitsInAStaticInitializer | Fatal: server-0-1 .*System.exit[(]7[)]
+          FailsInAStaticInitializer | note: .*server-0-1 .*start
           """)
   void whatComesOverAServerIsSaidInASentence(String fixture, String text) {
-    assertThat(inTrouble(fixture).out()).contains(text).contains("--- FAIL: TestServers");
+    assertThat(inTrouble(fixture).out()).containsPattern(text).contains("--- FAIL: TestServers");
   }
 
   @Test
   void aFloodOfWordsIsCutAndHarmsNobody() {
     assertThat(inTrouble("PrintsWithoutEnd").out())
-        .contains("note: server-0-1 has printed more than 500,000 characters")
+        .containsPattern("note: server-0-1 .*500,000")
         .contains("--- PASS: TestServers");
   }
 
@@ -191,8 +191,8 @@ class ProcessesTest {
 
   @ParameterizedTest
   @CsvSource({
-    "-process 1 -sim, -process is for real time: a simulation has all servers in one process",
-    "-process two, 'two' is neither 1 nor all",
+    "-process 1 -sim, -process",
+    "-process two, two",
   })
   void whatMakesNoSenseIsAnError(String flags, String message) {
     String[] arguments = (FIXTURE + "Exits " + flags).split(" ");

@@ -34,7 +34,7 @@ class RunEndTest {
       throws IOException {
     Child.start(Exits.class, "-run", "^" + test + "$|NeverRuns", "-xml", xml())
         .assertFails()
-        .contains("panic: " + call + " was called by the code under test during " + test)
+        .containsSubsequence("panic: " + call, test + " (")
         .contains("(" + place + ")\n")
         .contains("--- FAIL: " + test)
         .endsWith("FAIL\nFAIL\tfixtures\t#s\n");
@@ -55,7 +55,8 @@ class RunEndTest {
   void doesNotPassIfTheProcessIsHalted() throws IOException {
     Child.start(Exits.class, "-run", "Halts|NeverRuns", "-xml", xml())
         .assertFails()
-        .contains("panic: the process ended with exit status 0\n", "--- FAIL: TestHalts")
+        .containsPattern("panic: .*exit status 0\n")
+        .contains("--- FAIL: TestHalts")
         .endsWith("FAIL\nFAIL\tfixtures\t#s\n");
     assertThat(report())
         .contains(ONE_ERROR_AND_THE_REST_NOT_RUN)
@@ -106,7 +107,7 @@ class RunEndTest {
   void doesNotPassIfAllIsSkipped() {
     Child.start(Verdicts.class, "-run", "TestIsSkipped")
         .assertFails()
-        .contains("no test has passed: all were skipped")
+        .contains("testing: warning: ", "--- SKIP: TestIsSkipped")
         .endsWith("FAIL\nFAIL\tfixtures\t#s\n");
   }
 
@@ -119,8 +120,7 @@ class RunEndTest {
         .status();
 
     assertThat(report())
-        .contains(
-            "<error message=\"cut short: the run ended before this test did\" type=\"stopped\">")
+        .containsPattern("<error message=\"[^\"]+\" type=\"stopped\">")
         .endsWith("</testsuite>");
   }
 
@@ -145,7 +145,7 @@ class RunEndTest {
 
     child
         .assertEnds(130)
-        .contains("where the threads are now:\n  thread main [WAITING]\n")
+        .contains("\n  thread main [WAITING]\n")
         .contains("fixtures.Threads.waitForEver(Threads.java:")
         .contains("signal: interrupt\n", "--- FAIL: TestHangs");
   }
@@ -171,7 +171,7 @@ class RunEndTest {
     child
         .assertEnds(2)
         .contains("panic: test timed out after 3s\nrunning: TestHangs (#s)\n")
-        .containsPattern("thread raft-\\d+-ticker and 49 alike \\[WAITING]\n")
+        .containsPattern("thread raft-\\d+-ticker .*49.* \\[WAITING]\n")
         .contains("    fixtures.Threads.waitForEver(Threads.java:")
         .contains("--- FAIL: TestHangs");
     assertThat(child.out().lines().count()).isLessThan(50);

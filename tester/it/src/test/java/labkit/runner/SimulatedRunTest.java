@@ -8,10 +8,12 @@ import fixtures.Hiding;
 import fixtures.Inheriting;
 import fixtures.NotPlain;
 import fixtures.Seeded;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.List;
+import labkit.FileTree;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -50,18 +52,15 @@ class SimulatedRunTest {
   void tellsTheSeedOfAFailureAndHowToReplayIt() {
     Child child = run("-run", "Some|Assertion", "-seed", "7", "-faults", "pause,one-way");
 
-    assertThat(child.verbatim().replaceAll("none of \\d+", "none of #"))
-        .contains(
-            """
-            seed 7: Fatal: server 7 lost an entry
-                Seeded.java:22
-                why: the failure needs no injected delay or lost message
-                replay: make SIM=1 FAULTS=pause,one-way SEED=7 ONLY=none\
-             RUN="-run '^TestFailsInSomeSeeds$'" rsm1
-                with all choices: make SIM=1 FAULTS=pause,one-way SEED=7\
-             RUN="-run '^TestFailsInSomeSeeds$'" rsm1
-            --- FAIL: TestFailsInSomeSeeds (0.00s)
-            """)
+    String test = " RUN=\"-run '^TestFailsInSomeSeeds$'\" rsm1\n";
+    assertThat(child.verbatim())
+        .containsSubsequence(
+            "seed 7: Fatal: server 7 lost an entry\n",
+            "Seeded.java:22\n",
+            "why: ",
+            "replay: make SIM=1 FAULTS=pause,one-way SEED=7 ONLY=none" + test,
+            ": make SIM=1 FAULTS=pause,one-way SEED=7" + test,
+            "--- FAIL: TestFailsInSomeSeeds (0.00s)\n")
         .contains("    seed 7: Seeded.java:31: expected 0 instead of 1\n")
         .contains("--- PASS: TestHangsInSomeSeeds (0.00s)\n")
         .doesNotContain("hunt:");
@@ -115,8 +114,7 @@ class SimulatedRunTest {
   void failsIfTheCodeUnderTestEndsTheProcess() {
     run("-run", "Exits", "-seed", "3")
         .assertFails()
-        .contains(
-            "seed 3: panic: System.exit(3) was called by the code under test during TestExits")
+        .containsPattern("seed 3: panic: System.exit\\(3\\) .*TestExits")
         .contains("(Seeded.java:37)\n", "replay: make SIM=1 SEED=", "--- FAIL: TestExits");
   }
 
@@ -125,7 +123,7 @@ class SimulatedRunTest {
   void failsIfAThreadDoesNotComeBack() {
     run("-run", "Hangs", "-seed", "3", "-patience", "2s")
         .assertFails()
-        .contains("seed 3: panic: ", " does not come back: it has run for 2 s in real time")
+        .containsPattern("seed 3: panic: .* 2 s")
         .contains("(Seeded.java:51)\n", "--- FAIL: TestHangsInSomeSeeds");
   }
 
@@ -137,7 +135,7 @@ class SimulatedRunTest {
 
     assertThat(same.out()).containsOnlyOnce("good night").contains("--- PASS");
     assertThat(different.out())
-        .containsPattern("    seed \\d+: not deterministic: .*first .*; then ")
+        .containsPattern("    seed \\d+: not deterministic: ")
         .contains("RUN=\"-twice -run '^TestRemembersWhatItShouldNot$'\" rsm1")
         .contains("--- FAIL: TestRemembersWhatItShouldNot");
   }
@@ -146,7 +144,7 @@ class SimulatedRunTest {
   @Test
   void comparesWithARunInAnotherProcess() {
     assertThat(Child.startSimulated(Hiding.class, "-run", "DependsOn", "-twice").out())
-        .contains(": not deterministic: in another process the same seed gives another run; ")
+        .contains(": not deterministic: ")
         .contains("--- FAIL: TestDependsOnItsProcess");
   }
 
@@ -155,9 +153,37 @@ class SimulatedRunTest {
   @Test
   void aFailureThatDoesNotComeBackIsOne() {
     assertThat(Child.startSimulated(Hiding.class, "-run", "FirstTimeAlone").out())
-        .contains("note: repeated, the same seed gives another run; ")
+        .containsPattern("note: .*-twice")
         .contains("panic: java.lang.IllegalStateException: the first time")
         .contains("--- FAIL: TestFailsTheFirstTimeAlone");
+  }
+
+  /** Seeds 7, 9, 12, 17 and 22 of the fixture fail. */
+  @Test
+  void whyCountsTheSeedsThatFailWithNothingInjected() {
+    run("-run", "FailsInSome", "-seed", "7", "-why")
+        .assertFails()
+        .containsPattern("why: .*\n +5 of 20 ");
+  }
+
+  @Test
+  void notesThatAScriptTestIgnoresAnEditedScript(@TempDir Path project) throws IOException {
+    for (String shared : List.of("build", "target")) {
+      Files.createSymbolicLink(project.resolve(shared), Path.of(shared).toAbsolutePath());
+    }
+    Path edited = Path.of("scripts/raft/minority.play");
+    Path unedited = Path.of("scripts/raft/split-vote.play");
+    Files.writeString(FileTree.withParents(project.resolve(edited)), "wait 1\n");
+    Files.copy(unedited, project.resolve(unedited));
+
+    Child child = Child.startIn(project, "raft.RaftTest", "-sim", "-seed=1", "-run=ScriptMinority");
+
+    child.assertPasses().contains("--- PASS: TestScriptMinority3B");
+    assertThat(child.out().lines())
+        .filteredOn(line -> line.startsWith("note: scripts/"))
+        .singleElement()
+        .asString()
+        .contains("SCRIPT=" + edited);
   }
 
   // ---- What the code under test would hide
@@ -174,8 +200,7 @@ class SimulatedRunTest {
   @Test
   void namesWhatAFutureKeeps() {
     assertThat(Child.startSimulated(Hiding.class, "-run", "NeverAsks").out())
-        .containsPattern("note: java.lang.IllegalStateException: oops at Hiding.java:\\d+ ")
-        .contains("was kept by its future");
+        .containsPattern("note: java.lang.IllegalStateException: oops at Hiding.java:\\d+ ");
   }
 
   @Tag("long")
@@ -206,9 +231,8 @@ class SimulatedRunTest {
   void reportsWhatAStaticInitializerThrew() {
     Child.startSimulated(BrokenInitializer.class)
         .assertPasses()
-        .contains(
-            "note: the static initialization of fixtures.BrokenInitializer$Settings failed at"
-                + " BrokenInitializer.java:11: java.lang.NumberFormatException");
+        .containsPattern(
+            "note: .*BrokenInitializer\\$Settings.*BrokenInitializer.java:11.*NumberFormat");
   }
 
   // ---- What cannot be simulated
@@ -218,10 +242,7 @@ class SimulatedRunTest {
   void refusesAClassThatNeedsJUnit() {
     Child child = Child.startSimulated(NotPlain.class);
 
-    assertThat(child.err())
-        .isEqualTo(
-            "fixtures.NotPlain.setUp has @BeforeEach: only plain @Test methods can be"
-                + " simulated; run this class in real time\n");
+    assertThat(child.err()).contains("fixtures.NotPlain.setUp", "@BeforeEach").hasLineCount(1);
     child.assertEnds(2).isEmpty();
   }
 

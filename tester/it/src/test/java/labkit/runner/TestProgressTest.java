@@ -5,12 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import labkit.GoldenFile;
 import labkit.events.WorkDone;
 import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
 import labkit.runner.workers.TaskResult;
 import org.apache.commons.lang3.ArrayUtils;
 import org.apache.commons.lang3.StringUtils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -43,11 +45,10 @@ class TestProgressTest {
   void noSimulationIsOfferedIfProcessorsWereTooSlow() {
     end("TestFails3A", failed("Operations completed too slowly", true));
 
-    assertThat(printed())
-        .contains("replay: ", "simulations do not measure speed")
-        .doesNotContain("hunt: ");
+    assertThat(printed()).contains("replay: ", "note: ").doesNotContain("hunt: ");
   }
 
+  @Tag("golden")
   @Test
   void explainsEachReasonOnceAndThreeReasonsAtMost() {
     fail("TestA", "one(1) failed");
@@ -60,23 +61,7 @@ class TestProgressTest {
     assertThat(printed().lines().filter(line -> line.equals("the servers")))
         .as("tables of servers")
         .hasSize(3);
-    assertThat(printed())
-        .contains(
-            """
-            === RUN   TestB
-            Fatal: one(2) failed
-                replay: labkit.runner.Main raft.RaftTest -seed 7 -run '^TestB$'
-            --- FAIL: TestB (0.00s)
-            === RUN   TestC
-            notes
-            Fatal: no leader
-            """)
-        .contains(
-            """
-            --- FAIL: TestE (0.00s)
-            note: 2 of 5 failures are shortened; the replay: line of each shows it in full
-            FAIL
-            """);
+    GoldenFile.assertMatches("shortened-failures", Child.withoutTimes(printed()));
   }
 
   @Test
@@ -88,7 +73,7 @@ class TestProgressTest {
     progress.runEnded();
 
     assertThat(printed().lines()).filteredOn(line -> line.contains("the servers")).hasSize(5);
-    assertThat(printed()).doesNotContain("shortened");
+    assertThat(printed()).doesNotContain("note: ");
   }
 
   /** The run ends with it, and nobody can wait for it again. */
@@ -126,7 +111,7 @@ class TestProgressTest {
         .runAll(new WorkerSlot(flags, command, flags.setup(), progress));
     progress.runEnded();
 
-    assertThat(printed()).contains("panic: a process for tests could not start: no process");
+    assertThat(printed()).containsPattern("panic: .*: no process");
     RunEndTest.assertEndsWithTwoFailures(printed());
     assertThat(progress.failed()).isTrue();
   }

@@ -32,13 +32,12 @@ class LabTestsTest {
     Path cyd = without("kvsrv/KvServer.java", "cyd");
     TypedCommand.Printed checked = TypedCommand.run("build/grade check --isolation none " + folder);
     assertThat(checked.text())
-        .contains(
-            "ada: the tests of lock1, torture2 do not compile with it: kvsrv/Lock.java is missing")
-        .contains("bob: it does not compile: raft/Raft.java is missing")
-        .contains("cyd: the tests of kvsrv1, lock1, shardkv, torture2, torture5 do not compile")
+        .containsPattern("ada: .*lock1, torture2 .*kvsrv/Lock.java")
+        .containsPattern("bob: .*raft/Raft.java")
+        .containsPattern("cyd: .*kvsrv1, lock1, shardkv, torture2, torture5 ")
         .contains("0 accepted");
     assertThat(TypedCommand.run("make SOLUTION=" + cyd + " check-submission"))
-        .satisfies(said -> assertThat(said.text()).contains("kvsrv/KvServer.java is missing"))
+        .satisfies(said -> assertThat(said.text()).contains("kvsrv/KvServer.java"))
         .satisfies(said -> assertThat(said.status()).isNotZero());
   }
 }

@@ -66,14 +66,11 @@ class VerifierTest {
   }
 
   @Test
-  void saysWhereWhatWhyAndWhatToDo() throws IOException {
+  void reportsThePlaceTheRuleAndTheMember() throws IOException {
     assertThat(verify("System.exit(1);"))
-        .extracting(Rejection::sentence)
         .containsExactly(
-            ("raft/Raft.java:%d: java.lang.System.exit is refused: a solution does not touch its"
-                    + " process or start others; return, or throw an exception; for a number of"
-                    + " threads write a constant")
-                .formatted(Sample.FIRST_LINE));
+            new Rejection(
+                "raft/Raft.java", Sample.FIRST_LINE, Rule.PROCESS, "java.lang.System.exit"));
   }
 
   @Test

@@ -23,7 +23,7 @@ final class CurrentSolution {
 
   // Guarded by this.
   private int version;
-  private List<String> problem = List.of("the solution is being compiled");
+  private List<String> problem = List.of("Compiling your solution...");
   private List<Syntax> forms = List.of();
 
   /**

@@ -78,7 +78,7 @@ public final class LabCommand {
     } catch (SolutionRejectedException e) {
       end(e);
     } catch (IOException e) {
-      System.err.println("A file cannot be read or written: " + e);
+      System.err.println("Cannot read or write a file: " + e);
       Runtime.getRuntime().halt(USAGE);
     }
   }
@@ -100,10 +100,12 @@ public final class LabCommand {
   private static void requireProject() throws IOException {
     if (!Files.exists(Path.of("build", "labs"))) {
       throw new UsageException(
-          "Type this command in the folder of the labs, which has lib/kit.jar");
+          "Cannot find build/labs. Run this command from the lab folder, which contains"
+              + " lib/kit.jar");
     }
     if (!isWritable(Path.of("target"))) {
-      throw new UsageException("The folder target/ cannot be written: make it yours or delete it");
+      throw new UsageException(
+          "Cannot write to target/. Take ownership of that folder or delete it");
     }
   }
 
@@ -127,18 +129,20 @@ public final class LabCommand {
     boolean isExplained = targets.remove(WHY);
     if (isExplained && targets.isEmpty()) {
       throw new UsageException(
-          "why needs the words of a replay line: why SIM=1 SEED=... RUN=\"...\" raft1");
+          "why must be followed by the arguments of a replay line: why SIM=1 SEED=..."
+              + " RUN=\"...\" raft1");
     }
     boolean isPlayed = targets.remove(PLAY);
     if (isPlayed && targets.isEmpty()) {
       targets.add(
           find(FIRST_TO_PLAY)
               .or(() -> scripted().findFirst())
-              .orElseThrow(() -> new UsageException("No lab here can be driven by hand"))
+              .orElseThrow(
+                  () -> new UsageException("None of the labs here supports the playground"))
               .name());
     }
     if (isPlayed && targets.size() > 1) {
-      throw new UsageException("play is for one lab at a time");
+      throw new UsageException("play takes only one lab at a time");
     }
     if (targets.isEmpty()) {
       targets.add("help");
@@ -152,7 +156,7 @@ public final class LabCommand {
     String target = targets.getFirst();
     Optional<Lab> lab = lab(target);
     if (isPlayed) {
-      Lab played = lab.orElseThrow(() -> new UsageException("There is no lab " + target));
+      Lab played = lab.orElseThrow(() -> new UsageException("Unknown lab " + target));
       new Play(new LabRun(scripted(played), variables, typed.flags(), program(), false)).run();
     }
     if (lab.isPresent()) {
@@ -172,7 +176,7 @@ public final class LabCommand {
   private Lab withItsTest(Lab lab) {
     if (variables.get(LabRun.FOLDER).isPresent()) {
       return lab.forFolder()
-          .orElseThrow(() -> new UsageException(lab.name() + " has no use for a FOLDER"));
+          .orElseThrow(() -> new UsageException(lab.name() + " does not support FOLDER"));
     }
     return variables.get("SCRIPT").isEmpty() ? lab : scripted(lab);
   }
@@ -189,8 +193,8 @@ public final class LabCommand {
         .orElseThrow(() ->
             new UsageException(
                 lab.name()
-                    + " runs no scripts"
-                    + (others.isEmpty() ? "" : "; these labs do: " + others)));
+                    + " does not support scripts"
+                    + (others.isEmpty() ? "" : "; try one of these labs: " + others)));
   }
 
   private boolean isOn(String name) {
@@ -204,7 +208,7 @@ public final class LabCommand {
   /** For programs that load a lab's classes themselves, such as benchmarks. */
   private int printClassPath(List<String> names) throws IOException, SolutionRejectedException {
     for (String name : names) {
-      Lab lab = find(name).orElseThrow(() -> new UsageException("There is no lab " + name));
+      Lab lab = find(name).orElseThrow(() -> new UsageException("Unknown lab " + name));
       System.out.println(
           new LabRun(withItsTest(lab), variables, List.of(), "", false).compiledClassPath());
     }
@@ -223,7 +227,7 @@ public final class LabCommand {
         || GivenPackages.usedBy(Path.of(""), variables.values()).containsKey("raft")) {
       return ofLab4;
     }
-    System.err.println("note: torture has the tests of Lab 3; torture4 has those of Lab 4 as well");
+    System.err.println("note: torture covers only Lab 3; run torture4 to include Lab 4");
     return lab;
   }
 
@@ -253,7 +257,7 @@ public final class LabCommand {
       default -> {
         if (KitJar.isInHandout()) {
           throw new UsageException(
-              "There is no target " + target + ": " + program() + " help lists them");
+              "Unknown target " + target + "; run " + program() + " help for a list of targets");
         }
         return new SeveralCommands(typed, variables).runMake(target);
       }
@@ -266,13 +270,21 @@ public final class LabCommand {
     for (String line : Files.readAllLines(Path.of("build", "usage"))) {
       if (line.equals("@labs")) {
         labs.stream()
-            .filter(lab -> !lab.description().startsWith("another name"))
+            .filter(lab -> !isAlias(lab))
             .map(lab -> "  %-18s%s".formatted(lab.name(), lab.description()))
             .forEach(System.out::println);
       } else {
         System.out.println(line);
       }
     }
+  }
+
+  /** Whether an earlier line of {@code build/labs} runs the same tests on the same packages. */
+  private boolean isAlias(Lab lab) {
+    return labs.subList(0, labs.indexOf(lab)).stream()
+        .anyMatch(earlier ->
+            earlier.testClass().equals(lab.testClass())
+                && earlier.packages().equals(lab.packages()));
   }
 
   private boolean checkSubmission() throws IOException, SolutionRejectedException {

@@ -146,11 +146,11 @@ record LabRun(
     if (!Files.isDirectory(path)) {
       throw new UsageException(
           Files.exists(path)
-              ? "FOLDER: %s is a file; name the folder that contains it".formatted(path)
-              : "FOLDER: there is no folder " + path);
+              ? "FOLDER: %s is a file; specify the folder that contains it".formatted(path)
+              : "FOLDER: no such folder: " + path);
     }
     if (!Files.isReadable(path)) {
-      throw new UsageException("FOLDER: you have no permission to read " + path);
+      throw new UsageException("FOLDER: you do not have permission to read " + path);
     }
     return List.of(
         "-process",
@@ -165,7 +165,7 @@ record LabRun(
   }
 
   private static UsageException realTimeOnly() {
-    return new UsageException("FOLDER runs in real time: leave out SIM, SEEDS, WATCH and why");
+    return new UsageException("FOLDER works only in real time: remove SIM, SEEDS, WATCH and why");
   }
 
   private List<String> debugger() {

@@ -40,7 +40,8 @@ final class Play {
     ScriptFolder scripts = new ScriptFolder(run.lab().name(), folder, run.program(), typedScript());
     Drafts drafts = new Drafts(FILES.resolve("drafts").resolve(run.lab().testPackage()));
     try (PlayServer server = new PlayServer(solution, scripts, drafts)) {
-      System.out.println("Your cluster is at " + server.address() + " until you press Ctrl-C.");
+      System.out.println(
+          "The playground is running at " + server.address() + " (press Ctrl-C to stop)");
       open(server.address());
       while (true) {
         files.remember();

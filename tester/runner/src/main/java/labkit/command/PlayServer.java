@@ -142,11 +142,12 @@ final class PlayServer implements AutoCloseable {
     if (!RequestOrigin.isPlayground(exchange.getRequestHeaders()) || !path.startsWith(prefix)) {
       return refused(
           FORBIDDEN,
-          "Open the whole address that the command printed, including the part after the port.");
+          "Access denied. Open the full URL that the play command printed, including the"
+              + " part after the port.");
     }
     Answer answer = answers.get(path.substring(prefix.length()));
     try {
-      return answer == null ? refused(NOT_FOUND, "There is no such page.") : answer.to(exchange);
+      return answer == null ? refused(NOT_FOUND, "Page not found.") : answer.to(exchange);
     } catch (IOException | RuntimeException e) {
       // Without a reply, the playground would report that the command has ended.
       return refused(INTERNAL_ERROR, "The request failed: " + e);
@@ -188,7 +189,7 @@ final class PlayServer implements AutoCloseable {
   private static String resource(String name) throws IOException {
     try (InputStream in = PlayServer.class.getResourceAsStream("page/" + name)) {
       if (in == null) {
-        throw new IOException("the kit lacks page/" + name);
+        throw new IOException("the kit is missing the resource page/" + name);
       }
       return new String(in.readAllBytes(), UTF_8);
     }
@@ -207,7 +208,8 @@ final class PlayServer implements AutoCloseable {
   private Reply storeDraft(HttpExchange request, String script) throws IOException {
     String id = query(request);
     if (!Drafts.isId(id)) {
-      return refused(BAD_REQUEST, "The id of a draft has lowercase letters, digits and hyphens.");
+      return refused(
+          BAD_REQUEST, "A draft ID may contain only lowercase letters, digits and hyphens.");
     }
     drafts.store(new Drafts.Draft(id, script));
     return json(id);
@@ -218,7 +220,7 @@ final class PlayServer implements AutoCloseable {
     String known = query(request);
     return VERSION.matcher(known).matches()
         ? json(solution.awaitAnother(Integer.parseInt(known), LONGEST_WAIT_MILLIS))
-        : refused(BAD_REQUEST, "No version is named.");
+        : refused(BAD_REQUEST, "The request must include a version number.");
   }
 
   /** Each tab sends back the ETag of its last save, so that it cannot overwrite another tab's. */

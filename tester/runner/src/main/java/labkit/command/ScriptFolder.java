@@ -96,7 +96,7 @@ final class ScriptFolder {
     try (Stream<Path> files = Files.list(folder)) {
       return files.filter(ScriptFile::isNamedLikeScript).sorted().toList();
     } catch (IOException | UncheckedIOException e) {
-      problems.add("%s cannot be read: %s".formatted(folder, e));
+      problems.add("Cannot read %s: %s".formatted(folder, e));
       return List.of();
     }
   }
@@ -124,10 +124,12 @@ final class ScriptFolder {
     String name = Strings.CS.removeEnd(typedName, ScriptFile.ENDING);
     if (!NAME.matcher(name).matches()) {
       return SaveResult.refused(
-          "a name starts with a letter or digit, and has up to 61 ASCII letters, digits, - and _.");
+          "the name must start with a letter or digit, and may contain up to 61 ASCII"
+              + " letters, digits, hyphens and underscores.");
     }
     if (DEVICE.matcher(name).matches()) {
-      return SaveResult.refused("Windows reserves the name %s. Choose another.".formatted(name));
+      return SaveResult.refused(
+          "%s is a reserved name on Windows. Choose another name.".formatted(name));
     }
     Path file = folder.resolve(name + ScriptFile.ENDING);
     String revision = revisionOf(text.getBytes(UTF_8));
@@ -142,7 +144,7 @@ final class ScriptFolder {
       Files.createDirectories(folder);
       AtomicFile.write(file, text);
     } catch (IOException e) {
-      return SaveResult.refused("%s cannot be written: %s".formatted(file, e));
+      return SaveResult.refused("cannot write %s: %s".formatted(file, e));
     }
     lastSaved.put(name, revision);
     // SCRIPT=lab would refer to the file of that name in the project.

@@ -69,7 +69,7 @@ final class SeveralCommands {
     boolean isMissing = !Files.isDirectory(solution.resolve(lab.testPackage()));
     if (isMissing && KitFiles.isOfLaterLab(lab.testPackage())) {
       System.err.printf(
-          "note: %s is not run, as %s has no package %s%n",
+          "note: skipping %s because %s has no %s package%n",
           lab.name(), solution, lab.testPackage());
       return false;
     }

@@ -83,14 +83,17 @@ public record Variables(Map<String, String> values, List<String> notes) {
       }
       if (!known().contains(name)) {
         mistyped(name)
-            .map(("note: nobody reads the variable " + name + "; do you mean %s?")::formatted)
+            .map(
+                ("note: ignoring unknown environment variable " + name + "; did you mean %s?")
+                    ::formatted)
             .ifPresent(notes::add);
       } else if (isMeantForKit(name, variable.getValue())
           && (!name.equals(ONLY) || isSimulated(all, environment))) {
         all.put(name, variable.getValue());
       } else if (!ONLY_TYPED.contains(name) && !COMMON.contains(name)) {
         notes.add(
-            "note: %s=%s in the environment does nothing: it has not the form that the kit reads"
+            ("note: ignoring environment variable %s=%s: the value is not in a format the"
+                    + " kit accepts")
                 .formatted(name, StringUtils.abbreviate(variable.getValue().strip(), 40)));
       }
     }
@@ -120,9 +123,9 @@ public record Variables(Map<String, String> values, List<String> notes) {
 
   private static void requireKnown(String name) {
     if (!known().contains(name) && !OF_PROGRAMS.matcher(name).matches()) {
-      String similar = similar(name).map(other -> "; do you mean " + other + "?").orElse("");
+      String similar = similar(name).map(other -> "; did you mean " + other + "?").orElse("");
       throw new UsageException(
-          "There is no variable " + name + ": see docs/command-line.md" + similar);
+          "Unknown variable " + name + " (see docs/command-line.md)" + similar);
     }
   }
 

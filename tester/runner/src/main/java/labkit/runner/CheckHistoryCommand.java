@@ -44,18 +44,18 @@ public final class CheckHistoryCommand {
   /** Checks the history in a file, prints the result, and returns the exit status. */
   int status(String... arguments) {
     if (arguments.length != 1 || arguments[0].isBlank()) {
-      return unknown("which history? make check HISTORY=file.jsonl");
+      return unknown("no history file given; run make check HISTORY=file.jsonl");
     }
     Path file = Path.of(arguments[0]);
     if (!Files.isReadable(file) || Files.isDirectory(file)) {
-      return unknown(file + ": there is no such file, or it cannot be read");
+      return unknown(file + ": the file does not exist or is not readable");
     }
     try {
       return check(HistoryFile.read(file));
     } catch (IOException e) {
       return unknown(file + ": " + e.getMessage());
     } catch (OutOfMemoryError _) {
-      return unknown(file + ": the history does not fit into memory");
+      return unknown(file + ": the history is too large to fit in memory");
     } catch (RuntimeException | Error e) {
       // The checker has failed: the status must not say that the history is not linearizable.
       return unknown(file + ": the checker failed: " + e);
@@ -64,12 +64,12 @@ public final class CheckHistoryCommand {
 
   private int check(List<Operation<KvInput, KvOutput>> history) {
     if (history.isEmpty()) {
-      return unknown("the history is empty: there is nothing to check");
+      return unknown("the history is empty, so there is nothing to check");
     }
     OverlappingCalls.warning(history).ifPresent(warning -> err.println("warning: " + warning));
     if (history.stream().allMatch(Operation::isPending)) {
       return unknown(
-          "no operation returned (operations: %d): there is nothing to check"
+          "no operation ever returned (operations: %d), so there is nothing to check"
               .formatted(history.size()));
     }
     return switch (new KvChecker().check(history)) {

@@ -28,28 +28,27 @@ record FlagRules(Flags flags) {
         .registerConverter(SeedRange.class, converter(SeedRange::parse))
         .registerConverter(Fault.class, converter(text -> Fault.named(text.strip())))
         .registerConverter(
-            Drawn.class,
-            oneOf("neither always nor never", Map.of("always", Drawn.ALL, "never", Drawn.NONE)))
+            Drawn.class, oneOf("always or never", Map.of("always", Drawn.ALL, "never", Drawn.NONE)))
         .registerConverter(
             Which.class,
             oneOf(
-                "neither 1 nor all",
+                "1 or all",
                 Map.of("", Which.NONE, "0", Which.NONE, "1", Which.SERVERS, "all", Which.ALL)))
         .registerConverter(
             Monitors.class,
             oneOf(
-                "none of attack, strict, explain",
+                "attack, strict or explain",
                 Map.of(
                     "attack", Monitors.ATTACK,
                     "strict", Monitors.STRICT,
                     "explain", Monitors.EXPLAIN)));
   }
 
-  private static <T> ITypeConverter<T> oneOf(String otherwise, Map<String, T> values) {
+  private static <T> ITypeConverter<T> oneOf(String expected, Map<String, T> values) {
     return text -> {
       T value = values.get(text.strip());
       if (value == null) {
-        throw new TypeConversionException("'" + text + "' is " + otherwise);
+        throw new TypeConversionException("expected " + expected + ", but got '" + text + "'");
       }
       return value;
     };
@@ -61,7 +60,7 @@ record FlagRules(Flags flags) {
         return conversion.apply(text);
       } catch (PatternSyntaxException e) {
         throw new TypeConversionException(
-            "'%s' is not a regular expression: %s at position %d"
+            "'%s' is not a valid regular expression: %s at position %d"
                 .formatted(e.getPattern(), e.getDescription(), e.getIndex()));
       } catch (IllegalArgumentException e) {
         throw new TypeConversionException(String.valueOf(e.getMessage()));
@@ -91,7 +90,7 @@ record FlagRules(Flags flags) {
           : Duration.parse(text.equals("0") ? "PT0S" : "PT" + text);
     } catch (DateTimeParseException | NumberFormatException e) {
       throw new TypeConversionException(
-          "'" + text + "' is not a duration such as 90s, 10m, 1h30m or 500ms");
+          "'" + text + "' is not a valid duration; use a form such as 90s, 10m, 1h30m or 500ms");
     }
   }
 
@@ -110,42 +109,42 @@ record FlagRules(Flags flags) {
     String here = Path.of("").toAbsolutePath().toString();
     refuseIf(
         flags.sim && here.contains(File.pathSeparator),
-        "simulated runs need a folder without a %s in its path: rename or move %s"
+        "cannot simulate in a folder whose path contains '%s'; rename or move %s"
             .formatted(File.pathSeparator, here));
     refuseIf(
         flags.realTimeOnly && (flags.sim || flags.race || !flags.faults.isEmpty()),
-        "FOLDER runs in real time: leave out -sim, -seeds, RACE and FAULTS");
+        "FOLDER works only in real time: remove -sim, -seeds, RACE and FAULTS");
     refuseIf(
         flags.sim && flags.processes != Which.NONE,
-        "-process is for real time: a simulation has all servers in one process");
-    refuseIf(isReal && flags.twice, "-twice is for simulated runs: add -sim or -seeds");
-    refuseIf(isReal && flags.race, "-race is for simulated runs: add -sim or -seeds");
-    refuseIf(
-        isReal && !flags.faults.isEmpty(), "-faults is for simulated runs: add -sim or -seeds");
-    refuseIf(flags.stale && !flags.race, "-stale is for runs that look for races: add -race");
+        "-process works only in real time, because a simulation runs all servers in"
+            + " one process");
+    refuseIf(isReal && flags.twice, "-twice requires simulation: add -sim or -seeds");
+    refuseIf(isReal && flags.race, "-race requires simulation: add -sim or -seeds");
+    refuseIf(isReal && !flags.faults.isEmpty(), "-faults requires simulation: add -sim or -seeds");
+    refuseIf(flags.stale && !flags.race, "-stale requires race detection: add -race");
     refuseIf(
         !flags.scripts.isEmpty() && !flags.testClass.endsWith(Lab.SCRIPT_TEST),
-        "-script is for the variable SCRIPT: type SCRIPT=FILE before the lab");
-    refuseIf(isReal && flags.why, "-why is for simulated runs: add -sim");
-    refuseIf(isReal && !flags.only.isEmpty(), "-only is for simulated runs: add -sim");
+        "-script cannot be used directly: put SCRIPT=FILE before the lab's name instead");
+    refuseIf(isReal && flags.why, "-why requires simulation: add -sim");
+    refuseIf(isReal && !flags.only.isEmpty(), "-only requires simulation: add -sim");
     if (flags.xml != null) {
       Path file = flags.xml.toAbsolutePath().normalize();
       Path folder = file.getParent();
       if (folder == null || Files.isDirectory(file)) {
-        throw new UsageException("-xml: " + file + " is a folder; name a file");
+        throw new UsageException("-xml: " + file + " is a folder; specify a file");
       }
       refuseIf(
           !Files.isDirectory(folder) || !Files.isWritable(folder),
-          "-xml: the folder of " + file + " does not exist or is read-only");
+          "-xml: the folder for " + file + " does not exist or is read-only");
     }
     refuseIf(
         flags.visFile != null && Files.isDirectory(flags.visFile),
-        "-vis-file: " + flags.visFile + " is a folder; name a file");
+        "-vis-file: " + flags.visFile + " is a folder; specify a file");
   }
 
   void checkSweep(boolean isSeedGiven) {
-    refuseIf(isSeedGiven, "-seed and -seeds exclude each other");
-    refuseIf(flags.count > 1, "-count is not for -seeds: ask for more seeds instead");
-    refuseIf(flags.xml != null, "-xml is not for -seeds: use -json");
+    refuseIf(isSeedGiven, "-seed and -seeds cannot be used together");
+    refuseIf(flags.count > 1, "-count cannot be used with -seeds: use a larger seed range instead");
+    refuseIf(flags.xml != null, "-xml cannot be used with -seeds: use -json instead");
   }
 }

@@ -266,7 +266,7 @@ public final class Flags {
               .toArray(String[]::new));
     } catch (CommandLine.UnmatchedArgumentException e) {
       throw new UsageException(
-          "unknown flag %s; the flags are %s (see docs/command-line.md)"
+          "unknown flag %s; valid flags are %s (see docs/command-line.md)"
               .formatted(e.getUnmatched().getFirst(), String.join(" ", shown())));
     } catch (CommandLine.ParameterException e) {
       throw new UsageException(String.valueOf(e.getMessage()));
@@ -310,9 +310,10 @@ public final class Flags {
     }
     long first = named.first();
     FlagRules.refuseIf(
-        named.size() > 1, "-run names several seeds: add -seeds=" + first + "-" + named.last());
+        named.size() > 1,
+        "-run selects more than one seed: add -seeds=" + first + "-" + named.last());
     FlagRules.refuseIf(
-        isSeedGiven && seed != first, "-run names seed " + first + ", but -seed is " + seed);
+        isSeedGiven && seed != first, "-run selects seed " + first + ", but -seed is " + seed);
     seed = first;
     sim = true;
   }

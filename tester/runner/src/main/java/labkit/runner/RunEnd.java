@@ -135,6 +135,7 @@ final class RunEnd implements ExitWatch.Listener {
 
   @Override
   public void ending() {
-    stop(new Stop(Failure.of(Failure.Kind.PANIC, "something ended the process"), FAILED), false);
+    stop(
+        new Stop(Failure.of(Failure.Kind.PANIC, "the process exited unexpectedly"), FAILED), false);
   }
 }

@@ -14,12 +14,13 @@ record SeedRange(long first, long last) {
   static SeedRange parse(String text) {
     Matcher range = RANGE.matcher(text);
     if (!range.matches()) {
-      throw new IllegalArgumentException("'" + text + "' is not a range of seeds such as 1-1000");
+      throw new IllegalArgumentException(
+          "'" + text + "' is not a valid seed range; use a form such as 1-1000");
     }
     long first = Long.parseLong(range.group(1));
     long last = range.group(2) == null ? first : Long.parseLong(range.group(2));
     if (last < first) {
-      throw new IllegalArgumentException("'" + text + "' ends before it begins");
+      throw new IllegalArgumentException("'" + text + "' is backwards; put the smaller seed first");
     }
     return new SeedRange(first, last);
   }

@@ -55,7 +55,8 @@ final class ShownFailures {
     return shortened == 0
         ? List.of()
         : List.of(
-            "note: %d of %d failures are shortened; the replay: line of each shows it in full"
+            ("note: shortened %d of %d failures; run a failure's replay: command to see it"
+                    + " in full")
                 .formatted(shortened, failures));
   }
 }

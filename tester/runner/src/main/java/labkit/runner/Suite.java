@@ -57,7 +57,8 @@ record Suite(String testClass, List<TestMethod> all, List<TestMethod> asked, Lis
         .distinct()
         .flatMap(labPackage -> ScriptFile.editedCopies(labPackage).stream())
         .map(file ->
-            "note: %s has been edited, but its test runs the original; SCRIPT=%s runs your version"
+            ("note: %s has been edited, but the test still runs the original; use SCRIPT=%s"
+                    + " to run your version")
                 .formatted(file, file));
   }
 
@@ -84,8 +85,8 @@ record Suite(String testClass, List<TestMethod> all, List<TestMethod> asked, Lis
     return omitted.isEmpty()
         ? List.of()
         : List.of(
-            ("note: %d tests of %s alone are left out, because you were given it;"
-                    + " RUN=\"-run Test\" runs them, too")
+            ("note: skipping %d tests that cover only %s, because that code was provided;"
+                    + " use RUN=\"-run Test\" to include them")
                 .formatted(
                     omitted.size(),
                     omitted.stream()
@@ -141,13 +142,13 @@ record Suite(String testClass, List<TestMethod> all, List<TestMethod> asked, Lis
         .map(TestMethod::name)
         .filter(name -> anyCase.matcher(name).find() && !flags.run.match(name))
         .findFirst()
-        .map("; capitals count, as in %s"::formatted);
+        .map("; test names are case-sensitive, as in %s"::formatted);
   }
 
   private static String whyNotHere(Lab lab, Flags flags) {
     return lab.testClass().equals(flags.testClass)
-        ? "; such a test runs only simulated: SIM=1"
-        : "; %s has such a test".formatted(lab.name());
+        ? "; the matching test runs only in simulation, so add SIM=1"
+        : "; there is a matching test in %s".formatted(lab.name());
   }
 
   /** The first lab with a test that matches, such as {@code lock1}. */

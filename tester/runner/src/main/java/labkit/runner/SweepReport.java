@@ -155,7 +155,7 @@ final class SweepReport extends Reporter {
       }
     }
     if (open.size() > begun.size()) {
-      line("tests that were not run: " + (open.size() - begun.size()));
+      line("tests not run: " + (open.size() - begun.size()));
     }
     open.clear();
   }
@@ -170,8 +170,8 @@ final class SweepReport extends Reporter {
     if (shortened > 0) {
       console.line(
           shortened == 1
-              ? "note: only the first failure of a test is shown; run this test alone to see all"
-              : "note: of %d failed tests only the first failure is shown; run one of them alone to see all"
+              ? "note: one test shows only its first failure; run it on its own to see the rest"
+              : "note: %d tests show only their first failure; run one on its own to see the rest"
                   .formatted(shortened));
     }
     printResult(secondsSince(startNanos));

@@ -26,8 +26,8 @@ final class TestProgress extends Reporter {
 
   static final String REPLAY = "    replay: ";
   private static final String SLOW =
-      "    note: the processors were busy, and simulations do not measure speed;"
-          + " press Ctrl-C in a replay to see where your code is";
+      "    note: the test was slowed by high CPU load, which simulations do not"
+          + " model; press Ctrl-C during a replay to see where your code spends its time";
 
   // Guarded by this.
   private final Deque<String> remembered = new ArrayDeque<>();
@@ -93,7 +93,7 @@ final class TestProgress extends Reporter {
         Locale.ROOT,
         "%s %s (%.0f s)",
         test,
-        doing.isEmpty() ? "is being simulated" : "has failed; " + doing,
+        doing.isEmpty() ? "is being simulated" : "failed; " + doing,
         seconds);
   }
 
@@ -166,7 +166,7 @@ final class TestProgress extends Reporter {
   synchronized void runEnded() {
     if (!hasPassed && !hasInapplicableRun && !failed) {
       failed = true;
-      console.line("testing: warning: no test has passed: all were skipped");
+      console.line("testing: warning: all tests were skipped, so none passed");
     }
     if (!flags.json) {
       shown.note().forEach(console::line);
@@ -203,7 +203,7 @@ final class TestProgress extends Reporter {
     String replay = REPLAY + replay(ended, choices);
     if (choices != null && !choices.only().isEmpty()) {
       String whole = commands.replay(ended.test(), ended.seed());
-      return List.of(replay, "    with all choices: " + whole);
+      return List.of(replay, "    original run: " + whole);
     }
     if (flags.sim || flags.realTimeOnly) {
       return List.of(replay);

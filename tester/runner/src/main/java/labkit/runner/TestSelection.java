@@ -44,7 +44,7 @@ final class TestSelection {
     Matcher seed = SEED.matcher(parts.get(1));
     if (parts.size() > 2 || !seed.matches()) {
       throw new IllegalArgumentException(
-          "'" + alternative + "' has no seed after the slash, as TestRejoin3B/seed=2 has");
+          "'" + alternative + "' must have a seed after the slash, as in TestRejoin3B/seed=2");
     }
     return Long.valueOf(seed.group(1));
   }

@@ -203,7 +203,7 @@ final class TestTally {
     }
     if (failures.size() > shown.size()) {
       long others = failed - shown.stream().mapToLong(group -> group.count).sum();
-      lines.add("    and other failures of " + count(others, "seed"));
+      lines.add("    and other failures in " + count(others, "seed"));
     }
     notesOfFailures.values().stream()
         .filter(group -> group.count == failed)
@@ -212,7 +212,7 @@ final class TestTally {
         .limit(MOST_WARNINGS_SHOWN)
         .forEach(note ->
             lines.add(
-                "    note in each failed seed: " + StringUtils.abbreviate(note, LONGEST_NOTE)));
+                "    note in every failing seed: " + StringUtils.abbreviate(note, LONGEST_NOTE)));
     return lines;
   }
 

@@ -53,7 +53,7 @@ public final class WatchScreen {
 
   public void doesNotCompile(String problems) {
     show(problems.lines().toList());
-    status("It does not compile. Waiting for the next save.\n");
+    status("Compilation failed. Waiting for the next save.\n");
   }
 
   /** The first failure of a test in this round, as a run of this test alone prints it. */
@@ -104,7 +104,7 @@ public final class WatchScreen {
 
   /** A file was saved before all tests had run. */
   public synchronized void interrupted() {
-    status("Interrupted by a save.\n");
+    status("A file changed; restarting.\n");
   }
 
   /** All tests have run; so many of them have passed with all seeds. */

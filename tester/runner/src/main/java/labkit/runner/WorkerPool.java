@@ -88,9 +88,9 @@ final class WorkerPool {
     return result.failedWith(
         Failure.of(
             Failure.Kind.ASSERTION,
-            "not deterministic: in another process the same seed gives another run; a value"
-                + " from outside, such as a property or the time of a file, reaches the code"
-                + " under test"));
+            "not deterministic: the same seed produced a different run in a second"
+                + " process; check whether the code reads an external value, such as a system"
+                + " property or a file's timestamp"));
   }
 
   /** Begins the next run; null: there is none. */

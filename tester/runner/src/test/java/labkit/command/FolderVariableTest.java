@@ -7,11 +7,11 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import labkit.GoldenFile;
 import labkit.Lab;
 import labkit.runner.UsageException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 
 /** How the command reads FOLDER=. */
 class FolderVariableTest {
@@ -31,16 +31,19 @@ class FolderVariableTest {
     assertThat(flags("docs", "0")).contains("-Dlab.folder=docs");
   }
 
-  @ParameterizedTest
-  @CsvSource({
-    "docs, 1, FOLDER runs in real time",
-    "Makefile, 0, Makefile is a file",
-    "no/such, 0, there is no folder no/such"
-  })
-  void saysWhyItCannotCount(String folder, String sim, String message) {
-    assertThatThrownBy(() -> flags(folder, sim))
+  @Tag("golden")
+  @Test
+  void rejectsSimulationAFileAndAMissingFolder() {
+    GoldenFile.assertMatches(
+        "folder-errors",
+        String.join("\n", error("docs", "1"), error("Makefile", "0"), error("no/such", "0")));
+  }
+
+  private static String error(String folder, String sim) {
+    return assertThatThrownBy(() -> flags(folder, sim))
         .isInstanceOf(UsageException.class)
-        .hasMessageContaining(message);
+        .message()
+        .actual();
   }
 
   @Test

@@ -10,11 +10,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
+import java.util.stream.Collectors;
+import labkit.GoldenFile;
 import labkit.script.ScriptException;
 import labkit.script.ScriptFile;
 import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -131,7 +134,7 @@ class PlayServerTest {
   @ParameterizedTest
   @ValueSource(strings = {"", "?", "?a%2Fb", "?..%2Fx", "?a%20b", "?.hidden", "?nul", "?COM1"})
   void aBadNameIsRefused(String query) throws IOException {
-    assertThat(post("save" + query, "wait 1")).contains("Not saved", "name");
+    assertNotSaved(post("save" + query, "wait 1"));
     assertThat(scripts).isEmptyDirectory();
   }
 
@@ -144,25 +147,25 @@ class PlayServerTest {
   @Test
   void saveReplacesOnlyWhatItWroteItself() throws IOException {
     Path theirs = Files.writeString(scripts.resolve("theirs.play"), "heal");
-    assertThat(post("save?theirs", "wait 1")).contains("already exists");
+    assertNotSaved(post("save?theirs", "wait 1"));
     assertThat(theirs).hasContent("heal");
 
     Path mine = scripts.resolve("mine.play");
     post("save?mine", "wait 1");
-    assertThat(post("save?mine.play", "wait 2")).contains("Saved as", "make SCRIPT=mine raft1");
+    assertThat(post("save?mine.play", "wait 2")).contains("make SCRIPT=mine raft1");
     assertThat(mine).hasContent("wait 2");
 
     Files.writeString(mine, "wait 2 # edited");
-    assertThat(post("save?mine", "wait 3")).contains("has changed since you saved it");
+    assertNotSaved(post("save?mine", "wait 3"));
     assertThat(mine).hasContent("wait 2 # edited");
   }
 
   @Test
   void aTabDoesNotOverwriteAnotherTab() throws IOException {
     String first = etagOf(saveIfMatch("\"\"", "wait 1"));
-    assertThat(saveIfMatch("\"\"", "heal")).contains("already exists");
-    assertThat(saveIfMatch(first, "wait 2")).contains("Saved as");
-    assertThat(saveIfMatch(first, "heal")).contains("has changed");
+    assertNotSaved(saveIfMatch("\"\"", "heal"));
+    assertThat(saveIfMatch(first, "wait 2")).containsIgnoringCase("etag: ");
+    assertNotSaved(saveIfMatch(first, "heal"));
     assertThat(scripts.resolve("mine.play")).hasContent("wait 2");
   }
 
@@ -178,7 +181,7 @@ class PlayServerTest {
   @Test
   void saveDoesNotWriteThroughALink() throws IOException {
     Files.createSymbolicLink(scripts.resolve("mine.play"), drafts.resolve("elsewhere"));
-    assertThat(post("save?mine", "wait 1")).contains("already exists");
+    assertNotSaved(post("save?mine", "wait 1"));
     assertThat(drafts).isEmptyDirectory();
   }
 
@@ -186,8 +189,8 @@ class PlayServerTest {
   void aFolderThatCannotBeWrittenIsReported() throws IOException {
     Files.delete(scripts);
     Files.createFile(scripts);
-    assertThat(post("save?mine", "wait 1")).contains("Not saved", "cannot be written");
-    assertThat(ask("lesson")).startsWith("HTTP/1.1 200").contains("cannot be read");
+    assertNotSaved(post("save?mine", "wait 1"));
+    assertThat(ask("lesson")).startsWith("HTTP/1.1 200").contains("\"problems\":[\"");
     Files.delete(scripts);
   }
 
@@ -195,7 +198,7 @@ class PlayServerTest {
   void aScriptIsAcceptedOnlyIfItCanBeReadBack() throws IOException, ScriptException {
     String largest = "#".repeat(ScriptFile.MAX_BYTES);
     for (String tooLarge : List.of(largest + "#", largest.repeat(30))) {
-      assertThat(post("run", tooLarge)).startsWith("HTTP/1.1 413").contains("too large");
+      assertThat(post("run", tooLarge)).startsWith("HTTP/1.1 413");
       assertThat(post("save?large", tooLarge)).startsWith("HTTP/1.1 413");
     }
     assertThat(scripts).isEmptyDirectory();
@@ -217,7 +220,8 @@ class PlayServerTest {
     assertThat(ask("lesson"))
         .startsWith("HTTP/1.1 200")
         .contains("\"a.play\"", "\"b.play\"", "\"c.play\"")
-        .contains("dangling.play is not", "folder.play is not", "huge.play")
+        .contains("dangling.play", "folder.play", "huge.play")
+        .doesNotContain("\"dangling.play\"", "\"folder.play\"")
         .doesNotContain(".#a");
   }
 
@@ -231,5 +235,35 @@ class PlayServerTest {
     start();
 
     assertThat(ask("drafts")).endsWith("[{\"id\":\"1-a\",\"text\":\"" + text + "\"}]");
+  }
+
+  @Tag("golden")
+  @Test
+  void repliesMatchGoldenFile() throws IOException {
+    Files.writeString(scripts.resolve("theirs.play"), "heal");
+    List<String> responses =
+        List.of(
+            ask("GET", "/", "Host: " + host() + "\r\n", ""),
+            ask("none"),
+            ask("save?mine"),
+            ask("solution?x"),
+            post("draft?A", "wait 1"),
+            post("run", "#".repeat(ScriptFile.MAX_BYTES + 1)),
+            post("save?.hidden", "wait 1"),
+            post("save?nul", "wait 1"),
+            post("save?theirs", "wait 1"),
+            post("save?mine", "wait 1"),
+            saveIfMatch("\"stale\"", "heal"));
+    String bodies =
+        responses.stream()
+            .map(response -> StringUtils.substringAfter(response, "\r\n\r\n"))
+            .collect(Collectors.joining("\n"));
+
+    GoldenFile.assertMatches("playground-replies", bodies.replace(scripts.toString(), "scripts"));
+  }
+
+  /** Only a successful save has an ETag. */
+  private static void assertNotSaved(String response) {
+    assertThat(response).startsWith("HTTP/1.1 200").doesNotContainIgnoringCase("etag: ");
   }
 }

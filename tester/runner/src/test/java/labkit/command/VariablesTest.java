@@ -2,9 +2,14 @@ package labkit.command;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import labkit.GoldenFile;
 import labkit.runner.UsageException;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -95,8 +100,8 @@ class VariablesTest {
   void aTypedNameThatNobodyKnowsIsRefused(String name, String meant) {
     assertThatThrownBy(() -> Variables.of(Map.of(name, "1"), Map.of()))
         .isInstanceOf(UsageException.class)
-        .hasMessageStartingWith("There is no variable " + name)
-        .hasMessageEndingWith(meant.isEmpty() ? "" : "do you mean " + meant + "?");
+        .hasMessageContaining(name)
+        .hasMessageEndingWith(meant.isEmpty() ? "" : " " + meant + "?");
   }
 
   @Test
@@ -109,7 +114,11 @@ class VariablesTest {
   void aNameThatIsAlmostTheKitsGetsANote() {
     Variables variables = Variables.of(Map.of(), Map.of("RACES", "1", "SEEDED", "1", "PATH", "x"));
     assertThat(variables.notes())
-        .containsExactly("note: nobody reads the variable RACES; do you mean RACE?");
+        .singleElement()
+        .asString()
+        .startsWith("note: ")
+        .contains("RACES")
+        .endsWith(" RACE?");
   }
 
   @Test
@@ -121,5 +130,18 @@ class VariablesTest {
     Map<String, String> onKits = Map.of("SOLUTION", "ada", "RAFT", "src/main/java");
     assertThat(Variables.of(onKits, Map.of()).chosen())
         .isEqualTo("SOLUTION=ada RAFT=src/main/java ");
+  }
+
+  @Tag("golden")
+  @Test
+  void messagesMatchGoldenFile() {
+    List<String> lines =
+        new ArrayList<>(Variables.of(Map.of(), Map.of("RACES", "1", "SEEDS", "all")).notes());
+    for (String name : List.of("SEDS", "FOO")) {
+      lines.add(
+          String.valueOf(
+              catchThrowable(() -> Variables.of(Map.of(name, "1"), Map.of())).getMessage()));
+    }
+    GoldenFile.assertMatches("variable-messages", String.join("\n", lines));
   }
 }

@@ -2,15 +2,24 @@ package labkit.runner;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
 
+import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import labkit.GoldenFile;
 import labkit.runner.workers.WorkerCommand;
 import labkit.runner.workers.WorkerSetup.Monitors;
 import labkit.runner.workers.WorkerSetup.Races;
 import labkit.simulator.Fault;
+import org.apache.commons.lang3.StringUtils;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The flags: which are taken, in which notations, and what is said about those that are not. */
 class FlagsTest {
@@ -92,7 +101,7 @@ class FlagsTest {
   void asksForARangeIfSeveralSeedsAreNamed() {
     assertThatThrownBy(() -> parse("-run=X/seed=2|Y/seed=7"))
         .isInstanceOf(UsageException.class)
-        .hasMessage("-run names several seeds: add -seeds=2-7");
+        .hasMessageContaining("-seeds=2-7");
   }
 
   @Test
@@ -107,52 +116,79 @@ class FlagsTest {
     assertThat(parse("-seeds=1-9 -j=1000000").workers()).isBetween(1, 100_000);
   }
 
+  /** Invalid command lines, each with the flag or value that its error must name. */
+  static Stream<Arguments> invalid() {
+    return """
+    -cover                     ; -cover
+    sometimes                  ; sometimes
+    -run=(                     ; '('
+    -skip=*                    ; -skip
+    -run=*/seed=2              ; '*'
+    -run=TestX/y               ; TestX/y
+    -run=X/seed=2/y            ; X/seed=2/y
+    -run=X/seed=2 -seed=3      ; -seed
+    -run                       ; -run
+    -count=x                   ; -count
+    -count=0                   ; -count
+    -timeout=3x                ; 3x
+    -timeout=-3s               ; -timeout
+    -seed=1.5                  ; 1.5
+    -v=maybe                   ; maybe
+    -xml=no/such/x.xml         ; no/such/x.xml
+    -xml=src                   ; src
+    -xml=/                     ; -xml
+    -sim=maybe                 ; maybe
+    -seeds=9-3                 ; 9-3
+    -seeds=few                 ; few
+    -seeds=-3                  ; -3
+    -seeds=1 -seed=1           ; -seeds
+    -seeds=1 -count=2          ; -count
+    -seeds=1 -xml=x            ; -xml
+    -vis sometimes             ; sometimes
+    -vis-file src              ; src
+    -j=0                       ; -j
+    -j=many                    ; many
+    -monitors=x                ; -monitors
+    -twice                     ; -twice
+    -race                      ; -race
+    -faults=pause              ; -faults
+    -sim -faults=x             ; 'x'
+    -sim -stale                ; -stale
+    -why                       ; -why
+    -only=none                 ; -only
+    -sim -only=yeld            ; yeld
+    -sim -only=ZZZZZZZZZZZZZ   ; ZZZZZZZZZZZZZ
+    -process=two               ; two
+    -sim -process=1            ; -process
+    -sim -real-time-only       ; FOLDER
+    -run=X/seed=2|Y/seed=7     ; -seeds=2-7
+    """
+        .lines()
+        .map(line ->
+            Arguments.of(
+                StringUtils.substringBefore(line, ";").strip(),
+                StringUtils.substringAfter(line, ";").strip()));
+  }
+
   @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      textBlock =
-          """
-          -cover             | unknown flag -cover; the flags are -run -skip
-          sometimes          | unknown flag sometimes; the flags are -run -skip
-          -run=(             | option '-run': '(' is not a regular expression: Unclosed group
-          -skip=*            | option '-skip': '*' is not a regular expression: Dangling meta
-          -run=*/seed=2      | option '-run': '*' is not a regular expression: Dangling meta
-          -run=TestX/y       | option '-run': 'TestX/y' has no seed after the slash
-          -run=X/seed=2/y    | option '-run': 'X/seed=2/y' has no seed after the slash
-          -run=X/seed=2 -seed=3 | -run names seed 2, but -seed is 3
-          -run               | Missing required parameter for option '-run'
-          -count=x           | option '-count': 'x' is not an int
-          -count=0           | -count must be at least 1, not 0
-          -timeout=3x        | option '-timeout': '3x' is not a duration such as 90s
-          -timeout=-3s       | -timeout must not be negative
-          -seed=1.5          | option '-seed': '1.5' is not a long
-          -v=maybe           | option '-v': 'maybe' is not a boolean
-          -xml=no/such/x.xml | no/such/x.xml does not exist
-          -xml=src           | is a folder; name a file
-          -xml=/             | is a folder; name a file
-          -sim=maybe         | option '-sim': 'maybe' is not a boolean
-          -seeds=9-3         | option '-seeds': '9-3' ends before it begins
-          -seeds=few         | option '-seeds': 'few' is not a range of seeds such as 1-1000
-          -seeds=-3          | option '-seeds': '-3' is not a range of seeds
-          -seeds=1 -seed=1   | -seed and -seeds exclude each other
-          -seeds=1 -count=2  | -count is not for -seeds
-          -seeds=1 -xml=x    | -xml is not for -seeds
-          -vis sometimes     | 'sometimes' is neither always nor never
-          -vis-file src      | src is a folder; name a file
-          -j=0               | -j must be at least 1, not 0
-          -j=many            | option '-j': 'many' is not an int
-          -monitors=x        | 'x' is none of attack, strict, explain
-          -twice             | -twice is for simulated runs: add -sim or -seeds
-          -race              | -race is for simulated runs: add -sim or -seeds
-          -faults=pause      | -faults is for simulated runs: add -sim or -seeds
-          -sim -faults=x     | no fault 'x': pause, slow-disk
-          """)
-  void saysInOneLineWhatIsWrong(String typed, String message) {
+  @MethodSource("invalid")
+  void rejectsAnInvalidFlagInOneLineThatNamesIt(String typed, String culprit) {
     assertThatThrownBy(() -> parse(typed))
         .isInstanceOf(UsageException.class)
-        .hasMessageContaining(message)
+        .hasMessageContaining(culprit)
         .message()
         .hasLineCount(1);
+  }
+
+  @Tag("golden")
+  @Test
+  void usageErrorsMatchGoldenFile() {
+    String errors =
+        invalid()
+            .map(each -> String.valueOf(each.get()[0]))
+            .map(typed -> typed + "\n    " + catchThrowable(() -> parse(typed)).getMessage())
+            .collect(Collectors.joining("\n"));
+    GoldenFile.assertMatches("flag-errors", errors.replace(Path.of("").toAbsolutePath() + "/", ""));
   }
 
   private static Flags parse(String typed) {

@@ -4,13 +4,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
 import java.util.Set;
+import labkit.GoldenFile;
 import labkit.runner.execution.TestMethod;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** Which tests run if a course has given some packages to the students. */
 class SuiteTest {
+
+  private static final String NO_TESTS = "testing: warning: no tests to run";
 
   private static final List<TestMethod> TESTS =
       List.of(
@@ -24,9 +28,10 @@ class SuiteTest {
 
     assertThat(suite.asked()).extracting(TestMethod::name).containsExactly("TestTortureReads");
     assertThat(suite.notes())
-        .containsExactly(
-            "note: 2 tests of raft alone are left out, because you were given it;"
-                + " RUN=\"-run Test\" runs them, too");
+        .singleElement()
+        .asString()
+        .startsWith("note: ")
+        .contains(" 2 ", "raft");
   }
 
   @Test
@@ -43,15 +48,36 @@ class SuiteTest {
 
   @ParameterizedTest
   @CsvSource({
-    "-run=^TestReliablePut$, '; kvsrv1 has such a test'",
-    "-run=reads, '; capitals count, as in TestTortureReads'",
-    "-run=TestTortureRead5, '; did you mean TestTortureReads?'",
-    "-run=Nothing, ''",
-    "-skip=Test, ''",
+    "-run=^TestReliablePut$, kvsrv1",
+    "-run=reads, TestTortureReads",
+    "-run=TestTortureRead5, TestTortureReads",
   })
-  void aRunWithoutTestsSaysWhatIsProbablyMeant(String flag, String hint) {
+  void suggestsATestOrLabIfNothingMatches(String flag, String suggestion) {
+    assertThat(nothingToRun(flag)).startsWith(NO_TESTS).contains(suggestion);
+  }
+
+  @ParameterizedTest
+  @CsvSource({"-run=Nothing", "-skip=Test"})
+  void suggestsNothingIfNoTestIsClose(String flag) {
+    assertThat(nothingToRun(flag)).isEqualTo(NO_TESTS);
+  }
+
+  @Tag("golden")
+  @Test
+  void messagesMatchGoldenFile() {
+    Suite given = Suite.of(Flags.parse("kvraft.TortureKvTest"), TESTS, Set.of("raft"));
+    GoldenFile.assertMatches(
+        "suite-messages",
+        String.join(
+            "\n",
+            given.notes().getFirst(),
+            nothingToRun("-run=^TestReliablePut$"),
+            nothingToRun("-run=reads"),
+            nothingToRun("-run=TestTortureRead5")));
+  }
+
+  private static String nothingToRun(String flag) {
     Flags flags = Flags.parse("kvraft.TortureKvTest", flag);
-    assertThat(Suite.of(flags, TESTS, Set.of()).nothingToRun(flags))
-        .isEqualTo("testing: warning: no tests to run" + hint);
+    return Suite.of(flags, TESTS, Set.of()).nothingToRun(flags);
   }
 }

@@ -13,6 +13,6 @@ class WatchRoundTest {
 
     assertThatThrownBy(() -> new WatchRound(flags, "few", Map.of(), new WatchScreen("rsm1")))
         .isInstanceOf(UsageException.class)
-        .hasMessage("SEEDS: 'few' is not a range of seeds such as 1-1000");
+        .hasMessageStartingWith("SEEDS: 'few'");
   }
 }

@@ -64,7 +64,7 @@ class XmlReportTest {
     assertThat(problem(1)).isEqualTo("error panic: panic: wrong");
     assertThat(problem(2)).isEqualTo("error panic: panic: wrong");
     assertThat(problem(3)).isEqualTo("skipped : not yet");
-    assertThat(problem(4)).startsWith("error stopped: cut short");
+    assertThat(problem(4)).startsWith("error stopped: ");
     assertThat(problem(5)).isEqualTo("skipped : not run");
     Element suite = report().getDocumentElement();
     assertThat(suite.getAttribute("failures")).isEqualTo("1");

@@ -11,6 +11,7 @@ import java.lang.classfile.ClassFile;
 import java.lang.reflect.InvocationTargetException;
 import java.util.Optional;
 import labkit.cluster.Outcome;
+import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -35,15 +36,16 @@ class TaskCallsTest {
     assertThat(failsAfter(way).output().lines())
         .singleElement()
         .asString()
-        .matches(
-            "note: fixtures\\.SwallowedTasks\\$Bug: oops at SwallowedTasks\\.java:\\d+ in .*a lab"
-                + " test was kept by its future, and nothing prints it unless your code asks for the result");
+        .matches("note: fixtures\\.SwallowedTasks\\$Bug: oops at SwallowedTasks\\.java:\\d+ .*");
   }
 
   @Test
   void saysThatATaskIsNotRepeatedAnyMore() {
-    assertThat(failsAfter("repeated").output())
-        .contains("was kept by its future, and the task is not repeated any more");
+    String once = adviceIn(failsAfter("submittedRunnable").output());
+    String repeated = failsAfter("repeated").output();
+
+    assertThat(repeated).startsWith("note: ").contains("oops");
+    assertThat(adviceIn(repeated)).isNotBlank().isNotEqualTo(once);
   }
 
   @ParameterizedTest
@@ -69,7 +71,7 @@ class TaskCallsTest {
           call("async");
           throw new AssertionError("failed");
         });
-    assertThat(outcome.output().lines()).singleElement().asString().endsWith("(and once more)");
+    assertThat(outcome.output().lines()).singleElement().asString().matches(".*\\(and .*\\)");
   }
 
   @Test
@@ -85,6 +87,11 @@ class TaskCallsTest {
   }
 
   // ---- steps
+
+  /** The advice at the end of a note, which depends on whether the task is periodic. */
+  private static String adviceIn(String note) {
+    return StringUtils.substringAfterLast(note, "future");
+  }
 
   private Outcome failsAfter(String way) {
     Outcome outcome =

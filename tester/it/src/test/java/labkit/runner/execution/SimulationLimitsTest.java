@@ -13,19 +13,19 @@ class SimulationLimitsTest {
 
   @ParameterizedTest
   @CsvSource({
-    "LifecycleOfInterface, Checks.check has @AfterEach",
-    "InheritsRepetition, Repeats.TestTwice has @RepeatedTest",
-    "InheritsParameterized, Parameterized.TestEach has @ParameterizedTest",
-    "InheritsNested, Inner has @Nested",
-    "ComposedAnnotation, setUp has @BeforeEach",
-    "MethodParameter, TestInformed has parameters",
-    "ConstructorParameter, ConstructorParameter has parameters",
-    "SameNameTwice, both have a test TestShared",
+    "LifecycleOfInterface, Checks.check .*@AfterEach",
+    "InheritsRepetition, Repeats.TestTwice .*@RepeatedTest",
+    "InheritsParameterized, Parameterized.TestEach .*@ParameterizedTest",
+    "InheritsNested, Inner .*@Nested",
+    "ComposedAnnotation, setUp .*@BeforeEach",
+    "MethodParameter, TestInformed .*parameters",
+    "ConstructorParameter, ConstructorParameter .*parameters",
+    "SameNameTwice, SameNameTwice .*Shared .*TestShared",
   })
   void refuses(String name, String reason) throws ClassNotFoundException {
     Class<?> type = Class.forName(NeedingJUnit.class.getName() + "$" + name);
 
-    assertThat(TestClasses.whyNotSimulated(type).orElseThrow()).contains(reason);
+    assertThat(TestClasses.whyNotSimulated(type).orElseThrow()).containsPattern(reason);
   }
 
   @Test

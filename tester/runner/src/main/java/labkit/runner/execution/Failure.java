@@ -13,9 +13,10 @@ import org.apache.commons.lang3.StringUtils;
  * @param place file and line in the user's code; empty if there is none
  * @param lines all that is printed of it, not more than fit on a screen
  * @param firstWrong the first violation of a rule, in a few words; empty if none is known
+ * @param cause which limit on time the test exceeded, if any
  */
 public record Failure(
-    Kind kind, String reason, String place, List<String> lines, String firstWrong) {
+    Kind kind, String reason, String place, List<String> lines, String firstWrong, Cause cause) {
 
   /** What has failed; decides the prefix of the reason. */
   public enum Kind {
@@ -37,6 +38,15 @@ public record Failure(
     }
   }
 
+  /** Tells failures that a slow machine can cause from all others. */
+  public enum Cause {
+    /** A test that measures speed found the solution too slow. */
+    TOO_SLOW,
+    /** The test did not finish within its time limit. */
+    OUT_OF_TIME,
+    OTHER
+  }
+
   private static final int LONGEST_SUMMARY = 160;
   private static final String INDENT = "    ";
 
@@ -45,7 +55,7 @@ public record Failure(
   }
 
   Failure(Kind kind, String reason, String place, List<String> lines) {
-    this(kind, reason, place, lines, "");
+    this(kind, reason, place, lines, "", Cause.OTHER);
   }
 
   public static Failure of(Kind kind, String reason) {
@@ -53,7 +63,7 @@ public record Failure(
   }
 
   public Failure with(List<String> others) {
-    return new Failure(kind, reason, place, others, firstWrong);
+    return new Failure(kind, reason, place, others, firstWrong, cause);
   }
 
   /**
@@ -79,7 +89,7 @@ public record Failure(
         .limit(1)
         .forEach(difference -> found.add(INDENT + "also: " + difference.text()));
     more.addAll(Math.min(1, more.size()), found);
-    return new Failure(kind, reason, place, more, first.title());
+    return new Failure(kind, reason, place, more, first.title(), cause);
   }
 
   /** In one line, with the place where that says more than the reason. */

@@ -50,7 +50,7 @@ public record FailureArtifacts(Drawn drawn, @Nullable String file, Messages mess
     try {
       return recording().map(run -> FailureSummary.of(run, printedLines)).orElse(List.of());
     } catch (RuntimeException e) {
-      return List.of("    the state of the servers cannot be shown: " + e);
+      return List.of("    cannot show the servers' state: " + e);
     }
   }
 
@@ -81,14 +81,17 @@ public record FailureArtifacts(Drawn drawn, @Nullable String file, Messages mess
       List<String> lines = new ArrayList<>();
       lines.add("info: wrote history visualization to " + files.page());
       lines.add(
-          "info: wrote the log to %s, for Perfetto to %s".formatted(files.log(), files.trace()));
+          "info: wrote the log to %s and a Perfetto trace to %s"
+              .formatted(files.log(), files.trace()));
       ScriptCommand scripts = summary.scripts();
       if (scripts != null && files.script().isPresent()) {
-        lines.add("info: wrote the same events as a script: " + scripts.run(files.script().get()));
+        lines.add(
+            "info: saved this scenario as a script; run it with: "
+                + scripts.run(files.script().get()));
       }
       return lines;
     } catch (IOException | RuntimeException | OutOfMemoryError e) {
-      return List.of("info: the history visualization could not be written: " + e);
+      return List.of("info: could not write the history visualization: " + e);
     }
   }
 }

@@ -116,7 +116,7 @@ public final class JUnitTestExecutor implements TestExecutor {
 
     TestOutcome outcome(Duration time) {
       if (failure == null && skipped == null && !hasPassed) {
-        failure = new AssertionError("JUnit ran no test");
+        failure = new AssertionError("JUnit did not run any test");
       }
       return new TestOutcome(failure == null ? skipped : null, failure, time, null);
     }

@@ -108,7 +108,7 @@ public final class ScriptRunner {
   /** Checks that a lab's test can run a script, without initializing the solution. */
   public static void requireKnown(ScriptFile file, Class<?> testClass) throws ScriptException {
     if (!testClass.isAnnotationPresent(RunsScripts.class)) {
-      throw new ScriptException(testClass.getName() + " runs no scripts");
+      throw new ScriptException(testClass.getName() + " does not support scripts");
     }
     Script _ = Script.parse(file, formsOf(testClass));
   }

@@ -98,7 +98,8 @@ final class SimulationLimits {
         Class<?> other = owners.put(test.getName(), type);
         if (other != null) {
           return Optional.of(
-              "%s and %s both have a test %s: tests that run together need different names"
+              ("%s and %s both have a test named %s; rename one, because tests that run"
+                      + " together need distinct names")
                   .formatted(other.getName(), type.getName(), test.getName()));
         }
       }

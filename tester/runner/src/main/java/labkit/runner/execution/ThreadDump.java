@@ -51,7 +51,7 @@ public final class ThreadDump {
       List<String> lines = ofRealThreads();
       return lines.isEmpty() && Simulation.isAvailable() ? ofSimulatedThreads() : lines;
     } catch (RuntimeException e) {
-      return List.of("the threads could not be listed: " + e);
+      return List.of("could not list the threads: " + e);
     }
   }
 
@@ -77,10 +77,9 @@ public final class ThreadDump {
     names.forEach((activity, group) -> {
       if (activity.frames.stream().anyMatch(Activity::isUsers)
           && activity.state != Thread.State.TERMINATED) {
-        String name = group.getFirst().isEmpty() ? "without a name" : group.getFirst();
-        String others = group.size() == 1 ? "" : " and " + (group.size() - 1) + " alike";
-        String lock =
-            activity.waitsFor.isEmpty() ? "" : " for a lock that " + activity.waitsFor + " holds";
+        String name = group.getFirst().isEmpty() ? "(unnamed)" : group.getFirst();
+        String others = group.size() == 1 ? "" : " and " + (group.size() - 1) + " similar";
+        String lock = activity.waitsFor.isEmpty() ? "" : " for a lock held by " + activity.waitsFor;
         lines.add("thread " + name + others + " [" + activity.state + "]" + lock);
         activity.frames.forEach(frame -> lines.add("    " + frame));
       }

@@ -4,7 +4,6 @@ import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
-import labkit.cluster.TestRun;
 import labkit.events.Event;
 import labkit.events.EventLog;
 import labkit.events.RecordedEvent;
@@ -25,9 +24,6 @@ final class BusyProcessors {
   /** If an operation was completed so short before the end, the test did not hang. */
   private static final Duration RECENTLY = Duration.ofSeconds(5);
 
-  /** In the words of the course. */
-  private static final String TOO_SLOW = "too slowly";
-
   private final OperatingSystemMXBean system =
       ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
   private final long startNanos = System.nanoTime();
@@ -40,7 +36,7 @@ final class BusyProcessors {
 
   boolean explain(Failure failure) {
     List<RecordedEvent> events = LatestRun.log().map(EventLog::entries).orElse(List.of());
-    return isTooSlow(failure.reason(), events)
+    return isTooSlow(failure.cause(), events)
         && wereBusy(
             System.nanoTime() - startNanos,
             system.getProcessCpuTime() - startOwnNanos,
@@ -51,11 +47,14 @@ final class BusyProcessors {
     return ownNanos >= MUCH_OF_ONE * nanos || loadOfAll >= MOST_OF_ALL;
   }
 
-  static boolean isTooSlow(String reason, List<RecordedEvent> events) {
-    return reason.contains(TOO_SLOW)
-        || (reason.startsWith(TestRun.OUT_OF_TIME)
-            && events.stream()
-                .filter(entry -> entry.event() instanceof Event.Returned)
-                .anyMatch(entry -> entry.nanos() > events.getLast().nanos() - RECENTLY.toNanos()));
+  static boolean isTooSlow(Failure.Cause cause, List<RecordedEvent> events) {
+    return switch (cause) {
+      case TOO_SLOW -> true;
+      case OUT_OF_TIME ->
+          events.stream()
+              .filter(entry -> entry.event() instanceof Event.Returned)
+              .anyMatch(entry -> entry.nanos() > events.getLast().nanos() - RECENTLY.toNanos());
+      case OTHER -> false;
+    };
   }
 }

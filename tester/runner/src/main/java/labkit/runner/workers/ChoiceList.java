@@ -49,7 +49,8 @@ public final class ChoiceList {
     try {
       return Long.parseUnsignedLong(word, RADIX);
     } catch (NumberFormatException _) {
-      throw new IllegalArgumentException("'" + word + "' is no choice of any run");
+      throw new IllegalArgumentException(
+          "'" + word + "' is not a valid fault or delay ID; copy the value from a replay line");
     }
   }
 
@@ -60,7 +61,7 @@ public final class ChoiceList {
     }
     if (!kinds.containsKey(word)) {
       throw new IllegalArgumentException(
-          "there is no kind of choice '%s'; the kinds are %s, or none"
+          "unknown kind of fault or delay '%s'; valid kinds are %s, or none"
               .formatted(word, String.join(" ", kinds.keySet())));
     }
     return kinds.get(word);

@@ -18,17 +18,18 @@ record ChoiceText(boolean isOfMessage, String what, String plural) {
 
   static ChoiceText of(ChoiceKind kind) {
     return switch (kind) {
-      case ORDER -> ofThread("runs before others that could run", "threads that overtake others");
-      case PRIORITY ->
-          ofThread("runs before others, or after them, from now on", "prioritized threads");
-      case YIELD -> ofThread("is preempted", "preempted threads");
-      case ABSENCE -> ofThread("is preempted for {ns}", "threads preempted for a while");
-      case WAKE -> ofThread("wakes another thread than the first one that waits", "wake-up orders");
-      case DISK_TIME -> ofThread("takes {ns} for a write", "disk latencies");
-      case SLOW_WRITE -> ofThread("takes {ms} for a write", "slow writes");
+      case ORDER -> ofThread("is scheduled ahead of other runnable threads", "thread reorderings");
+      case PRIORITY -> ofThread("gets a higher or lower priority from here on", "priority changes");
+      case YIELD -> ofThread("is preempted", "preemptions");
+      case ABSENCE -> ofThread("is preempted for {ns}", "long preemptions");
+      case WAKE ->
+          ofThread("wakes a thread other than the longest-waiting one", "out-of-order wakeups");
+      case DISK_TIME -> ofThread("takes {ns} to write to disk", "disk latencies");
+      case SLOW_WRITE -> ofThread("takes {ms} to write to disk", "slow writes");
       case PAUSE -> ofThread("is paused for {ms}", "paused servers");
-      case SKEW -> ofThread("has a clock that runs at {%}", "clocks that run too fast or slow");
-      case ONE_WAY -> ofThread("receives nothing from another one for {ms}", "one-way partitions");
+      case SKEW -> ofThread("has a clock running at {%} of normal speed", "skewed clocks");
+      case ONE_WAY ->
+          ofThread("receives nothing from one of its peers for {ms}", "one-way partitions");
       case CRASH -> ofThread("crashes", "crashes");
       case MESSAGE_TIME -> ofMessage("a message takes {ns}", "message latencies");
       case REQUEST_DELAY -> ofMessage("a request is delayed for {ms}", "delayed requests");
@@ -37,7 +38,7 @@ record ChoiceText(boolean isOfMessage, String what, String plural) {
       case HELD_REPLY -> ofMessage("a reply is delayed for {ms}", "delayed replies");
       case DUPLICATE -> ofMessage("a request arrives twice", "duplicated requests");
       case UNREACHABLE ->
-          ofMessage("a call to an unreachable server takes {ms}", "timeouts of calls");
+          ofMessage("a call to an unreachable server times out after {ms}", "RPC timeouts");
     };
   }
 

@@ -16,10 +16,31 @@ import labkit.simulator.AdverseChoice;
  *     the seed draws
  */
 record FailureExplanation(
-    String verdict, List<AdverseChoice> choices, List<String> needs, long seed, String only) {
+    Kind kind,
+    String verdict,
+    List<AdverseChoice> choices,
+    List<String> needs,
+    long seed,
+    String only) {
 
-  static FailureExplanation of(String verdict, long seed, String only) {
-    return new FailureExplanation(verdict, List.of(), List.of(), seed, only);
+  /** What minimization found. The verdict says the same in words. */
+  enum Kind {
+    /** The failure happens with no fault or delay injected. */
+    NOTHING_INJECTED,
+    /** A few faults or delays trigger the failure, and they are listed. */
+    FEW_CHOICES,
+    /** The failure needs too many faults or delays to list. */
+    PRECISE_TIMING,
+    /** The search ran out of budget. */
+    INCONCLUSIVE,
+    /** Rerunning the seed did not reproduce the failure. */
+    NOT_REPRODUCED,
+    /** The same faults and delays gave different results. */
+    NONDETERMINISTIC
+  }
+
+  static FailureExplanation of(Kind kind, String verdict, long seed, String only) {
+    return new FailureExplanation(kind, verdict, List.of(), List.of(), seed, only);
   }
 
   /** The lines to print, with descriptions of the messages that choices name. */

@@ -10,6 +10,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.LongStream;
+import labkit.runner.workers.FailureExplanation.Kind;
 import labkit.simulator.AdverseChoice;
 import labkit.simulator.AllowedChoices;
 import labkit.simulator.ChoiceKind;
@@ -67,8 +68,8 @@ final class FailureMinimizer {
 
   /** The runs are so long that a short search cannot tell which choices matter. */
   private static final String ENDED_EARLY =
-      "the failure depends on timing or lost messages; to search for them, write make why in the"
-          + " replay line";
+      "the failure depends on timing or lost messages; to search longer, add why to"
+          + " the replay command (make why ...)";
 
   /** For more kinds than this a comparison over many seeds would say nothing. */
   private static final int MOST_KINDS = 3;
@@ -99,7 +100,8 @@ final class FailureMinimizer {
   static FailureExplanation of(TestRerun test, long seed, Budget budget) {
     Result first = test.run(seed, AllowedChoices.ALL, ChoiceRecorder.IDENTITIES, NO_LIMIT);
     return first.failure().isEmpty()
-        ? FailureExplanation.of("the seed does not fail when it is run again", seed, "")
+        ? FailureExplanation.of(
+            Kind.NOT_REPRODUCED, "the failure did not recur when the seed was rerun", seed, "")
         : new FailureMinimizer(test, seed, budget, first).explain();
   }
 
@@ -116,12 +118,12 @@ final class FailureMinimizer {
       return needsNone(from.seed);
     }
     if (budget.equals(Budget.SHORT) && !canAfford(leastRuns(from.result))) {
-      return FailureExplanation.of(ENDED_EARLY, seed, "");
+      return FailureExplanation.of(Kind.INCONCLUSIVE, ENDED_EARLY, seed, "");
     }
     List<AdverseChoice> smallest = smallest(from);
     boolean isEndedEarly = isOver() && smallest.size() > MOST_LISTED;
     return isEndedEarly && budget.equals(Budget.SHORT)
-        ? FailureExplanation.of(ENDED_EARLY, seed, "")
+        ? FailureExplanation.of(Kind.INCONCLUSIVE, ENDED_EARLY, seed, "")
         : explained(from.seed, smallest);
   }
 
@@ -174,9 +176,9 @@ final class FailureMinimizer {
 
   private FailureExplanation needsNone(long itsSeed) {
     String suffix = itsSeed == seed ? "" : ", as seed " + itsSeed + " shows";
-    String verdict = "the failure needs no injected delay or lost message" + suffix;
+    String verdict = "the failure does not depend on any injected fault or delay" + suffix;
     return new FailureExplanation(
-        verdict, List.of(), otherSeeds(itsSeed), itsSeed, ChoiceList.NONE);
+        Kind.NOTHING_INJECTED, verdict, List.of(), otherSeeds(itsSeed), itsSeed, ChoiceList.NONE);
   }
 
   /** A seed also fixes the solution's own random numbers, so other seeds may well pass. */
@@ -195,16 +197,21 @@ final class FailureMinimizer {
     }
     String advice =
         failing < COMPARED_SEEDS
-            ? ", so it depends on random numbers such as election timeouts"
+            ? ", so the failure depends on random values such as election timeouts"
             : "";
-    return List.of("%d of %d seeds fail without them%s".formatted(failing, COMPARED_SEEDS, advice));
+    return List.of(
+        "%d of %d seeds fail with nothing injected%s".formatted(failing, COMPARED_SEEDS, advice));
   }
 
   private FailureExplanation explained(long itsSeed, List<AdverseChoice> smallest) {
     Optional<Result> described = failing(itsSeed, only(smallest), ChoiceRecorder.WORDS);
     if (described.isEmpty()) {
       return FailureExplanation.of(
-          "not deterministic: the same choices have failed once, and then have not", seed, "");
+          Kind.NONDETERMINISTIC,
+          "not deterministic: the same faults and delays caused a failure once, but not"
+              + " on a rerun",
+          seed,
+          "");
     }
     List<AdverseChoice> choices = described.get().adverse();
     List<String> needs =
@@ -212,11 +219,12 @@ final class FailureMinimizer {
     String count =
         String.format(Locale.ROOT, "%,d of %,d events", choices.size(), first.adverse().size());
     if (choices.size() > MOST_LISTED) {
-      String verdict = "the failure needs a particular timing (" + count + ")";
-      return new FailureExplanation(verdict, List.of(), needs, seed, "");
+      String verdict = "the failure depends on precise timing (it needs " + count + ")";
+      return new FailureExplanation(Kind.PRECISE_TIMING, verdict, List.of(), needs, seed, "");
     }
-    String suffix = itsSeed == seed ? ":" : ", with seed " + itsSeed + ":";
+    String suffix = itsSeed == seed ? ":" : " when run with seed " + itsSeed + ":";
     return new FailureExplanation(
+        Kind.FEW_CHOICES,
         "the failure needs only " + count + suffix,
         choices,
         needs,
@@ -242,8 +250,8 @@ final class FailureMinimizer {
         return lines;
       }
       lines.add(
-          "%d of %d seeds fail; with only %s %d; without them %d"
-              .formatted(all, COMPARED_SEEDS, ChoiceText.of(kind).plural(), only, without));
+          "%d of %d seeds fail (%d with only %s injected, %d with everything else)"
+              .formatted(all, COMPARED_SEEDS, only, ChoiceText.of(kind).plural(), without));
     }
     return lines;
   }

@@ -49,7 +49,7 @@ final class PrintedLines {
     }
     lines.accept(line);
     if (isLast) {
-      lines.accept("note: this test has printed more than 1 MB; the rest is not shown");
+      lines.accept("note: this test printed more than 1 MB; the rest of its output is omitted");
     }
   }
 }

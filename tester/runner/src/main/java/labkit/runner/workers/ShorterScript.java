@@ -70,7 +70,7 @@ final class ShorterScript {
 
   private List<String> lines(ScriptFile script, int all, List<String> needed) {
     if (needed.size() == all) {
-      return List.of("why: the failure needs all lines of the script");
+      return List.of("why: the failure needs every line of the script");
     }
     List<String> lines = new ArrayList<>();
     lines.add("why: the failure needs only %d of %d lines:".formatted(needed.size(), all));
@@ -80,9 +80,9 @@ final class ShorterScript {
     try {
       Files.createDirectories(RunFiles.FOLDER);
       Files.write(file, needed);
-      lines.add("  These lines are in " + file);
+      lines.add("  Saved the shortened script as " + file);
     } catch (IOException e) {
-      lines.add("  %s could not be written: %s".formatted(file, e));
+      lines.add("  Could not write %s: %s".formatted(file, e));
     }
     return lines;
   }

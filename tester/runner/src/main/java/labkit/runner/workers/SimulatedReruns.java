@@ -62,7 +62,8 @@ record SimulatedReruns(
 
   private static final Pattern BEFORE_3C = Pattern.compile(".*3[AB]");
   private static final String DIFFERS =
-      "note: repeated, the same seed gives another run; -twice shows where they begin to differ";
+      "note: rerunning the same seed produced a different run; use -twice to see"
+          + " where the two diverge";
 
   private SimulationOptions options() {
     return Objects.requireNonNull(setup.simulation()).options();
@@ -124,13 +125,17 @@ record SimulatedReruns(
         report.fail(LatestRun.failure(check));
         return String.format(
             Locale.ROOT,
-            "note: the test has passed; repeated with an attack on S%d at %.3f s it fails",
+            "note: the test passed, but failed when rerun with a targeted fault injected"
+                + " at S%d at %.3f s",
             attack.violation().servers().getFirst(),
             attack.violation().nanos() / 1e9);
       }
     }
     before.restore();
-    String note = "note: " + violations.getFirst().headline() + ", but no attack has done harm";
+    String note =
+        "note: "
+            + violations.getFirst().headline()
+            + ", but targeted fault injection did not turn this into a failure";
     report.warn(note);
     return note;
   }
@@ -216,7 +221,7 @@ record SimulatedReruns(
       if (entry.event() instanceof Event.Sent sent) {
         messages.put(
             "RPC " + sent.rpc(),
-            "%s of %s to S%d".formatted(sent.method(), sent.from(), sent.to()));
+            "%s from %s to S%d".formatted(sent.method(), sent.from(), sent.to()));
       }
     }
     return new NeededChoices(

@@ -100,7 +100,7 @@ final class TaskRunner {
             ? Optional.of(new SimulatedReruns(simulated, setup, task, this::failureOfRerun))
             : Optional.empty();
     if (thrown != null && setup.isRepeatedForTraces() && reruns.isPresent()) {
-      goOn(report, FailureText.of(thrown), "repeating it to record all that happens");
+      goOn(report, FailureText.of(thrown), "rerunning it to record a full trace");
       thrown = reruns.get().withTraces(outcome, thrown);
     }
     if (setup.topics().contains(SCRIPT) && setup.traces() == Traces.KEPT) {
@@ -207,7 +207,7 @@ final class TaskRunner {
     boolean isSure = !violations.isEmpty() && violations.getFirst().isSure();
     return setup.monitors() == Monitors.STRICT && isSure
         ? FailureText.withoutStack(
-            "the test would have passed, but the monitors are strict: "
+            "the test would have passed, but -monitors strict fails it for this violation: "
                 + violations.getFirst().headline(),
             null)
         : null;
@@ -222,7 +222,7 @@ final class TaskRunner {
     report.fail(failure);
     Search search = setup.simulation() == null ? Search.NONE : setup.simulation().search();
     if (search != Search.NONE) {
-      goOn(report, failure, "searching for the faults and delays that it needs");
+      goOn(report, failure, "searching for the faults and delays that trigger the failure");
       reruns.ifPresent(all -> all.search(search, report));
     }
   }

@@ -144,7 +144,7 @@ public final class Worker implements AutoCloseable {
     try {
       return builder.start();
     } catch (IOException e) {
-      throw new NotStartedException("a process for tests could not start: " + e.getMessage());
+      throw new NotStartedException("could not start the test process: " + e.getMessage());
     }
   }
 
@@ -168,8 +168,8 @@ public final class Worker implements AutoCloseable {
       }
     }
     close();
-    String why = silence.isOver ? "it gave no sign of life" : String.join("; ", remembered);
-    throw new NotStartedException("a process for tests could not start: " + why);
+    String why = silence.isOver ? "it did not respond" : String.join("; ", remembered);
+    throw new NotStartedException("could not start the test process: " + why);
   }
 
   /** All tests that it can run, in the order in which they run. */
@@ -222,7 +222,7 @@ public final class Worker implements AutoCloseable {
     close();
     return TaskResult.ended(
         task.number(),
-        Failure.of(Failure.Kind.PANIC, "the process sent the result of another task"));
+        Failure.of(Failure.Kind.PANIC, "the test process returned a result for the wrong run"));
   }
 
   /** Asks it to stop its task, and to report the state as the result. */
@@ -284,14 +284,15 @@ public final class Worker implements AutoCloseable {
     if (silence.isOver) {
       return Failure.of(
           Failure.Kind.PANIC,
-          "no sign of life for %d s in real time; the process was killed"
+          "the test process did not respond for %d s of real time and was killed"
               .formatted(silence.patience.toSeconds()));
     }
     if (SIGNALLED.contains(status)) {
       ThreadUtils.sleepQuietly(OWN_SIGNAL); // this process, too, may be about to end
     }
     String output = remembered.isEmpty() ? "" : ": " + String.join("; ", remembered);
-    return Failure.of(Failure.Kind.PANIC, "the process ended with exit status " + status + output);
+    return Failure.of(
+        Failure.Kind.PANIC, "the test process died with exit status " + status + output);
   }
 
   private int status() {

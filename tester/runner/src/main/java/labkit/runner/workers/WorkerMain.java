@@ -105,7 +105,7 @@ public final class WorkerMain implements ExitWatch.Listener {
         write(WorkerMessage.result(taskRunner.run(tasks.take())));
       }
     } catch (RuntimeException | Error e) { // without this, the other side would wait
-      end(FailureText.ofEnd("the lab kit itself has failed: " + e, e));
+      end(FailureText.ofEnd("internal error in the lab kit: " + e, e));
     }
   }
 
@@ -115,7 +115,8 @@ public final class WorkerMain implements ExitWatch.Listener {
       return new JUnitTestExecutor(testClass);
     }
     if (!Simulation.isAvailable()) {
-      throw new RefusedException("-sim: this JVM cannot simulate; start it with @build/sim.args");
+      throw new RefusedException(
+          "-sim: this JVM is not set up for simulation; start it with @build/sim.args");
     }
     Optional<String> problem =
         (simulation.races() == WorkerSetup.Races.IGNORED
@@ -152,7 +153,7 @@ public final class WorkerMain implements ExitWatch.Listener {
       return Class.forName(setup.testClass(), false, WorkerMain.class.getClassLoader());
     } catch (ClassNotFoundException | NoClassDefFoundError _) {
       throw new RefusedException(
-          "there is no test class '" + setup.testClass() + "' on the class path");
+          "cannot find test class '" + setup.testClass() + "' on the class path");
     }
   }
 
@@ -213,7 +214,7 @@ public final class WorkerMain implements ExitWatch.Listener {
 
   @Override
   public void ending() {
-    end(Failure.of(Failure.Kind.PANIC, "something ended the process"));
+    end(Failure.of(Failure.Kind.PANIC, "the process exited unexpectedly"));
   }
 
   private void end(Failure why) {

@@ -45,7 +45,7 @@ async function ask(what, options, read = (response) => response.json()) {
     element('problem').textContent = await response.text();
   } catch {
     element('problem').textContent =
-      `The "play" command has ended or cannot be reached. If you start it again, "Start with" offers your draft; copy any edits that you make until then.`;
+      `Lost the connection to the "play" command. If you restart it, your draft will be listed under "Start with". Until then, edits are not saved, so keep a copy.`;
   }
   return null;
 }
@@ -161,7 +161,7 @@ function partition() {
     .map(({ number }) => nameOf(number))
     .filter((name) => !ticked.includes(name));
   if (ticked.length === 0 || others.length === 0) {
-    element('problem').textContent = 'Tick the servers of one side first, and not all of them.';
+    element('problem').textContent = 'First select the servers to isolate, leaving at least one unselected.';
   } else act(`partition ${ticked.join(' ')} | ${others.join(' ')}`);
 }
 
@@ -208,7 +208,7 @@ function lose(what) {
 function showButtons(text) {
   const part = lastPart(text);
   element('back').disabled = part.length === 0;
-  element('back').title = part.length === 0 ? '' : 'Takes away: ' + part.join('; ');
+  element('back').title = part.length === 0 ? '' : 'Removes: ' + part.join('; ');
   const servers = /^\s*servers\s+(\d)/m.exec(text);
   element('count').value = servers ? servers[1] : '3';
   const question = questionOf(text);
@@ -230,7 +230,7 @@ async function fillLesson() {
   const answer = await ask('lesson');
   if (answer === null) return;
   lesson = answer;
-  document.title = 'Your cluster: ' + lesson.lab;
+  document.title = 'Playground: ' + lesson.lab;
   fillMenu();
   element('forms').replaceChildren();
   for (const [form, example] of Object.entries(lesson.forms)) {

@@ -53,7 +53,7 @@ class EditorFailureTest {
   @Test
   void leavesThePictureAndSaysHowTheServersStood() {
     assertThat(run("TestFailsWithServers"))
-        .contains("server  role", "S2      down", "what happened last:")
+        .contains("server  role", "S2      down", "crashed")
         .contains("info: wrote history visualization to " + PAGE);
     assertThat(PAGE).exists();
   }

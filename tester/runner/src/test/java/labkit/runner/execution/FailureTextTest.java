@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import labkit.cluster.CheckFailedError;
+import labkit.cluster.TestRun;
 import org.junit.jupiter.api.Test;
 
 /** A failure takes one screen, however much there is to say. */
@@ -94,6 +96,18 @@ class FailureTextTest {
             .toArray(StackTraceElement[]::new));
 
     assertThat(FailureText.of(failure).lines()).containsExactly("    X.java:1: no leader");
+  }
+
+  @Test
+  void classifiesFailuresThatASlowMachineCanCause() {
+    assertThat(causeOf("Operations completed too slowly 50ms/op"))
+        .isEqualTo(Failure.Cause.TOO_SLOW);
+    assertThat(causeOf(TestRun.OUT_OF_TIME + "120 seconds")).isEqualTo(Failure.Cause.OUT_OF_TIME);
+    assertThat(causeOf("expected one leader, got none")).isEqualTo(Failure.Cause.OTHER);
+  }
+
+  private static Failure.Cause causeOf(String check) {
+    return FailureText.of(new CheckFailedError(check)).cause();
   }
 
   private static AssertionError failure(String message) {

@@ -6,12 +6,11 @@ import java.time.Duration;
 import java.util.List;
 import labkit.events.Event;
 import labkit.events.RecordedEvent;
+import labkit.runner.execution.Failure.Cause;
 import org.junit.jupiter.api.Test;
 
 /** Code that computes for too long is told from code that waits, which a simulation shows. */
 class BusyProcessorsTest {
-
-  private static final String OUT_OF_TIME = "test took longer than 120 seconds; its threads are at";
 
   private static final Event RETURNED = new Event.Returned(1, Event.Answer.DONE, "OK");
   private static final Event LAST = new Event.Failed("too long");
@@ -27,16 +26,17 @@ class BusyProcessorsTest {
   void aTestThatGoesOnUntilItsTimeIsUpIsSlowAndOneThatHangsIsNot() {
     RecordedEvent last = at(120, LAST);
 
-    assertThat(BusyProcessors.isTooSlow(OUT_OF_TIME, List.of(at(118, RETURNED), last))).isTrue();
-    assertThat(BusyProcessors.isTooSlow(OUT_OF_TIME, List.of(at(3, RETURNED), last))).isFalse();
-    assertThat(BusyProcessors.isTooSlow(OUT_OF_TIME, List.of())).isFalse();
+    assertThat(BusyProcessors.isTooSlow(Cause.OUT_OF_TIME, List.of(at(118, RETURNED), last)))
+        .isTrue();
+    assertThat(BusyProcessors.isTooSlow(Cause.OUT_OF_TIME, List.of(at(3, RETURNED), last)))
+        .isFalse();
+    assertThat(BusyProcessors.isTooSlow(Cause.OUT_OF_TIME, List.of())).isFalse();
   }
 
   @Test
   void onlyChecksOfSpeedAreAboutSpeed() {
-    assertThat(BusyProcessors.isTooSlow("Operations completed too slowly 50ms/op", List.of()))
-        .isTrue();
-    assertThat(BusyProcessors.isTooSlow("expected one leader, got none", List.of())).isFalse();
+    assertThat(BusyProcessors.isTooSlow(Cause.TOO_SLOW, List.of())).isTrue();
+    assertThat(BusyProcessors.isTooSlow(Cause.OTHER, List.of())).isFalse();
   }
 
   private static RecordedEvent at(long seconds, Event event) {

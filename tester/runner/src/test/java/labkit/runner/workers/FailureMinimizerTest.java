@@ -6,11 +6,18 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.MatchResult;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import labkit.GoldenFile;
+import labkit.runner.workers.FailureExplanation.Kind;
 import labkit.runner.workers.FailureMinimizer.Budget;
 import labkit.runner.workers.FailureMinimizer.Result;
 import labkit.runner.workers.FailureMinimizer.TestRerun;
 import labkit.simulator.AdverseChoice;
+import labkit.simulator.ChoiceKind;
 import labkit.simulator.ChoiceRecorder;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -28,7 +35,7 @@ class FailureMinimizerTest {
 
     FailureExplanation why = FailureMinimizer.of(test, SEED, Budget.SHORT);
 
-    assertThat(why.verdict()).isEqualTo("the failure needs no injected delay or lost message");
+    assertThat(why.kind()).isEqualTo(Kind.NOTHING_INJECTED);
     assertThat(why.only()).isEqualTo("none");
     assertThat(test.runs).isEqualTo(2);
   }
@@ -39,7 +46,7 @@ class FailureMinimizerTest {
     FailureExplanation why = explain(new InventedTest(5000, adverse -> adverse.contains(choice)));
 
     assertThat(ids(why)).containsExactly(InventedTest.id(choice));
-    assertThat(why.verdict()).isEqualTo("the failure needs only 1 of 5,000 events:");
+    assertThat(why.kind()).isEqualTo(Kind.FEW_CHOICES);
   }
 
   @Test
@@ -98,8 +105,8 @@ class FailureMinimizerTest {
     FailureExplanation why =
         explain(new InventedTest(2000, adverse -> adverse.containsAll(needed)));
 
-    assertThat(why.verdict())
-        .isEqualTo("the failure needs a particular timing (40 of 2,000 events)");
+    assertThat(why.kind()).isEqualTo(Kind.PRECISE_TIMING);
+    assertThat(why.verdict()).contains("40 of 2,000");
     assertThat(why.choices()).isEmpty();
     assertThat(why.only()).isEmpty();
   }
@@ -115,13 +122,12 @@ class FailureMinimizerTest {
 
     assertThat(why.seed()).isEqualTo(SEED + 4);
     assertThat(ids(why)).containsExactly(InventedTest.id(30));
-    assertThat(why.verdict()).endsWith(" events, with seed 11:");
+    assertThat(why.verdict()).contains("seed 11");
   }
 
   @Test
   void aFailureThatDoesNotComeAgainIsNotExplained() {
-    assertThat(explain(new InventedTest(10, _ -> false)).verdict())
-        .isEqualTo("the seed does not fail when it is run again");
+    assertThat(explain(new InventedTest(10, _ -> false)).kind()).isEqualTo(Kind.NOT_REPRODUCED);
   }
 
   /** What has failed in another way has passed. */
@@ -147,8 +153,8 @@ class FailureMinimizerTest {
   void overSeedsItSaysWhatTheFailureNeeds() {
     FailureExplanation why = explain(new InventedTest(90, adverse -> adverse.contains(31)));
 
-    assertThat(why.needs())
-        .containsExactly("20 of 20 seeds fail; with only prioritized threads 20; without them 0");
+    // Of 20 seeds, all fail; all fail with only that kind of choice, and none without it.
+    assertThat(numbersIn(why.needs())).containsExactly("20", "20", "20", "0");
   }
 
   @Tag("long")
@@ -159,7 +165,7 @@ class FailureMinimizerTest {
     FailureExplanation why = FailureMinimizer.of(test, SEED, Budget.SHORT);
 
     assertThat(test.runs).isLessThanOrEqualTo(Budget.SHORT.runs() + 2);
-    assertThat(why.verdict()).startsWith("the failure depends on timing or lost messages");
+    assertThat(why.kind()).isEqualTo(Kind.INCONCLUSIVE);
   }
 
   /** Two runs of a minute each are enough to say that a short search cannot tell more. */
@@ -171,7 +177,7 @@ class FailureMinimizerTest {
     FailureExplanation why = FailureMinimizer.of(test, SEED, Budget.SHORT);
 
     assertThat(test.runs).isEqualTo(2);
-    assertThat(why.verdict()).startsWith("the failure depends on timing or lost messages");
+    assertThat(why.kind()).isEqualTo(Kind.INCONCLUSIVE);
     assertThat(why.only()).isEmpty();
   }
 
@@ -185,7 +191,67 @@ class FailureMinimizerTest {
     FailureExplanation why = FailureMinimizer.of(test, SEED, Budget.SHORT);
 
     assertThat(test.runs).isLessThan(10);
-    assertThat(why.verdict()).startsWith("the failure depends on timing or lost messages");
+    assertThat(why.kind()).isEqualTo(Kind.INCONCLUSIVE);
+  }
+
+  @Test
+  void countsTheSeedsThatFailWithNothingInjected() {
+    assertThat(numbersIn(explain(failingInAllSeeds()).needs())).containsExactly("20", "20");
+    assertThat(numbersIn(explain(failingInTwoSeeds()).needs())).containsExactly("2", "20");
+  }
+
+  @Tag("golden")
+  @Test
+  void explanationsMatchGoldenFile() {
+    InventedTest timing = new InventedTest(90, adverse -> adverse.size() > 80);
+    InventedTest slow = new InventedTest(90, adverse -> adverse.size() > 80).ofSwitches(1_000_000);
+    InventedTest simplerNearby =
+        new InventedTest(90, adverse -> adverse.size() > 80)
+            .withSeed(SEED + 4, adverse -> adverse.contains(30));
+    String text =
+        Stream.of(
+                explain(failingInAllSeeds()),
+                explain(failingInTwoSeeds()),
+                explain(new InventedTest(90, adverse -> adverse.contains(31))),
+                explain(simplerNearby),
+                explain(timing),
+                FailureMinimizer.of(slow, SEED, Budget.SHORT),
+                explain(new InventedTest(10, _ -> false)))
+            .flatMap(why -> why.lines(name -> name).stream())
+            .collect(Collectors.joining("\n"));
+
+    GoldenFile.assertMatches("minimization", text);
+  }
+
+  @Tag("golden")
+  @Test
+  void faultDescriptionsMatchGoldenFile() {
+    StringBuilder text = new StringBuilder();
+    for (ChoiceKind kind : ChoiceKind.values()) {
+      AdverseChoice choice = new AdverseChoice(1, 1, kind, 110, 1_500_000_000, "S1", "", "");
+      text.append(
+          "%s: %s\n  %s\n"
+              .formatted(
+                  kind, ChoiceText.of(kind).plural(), ChoiceText.line(choice, name -> name)));
+    }
+
+    GoldenFile.assertMatches("faults-and-delays", text.toString());
+  }
+
+  private static InventedTest failingInAllSeeds() {
+    return new InventedTest(10, _ -> true);
+  }
+
+  private static InventedTest failingInTwoSeeds() {
+    return new InventedTest(10, _ -> false).withSeed(SEED, _ -> true).withSeed(SEED + 5, _ -> true);
+  }
+
+  private static List<String> numbersIn(List<String> lines) {
+    return Pattern.compile("\\d+")
+        .matcher(String.join("\n", lines))
+        .results()
+        .map(MatchResult::group)
+        .toList();
   }
 
   private static FailureExplanation explain(InventedTest test) {

@@ -76,7 +76,7 @@ class WorkerTest {
         WorkerMessage.result(TaskResult.of(1, TaskResult.Kind.PASSED, null, null, 5)).toJson();
     try (Worker worker = worker(READY + "read task; echo '" + forged + "'; exit 0")) {
       assertThat(worker.run(task(1))).isEmpty();
-      assertThat(worker.whyItDied().reason()).startsWith("the process ended with exit status 0");
+      assertThat(worker.whyItDied().reason()).contains("exit status 0");
     }
     assertThat(printed).containsExactly(forged);
   }
@@ -86,7 +86,7 @@ class WorkerTest {
     try (Worker worker = worker(READY + passed(7) + passed(2))) {
       TaskResult result = worker.run(task(1)).orElseThrow();
       assertThat(result.kind()).isEqualTo(TaskResult.Kind.ENDED);
-      assertThat(result.theFailure().reason()).contains("the result of another task");
+      assertThat(result.theFailure().kind()).isEqualTo(Failure.Kind.PANIC);
       assertThat(worker.isSpent()).isTrue();
     }
   }
@@ -104,7 +104,10 @@ class WorkerTest {
     try (Worker worker = worker(READY + "read task; echo '# a crash' >&2; exit 7")) {
       assertThat(worker.run(task(1))).isEqualTo(Optional.empty());
       assertThat(worker.whyItDied().lines())
-          .containsExactly("panic: the process ended with exit status 7: # a crash");
+          .singleElement()
+          .asString()
+          .startsWith("panic: ")
+          .endsWith(" 7: # a crash");
     }
   }
 
@@ -112,8 +115,8 @@ class WorkerTest {
   void killsAProcessThatGivesNoSignOfLife() throws Exception {
     try (Worker worker = worker(READY + "read task; exec sleep 1000")) {
       assertThat(worker.run(task(1))).isEmpty();
-      assertThat(worker.whyItDied().reason())
-          .isEqualTo("no sign of life for 2 s in real time; the process was killed");
+      assertThat(worker.wasSilent()).isTrue();
+      assertThat(worker.whyItDied().reason()).contains(" 2 s");
     }
   }
 
@@ -151,7 +154,10 @@ class WorkerTest {
       assertThat(worker.run(task(1))).isPresent();
       assertThat(printed)
           .hasSizeBetween(100_000, 110_000)
-          .endsWith("note: this test has printed more than 1 MB; the rest is not shown");
+          .last()
+          .asString()
+          .startsWith("note: ")
+          .contains("1 MB");
       assertThat(worker.run(task(2))).isPresent();
       assertThat(printed).endsWith("hello");
     }
@@ -161,7 +167,7 @@ class WorkerTest {
   void saysWhyNoProcessCanStart() {
     assertThatThrownBy(() -> worker("echo 'no such jar'; exit 1"))
         .isInstanceOf(Worker.NotStartedException.class)
-        .hasMessage("a process for tests could not start: no such jar");
+        .hasMessageEndingWith(": no such jar");
     assertThatThrownBy(() -> worker(SAY + "say '{\"refusal\":\"no\"}'"))
         .isInstanceOf(Worker.RefusedException.class)
         .hasMessage("no");

@@ -1,0 +1,48 @@
+package labkit.command;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.List;
+import java.util.regex.Pattern;
+import labkit.GoldenFile;
+import labkit.KitVersion;
+import labkit.runner.TypedCommand;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+
+/** The {@code ./lab} commands that run no tests. */
+class LabCommandTest {
+
+  @Test
+  void printsTheKitAndJavaVersions() throws Exception {
+    TypedCommand.Printed printed = TypedCommand.run("./lab --version");
+
+    assertThat(printed.text()).containsPattern(Pattern.quote(KitVersion.number()) + ", Java \\d+");
+    assertThat(printed.status()).isZero();
+  }
+
+  /** The script prints the help itself, unless there are other arguments. */
+  @Test
+  void scriptAndProgramPrintTheSameHelpWithoutAliases() throws Exception {
+    String help = TypedCommand.run("./lab help").text();
+
+    assertThat(help).contains("--version", "  torture ", "  torture4 ").doesNotContain("torture3");
+    assertThat(TypedCommand.run("./lab V=1 help").text()).endsWith(help);
+  }
+
+  @Tag("golden")
+  @Test
+  void usageErrorsMatchGoldenFile() throws Exception {
+    StringBuilder errors = new StringBuilder();
+    for (String words :
+        List.of(
+            "why", "play raft1 rsm1", "play raft2", "FOLDER=docs raft1", "SCRIPT=x mr", "check")) {
+      TypedCommand.Printed printed = TypedCommand.run("./lab " + words);
+      assertThat(printed.status()).as(words).isEqualTo(2);
+      // A line about building the kit may come first.
+      errors.append(words + "\n    " + printed.text().lines().toList().getLast() + "\n");
+    }
+
+    GoldenFile.assertMatches("lab-usage-errors", errors.toString());
+  }
+}
