@@ -3,68 +3,69 @@ package codec;
 import labrpc.json.Json;
 
 /**
- * Turns objects into bytes and back: JSON, in UTF-8.
+ * Serializes objects to bytes (UTF-8 JSON) and back.
  *
- * <p>What can travel is data: records, classes with a constructor without arguments (all fields but
- * static and transient ones), enums, strings, numbers, booleans, arrays, lists, sets, maps and
- * Optional. What comes back is a fresh copy that shares nothing with the original.
+ * <p>Only plain data can be serialized: records, classes with a no-argument constructor (all fields
+ * except static and transient ones), enums, strings, numbers, booleans, arrays, lists, sets, maps
+ * and Optional. Decoding returns a deep copy that shares nothing with the original.
  *
- * <p>If the declared type does not tell the class of the value ({@code Object}, an interface, an
- * abstract class, a type variable), the value is tagged with its class: {@code
- * {"Put":{"key":"k","value":"a"}}}. That class must be registered, by {@link #register}. Only one
- * case needs no registration: the declared type is a sealed interface that permits the class.
- * Strings and booleans have no tag. Boxed numbers, lists, sets and maps are registered from the
- * start.
+ * <p>If a field's declared type does not determine the value's class ({@code Object}, an interface,
+ * an abstract class or a type variable), the value is tagged with its class: {@code
+ * {"Put":{"key":"k","value":"a"}}}. You must {@link #register} that class, unless the declared type
+ * is a sealed interface that permits it. Strings and booleans need no tag. Boxed numbers, lists,
+ * sets and maps are already registered.
  *
- * <p>Threading: any thread.
+ * <p>Threading: thread-safe.
  */
 public final class Codec {
 
   private Codec() {}
 
   /**
-   * Registers types whose values may stand in a field declared as {@code Object} or an interface,
-   * such as the commands in Raft's log. Their simple names travel with them. For a sealed
-   * interface, this registers all permitted classes. Registering a type again changes nothing.
+   * Registers types whose values may be stored in a field declared as {@code Object} or as an
+   * interface, such as the commands in Raft's log. Such values are tagged with the simple name of
+   * their class. Registering a sealed interface registers all of its permitted classes. Registering
+   * a type twice has no effect.
    *
-   * <p>A server that starts again is a new process, in which nothing is registered: register in a
-   * static block, or in the constructor before anything reads the disk.
+   * <p>A restarted server is a new process, with no types registered. Register your types in a
+   * static block, or in the constructor before anything reads from the disk.
    *
-   * @throws IllegalArgumentException if a type cannot travel, or if another one of the same simple
-   *     name is registered
+   * @throws IllegalArgumentException if a type cannot be serialized, or if a different type with
+   *     the same simple name is already registered
    */
   public static void register(Class<?>... types) {
     Json.register(types);
   }
 
   /**
-   * Encodes a value by its class.
+   * Serializes a value according to its runtime class.
    *
-   * @throws IllegalArgumentException if something in it cannot travel, or is not registered
+   * @throws IllegalArgumentException if the value contains something that cannot be serialized or
+   *     is not registered
    */
   public static byte[] encode(Object value) {
     return Json.encode(value);
   }
 
   /**
-   * Decodes what {@link #encode} made of a value of that type.
+   * Deserializes a value of the given type from bytes produced by {@link #encode}.
    *
-   * @throws IllegalArgumentException if the bytes are not such a value
+   * @throws IllegalArgumentException if the bytes do not encode a value of that type
    */
   public static <T> T decode(byte[] bytes, Class<T> type) {
     return Json.decode(bytes, type);
   }
 
   /**
-   * Checks that values of a type can travel.
+   * Checks that values of a type can be serialized.
    *
-   * @throws IllegalArgumentException if they cannot; names the field that is the reason
+   * @throws IllegalArgumentException if they cannot; the message names the offending field
    */
   public static void check(Class<?> type) {
     Json.check(type);
   }
 
-  /** Whether a class is the JDK's own. */
+  /** Whether a class belongs to the JDK. */
   public static boolean isOfTheJdk(Class<?> type) {
     return Json.isOfTheJdk(type);
   }

@@ -1,9 +1,9 @@
 /**
- * Turns data into bytes and back, for the network and the disk. This package takes the place of the
- * course's labgob.
+ * Serializes data for the network and the disk. This package replaces the course's labgob.
  *
- * <p>A student uses {@link codec.Codec#encode} and {@link codec.Codec#decode} to persist state, and
- * {@link codec.Codec#register}. {@link labrpc.json} does the work.
+ * <p>Use {@link codec.Codec#encode} and {@link codec.Codec#decode} to persist state, and {@link
+ * codec.Codec#register} to register the types of your commands. The implementation is in {@link
+ * labrpc.json}.
  */
 @NullMarked
 package codec;

@@ -7,39 +7,40 @@ import kvsrv.VersionedStore;
 import labrpc.ClientEnd;
 
 /**
- * What a client program uses to call the key/value service (Lab 4B).
+ * The client-side interface to the key/value service (Lab 4B).
  *
- * <p>Both operations try again until a server has executed them, however long that takes.
+ * <p>Both operations retry until a server has executed them, however long that takes.
  *
- * <p>Threading: one thread at a time uses a clerk.
+ * <p>Threading: a clerk is used by one thread at a time.
  */
 public interface KvClerk extends VersionedStore {
 
-  /** The value and version of a key: OK or ErrNoKey. */
+  /** Returns a key's value and version with OK, or ErrNoKey if the key does not exist. */
   @Override
   GetReply get(String key);
 
   /**
-   * Stores a value if the key has the given version, at most once.
+   * Stores a value if the key is at the given version. The Put takes effect at most once.
    *
-   * @return OK if the value was stored; ErrNoKey or ErrVersion if it surely was not; ErrMaybe in
-   *     place of these two if the Put was sent more than once: an earlier request may have stored
-   *     the value. After ErrNoKey, a clerk may return either ErrNoKey or ErrMaybe
+   * @return OK if the value was stored, and ErrNoKey or ErrVersion if it definitely was not. If the
+   *     Put was sent more than once, ErrMaybe replaces these two errors, because an earlier attempt
+   *     may have stored the value. When the server replies ErrNoKey, a clerk may return either
+   *     ErrNoKey or ErrMaybe
    */
   @Override
   Err put(String key, String value, long version);
 
-  /** The server that sent the last answer other than ErrWrongLeader: probably the leader. */
+  /** The server that most recently sent a reply other than ErrWrongLeader: probably the leader. */
   int leader();
 
-  /** Makes clerks; the tester passes {@code Clerk::new}. */
+  /** Creates clerks. The tester passes {@code Clerk::new}. */
   @FunctionalInterface
   interface Factory {
 
     /**
-     * Makes a clerk.
+     * Creates a clerk.
      *
-     * @param servers one end for each server of the service, in the servers' order
+     * @param servers one RPC endpoint for each of the service's servers, in server order
      */
     KvClerk make(List<ClientEnd> servers);
   }

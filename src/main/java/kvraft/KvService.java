@@ -10,39 +10,40 @@ import raft.Persister;
 import raft.RaftPeer;
 
 /**
- * One replica of the key/value service, as its clerks and the tester see it (Lab 4B).
+ * One replica of the key/value service, as seen by clerks and the tester (Lab 4B).
  *
- * <p>{@link #get} and {@link #put} are RPC handlers, {@code "KvServer.get"} and {@code
- * "KvServer.put"}; each call runs on a thread of its own and may block until the operation has
- * committed.
+ * <p>{@link #get} and {@link #put} are RPC handlers, called as {@code "KvServer.get"} and {@code
+ * "KvServer.put"}. Each call runs on its own thread and may block until the operation commits.
  *
- * <p>The tests ask it through the solution's own clerk, so the two may also use other messages.
+ * <p>The tests reach the service only through your clerk, so your clerk and server may also use
+ * other messages.
  */
 public interface KvService {
 
-  /** Answers OK with value and version, ErrNoKey, or ErrWrongLeader. */
+  /** Replies OK with the value and version, ErrNoKey, or ErrWrongLeader. */
   GetReply get(GetArgs args);
 
-  /** Answers OK, ErrNoKey, ErrVersion, or ErrWrongLeader. */
+  /** Replies OK, ErrNoKey, ErrVersion, or ErrWrongLeader. */
   PutReply put(PutArgs args);
 
-  /** The Raft peer below, for the tester, which routes RPCs to it. */
+  /** The underlying Raft peer. The tester uses this to route Raft's RPCs to it. */
   RaftPeer raft();
 
-  /** Stops this replica for good. */
+  /** Stops this replica permanently. */
   void kill();
 
-  /** Makes the replicas of a cluster; the tester passes {@code KvServer::new}. */
+  /** Creates the replicas of a cluster. The tester passes {@code KvServer::new}. */
   @FunctionalInterface
   interface Factory {
 
     /**
-     * Makes a replica and starts it.
+     * Creates a replica and starts it.
      *
-     * @param peers one end for each replica, this one included
+     * @param peers one RPC endpoint for each replica, including this one
      * @param me this replica's index in {@code peers}
-     * @param persister holds what this replica saved in its last life
-     * @param maxRaftState snapshot when the persisted Raft state nears this many bytes; -1: never
+     * @param persister holds whatever this replica persisted before it last crashed
+     * @param maxRaftState take a snapshot when the persisted Raft state approaches this many bytes;
+     *     -1 means never
      */
     KvService make(List<ClientEnd> peers, int me, Persister persister, int maxRaftState);
   }

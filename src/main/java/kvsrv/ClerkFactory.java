@@ -2,14 +2,14 @@ package kvsrv;
 
 import labrpc.ClientEnd;
 
-/** Makes the clerks of Lab 2; the tester passes {@code Clerk::new}. */
+/** Creates Lab 2's clerks. The tester passes {@code Clerk::new}. */
 @FunctionalInterface
 public interface ClerkFactory {
 
   /**
-   * Makes a clerk.
+   * Creates a clerk.
    *
-   * @param server a connection to the server
+   * @param server the server's RPC endpoint
    */
   VersionedStore make(ClientEnd server);
 }

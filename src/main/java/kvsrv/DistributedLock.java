@@ -1,34 +1,35 @@
 package kvsrv;
 
 /**
- * A lock that at most one client has at a time. Locks with the same name are the same lock, whoever
- * makes them; locks with different names have nothing to do with each other.
+ * A lock that at most one client holds at a time. Objects with the same name refer to the same
+ * lock, no matter which client created them. Locks with different names are independent.
  *
- * <p>All state is in the store, where only {@code get} and {@code put} change it. Clients do not
- * crash, so a lock has no time limit: a client may have it for as long as it likes.
+ * <p>All of the lock's state lives in the store, and is accessed only through {@code get} and
+ * {@code put}. Clients do not crash, so a lock never expires: a client may hold it for as long as
+ * it likes.
  *
- * <p>Threading: one thread at a time uses an object.
+ * <p>Threading: each lock object is used by one thread at a time.
  */
 public interface DistributedLock {
 
-  /** Waits until this client has the lock. */
+  /** Blocks until this client holds the lock. */
   void acquire();
 
   /**
-   * Gives the lock back, which this client has. Afterwards it can be acquired again. If this client
-   * does not have it, nobody else may lose it by this call.
+   * Releases the lock so that it can be acquired again. If this client does not hold the lock, the
+   * call must not take it away from the client that does.
    */
   void release();
 
-  /** Makes locks; the tester passes {@code Lock::new}. */
+  /** Creates locks. The tester passes {@code Lock::new}. */
   @FunctionalInterface
   interface Factory {
 
     /**
-     * Makes a lock of a client, which does not have it yet.
+     * Creates a client's handle on a lock, without acquiring the lock.
      *
      * @param store the client's clerk
-     * @param name the name of the lock: any text
+     * @param name the lock's name, which can be any string
      */
     DistributedLock make(VersionedStore store, String name);
   }

@@ -6,28 +6,29 @@ import kvraft.rpc.PutArgs;
 import kvraft.rpc.PutReply;
 
 /**
- * The key/value server of Lab 2, as its clerks see it. Both methods are RPC handlers, {@code
- * "KvServer.get"} and {@code "KvServer.put"}; each call runs on a thread of its own.
+ * Lab 2's key/value server, as seen by its clerks. Both methods are RPC handlers, called as {@code
+ * "KvServer.get"} and {@code "KvServer.put"}. Each call runs on its own thread.
  *
- * <p>There is one server. It keeps everything in memory and never crashes.
+ * <p>There is a single server, which keeps everything in memory and never crashes.
  *
- * <p>The tests ask it through the solution's own clerk, so the two may also use other messages.
+ * <p>The tests reach the server only through your clerk, so your clerk and server may also use
+ * other messages.
  */
 public interface KvHandlers {
 
-  /** Answers OK with value and version, or ErrNoKey. */
+  /** Replies OK with the value and version, or ErrNoKey. */
   GetReply get(GetArgs args);
 
   /**
-   * Stores a value if the version is that of the key, which then has the next version. Version 0
-   * creates a key, with version 1.
+   * Stores a value and increments the key's version, provided that the request's version matches
+   * the key's. A request with version 0 creates the key at version 1.
    *
-   * @return OK; ErrVersion if the key has another version; ErrNoKey if there is no such key and the
-   *     version is not 0
+   * @return OK if the value was stored; ErrVersion if the versions do not match; ErrNoKey if the
+   *     key does not exist and the request's version is not 0
    */
   PutReply put(PutArgs args);
 
-  /** Makes the server; the tester passes {@code KvServer::new}. */
+  /** Creates the server. The tester passes {@code KvServer::new}. */
   @FunctionalInterface
   interface Factory {
 

@@ -4,24 +4,25 @@ import kvraft.rpc.Err;
 import kvraft.rpc.GetReply;
 
 /**
- * A key/value store in which each key has a version: how often it was put. A client program uses it
- * through a clerk.
+ * The client-side interface to a key/value store in which each key has a version: the number of
+ * times it has been written. Clerks implement this interface.
  *
- * <p>Both operations try again until a server has answered, however long that takes.
+ * <p>Both operations retry until a server replies, however long that takes.
  *
- * <p>Threading: one thread at a time uses a clerk.
+ * <p>Threading: a clerk is used by one thread at a time.
  */
 public interface VersionedStore {
 
-  /** The value and version of a key: OK or ErrNoKey. */
+  /** Returns a key's value and version with OK, or ErrNoKey if the key does not exist. */
   GetReply get(String key);
 
   /**
-   * Stores a value if the key has the given version, at most once. Version 0 creates the key.
+   * Stores a value if the key is at the given version. Version 0 creates the key. The Put takes
+   * effect at most once.
    *
-   * @return OK if the value was stored; ErrNoKey or ErrVersion if it surely was not; ErrMaybe in
-   *     place of these two if the Put was sent more than once: an earlier request may have stored
-   *     the value
+   * @return OK if the value was stored, and ErrNoKey or ErrVersion if it definitely was not. If the
+   *     Put was sent more than once, ErrMaybe replaces these two errors, because an earlier attempt
+   *     may have stored the value
    */
   Err put(String key, String value, long version);
 }

@@ -3,26 +3,25 @@ package labrpc;
 import labrpc.json.Json;
 
 /**
- * {@link codec.Codec} by its name in the first releases.
- *
- * @deprecated import {@link codec.Codec}; its methods are the same
+ * The name that {@link codec.Codec} had in the first releases. @deprecated import {@link
+ * codec.Codec}, which has the same methods
  */
 @Deprecated
 public final class Codec {
 
   private Codec() {}
 
-  /** Does what {@link codec.Codec#register} does. */
+  /** Same as {@link codec.Codec#register}. */
   public static void register(Class<?>... types) {
     Json.register(types);
   }
 
-  /** Does what {@link codec.Codec#encode} does. */
+  /** Same as {@link codec.Codec#encode}. */
   public static byte[] encode(Object value) {
     return Json.encode(value);
   }
 
-  /** Does what {@link codec.Codec#decode} does. */
+  /** Same as {@link codec.Codec#decode}. */
   public static <T> T decode(byte[] bytes, Class<T> type) {
     return Json.decode(bytes, type);
   }

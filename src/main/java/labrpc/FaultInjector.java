@@ -4,8 +4,8 @@ import java.util.Random;
 import java.util.function.ToIntFunction;
 
 /**
- * Makes the network's random decisions about messages. Each decision comes with its kind, so that
- * the tester's own version can repeat single decisions.
+ * Makes the network's random decisions about messages. Each decision is labeled with its kind, so
+ * that the tester's implementation can replay individual decisions.
  */
 @FunctionalInterface
 public interface FaultInjector {
@@ -21,14 +21,14 @@ public interface FaultInjector {
   }
 
   /**
-   * Decides one matter of the calling thread.
+   * Makes one decision on behalf of the calling thread.
    *
-   * @param usual the decision for an ordinary message
-   * @param draw makes the decision from random numbers
+   * @param usual the outcome for a message that suffers no fault
+   * @param draw picks an outcome at random
    */
   int decide(Decision matter, int usual, ToIntFunction<Random> draw);
 
-  /** Makes all decisions from one sequence of random numbers. */
+  /** Returns an injector that draws every decision from one random number generator. */
   static FaultInjector of(Random random) {
     return (_, _, draw) -> draw.applyAsInt(random);
   }

@@ -18,7 +18,7 @@ final class LocalHandler extends Handler {
   private final Class<?> replyType;
   private final MethodHandle method;
 
-  /** Prepares a method for which {@link Handler#whyNot} found nothing. */
+  /** Wraps a method that {@link Handler#whyNot} has accepted. */
   LocalHandler(String serviceName, Object receiver, Method method) {
     name = serviceName + "." + method.getName();
     this.receiver = receiver;
@@ -43,7 +43,7 @@ final class LocalHandler extends Handler {
     Json.check(replyType);
   }
 
-  /** Decodes the request, runs the student's method, encodes what it returns. */
+  /** Decodes the request, runs the student's method, and encodes the reply. */
   @Override
   byte[] handle(byte[] request) throws Exception {
     Object args = Json.decode(request, argsType);

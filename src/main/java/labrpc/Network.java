@@ -15,13 +15,13 @@ import labrpc.NetworkObserver.Treatment;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A simulated network that can lose, delay and reorder messages and cut servers off.
+ * A simulated network that can lose, delay and reorder messages, and disconnect servers.
  *
- * <p>The tester makes the network, adds servers, makes client ends and connects each to a server. A
- * new network is reliable, without long reordering and long delays; a new end is disabled. {@link
- * ClientEnd#call} tells what the controls do to a call.
+ * <p>The tester creates the network, adds servers, creates client endpoints ("ends") and connects
+ * each one to a server. A new network is reliable, with long reordering and long delays turned off.
+ * A new endpoint is disabled. {@link ClientEnd#call} describes how each setting affects a call.
  *
- * <p>Threading: every method may be called from any thread, at any time.
+ * <p>Threading: thread-safe.
  */
 public final class Network {
 
@@ -31,10 +31,10 @@ public final class Network {
   private final ConcurrentMap<String, ServerHost> hosts = new ConcurrentHashMap<>();
   private final CountDownLatch closed = new CountDownLatch(1);
 
-  /** The calls that wait for a server's reply, by their number. */
+  /** The calls that are waiting for a reply, by RPC number. */
   private final ConcurrentMap<Long, PendingCall> waiting = new ConcurrentHashMap<>();
 
-  /** The faults of single RPCs that have not left yet, by their number. */
+  /** The faults planned for RPCs that have not been sent yet, by RPC number. */
   private final ConcurrentMap<Long, RpcFault> faultsOfRpcs = new ConcurrentHashMap<>();
 
   private final AtomicInteger rpcs = new AtomicInteger();
@@ -47,29 +47,29 @@ public final class Network {
   private volatile boolean duplicating;
 
   /**
-   * Makes an empty network.
+   * Creates an empty network.
    *
-   * @param random the source of every random choice of this network
+   * @param random the source of all of this network's random choices
    */
   public Network(Random random) {
     this(random, NetworkObserver.NONE);
   }
 
   /**
-   * Makes an empty network.
+   * Creates an empty network.
    *
-   * @param random the source of every random choice of this network
-   * @param observer gets a report of each call
+   * @param random the source of all of this network's random choices
+   * @param observer is notified of each call
    */
   public Network(Random random, NetworkObserver observer) {
     this(FaultInjector.of(random), observer);
   }
 
   /**
-   * Makes an empty network.
+   * Creates an empty network.
    *
-   * @param faults decides which messages are lost or late
-   * @param observer gets a report of each call
+   * @param faults decides which messages are lost or delayed
+   * @param observer is notified of each call
    */
   public Network(FaultInjector faults, NetworkObserver observer) {
     this.faults = new NetworkFaults(faults);
@@ -77,19 +77,19 @@ public final class Network {
   }
 
   /**
-   * Makes a client end, disabled and connected to nothing.
+   * Creates a client endpoint, which starts out disabled and unconnected.
    *
-   * @throws IllegalArgumentException if there is an end of that name
+   * @throws IllegalArgumentException if the name is already in use
    */
   public ClientEnd makeEnd(String endName) {
     NetworkEnd end = new NetworkEnd(this, endName);
     if (ends.putIfAbsent(endName, end) != null) {
-      throw new IllegalArgumentException("there is an end named \"" + endName + "\" already");
+      throw new IllegalArgumentException("an endpoint named \"" + endName + "\" already exists");
     }
     return ClientEnd.over(end);
   }
 
-  /** Deletes an end, if there is one of that name: its calls fail from now on, pending ones too. */
+  /** Deletes the named endpoint, if it exists. Its pending and future calls fail. */
   public void deleteEnd(String endName) {
     NetworkEnd end = ends.remove(endName);
     if (end != null) {
@@ -99,19 +99,19 @@ public final class Network {
   }
 
   /**
-   * Connects an end to a server, which need not exist yet: its next calls go there.
+   * Directs an endpoint's future calls to a server, which need not exist yet.
    *
-   * @throws IllegalArgumentException if there is no end of that name
+   * @throws IllegalArgumentException if there is no such endpoint
    */
   public void connect(String endName, String serverName) {
     end(endName).connect(serverName);
   }
 
   /**
-   * Enables or disables an end. When it is disabled, its calls that wait for a reply fail at once.
-   * Only a reply that the network holds back still arrives.
+   * Enables or disables an endpoint. Disabling it immediately fails its pending calls, except those
+   * whose replies are already delayed in the network.
    *
-   * @throws IllegalArgumentException if there is no end of that name
+   * @throws IllegalArgumentException if there is no such endpoint
    */
   public void enable(String endName, boolean enabled) {
     NetworkEnd end = end(endName);
@@ -121,47 +121,50 @@ public final class Network {
     }
   }
 
-  /** Adds a server under a name. A server that had the name is deleted. */
+  /** Adds a server, deleting any existing server with the same name. */
   public void addServer(String serverName, Server server) {
     cutOff(hosts.put(serverName, new ServerHost(serverName, server)));
   }
 
   /**
-   * Deletes a server, if there is one of that name: no request reaches it any more, no reply leaves
-   * it, and calls that wait for one fail at once. Replies that the network holds back still arrive.
-   * Its running handlers are left alone.
+   * Deletes the named server, if it exists. The server receives no more requests and sends no more
+   * replies, and calls that are waiting for it fail immediately. Replies that are already delayed
+   * in the network still arrive. Handlers that are running are not interrupted.
    */
   public void deleteServer(String serverName) {
     cutOff(hosts.remove(serverName));
   }
 
-  /** Whether requests arrive undelayed and no message is lost, for calls made from now on. */
+  /**
+   * Sets whether future calls are reliable, meaning that requests are not delayed and nothing is
+   * lost.
+   */
   public void reliable(boolean yes) {
     tell(Treatment.UNRELIABLE, !reliable, !yes);
     reliable = yes;
   }
 
-  /** Whether the network is reliable now. */
+  /** Whether the network is currently reliable. */
   public boolean isReliable() {
     return reliable;
   }
 
   /**
-   * Whether replies are held back at random, so that they overtake each other. A reply that is held
-   * back arrives even if its server is deleted or the end disabled.
+   * Sets whether replies are randomly delayed, which reorders them. A delayed reply arrives even if
+   * its server is deleted or its endpoint is disabled.
    */
   public void longReordering(boolean yes) {
     tell(Treatment.LONG_REORDERING, longReordering, yes);
     longReordering = yes;
   }
 
-  /** Whether a call to a server that cannot be reached takes up to 7 s instead of 0.1 s to fail. */
+  /** Sets whether a call to an unreachable server takes up to 7 s to fail, rather than 0.1 s. */
   public void longDelays(boolean yes) {
     tell(Treatment.LONG_DELAYS, longDelays, yes);
     longDelays = yes;
   }
 
-  /** Whether one request in ten arrives twice; not in the course's tests. */
+  /** Sets whether 10% of requests are delivered twice. The course's tests do not use this. */
   public void duplicating(boolean yes) {
     tell(Treatment.DUPLICATING, duplicating, yes);
     duplicating = yes;
@@ -174,51 +177,52 @@ public final class Network {
   }
 
   /**
-   * Whether all requests of an end are lost, as if it were disabled; not in the course's tests. To
-   * cut one direction only, also call {@link #loseReplies} for the end that goes back.
+   * Sets whether all of an endpoint's requests are lost, as if it were disabled. To cut a link in
+   * one direction only, also call {@link #loseReplies} for the endpoint in the opposite direction.
+   * The course's tests do not use this.
    *
-   * @throws IllegalArgumentException if there is no end of that name
+   * @throws IllegalArgumentException if there is no such endpoint
    */
   public void loseRequests(String endName, boolean yes) {
     end(endName).loseRequests(yes);
   }
 
   /**
-   * Whether all replies to an end are lost, while its requests still arrive. Not in the course's
-   * tests.
+   * Sets whether all replies to an endpoint are lost, while its requests still arrive. The course's
+   * tests do not use this.
    *
-   * @throws IllegalArgumentException if there is no end of that name
+   * @throws IllegalArgumentException if there is no such endpoint
    */
   public void loseReplies(String endName, boolean yes) {
     end(endName).loseReplies(yes);
   }
 
   /**
-   * How long the replies to later requests of an end are held back. Unlike {@link #longReordering},
-   * this holds back every reply. Not in the course's tests.
+   * Delays the replies to an endpoint's future requests. Unlike {@link #longReordering}, this
+   * delays every reply. The course's tests do not use this.
    *
-   * @throws IllegalArgumentException if there is no end of that name
+   * @throws IllegalArgumentException if there is no such endpoint
    */
   public void holdReplies(String endName, Duration howLong) {
     end(endName).holdReplies((int) howLong.toMillis());
   }
 
   /**
-   * Decides what becomes of one RPC. To be called when {@link NetworkObserver#sent} reports it.
+   * Injects a fault into one RPC. Call this when {@link NetworkObserver#sent} reports the RPC.
    *
-   * @param rpc its number
+   * @param rpc the RPC's number
    */
   public void fail(long rpc, RpcFault fault) {
     faultsOfRpcs.put(rpc, fault);
   }
 
-  /** Whether the reply to this RPC has left its server and is being held back. */
+  /** Whether the reply to this RPC has left its server and is delayed in the network. */
   public boolean isReplyHeld(long rpc) {
     PendingCall call = waiting.get(rpc);
     return call != null && call.isReplyHeld();
   }
 
-  /** Lets the reply to this RPC arrive without further delay, if its caller still waits for it. */
+  /** Delivers the delayed reply to this RPC immediately, if the caller is still waiting for it. */
   public void deliverHeldReply(long rpc) {
     PendingCall call = waiting.get(rpc);
     if (call != null) {
@@ -226,18 +230,18 @@ public final class Network {
     }
   }
 
-  /** The fault of an RPC that leaves now. */
+  /** Removes and returns the fault planned for an RPC that is about to be sent. */
   RpcFault takeFault(long rpc) {
     RpcFault fault = faultsOfRpcs.isEmpty() ? null : faultsOfRpcs.remove(rpc);
     return fault == null ? RpcFault.NONE : fault;
   }
 
   /**
-   * Delivers an earlier request to a server, late or a second time; nobody gets the reply. Not in
-   * the course's tests.
+   * Delivers an earlier request to a server, either late or as a duplicate, and discards the reply.
+   * The course's tests do not use this.
    *
-   * @param endName the end that sent it
-   * @param request its JSON
+   * @param endName the endpoint that sent the request
+   * @param request the request as JSON
    */
   public void arrivesLate(String endName, String serverName, String method, byte[] request) {
     ServerHost host = host(serverName);
@@ -249,32 +253,35 @@ public final class Network {
     }
   }
 
-  /** How many RPCs reached this server since it was added; 0 if there is none of that name. */
+  /**
+   * The number of RPCs that have reached this server since it was added; 0 if there is no such
+   * server.
+   */
   public int rpcCount(String serverName) {
     ServerHost host = hosts.get(serverName);
     return host == null ? 0 : host.rpcCount();
   }
 
-  /** How many RPCs were sent on this network, lost ones included. */
+  /** The number of RPCs sent on this network, including lost ones. */
   public int totalRpcs() {
     return rpcs.get();
   }
 
-  /** How many bytes travelled: those of requests when sent and of replies when delivered. */
+  /** The total size in bytes of all requests sent and all replies delivered. */
   public long totalBytes() {
     return bytes.get();
   }
 
   /**
-   * Ends the network: from now on every {@link ClientEnd#call} throws {@link
-   * NetworkClosedException}, also those that wait. Running handlers are left alone.
+   * Shuts down the network. Every pending and future {@link ClientEnd#call} throws {@link
+   * NetworkClosedException}. Handlers that are running are not interrupted.
    */
   public void cleanup() {
     closed.countDown();
     each(_ -> true, PendingCall::abandon);
   }
 
-  // What the ends and the calls need.
+  // Used by endpoints and calls.
 
   NetworkFaults faults() {
     return faults;
@@ -302,12 +309,12 @@ public final class Network {
     }
   }
 
-  /** The server of that name; null if there is none or the network is closed. */
+  /** The named server, or null if it does not exist or the network is closed. */
   @Nullable ServerHost host(String serverName) {
     return isClosed() ? null : hosts.get(serverName);
   }
 
-  /** Waits as long as it takes to find out that a server cannot be reached. */
+  /** Waits for as long as it takes a caller to discover that a server is unreachable. */
   void waitInVain(boolean longDelayPossible) throws InterruptedException {
     int delayMs =
         longDelays && longDelayPossible
@@ -323,7 +330,7 @@ public final class Network {
     return numbers.incrementAndGet();
   }
 
-  /** A new number, for a copy of a request that the network itself has made. */
+  /** Allocates a number for a duplicate request that the network itself created. */
   long numberOfCopy() {
     return numbers.incrementAndGet();
   }
@@ -332,7 +339,7 @@ public final class Network {
     bytes.addAndGet(replyBytes);
   }
 
-  /** Enters a call into the list of those that are released when their way is cut. */
+  /** Records a pending call, so that it can be released if its link is cut. */
   void startsWaiting(PendingCall rpc) {
     waiting.put(rpc.number(), rpc);
   }
@@ -344,7 +351,7 @@ public final class Network {
   private NetworkEnd end(String endName) {
     NetworkEnd end = ends.get(endName);
     if (end == null) {
-      throw new IllegalArgumentException("there is no end named \"" + endName + "\"");
+      throw new IllegalArgumentException("there is no endpoint named \"" + endName + "\"");
     }
     return end;
   }
@@ -356,7 +363,7 @@ public final class Network {
     }
   }
 
-  /** Does something to calls that wait, in the order in which they were made. */
+  /** Applies an action to the matching pending calls, in the order in which they were made. */
   private void each(Predicate<PendingCall> which, Consumer<PendingCall> what) {
     waiting.values().stream()
         .filter(which)

@@ -1,10 +1,9 @@
 package labrpc;
 
 /**
- * Thrown by {@link ClientEnd#call} once the network has been cleaned up: the test is over.
+ * Thrown by {@link ClientEnd#call} after the test has ended and the network has been shut down.
  *
- * <p>It ends the retry loops of threads that nobody waits for any more. There is no reason to catch
- * it.
+ * <p>This exception stops the retry loops of leftover threads. You do not need to catch it.
  */
 public final class NetworkClosedException extends RuntimeException {
 

@@ -49,10 +49,10 @@ final class NetworkEnd implements Transport {
     return reply;
   }
 
-  /** Runs a call on a thread of the server and waits for its outcome. */
+  /** Runs a call on one of the server's threads and waits for the outcome. */
   private byte @Nullable [] exchange(PendingCall rpc) throws InterruptedException {
-    // List the call first, then look up the host again: whoever disables the end meanwhile either
-    // finds the call in the list, or has made the host unreachable before the second look.
+    // Record the call first, then look up the host again. A thread that disables the endpoint
+    // concurrently either finds the call in the list or makes the second lookup fail.
     network.startsWaiting(rpc);
     try {
       if (reachableHost() != rpc.host()) {

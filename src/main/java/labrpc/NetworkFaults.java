@@ -5,10 +5,10 @@ import java.util.function.ToIntFunction;
 import labrpc.FaultInjector.Decision;
 
 /**
- * What can happen to a message. All numbers of the simulated network are defined here, and all of
- * its random choices are made here.
+ * The faults that a message can suffer. This class defines all of the simulated network's delays
+ * and probabilities, and makes all of its random choices.
  *
- * <p>Threading: any thread, if the {@link FaultInjector} is thread-safe, as {@link Random} is.
+ * <p>Threading: thread-safe if the {@link FaultInjector} is, as one based on {@link Random} is.
  */
 final class NetworkFaults {
 
@@ -23,7 +23,7 @@ final class NetworkFaults {
   private static final int NO = 0;
   private static final int YES = 1;
 
-  // Made when the class is loaded: a lambda's first run links code, which may block many threads.
+  // Created at class load time, because linking a lambda on first use may block many threads.
   private static final ToIntFunction<Random> REQUEST_DELAY = upTo(REQUEST_DELAYS_MS);
   private static final ToIntFunction<Random> DROPPED = inAHundred(DROPPED_PERCENT);
   private static final ToIntFunction<Random> DUPLICATED = inAHundred(DUPLICATED_PERCENT);
@@ -51,7 +51,7 @@ final class NetworkFaults {
         : 0;
   }
 
-  /** How long an unreliable network takes for a request: 0 to 26 ms, evenly. */
+  /** A request's delay on an unreliable network: uniformly 0 to 26 ms. */
   int requestDelayMs() {
     return faults.decide(Decision.REQUEST_DELAY, REQUEST_DELAYS_MS / 2, REQUEST_DELAY);
   }
@@ -72,19 +72,19 @@ final class NetworkFaults {
   }
 
   /**
-   * How many milliseconds long reordering holds a reply back: 200 to 2199 for two in three, and
-   * shorter times are likelier; 0 for the others.
+   * How many milliseconds long reordering delays a reply. Two out of three replies are delayed by
+   * 200 to 2199 ms, with shorter delays more likely. The rest are not delayed.
    */
   int heldBackMs() {
     return faults.decide(Decision.HELD_REPLY, 0, HOLD_BACK);
   }
 
-  /** How long it takes to give up on a server that cannot be reached: 0 to 99 ms. */
+  /** How long a call to an unreachable server takes to fail: 0 to 99 ms. */
   int unreachableDelayMs() {
     return faults.decide(Decision.UNREACHABLE, UNREACHABLE_DELAYS_MS / 2, UNREACHABLE);
   }
 
-  /** The same with long delays: 0 to 6999 ms, as if the sender waited for a distant timeout. */
+  /** The same with long delays: 0 to 6999 ms, as if the sender were waiting for a long timeout. */
   int unreachableLongDelayMs() {
     return faults.decide(Decision.UNREACHABLE, UNREACHABLE_LONG_DELAYS_MS / 2, UNREACHABLE_LONG);
   }

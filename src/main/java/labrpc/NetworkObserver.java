@@ -1,35 +1,36 @@
 package labrpc;
 
 /**
- * Tells the tester what happens to each RPC, in the order in which it happens to that RPC.
- * Threading: called on the thread on which it happens; must not wait.
+ * Notifies the tester of each step in an RPC's life, in order.
  *
- * <p>Each RPC has a number that is unique in its network. It is sent, its request is delivered and
- * answered, and the reply arrives; or it is lost at any point.
+ * <p>Each RPC has a number that is unique within its network. The request is sent, delivered and
+ * handled, and then the reply arrives. The RPC may be lost at any of these steps.
+ *
+ * <p>Threading: each method is called on the thread where the step happens, and must not block.
  */
 public interface NetworkObserver {
 
   /** Ignores everything. */
   NetworkObserver NONE = new NetworkObserver() {};
 
-  /** What became of an RPC that got no reply. */
+  /** Why an RPC got no reply. */
   enum Loss {
-    /** The caller was cut off, or there was no such server, when it was sent. */
+    /** When the request was sent, the caller was disconnected or the server did not exist. */
     UNREACHABLE,
     /** The network lost the request. */
     REQUEST_LOST,
     /** The network lost the reply. */
     REPLY_LOST,
-    /** The handler threw something, instead of answering. */
+    /** The handler threw an exception instead of replying. */
     HANDLER_FAILED,
     /**
-     * The end was disabled or the server crashed before the reply had left the server; or the
-     * caller crashed or waits no longer.
+     * The endpoint was disabled or the server crashed before the reply was sent, or the caller
+     * crashed or stopped waiting.
      */
     CUT
   }
 
-  /** How the network can be told to treat messages. */
+  /** The network's fault settings. */
   enum Treatment {
     UNRELIABLE,
     LONG_REORDERING,
@@ -38,37 +39,37 @@ public interface NetworkObserver {
   }
 
   /**
-   * A request is sent.
+   * A request is being sent.
    *
-   * @param request its JSON, which nobody may change
+   * @param request the request as JSON; must not be modified
    */
   default void sent(long rpc, String endName, String serverName, String method, byte[] request) {}
 
-  /** The request has arrived; its handler is called now. */
+  /** The request has arrived, and its handler is about to be called. */
   default void delivered(long rpc, String serverName) {}
 
   /** The handler has returned. */
   default void answered(long rpc, String serverName, byte[] reply) {}
 
   /**
-   * A copy of a request that was sent before has arrived; its handler is called now, and nobody
-   * waits for the reply.
+   * A duplicate of an earlier request has arrived, and its handler is about to be called. No caller
+   * is waiting for the reply.
    *
-   * @param copy the copy's own number, which no RPC has
-   * @param endName the end that sent the request
+   * @param copy the duplicate's own number, distinct from every RPC's
+   * @param endName the endpoint that sent the original request
    */
   default void cameAgain(
       long copy, String endName, String serverName, String method, byte[] request) {}
 
-  /** The handler of a copy has returned. */
+  /** The handler for a duplicate request has returned. */
   default void answeredAgain(long copy, String serverName, byte[] reply) {}
 
-  /** The reply has arrived; if it was held back, maybe long after its server has crashed. */
+  /** The reply has arrived. A delayed reply may arrive long after its server has crashed. */
   default void arrived(long rpc, String endName) {}
 
   /** There will be no reply. */
   default void lost(long rpc, String endName, Loss why) {}
 
-  /** From now on, the network treats messages in this way, or no longer does. */
+  /** A fault setting has been turned on or off. */
   default void treats(Treatment treatment, boolean isOn) {}
 }

@@ -7,16 +7,16 @@ import labrpc.NetworkObserver.Loss;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call on its way to a server and back.
+ * One RPC in flight.
  *
- * <p>{@link #run} is the life of the call, on a thread of the server. The caller waits in {@link
- * #awaitReply} until the first of these: the reply arrives, something is lost, or {@link #release}.
- * A reply that is held back has left the server already. So it arrives even if the end is disabled
- * or the server crashes meanwhile.
+ * <p>{@link #run} carries out the call on one of the server's threads. The caller blocks in {@link
+ * #awaitReply} until the reply arrives, a message is lost, or {@link #release} is called. A delayed
+ * reply has already left the server, so it arrives even if the endpoint is disabled or the server
+ * crashes in the meantime.
  */
 final class PendingCall implements Runnable {
 
-  /** What became of a call. */
+  /** The outcome of a call. */
   private sealed interface Outcome {}
 
   /**
@@ -44,7 +44,7 @@ final class PendingCall implements Runnable {
   private final byte[] request;
   private final boolean reliable;
 
-  /** Null while the call is under way. */
+  /** Null while the call is in flight. */
   private final AtomicReference<@Nullable Outcome> outcome = new AtomicReference<>();
 
   private final CountDownLatch callerMayGo = new CountDownLatch(1);
@@ -75,7 +75,7 @@ final class PendingCall implements Runnable {
     return number;
   }
 
-  /** By which a message of a simulated run is known again. */
+  /** Identifies this message when a simulated run is replayed. */
   @Override
   public String toString() {
     return "RPC " + number;
@@ -89,12 +89,14 @@ final class PendingCall implements Runnable {
     return host;
   }
 
-  /** Ends the caller's wait without a reply, unless the reply has left the server already. */
+  /** Unblocks the caller without a reply, unless the reply has already left the server. */
   void release() {
     settle(CUT);
   }
 
-  /** Ends the caller's wait in any case: its end has been deleted, or the network closed. */
+  /**
+   * Unblocks the caller unconditionally, because its endpoint was deleted or the network closed.
+   */
   void abandon() {
     release();
     holdEnds.countDown();
@@ -125,7 +127,9 @@ final class PendingCall implements Runnable {
     }
   }
 
-  /** Waits for a reply that is held back, on the caller's thread: its server may be dead. */
+  /**
+   * Waits for a delayed reply. This runs on the caller's thread, because the server may be dead.
+   */
   private boolean isHere(Arrived arrived) throws InterruptedException {
     if (!arrived.isHeldBack()) {
       return true;
@@ -148,7 +152,7 @@ final class PendingCall implements Runnable {
     }
   }
 
-  /** The way to the server, the handler, and the way back. */
+  /** Delivers the request, runs the handler, and sends the reply back. */
   private Outcome travel() {
     NetworkFaults faults = network.faults();
     RpcFault fault = network.takeFault(number);
@@ -186,9 +190,7 @@ final class PendingCall implements Runnable {
     return deliver(answer);
   }
 
-  /**
-   * Waits while a message travels. Returns false if the server crashed meanwhile with its threads.
-   */
+  /** Waits out a message's delay. Returns false if the server crashed in the meantime. */
   private static boolean takes(int ms) {
     try {
       Thread.sleep(ms);
@@ -199,9 +201,8 @@ final class PendingCall implements Runnable {
   }
 
   /**
-   * Runs the handler. An exception is not caught here, and thereby fails the test. But after the
-   * server was deleted or the test has ended, an exception is no error: a crashed machine would not
-   * have thrown it at all.
+   * Runs the handler. An exception propagates and fails the test, unless the server has been
+   * deleted or the test has ended: a crashed machine would never have thrown it.
    */
   private byte @Nullable [] handle() {
     try {
@@ -214,14 +215,14 @@ final class PendingCall implements Runnable {
     }
   }
 
-  /** A second copy of the request arrives, later; nobody waits for its reply any more. */
+  /** Delivers a duplicate of the request after a delay. No caller is waiting for its reply. */
   void runAgain() {
     if (takes(network.faults().requestDelayMs())) {
       runLate();
     }
   }
 
-  /** The request arrives when nobody waits for its reply any more. */
+  /** Delivers the request when no caller is waiting for its reply. */
   void runLate() {
     if (host.isDeleted() || network.isClosed()) {
       return;

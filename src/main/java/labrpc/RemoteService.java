@@ -4,27 +4,27 @@ import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An object whose handlers can be called by RPC, perhaps in another process. {@link Service#of}
- * accepts a proxy for it in place of that object.
+ * An object whose RPC handlers may be in another process. {@link Service#of} accepts a proxy that
+ * implements this interface in place of the object itself.
  *
- * <p>Threading: any number of calls at once.
+ * <p>Threading: any number of concurrent calls.
  */
 public interface RemoteService {
 
-  /** What a handler takes and returns: the names of the classes. */
+  /** The class names of a handler's argument and reply. */
   record Types(String args, String reply) {}
 
-  /** The handlers, by their methods' names. */
+  /** The handlers' types, by method name. */
   SortedMap<String, Types> handlerTypes();
 
   /**
-   * Calls a handler there.
+   * Calls a handler in the remote process.
    *
-   * @return the reply; null if the process has gone meanwhile
-   * @throws Exception what the handler has thrown
+   * @return the reply, or null if the process has exited in the meantime
+   * @throws Exception whatever the handler throws
    */
   byte @Nullable [] handle(String methodName, byte[] request) throws Exception;
 
-  /** Tells why a method cannot be called, and what can: {@link Service#whyNoHandler} there. */
+  /** Calls {@link Service#whyNoHandler} in the remote process. */
   String whyNoHandler(String methodName);
 }

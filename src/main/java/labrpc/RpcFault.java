@@ -2,23 +2,28 @@ package labrpc;
 
 import java.time.Duration;
 
-/** What becomes of one RPC on any network; not in the course's tests. See {@link Network#fail}. */
+/**
+ * A fault to inject into one RPC with {@link Network#fail}, even on a reliable network. The
+ * course's tests do not use this.
+ */
 public record RpcFault(Kind kind, Duration time) {
 
-  /** What happens. */
+  /** The kinds of fault. */
   public enum Kind {
     NONE,
     /** The request is lost. */
     LOSES_REQUEST,
     /** The request arrives and is executed, but the reply is lost. */
     LOSES_REPLY,
-    /** The reply arrives later by the time, even if its server crashes meanwhile. */
+    /**
+     * The reply is delayed by {@code time}, and arrives even if its server crashes in the meantime.
+     */
     HOLDS_REPLY
   }
 
   static final RpcFault NONE = new RpcFault(Kind.NONE);
 
-  /** A fault that takes no time. */
+  /** Creates a fault that has no duration. */
   public RpcFault(Kind kind) {
     this(kind, Duration.ZERO);
   }

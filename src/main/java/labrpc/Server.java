@@ -8,10 +8,10 @@ import java.util.concurrent.ThreadFactory;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A server: a set of services that share one name in the network, such as a key/value server and
- * the Raft below it.
+ * A set of services that share one name on the network, such as a key/value server and its Raft
+ * peer.
  *
- * <p>Threading: every method may be called from any thread.
+ * <p>Threading: thread-safe.
  */
 public final class Server {
 
@@ -20,18 +20,18 @@ public final class Server {
 
   private final ThreadFactory handlerThreads;
   private final ConcurrentMap<String, Service> services = new ConcurrentHashMap<>();
-  // By the whole name, "Raft.requestVote".
+  // Keyed by full name, such as "Raft.requestVote".
   private final ConcurrentMap<String, Handler> handlers = new ConcurrentHashMap<>();
 
-  /** Makes a server without services, whose handlers run on virtual threads. */
+  /** Creates a server with no services, whose handlers run on virtual threads. */
   public Server() {
     this(VIRTUAL_THREADS);
   }
 
   /**
-   * Makes a server without services.
+   * Creates a server with no services.
    *
-   * @param handlerThreads makes the thread of each call, without starting it
+   * @param handlerThreads creates an unstarted thread for each call
    */
   public Server(ThreadFactory handlerThreads) {
     this.handlerThreads = handlerThreads;
@@ -41,11 +41,11 @@ public final class Server {
    * Adds a service.
    *
    * @return this server
-   * @throws IllegalArgumentException if there is a service of that name
+   * @throws IllegalArgumentException if the server already has a service with that name
    */
   public Server addService(Service service) {
     if (services.putIfAbsent(service.name(), service) != null) {
-      throw new IllegalArgumentException("there is a service " + service.name() + " already");
+      throw new IllegalArgumentException("a service named " + service.name() + " already exists");
     }
     for (Map.Entry<String, Handler> handler : service.handlers().entrySet()) {
       handlers.put(service.name() + "." + handler.getKey(), handler.getValue());
@@ -54,9 +54,9 @@ public final class Server {
   }
 
   /**
-   * The handler of that name.
+   * Returns the named handler.
    *
-   * @throws IllegalArgumentException if there is none; tells what there is
+   * @throws IllegalArgumentException if there is none; the message lists the available ones
    */
   Handler handler(String method) {
     Handler handler = handlers.get(method);
@@ -66,7 +66,7 @@ public final class Server {
     return handler;
   }
 
-  /** Runs a call on a thread of this server. */
+  /** Runs a call on one of this server's threads. */
   void start(Runnable call) {
     handlerThreads.newThread(call).start();
   }
@@ -75,9 +75,9 @@ public final class Server {
     int dot = method.indexOf('.');
     @Nullable Service service = dot < 0 ? null : services.get(method.substring(0, dot));
     if (service == null) {
-      return "the server has the services "
+      return "the server's services are "
           + String.join(", ", new TreeSet<>(services.keySet()))
-          + "; a method is named Service.handler, as in \"Raft.requestVote\"";
+          + "; name the method as Service.handler, for example \"Raft.requestVote\"";
     }
     return service.whyNoHandler(method.substring(dot + 1));
   }

@@ -3,9 +3,9 @@ package labrpc;
 import java.util.concurrent.atomic.AtomicInteger;
 
 /**
- * One life of a server in the network, from {@link Network#addServer} to {@link
- * Network#deleteServer}. A server that is restarted under the same name gets a new host. So a call
- * to the old one never reaches the new one.
+ * One incarnation of a server, from {@link Network#addServer} to {@link Network#deleteServer}. A
+ * server that restarts under the same name gets a new host, so a call to the old incarnation never
+ * reaches the new one.
  */
 final class ServerHost {
 
@@ -27,7 +27,7 @@ final class ServerHost {
     return server;
   }
 
-  /** Marks this host as deleted, for good. */
+  /** Permanently marks this host as deleted. */
   void delete() {
     deleted = true;
   }

@@ -1,18 +1,18 @@
 package labrpc;
 
 /**
- * Reaches any server by its name on the network, also one that starts later.
+ * Looks up any server by its network name, including servers that have not started yet.
  *
- * <p>Threading: any thread.
+ * <p>Threading: thread-safe.
  */
 @FunctionalInterface
 public interface Servers {
 
   /**
-   * Returns a connection to a server. If no server has this name yet, its calls get no reply until
-   * one has.
+   * Returns an RPC endpoint for a server. If the server does not exist yet, calls get no reply
+   * until it does.
    *
-   * @param server such as {@code server-2-1} for server 1 of group 2
+   * @param server the server's name, such as {@code server-2-1} for server 1 of group 2
    */
   ClientEnd named(String server);
 }

@@ -3,23 +3,24 @@ package labrpc;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries the bytes of a request to a server, and those of the reply back. Each {@link ClientEnd}
- * has one.
+ * Carries a serialized request to a server, and the serialized reply back. Each {@link ClientEnd}
+ * has one transport.
  *
- * <p>Threading: any number of exchanges at once.
+ * <p>Threading: any number of concurrent exchanges.
  */
 public interface Transport {
 
   /**
-   * Sends a request and waits for the reply. The types are given by name, since the server may be
-   * in another process.
+   * Sends a request and waits for the reply. The types are passed by name, because the server may
+   * be in another process.
    *
-   * @return the reply; null if there will be none, as in {@link ClientEnd#call}
-   * @throws IllegalArgumentException if the server has no such handler, or one of other types
+   * @return the reply, or null wherever {@link ClientEnd#call} would return empty
+   * @throws IllegalArgumentException if the server has no such handler, or if the handler's types
+   *     do not match
    */
   byte @Nullable [] exchange(String method, String argsType, String replyType, byte[] request)
       throws InterruptedException;
 
-  /** Whether the network has been cleaned up, so that nothing can be sent any more. */
+  /** Whether the network has been shut down, so that nothing more can be sent. */
   boolean isClosed();
 }

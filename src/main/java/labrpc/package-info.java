@@ -1,11 +1,11 @@
 /**
- * The simulated network: RPC between servers in one process, over a network that loses, delays and
- * reorders messages and cuts servers off when a test says so.
+ * A simulated network that carries RPCs between servers in one process. A test can make it lose,
+ * delay and reorder messages, and disconnect servers.
  *
- * <p>A student uses {@link labrpc.ClientEnd#call}, and {@link labrpc.Servers} where there are
- * several services. The tester uses the rest: {@link labrpc.Service} and {@link labrpc.Server} (the
- * handlers), {@link labrpc.Network} (the controls), {@code PendingCall} (one call) and {@code
- * NetworkFaults} (delays and losses). {@link codec.Codec} makes the bytes of a message.
+ * <p>Solutions use {@link labrpc.ClientEnd#call}, and {@link labrpc.Servers} when there are several
+ * services. The rest is for the tester: {@link labrpc.Service} and {@link labrpc.Server}
+ * (handlers), {@link labrpc.Network} (fault settings), {@code PendingCall} (one call) and {@code
+ * NetworkFaults} (delays and losses). {@link codec.Codec} serializes the messages.
  */
 @NullMarked
 package labrpc;

@@ -3,14 +3,14 @@ package mr;
 import java.util.List;
 
 /**
- * What a job computes: how often each word occurs, for example. The tests have their own.
+ * The computation that a job performs, such as counting words. The tests supply their own.
  *
- * <p>Both functions give the same result whenever they get the same arguments. So a task can run
- * again on another worker.
+ * <p>Both functions are deterministic: the same arguments always give the same result. This makes
+ * it safe to rerun a task on another worker.
  */
 public interface Application {
 
-  /** Called once for each input file. A key is a text of one line. */
+  /** Called once for each input file. Keys never contain a newline. */
   List<KeyValue> map(String file, String contents);
 
   /**

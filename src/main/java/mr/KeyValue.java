@@ -2,14 +2,14 @@ package mr;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
-/** A pair that a map function makes. */
+/** A key/value pair emitted by a map function. */
 public record KeyValue(String key, String value) {
 
   // FNV-1a, as in the course.
   private static final int OFFSET_BASIS = 0x811c9dc5;
   private static final int PRIME = 0x01000193;
 
-  /** The number of the reduce task that gets this key: 0 to {@code reduceTasks - 1}. */
+  /** The reduce task that is responsible for this key, from 0 to {@code reduceTasks - 1}. */
   public int reduceTask(int reduceTasks) {
     int hash = OFFSET_BASIS;
     for (byte next : key.getBytes(UTF_8)) {

@@ -7,21 +7,21 @@ import org.jspecify.annotations.Nullable;
 import trace.Probe;
 
 /**
- * Carries committed entries from Raft to the service: a channel without a buffer. Raft sends, the
+ * An unbuffered channel that carries committed entries from Raft to the service. Raft sends, the
  * service receives, and {@link RaftPeer#kill} closes the channel.
  *
- * <p>There is no buffer, so {@link #send} returns only when the service has taken the message: Raft
- * never runs ahead of its service. A Raft must not send while it holds its lock. It would deadlock
- * as soon as the service called it.
+ * <p>Because there is no buffer, {@link #send} blocks until the service has received the message,
+ * so Raft never runs ahead of its service. Raft must not send while holding its lock, or it will
+ * deadlock as soon as the service calls back into Raft.
  *
- * <p>Threading: any number of threads on both sides; messages are received in the order in which
+ * <p>Threading: any number of senders and receivers. Messages are received in the order in which
  * they were sent.
  */
 public final class ApplyChannel {
 
   private final ReentrantLock lock = new ReentrantLock();
 
-  /** Reports for the server that made this channel. */
+  /** Reports events on behalf of the server that created this channel. */
   private final Probe probe = Probe.installed().ofThisServer();
 
   // Guarded by lock.
@@ -32,11 +32,11 @@ public final class ApplyChannel {
   private boolean closed;
 
   /**
-   * Hands a message to the receiver and waits until the receiver has taken it.
+   * Sends a message and blocks until it has been received.
    *
-   * @return false if the channel is closed: nobody will ever receive the message
-   * @throws InterruptedException if the thread is interrupted while it waits; the message is taken
-   *     back, unless the receiver has it already
+   * @return false if the channel is closed, in which case the message will never be received
+   * @throws InterruptedException if the thread is interrupted while it waits; the message is
+   *     withdrawn, unless it has already been received
    */
   public boolean send(ApplyMsg message) throws InterruptedException {
     lock.lockInterruptibly();
@@ -73,9 +73,9 @@ public final class ApplyChannel {
   }
 
   /**
-   * Waits for the next message.
+   * Blocks until the next message arrives.
    *
-   * @return the message, or nothing once the channel is closed
+   * @return the message, or empty once the channel is closed
    */
   public Optional<ApplyMsg> receive() throws InterruptedException {
     lock.lockInterruptibly();
@@ -105,7 +105,7 @@ public final class ApplyChannel {
     }
   }
 
-  /** Closes the channel and releases all threads that wait in it. May be called more than once. */
+  /** Closes the channel and wakes every thread blocked on it. Closing it again has no effect. */
   public void close() {
     lock.lock();
     try {

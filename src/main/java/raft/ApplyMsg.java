@@ -1,27 +1,29 @@
 package raft;
 
 /**
- * What Raft hands to the service through the {@link ApplyChannel}: a committed command, or a
- * snapshot that replaces everything before it.
+ * A message from Raft to the service, sent through the {@link ApplyChannel}. It is either a
+ * committed command or a snapshot that replaces all earlier commands.
  */
 public sealed interface ApplyMsg {
 
-  /** The log index (1-based) that the service has reached with this message. */
+  /**
+   * The last log index (1-based) that the service has applied once it has processed this message.
+   */
   int index();
 
   /**
-   * A committed entry of the log.
+   * A committed log entry.
    *
-   * @param command the command, as it was given to {@link RaftPeer#start}
-   * @param index its log index; commands come in order, without a gap
+   * @param command the command that was passed to {@link RaftPeer#start}
+   * @param index the entry's log index; commands arrive in order, with no gaps
    */
   record Command(Object command, int index) implements ApplyMsg {}
 
   /**
-   * A snapshot that came from the leader (InstallSnapshot, §7). It replaces the service's state.
-   * Raft never sends a snapshot that is older than what it has sent already.
+   * A snapshot from the leader (InstallSnapshot, §7), which replaces the service's state. Raft
+   * never sends a snapshot that is older than what it has already sent.
    *
-   * @param snapshot the bytes once given to {@link RaftPeer#snapshot}; not to be changed
+   * @param snapshot the bytes that were passed to {@link RaftPeer#snapshot}; must not be modified
    * @param term the term of the last entry that the snapshot covers
    * @param index the index of the last entry that the snapshot covers
    */

@@ -1,7 +1,7 @@
 package raft;
 
 /**
- * What {@link RaftPeer#getState} answers.
+ * The result of {@link RaftPeer#getState}.
  *
  * @param term the peer's current term
  * @param isLeader whether the peer believes that it is the leader of that term

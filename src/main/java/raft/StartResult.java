@@ -1,11 +1,11 @@
 package raft;
 
 /**
- * What {@link RaftPeer#start} answers.
+ * The result of {@link RaftPeer#start}.
  *
- * @param index the log index that the command will have if it is ever committed (1-based)
+ * @param index the log index (1-based) that the command will have if it is ever committed
  * @param term the peer's current term
  * @param isLeader whether the peer believes that it is the leader; if not, the command was ignored
- *     and {@code index} means nothing
+ *     and {@code index} is meaningless
  */
 public record StartResult(int index, int term, boolean isLeader) {}

@@ -5,38 +5,39 @@ import labrpc.ClientEnd;
 import raft.Persister;
 import raft.RaftPeer;
 
-/** One replica, as the service on it and the tester see it (Lab 4A). */
+/** One replica of a replicated state machine, as seen by its service and the tester (Lab 4A). */
 public interface RsmPeer {
 
   /**
-   * Replicates {@code req} through Raft and waits until it has been executed here, or until it is
-   * clear that this peer will not learn its result: see {@link SubmitResult.WrongLeader}. A peer
-   * that does not lead answers at once.
+   * Replicates {@code req} through Raft. Blocks until this replica has executed it, or until it is
+   * clear that this replica will never learn the result (see {@link SubmitResult.WrongLeader}). A
+   * peer that is not the leader returns immediately.
    *
-   * <p>Threading: called by many threads at once. Blocks; always returns after {@link #kill}.
+   * <p>Threading: many threads call this concurrently. Every call returns after {@link #kill}.
    *
-   * @param req an operation of the service; its type is registered with {@link
+   * @param req one of the service's operations; its type is registered with {@link
    *     codec.Codec#register}
    */
   SubmitResult submit(Object req);
 
-  /** The Raft peer below, for the tester, which routes RPCs to it. */
+  /** The underlying Raft peer. The tester uses this to route Raft's RPCs to it. */
   RaftPeer raft();
 
-  /** Stops this replica and its Raft for good. All waiting submits return. */
+  /** Stops this replica and its Raft peer permanently. All waiting {@link #submit} calls return. */
   void kill();
 
-  /** Makes the replicas of a cluster; the tester passes {@code Rsm::new}. */
+  /** Creates the replicas of a cluster. The tester passes {@code Rsm::new}. */
   @FunctionalInterface
   interface Factory {
 
     /**
-     * Makes a replica and starts it.
+     * Creates a replica and starts it.
      *
-     * @param peers one end for each replica, this one included
+     * @param peers one RPC endpoint for each replica, including this one
      * @param me this replica's index in {@code peers}
-     * @param persister holds what this replica saved in its last life
-     * @param maxRaftState snapshot when the persisted Raft state nears this many bytes; -1: never
+     * @param persister holds whatever this replica persisted before it last crashed
+     * @param maxRaftState take a snapshot when the persisted Raft state approaches this many bytes;
+     *     -1 means never
      * @param stateMachine the service to replicate
      */
     RsmPeer make(

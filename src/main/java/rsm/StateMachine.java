@@ -1,30 +1,30 @@
 package rsm;
 
 /**
- * The service that is replicated: a key/value server, a counter.
+ * The service being replicated, such as a key/value server or a counter.
  *
- * <p>Every replica gets the same operations in the same order, and all replicas must stay
- * identical. So every method must be deterministic, both in its answer and in the state that it
- * leaves: no clock, no random number, nothing that depends on the order of a hash table.
+ * <p>Every replica executes the same operations in the same order, and all replicas must stay
+ * identical. Each method must therefore be deterministic, both in its result and in the state that
+ * it leaves behind. Do not depend on a clock, random numbers or the iteration order of a hash
+ * table.
  *
- * <p>Threading: one thread at a time calls these methods. At first it is the thread that constructs
- * the {@link Rsm}, which may restore a snapshot. From then on it is the reader thread.
+ * <p>Threading: these methods are called by one thread at a time. The first caller is the thread
+ * that constructs the {@link Rsm}, which may restore a snapshot. After that, only the reader thread
+ * calls them.
  */
 public interface StateMachine {
 
   /**
    * Executes one committed operation and returns its result (4A).
    *
-   * @param req what the service passed to {@link RsmPeer#submit}
-   * @return the result for that submit, on the replica where it waits; ignored on the others
+   * @param req the request that the service passed to {@link RsmPeer#submit}
+   * @return the result for the waiting {@code submit} call; ignored on the other replicas
    */
   Object doOp(Object req);
 
-  /** The whole state, as bytes that {@link #restore} understands (4C). */
+  /** Serializes the entire state in a form that {@link #restore} can read (4C). */
   byte[] snapshot();
 
-  /**
-   * Replaces the whole state by one that {@link #snapshot} returned, here or on another replica.
-   */
+  /** Replaces the entire state with a {@link #snapshot} taken on this replica or another one. */
   void restore(byte[] snapshot);
 }

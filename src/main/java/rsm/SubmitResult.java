@@ -1,27 +1,29 @@
 package rsm;
 
-/** What {@link RsmPeer#submit} answers. */
+/** The result of {@link RsmPeer#submit}. */
 public sealed interface SubmitResult {
 
   /**
-   * The operation has committed and was executed here.
+   * The operation was committed, and this replica has executed it.
    *
-   * @param value what {@link StateMachine#doOp} returned for it
+   * @param value the result of {@link StateMachine#doOp}
    */
   record Done(Object value) implements SubmitResult {}
 
   /**
-   * Another peer must be asked (the course's ErrWrongLeader), for one of these reasons:
+   * The caller should retry on another peer (the course's ErrWrongLeader). The possible reasons
+   * are:
    *
    * <ul>
    *   <li>This peer is not the leader.
-   *   <li>It started the operation, but its term as leader ended before the operation was executed.
-   *   <li>Another operation was executed at the log index of this one.
-   *   <li>A snapshot that covers the log index of this operation has replaced the state.
+   *   <li>This peer started the operation, but lost leadership before executing it.
+   *   <li>A different operation was executed at this operation's log index.
+   *   <li>This peer installed a snapshot that covers this operation's log index.
    *   <li>This peer was killed.
    * </ul>
    *
-   * <p>Except in the first case the operation may have committed, or may commit later.
+   * <p>In every case but the first, the operation may have been committed, or may still commit
+   * later.
    */
   record WrongLeader() implements SubmitResult {}
 }

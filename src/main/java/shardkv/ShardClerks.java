@@ -3,15 +3,15 @@ package shardkv;
 import kvsrv.VersionedStore;
 import labrpc.Servers;
 
-/** Makes the clerks of the sharded service; the tester passes {@code Clerk::new}. */
+/** Creates clerks for the sharded service. The tester passes {@code Clerk::new}. */
 @FunctionalInterface
 public interface ShardClerks {
 
   /**
-   * Makes a clerk.
+   * Creates a clerk.
    *
-   * @param controller tells the configuration; nobody else uses it
-   * @param servers reaches the servers of all groups
+   * @param controller provides the current configuration; used only by this clerk
+   * @param servers looks up the servers of any group
    */
   VersionedStore make(ShardController controller, Servers servers);
 }

@@ -11,24 +11,24 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * Says which group serves which shard. It cannot be changed: each method returns a new one.
+ * An immutable assignment of shards to groups. Methods that change it return a new configuration.
  *
- * <p>A group that has left may join again. Its number may also go to other servers, and its servers
- * to another group.
+ * <p>A group that has left may join again. Its number may also be reused for different servers, and
+ * its servers for a different group.
  *
- * @param num the number of the configuration; the first that is used has number 1
- * @param shards the group of each shard; {@link #NOBODY} if there is none
- * @param groups the names of each group's servers, for {@link labrpc.Servers#named}
+ * @param num the configuration number; the first configuration in use is number 1
+ * @param shards the group that serves each shard, or {@link #NOBODY} if none does
+ * @param groups the names of each group's servers, for use with {@link labrpc.Servers#named}
  */
 public record ShardConfig(int num, List<Integer> shards, SortedMap<Integer, List<String>> groups) {
 
-  /** How many shards there are. */
+  /** The number of shards. */
   public static final int SHARDS = 12;
 
-  /** The group of a shard that no group serves. */
+  /** The group number of an unassigned shard. */
   public static final int NOBODY = 0;
 
-  /** The configuration before the first one. */
+  /** Configuration 0, which has no groups and precedes the first real configuration. */
   public static final ShardConfig EMPTY =
       new ShardConfig(0, Collections.nCopies(SHARDS, NOBODY), new TreeMap<>());
 
@@ -42,7 +42,7 @@ public record ShardConfig(int num, List<Integer> shards, SortedMap<Integer, List
     groups = Collections.unmodifiableSortedMap(copies);
   }
 
-  /** The shard to which a key belongs: its FNV-1a hash, modulo the number of shards. */
+  /** The shard that a key belongs to: the key's FNV-1a hash, modulo the number of shards. */
   public static int shardOf(String key) {
     int hash = FNV_OFFSET;
     for (byte b : key.getBytes(UTF_8)) {
@@ -56,24 +56,26 @@ public record ShardConfig(int num, List<Integer> shards, SortedMap<Integer, List
     return shards.get(shard);
   }
 
-  /** The names of a group's servers; none if there is no such group. */
+  /** The names of a group's servers; empty if there is no such group. */
   public List<String> serversOf(int group) {
     return groups.getOrDefault(group, List.of());
   }
 
-  /** Whether a group serves a shard. */
+  /** Whether a group serves at least one shard. */
   public boolean isMember(int group) {
     return shards.contains(group);
   }
 
   /**
-   * Returns the next configuration, in which one more group serves its share of the shards.
+   * Returns the next configuration, in which a new group has joined and serves its share of the
+   * shards.
    *
-   * @throws IllegalArgumentException if the group is there already, or one of its servers
+   * @throws IllegalArgumentException if the group or one of its servers is already in the
+   *     configuration
    */
   public ShardConfig join(int group, List<String> servers) {
     if (groups.containsKey(group)) {
-      throw new IllegalArgumentException("group %d is there already".formatted(group));
+      throw new IllegalArgumentException("group %d has already joined".formatted(group));
     }
     groups.forEach((other, its) -> {
       if (!Collections.disjoint(its, servers)) {
@@ -87,7 +89,8 @@ public record ShardConfig(int num, List<Integer> shards, SortedMap<Integer, List
   }
 
   /**
-   * Returns the next configuration, in which the other groups serve the shards of this one.
+   * Returns the next configuration, in which a group has left and the other groups serve its
+   * shards.
    *
    * @throws IllegalArgumentException if there is no such group
    */
@@ -100,7 +103,7 @@ public record ShardConfig(int num, List<Integer> shards, SortedMap<Integer, List
     return balanced(fewer);
   }
 
-  /** Moves as few shards as possible, so that no group has two more than another one. */
+  /** Moves as few shards as possible so that the groups' shard counts differ by at most one. */
   private ShardConfig balanced(SortedMap<Integer, List<String>> members) {
     if (members.isEmpty()) {
       return new ShardConfig(num + 1, EMPTY.shards, members);
@@ -126,7 +129,7 @@ public record ShardConfig(int num, List<Integer> shards, SortedMap<Integer, List
     shards.set(shard, group);
   }
 
-  /** Of several, the first: the one with the lowest number. */
+  /** Ties go to the group with the lowest number. */
   private static int withFewest(Map<Integer, Integer> counts) {
     return Collections.min(counts.entrySet(), Map.Entry.comparingByValue()).getKey();
   }
@@ -135,12 +138,12 @@ public record ShardConfig(int num, List<Integer> shards, SortedMap<Integer, List
     return Collections.max(counts.entrySet(), Map.Entry.comparingByValue()).getKey();
   }
 
-  /** The configuration as a value for the store. */
+  /** Serializes this configuration as a string that can be kept in the store. */
   public String toText() {
     return new String(Codec.encode(this), UTF_8);
   }
 
-  /** The configuration that {@link #toText} has made a text of. */
+  /** Parses a string produced by {@link #toText}. */
   public static ShardConfig ofText(String text) {
     return Codec.decode(text.getBytes(UTF_8), ShardConfig.class);
   }

@@ -4,22 +4,23 @@ import kvsrv.VersionedStore;
 import labrpc.Servers;
 
 /**
- * Moves shards between groups, and keeps the configuration in a store. It is a client program: it
- * can stop at any moment, and another one completes what it has begun. Several may run at once.
+ * Moves shards between groups, and keeps the configuration in a key/value store. A controller is a
+ * client program that can fail at any moment, in which case another controller finishes its work.
+ * Several controllers may run at once.
  *
- * <p>Threading: one thread at a time uses a controller.
+ * <p>Threading: a controller is used by one thread at a time.
  */
 public interface ShardController {
 
   /**
-   * Stores the first configuration, with number 1. Called once for a store. It asks no group: the
-   * servers need not run yet.
+   * Stores the first configuration, which is number 1. This is called once per store. It must not
+   * contact any group, because the servers may not be running yet.
    */
   void initConfig(ShardConfig first);
 
   /**
-   * Completes a change that another controller has begun and not finished (5B): all shards have
-   * moved then, and the groups that have given them away have deleted their data.
+   * Finishes any change that another controller started but did not complete (5B). When this
+   * returns, all shards have moved, and their old groups have deleted the data.
    */
   void initController();
 
@@ -27,25 +28,25 @@ public interface ShardController {
   ShardConfig query();
 
   /**
-   * Moves the shards that have another group in the next configuration, and makes that the current
-   * one. Waits for a group that is silent, however long that takes.
+   * Moves every shard whose group differs in {@code next}, and makes {@code next} the current
+   * configuration. If a group does not reply, this waits for it indefinitely.
    *
-   * <p>Returns without having done so if another controller was first (5C), also if that one is
-   * gone for good: it does not wait for it.
+   * <p>If another controller got there first (5C), this returns without making the change. It does
+   * not wait for that controller, which may have failed permanently.
    *
-   * @param next has the number after that of the current configuration
+   * @param next a configuration whose number is one higher than the current one's
    */
   void changeConfigTo(ShardConfig next);
 
-  /** Makes controllers; the tester passes {@code Controller::new}. */
+  /** Creates controllers. The tester passes {@code Controller::new}. */
   @FunctionalInterface
   interface Factory {
 
     /**
-     * Makes a controller.
+     * Creates a controller.
      *
-     * @param store a clerk of Lab 2, for the configuration
-     * @param servers reaches the servers of all groups
+     * @param store a Lab 2 clerk for the store that holds the configuration
+     * @param servers looks up the servers of any group
      */
     ShardController make(VersionedStore store, Servers servers);
   }

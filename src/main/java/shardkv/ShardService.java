@@ -15,54 +15,56 @@ import shardkv.rpc.InstallArgs;
 import shardkv.rpc.MoveReply;
 
 /**
- * One replica of a group that serves some of the shards. The first five methods are RPC handlers,
- * such as {@code "ShardServer.get"}; each call runs on a thread of its own and may block until the
- * operation has committed.
+ * One replica in a group that serves some of the shards. The first five methods are RPC handlers,
+ * called as {@code "ShardServer.get"} and so on. Each call runs on its own thread and may block
+ * until the operation commits.
  *
- * <p>A move of a shard has three steps, in this order: freeze at the old group, install at the new
- * one, delete at the old one. Each has the number of the configuration that moves the shard. A
- * group remembers for each shard the newest number that it has seen, and refuses older ones. It
- * says OK to a step when the step has committed: its leader may be replaced at any moment.
+ * <p>Moving a shard takes three steps, in this order: freeze it at the old group, install it at the
+ * new group, and delete it at the old group. Each step carries the number of the configuration that
+ * moves the shard. For each shard, a group remembers the highest number that it has seen and
+ * rejects lower ones. A group replies OK only after the step has committed, because its leader may
+ * be replaced at any moment.
  *
- * <p>Clerks, controllers and groups may send each other other messages than these. The tests let
- * them talk to each other, and read none.
+ * <p>Your clerks, controllers and groups may also exchange other messages. The tests connect them
+ * to each other, but never read the messages.
  */
 public interface ShardService {
 
-  /** Answers OK with value and version, ErrNoKey, ErrWrongGroup, or ErrWrongLeader. */
+  /** Replies OK with the value and version, ErrNoKey, ErrWrongGroup, or ErrWrongLeader. */
   GetReply get(GetArgs args);
 
-  /** Answers OK, ErrNoKey, ErrVersion, ErrWrongGroup, or ErrWrongLeader. */
+  /** Replies OK, ErrNoKey, ErrVersion, ErrWrongGroup, or ErrWrongLeader. */
   PutReply put(PutArgs args);
 
-  /** Stops serving a shard, and returns its data; the same data if it comes again. */
+  /** Stops serving a shard and returns its data. A repeated request returns the same data. */
   FreezeReply freezeShard(FreezeArgs args);
 
-  /** Serves a shard from now on. */
+  /** Starts serving a shard. */
   MoveReply installShard(InstallArgs args);
 
   /** Deletes a frozen shard. */
   MoveReply deleteShard(DeleteArgs args);
 
-  /** The Raft peer below, for the tester, which routes RPCs to it. */
+  /** The underlying Raft peer. The tester uses this to route Raft's RPCs to it. */
   RaftPeer raft();
 
-  /** Stops this replica for good. */
+  /** Stops this replica permanently. */
   void kill();
 
-  /** Makes the replicas of a group; the tester passes {@code ShardServer::new}. */
+  /** Creates the replicas of a group. The tester passes {@code ShardServer::new}. */
   @FunctionalInterface
   interface Factory {
 
     /**
-     * Makes a replica and starts it.
+     * Creates a replica and starts it.
      *
-     * @param group the number of the group; group 1 serves all shards when it is new, with number
-     *     1, and other groups none
-     * @param peers one end for each replica, this one included
+     * @param group the group's number. A new group 1 starts out serving all shards, as of
+     *     configuration 1; any other new group starts out serving none
+     * @param peers one RPC endpoint for each replica, including this one
      * @param me this replica's index in {@code peers}
-     * @param persister holds what this replica saved in its last life
-     * @param maxRaftState snapshot when the persisted Raft state nears this many bytes; -1: never
+     * @param persister holds whatever this replica persisted before it last crashed
+     * @param maxRaftState take a snapshot when the persisted Raft state approaches this many bytes;
+     *     -1 means never
      */
     ShardService make(
         int group, List<ClientEnd> peers, int me, Persister persister, int maxRaftState);

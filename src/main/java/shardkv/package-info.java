@@ -1,13 +1,13 @@
 /**
- * The sharded key/value service of Lab 5: groups of replicas share the keys, and a controller moves
- * shards between them.
+ * Lab 5, the sharded key/value service. The keys are divided among groups of replicas, and a
+ * controller moves shards between the groups.
  *
- * <p>Reading order: {@link shardkv.ShardConfig} (given), the messages in {@link shardkv.rpc},
- * {@link shardkv.ShardService}, {@link shardkv.ShardController} and {@link shardkv.ShardClerks}
- * (the contracts); then {@link shardkv.ShardServer}, {@link shardkv.Controller} and {@link
+ * <p>Reading order: {@link shardkv.ShardConfig} (provided); the messages in {@link shardkv.rpc};
+ * the contracts {@link shardkv.ShardService}, {@link shardkv.ShardController} and {@link
+ * shardkv.ShardClerks}; then {@link shardkv.ShardServer}, {@link shardkv.Controller} and {@link
  * shardkv.Clerk}.
  *
- * <p>The lab tests start the servers and make controllers and clerks.
+ * <p>The lab tests start the servers and create the controllers and clerks.
  */
 @NullMarked
 package shardkv;

@@ -4,28 +4,29 @@ import java.util.Arrays;
 import java.util.IllegalFormatException;
 
 /**
- * Lets a solution log lines, and annotate the picture of a run. The kit adds the server and the
- * time, which is virtual in a simulation.
+ * Lets a solution write log lines and annotate a run's timeline. The kit adds the server's name and
+ * the time, which is virtual in a simulated run.
  *
  * <pre>{@code
  * Trace.log("election", "%d of %d votes for term %d", votes, peers.size(), currentTerm);
- * Trace.annotate("gave up: the log of S%d is newer", peer);
+ * Trace.annotate("gave up: S%d has a newer log", peer);
  * }</pre>
  *
- * <p>A line of the log is printed, and is in the picture, if its topic was asked for: {@code make
- * TRACE=election,append raft1}, or {@code TRACE=all}. If not, its text is not even formatted, so it
- * costs almost nothing. An annotation is always in the picture; use it for what is rare.
+ * <p>A log line is printed, and shown on the timeline, only if its topic is enabled, as in {@code
+ * make TRACE=election,append raft1} or {@code TRACE=all}. Otherwise the line is not even formatted,
+ * so it costs almost nothing. Annotations always appear on the timeline, so save them for rare
+ * events.
  *
- * <p>Threading: any thread, even one that holds a lock; nothing here waits.
+ * <p>Threading: any thread may call these methods, even while holding a lock. They never block.
  */
 public final class Trace {
 
   private Trace() {}
 
   /**
-   * Logs a line about a topic.
+   * Logs a line under a topic.
    *
-   * @param topic a word of your choice
+   * @param topic any word you choose
    */
   public static void log(String topic, String text) {
     Probe probe = Probe.installed();
@@ -34,7 +35,7 @@ public final class Trace {
     }
   }
 
-  /** Logs a line about a topic, formatted as by {@link String#format}. */
+  /** Logs a line under a topic, formatting it with {@link String#format}. */
   public static void log(String topic, String format, Object... args) {
     Probe probe = Probe.installed();
     if (probe.wants(topic)) {
@@ -42,17 +43,17 @@ public final class Trace {
     }
   }
 
-  /** Whether anybody wants to hear about a topic. Ask this before you compute something costly. */
+  /** Whether a topic is enabled. Check this before computing an expensive log message. */
   public static boolean isOn(String topic) {
     return Probe.installed().wants(topic);
   }
 
-  /** Puts a remark into the picture, in this server's lane and at this moment. */
+  /** Adds an annotation to this server's lane of the timeline, at the current time. */
   public static void annotate(String text) {
     Probe.installed().annotated(text);
   }
 
-  /** The same, formatted as by {@link String#format}. */
+  /** Adds an annotation, formatting it with {@link String#format}. */
   public static void annotate(String format, Object... args) {
     Probe probe = Probe.installed();
     if (probe.takesAnnotations()) {
@@ -60,7 +61,7 @@ public final class Trace {
     }
   }
 
-  /** A mistake in a format string must not change what the solution does. */
+  /** A bad format string must not change the solution's behavior. */
   private static String text(String format, Object[] args) {
     try {
       return String.format(format, args);

@@ -1,6 +1,6 @@
 /**
- * Lets a solution write into the log and the picture of a run: {@link trace.Trace}. The tester
- * decides where this text goes: {@link trace.Probe}.
+ * Lets a solution write to a run's log and timeline through {@link trace.Trace}. The tester
+ * collects this output through {@link trace.Probe}.
  */
 @NullMarked
 package trace;

@@ -5,29 +5,27 @@ import kvraft.rpc.GetReply;
 import labrpc.ClientEnd;
 
 /**
- * What a client program uses to call the key/value server. {@link VersionedStore} says what each
- * method must do.
+ * The client-side library for the key/value server. {@link VersionedStore} specifies each method.
  */
 public final class Clerk implements VersionedStore {
 
   private final ClientEnd server;
 
-  /** As {@link ClerkFactory#make}. */
+  /** See {@link ClerkFactory#make}. */
   public Clerk(ClientEnd server) {
     this.server = server;
   }
 
   @Override
   public GetReply get(String key) {
-    // Your code here (2A). A call goes like this; if no reply came, the Optional is empty:
-    //
+    // Your code here (2A). Send an RPC like this. The Optional is empty if no reply arrived.
     //   Optional<GetReply> reply = server.call("KvServer.get", new GetArgs(key), GetReply.class);
     return new GetReply("", 0, Err.ErrNoKey);
   }
 
   @Override
   public Err put(String key, String value, long version) {
-    // Your code here (2A). When is the answer ErrMaybe?
+    // Your code here (2A). When should this return ErrMaybe?
     return Err.ErrNoKey;
   }
 }

@@ -7,12 +7,12 @@ import kvraft.rpc.PutArgs;
 import kvraft.rpc.PutReply;
 
 /**
- * The key/value server. {@link KvHandlers} says what each method must do, and docs/lab2.md where to
- * begin.
+ * The key/value server. {@link KvHandlers} specifies each method, and docs/lab2.md explains where
+ * to start.
  */
 public final class KvServer implements KvHandlers {
 
-  // Your data here (2A). Each call below comes on a thread of its own.
+  // Your data here (2A). The handlers below run concurrently, each call on its own thread.
 
   @Override
   public GetReply get(GetArgs args) {

@@ -1,8 +1,7 @@
 package kvsrv;
 
 /**
- * A lock for clients of the key/value server. {@link DistributedLock} says what each method must
- * do.
+ * A distributed lock built on the key/value server. {@link DistributedLock} specifies each method.
  */
 public final class Lock implements DistributedLock {
 
@@ -11,7 +10,7 @@ public final class Lock implements DistributedLock {
 
   // Your data here (2B).
 
-  /** As {@link DistributedLock.Factory#make}. */
+  /** See {@link DistributedLock.Factory#make}. */
   public Lock(VersionedStore store, String name) {
     this.store = store;
     this.name = name;

@@ -2,23 +2,23 @@ package mr;
 
 import java.util.List;
 
-/** Hands out the tasks of a job. {@link JobCoordinator} says what it must do. */
+/** Assigns a job's tasks to workers. {@link JobCoordinator} specifies its behavior. */
 public final class Coordinator implements JobCoordinator {
 
-  /** An example of a request. */
+  /** An example RPC request. */
   public record ExampleArgs(int x) {}
 
-  /** An example of a reply. */
+  /** An example RPC reply. */
   public record ExampleReply(int y) {}
 
   // Your data here.
 
-  /** As {@link JobCoordinator.Factory#make}. */
+  /** See {@link JobCoordinator.Factory#make}. */
   public Coordinator(List<String> files, int reduceTasks) {
     // Your code here.
   }
 
-  /** An example of a handler, which workers call by {@code "Coordinator.example"}. */
+  /** An example RPC handler. Workers call it as {@code "Coordinator.example"}. */
   public ExampleReply example(ExampleArgs args) {
     return new ExampleReply(args.x() + 1);
   }

@@ -2,14 +2,14 @@ package mr;
 
 import labrpc.ClientEnd;
 
-/** Runs tasks of a job. {@link JobWorker} says what it must do. */
+/** Runs map and reduce tasks. {@link JobWorker} specifies its behavior. */
 public final class Worker implements JobWorker {
 
   private final ClientEnd coordinator;
   private final Application application;
   private final SharedFolder folder;
 
-  /** As {@link JobWorker.Factory#make}. */
+  /** See {@link JobWorker.Factory#make}. */
   public Worker(ClientEnd coordinator, Application application, SharedFolder folder) {
     this.coordinator = coordinator;
     this.application = application;
@@ -18,9 +18,7 @@ public final class Worker implements JobWorker {
 
   @Override
   public void run() throws InterruptedException {
-    // Your code here. This is how a worker calls the coordinator; the Optional is empty if there
-    // was no reply:
-    //
+    // Your code here. Call the coordinator like this. The Optional is empty if no reply arrived.
     //   Optional<Coordinator.ExampleReply> reply =
     //       coordinator.call(
     //           "Coordinator.example",

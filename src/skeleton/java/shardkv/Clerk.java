@@ -6,8 +6,8 @@ import kvsrv.VersionedStore;
 import labrpc.Servers;
 
 /**
- * What a client program uses to call the sharded service. {@link VersionedStore} says what each
- * method must do, and docs/lab5.md where to begin.
+ * The client-side library for the sharded service. {@link VersionedStore} specifies each method,
+ * and docs/lab5.md explains where to start.
  */
 public final class Clerk implements VersionedStore {
 
@@ -16,7 +16,7 @@ public final class Clerk implements VersionedStore {
 
   // Your data here (5A).
 
-  /** As {@link ShardClerks#make}. */
+  /** See {@link ShardClerks#make}. */
   public Clerk(ShardController controller, Servers servers) {
     this.controller = controller;
     this.servers = servers;
@@ -24,8 +24,7 @@ public final class Clerk implements VersionedStore {
 
   @Override
   public GetReply get(String key) {
-    // Your code here (5A). The configuration tells which group serves the key:
-    //
+    // Your code here (5A). Use the configuration to find the group that serves the key:
     //   ShardConfig config = controller.query();
     //   int group = config.groupOf(ShardConfig.shardOf(key));
     //   ClientEnd server = servers.named(config.serversOf(group).get(i));
@@ -34,7 +33,7 @@ public final class Clerk implements VersionedStore {
 
   @Override
   public Err put(String key, String value, long version) {
-    // Your code here (5A). When is the answer ErrMaybe?
+    // Your code here (5A). When should this return ErrMaybe?
     return Err.ErrNoKey;
   }
 }

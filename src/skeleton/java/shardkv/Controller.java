@@ -3,7 +3,7 @@ package shardkv;
 import kvsrv.VersionedStore;
 import labrpc.Servers;
 
-/** Moves shards between groups. {@link ShardController} says what each method must do. */
+/** Moves shards between groups. {@link ShardController} specifies each method. */
 public final class Controller implements ShardController {
 
   private final VersionedStore store;
@@ -11,7 +11,7 @@ public final class Controller implements ShardController {
 
   // Your data here (5A).
 
-  /** As {@link ShardController.Factory#make}. */
+  /** See {@link ShardController.Factory#make}. */
   public Controller(VersionedStore store, Servers servers) {
     this.store = store;
     this.servers = servers;
@@ -19,12 +19,12 @@ public final class Controller implements ShardController {
 
   @Override
   public void initConfig(ShardConfig first) {
-    // Your code here (5A): ShardConfig.toText makes a value for the store.
+    // Your code here (5A): ShardConfig.toText turns a configuration into a string you can store.
   }
 
   @Override
   public void initController() {
-    // Your code here (5B): complete what another controller has begun.
+    // Your code here (5B): finish any change that another controller left incomplete.
   }
 
   @Override
@@ -35,7 +35,9 @@ public final class Controller implements ShardController {
 
   @Override
   public void changeConfigTo(ShardConfig next) {
-    // Your code here (5A): freeze, install and delete each shard that moves, then store the
-    // configuration. (5B): how can another controller complete this? (5C): who may begin?
+    // Your code here (5A): freeze, install and delete each shard that moves, then store the new
+    // configuration.
+    // (5B): if this controller fails partway, how can another one finish the change?
+    // (5C): if several controllers try at once, which one may proceed?
   }
 }

@@ -21,8 +21,8 @@ import shardkv.rpc.MoveReply;
 import shardkv.rpc.Outcome;
 
 /**
- * A replica of a group. {@link ShardService} says what clerks and controllers ask for; much of it
- * is as in your {@code kvraft.KvServer}.
+ * One replica in a shard group. {@link ShardService} specifies the RPCs that clerks and controllers
+ * send. Much of this class will resemble your {@code kvraft.KvServer}.
  */
 public final class ShardServer implements ShardService, StateMachine {
 
@@ -35,15 +35,15 @@ public final class ShardServer implements ShardService, StateMachine {
 
   // Your data here (5A).
 
-  /** As {@link ShardService.Factory#make}. */
+  /** See {@link ShardService.Factory#make}. */
   public ShardServer(
       int group, List<ClientEnd> peers, int me, Persister persister, int maxRaftState) {
-    // Your code here (5A): which shards does a new group serve? Operations may be executed as soon
-    // as the next line has begun.
+    // Your code here (5A): which shards does a new group serve? Initialize your state before the
+    // next line, because operations may be executed before the Rsm constructor returns.
     rsm = new Rsm(peers, me, persister, maxRaftState, this);
   }
 
-  // ---- RPC handlers: each call comes on a thread of its own.
+  // ---- RPC handlers. Each call runs on its own thread.
 
   @Override
   public GetReply get(GetArgs args) {
@@ -75,7 +75,7 @@ public final class ShardServer implements ShardService, StateMachine {
     return new MoveReply(Outcome.ErrWrongLeader);
   }
 
-  // ---- The state machine: called by the reader thread of Rsm, one operation at a time.
+  // ---- The state machine. Rsm's reader thread calls these methods, one at a time.
 
   @Override
   public Object doOp(Object req) {
@@ -94,7 +94,7 @@ public final class ShardServer implements ShardService, StateMachine {
     // Your code here (5A).
   }
 
-  // ---- For the tester.
+  // ---- Called by the tester.
 
   @Override
   public RaftPeer raft() {

@@ -1,17 +1,17 @@
 package kvraft.rpc;
 
-/** How a key/value operation ended. The names are the course's. */
+/** The outcome of a key/value operation. The names match the course's. */
 public enum Err {
   /** The operation was executed. */
   OK,
-  /** Get: there is no such key. Put: there is none, and the version was not 0. */
+  /** The key does not exist. A Put returns this only if its version is not 0. */
   ErrNoKey,
-  /** Put: the key has another version; nothing was changed. */
+  /** The Put's version does not match the key's, so nothing was changed. */
   ErrVersion,
-  /** Put, from the clerk only: it may have been executed, or not; the clerk cannot know. */
+  /** The clerk cannot tell whether the Put was executed. Only a clerk returns this. */
   ErrMaybe,
-  /** From a server only: ask another one. A clerk never returns it. */
+  /** This server is not the leader, so try another. A clerk never returns this. */
   ErrWrongLeader,
-  /** For a later lab. */
+  /** The group does not serve the key's shard (Lab 5). */
   ErrWrongGroup
 }

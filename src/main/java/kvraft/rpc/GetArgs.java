@@ -1,4 +1,4 @@
 package kvraft.rpc;
 
-/** Asks for the value and the version of a key. */
+/** A request for a key's value and version. */
 public record GetArgs(String key) {}

@@ -1,8 +1,8 @@
 package kvraft.rpc;
 
 /**
- * Asks to store a value, if the key still has the given version.
+ * A request to store a value, provided that the key is still at the given version.
  *
- * @param version the version that the key must have; 0: the key must not exist yet
+ * @param version the version that the key must have; 0 means that the key must not exist yet
  */
 public record PutArgs(String key, String value, long version) {}

@@ -1,7 +1,7 @@
 package kvraft.rpc;
 
 /**
- * The answer to a Put.
+ * The reply to a Put.
  *
  * @param err OK, ErrNoKey, ErrVersion, or ErrWrongLeader
  */

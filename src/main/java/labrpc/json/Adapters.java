@@ -168,7 +168,7 @@ final class Adapters {
         out.beginObject();
         for (Map.Entry<?, ?> entry : ((Map<?, ?>) value).entrySet()) {
           if (!(entry.getKey() instanceof String key)) {
-            throw new IllegalArgumentException("a map with a null key cannot travel in an RPC");
+            throw new IllegalArgumentException("a map with a null key cannot be sent in an RPC");
           }
           out.name(key);
           values.write(out, entry.getValue());

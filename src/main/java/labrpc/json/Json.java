@@ -10,15 +10,15 @@ import java.nio.charset.StandardCharsets;
 import java.util.Objects;
 
 /**
- * Turns objects into JSON and back: what {@link codec.Codec} promises. The kit calls this class
- * itself, so that it does not depend on a name that a solution may use for a class of its own.
+ * Converts objects to JSON and back, as specified by {@link codec.Codec}. The kit calls this class
+ * directly, so that it does not depend on a name that a solution might use for its own class.
  *
- * <p>The format: a null field is left out, {@code byte[]} is a base64 string, an {@code Optional}
- * an array of no or one element, a map with keys other than strings an array of pairs. NaN and
- * infinity are strings. Where the declared type does not tell the class of a value, the value is
- * {@code {"Put":{...}}}; strings and booleans stay as they are. The text has no line feed.
+ * <p>Null fields are omitted. A {@code byte[]} is a base64 string, an {@code Optional} is an array
+ * of zero or one elements, and a map with non-string keys is an array of pairs. NaN and infinity
+ * are strings. If the declared type does not determine a value's class, the value is tagged, as in
+ * {@code {"Put":{...}}}; strings and booleans are never tagged. The output contains no newlines.
  *
- * <p>Threading: any thread.
+ * <p>Threading: thread-safe.
  */
 public final class Json {
 
@@ -27,15 +27,16 @@ public final class Json {
   private Json() {}
 
   /**
-   * Registers types whose values may stand in a field declared as {@code Object} or an interface,
-   * such as the commands in Raft's log. Their simple names travel with them. For a sealed
-   * interface, this registers all permitted classes. Registering a type again changes nothing.
+   * Registers types whose values may be stored in a field declared as {@code Object} or as an
+   * interface, such as the commands in Raft's log. Such values are tagged with the simple name of
+   * their class. Registering a sealed interface registers all of its permitted classes. Registering
+   * a type twice has no effect.
    *
-   * <p>A server that starts again is a new process, in which nothing is registered: register in a
-   * static block, or in the constructor before anything reads the disk.
+   * <p>A restarted server is a new process, with no types registered. Register your types in a
+   * static block, or in the constructor before anything reads from the disk.
    *
-   * @throws IllegalArgumentException if a type cannot travel, or if another one of the same simple
-   *     name is registered
+   * @throws IllegalArgumentException if a type cannot be serialized, or if a different type with
+   *     the same simple name is already registered
    */
   public static void register(Class<?>... types) {
     for (Class<?> type : types) {
@@ -44,19 +45,21 @@ public final class Json {
   }
 
   /**
-   * Encodes a value by its class.
+   * Serializes a value according to its runtime class.
    *
-   * @throws IllegalArgumentException if something in it cannot travel, or is not registered
+   * @throws IllegalArgumentException if the value contains something that cannot be serialized or
+   *     is not registered
    */
   public static byte[] encode(Object value) {
     return encodeAs(Shapes.classOf(Objects.requireNonNull(value, "null cannot be encoded")), value);
   }
 
   /**
-   * Encodes a value as a field of this declared type would be: if the type does not tell the
-   * value's class, the class goes with it.
+   * Serializes a value as if it were in a field of the given declared type. If that type does not
+   * determine the value's class, the value is tagged with its class.
    *
-   * @throws IllegalArgumentException if something in it cannot travel, or is not registered
+   * @throws IllegalArgumentException if the value contains something that cannot be serialized or
+   *     is not registered
    */
   public static byte[] encodeAs(Type declared, Object value) {
     TypeAdapter<Object> adapter = Shapes.of(declared);
@@ -70,18 +73,18 @@ public final class Json {
   }
 
   /**
-   * Decodes what {@link #encode} made of a value of that type.
+   * Deserializes a value of the given type from bytes produced by {@link #encode}.
    *
-   * @throws IllegalArgumentException if the bytes are not such a value
+   * @throws IllegalArgumentException if the bytes do not encode a value of that type
    */
   public static <T> T decode(byte[] bytes, Class<T> type) {
     return Shapes.<T>boxed(type).cast(decodeAs(type, bytes));
   }
 
   /**
-   * Decodes what {@link #encodeAs} made of a value of that declared type.
+   * Deserializes a value of the given declared type from bytes produced by {@link #encodeAs}.
    *
-   * @throws IllegalArgumentException if the bytes are not such a value
+   * @throws IllegalArgumentException if the bytes do not encode a value of that type
    */
   public static Object decodeAs(Type declared, byte[] bytes) {
     TypeAdapter<Object> adapter = Shapes.of(declared);
@@ -111,21 +114,21 @@ public final class Json {
       throw new IllegalArgumentException("null");
     }
     if (in.peek() != JsonToken.END_DOCUMENT) {
-      throw new IllegalArgumentException("there is more behind it");
+      throw new IllegalArgumentException("unexpected data after the value");
     }
     return value;
   }
 
   /**
-   * Checks that values of a type can travel.
+   * Checks that values of a type can be serialized.
    *
-   * @throws IllegalArgumentException if they cannot; names the field that is the reason
+   * @throws IllegalArgumentException if they cannot; the message names the offending field
    */
   public static void check(Class<?> type) {
     Shapes.of(type);
   }
 
-  /** Whether a class is the JDK's own. */
+  /** Whether a class belongs to the JDK. */
   public static boolean isOfTheJdk(Class<?> type) {
     return Shapes.isOfTheJdk(type);
   }

@@ -12,13 +12,14 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentMap;
 
 /**
- * Calls methods and constructors, and reads and writes fields, whatever their access is.
+ * Provides handles that call methods and constructors, and read and write fields, regardless of
+ * their access modifiers.
  *
- * <p>The JVM compiles each handle that is called often, by itself. So there is one for each member
- * for as long as the process lives. They say nothing of a run, and a simulation that sets static
- * fields back leaves them.
+ * <p>The JVM compiles each frequently used handle separately, so this class caches one handle per
+ * member for the life of the process. The cache holds no state from a run, so the simulator leaves
+ * it alone when it resets static fields.
  *
- * <p>Threading: any thread.
+ * <p>Threading: thread-safe.
  */
 public final class MemberHandles {
 
@@ -31,10 +32,10 @@ public final class MemberHandles {
   private MemberHandles() {}
 
   /**
-   * The handle of a member.
+   * Returns the handle for a member.
    *
-   * @param type how it is called. A constructor can get its arguments in an {@code Object[]}; a
-   *     field is written if the type returns nothing.
+   * @param type the handle's type. A constructor can take its arguments as an {@code Object[]}. For
+   *     a field, a void return type selects the setter.
    * @throws IllegalArgumentException if the member cannot be made accessible
    */
   public static MethodHandle of(Member member, MethodType type) {

@@ -90,7 +90,7 @@ final class OpenAdapter extends DataAdapter {
     Object value = adapter(in.nextName()).read(in);
     in.endObject();
     if (value == null) {
-      throw new IllegalArgumentException(where + ": a type without a value");
+      throw new IllegalArgumentException(where + ": a type tag has no value");
     }
     return fitting(value);
   }

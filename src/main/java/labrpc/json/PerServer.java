@@ -5,13 +5,14 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which types each server has registered, where many servers share a JVM. A real server is a
- * process, and when it starts again nothing is registered: one that reads its disk first cannot
- * decode what it has saved.
+ * Tracks which types each server has registered when many servers share a JVM. A real server is a
+ * process that restarts with nothing registered, so if it reads its disk before registering its
+ * types, it cannot decode what it saved.
  *
- * <p>What a static initializer registers counts for all servers, since it runs once in a JVM.
+ * <p>Types registered by a static initializer count for all servers, because the initializer runs
+ * only once per JVM.
  *
- * <p>Threading: any thread.
+ * <p>Threading: thread-safe.
  */
 public final class PerServer {
 
@@ -22,10 +23,10 @@ public final class PerServer {
   private PerServer() {}
 
   /**
-   * Sets where to find the types that the server of the calling thread has registered.
+   * Sets how to find the types registered by the calling thread's server.
    *
-   * @param ofServer another set, for any thread, for each start of a server; null for a thread of
-   *     no server
+   * @param ofServer returns a separate thread-safe set for each incarnation of a server, or null if
+   *     the thread belongs to no server
    */
   public static void keepIn(Supplier<@Nullable Set<Class<?>>> ofServer) {
     current = ofServer;

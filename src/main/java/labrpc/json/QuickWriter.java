@@ -97,7 +97,7 @@ final class QuickWriter extends JsonWriter {
       throw new IllegalArgumentException(
           "an object nested deeper than "
               + MAX_DEPTH
-              + " levels cannot travel in an RPC; does it contain itself?");
+              + " levels cannot be sent in an RPC; does it contain itself?");
     }
     begin(1);
     add(bracket);

@@ -75,7 +75,7 @@ final class RegisteredTypes {
             + type.getName()
             + " has the same simple name as "
             + first
-            + "; only the simple name goes over the wire, so rename one");
+            + "; values are tagged by simple name only, so rename one of the classes");
   }
 
   static @Nullable Registered ofType(Class<?> type) {
@@ -91,6 +91,6 @@ final class RegisteredTypes {
   static String advice(String simpleName) {
     return "call Codec.register("
         + simpleName
-        + ".class), for instance in a static block of the class that sends it";
+        + ".class), for example in a static block of the class that sends it";
   }
 }

@@ -198,7 +198,7 @@ final class Shapes {
               declared.getName()
                   + " permits two classes of the simple name "
                   + tag
-                  + "; only the simple name goes over the wire, so rename one");
+                  + "; values are tagged by simple name only, so rename one of the classes");
         }
       }
     }
@@ -244,9 +244,9 @@ final class Shapes {
         where
             + ": "
             + what
-            + " cannot travel in an RPC"
+            + " cannot be sent in an RPC"
             + hint
-            + "; send data only: records, strings, numbers, enums, lists, maps");
+            + "; send only plain data: records, strings, numbers, enums, lists and maps");
   }
 
   private static Class<?> erasure(Type type) {

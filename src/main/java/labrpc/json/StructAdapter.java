@@ -59,9 +59,10 @@ final class StructAdapter extends DataAdapter {
       throw new IllegalArgumentException(
           "a "
               + value.getClass().getName()
-              + " stands where a "
+              + " is stored where a "
               + type.getName()
-              + " is declared and would lose fields in an RPC; declare an interface there");
+              + " is declared, so an RPC would drop some of its fields; declare an"
+              + " interface instead");
     }
     out.beginObject();
     for (Part part : parts) {

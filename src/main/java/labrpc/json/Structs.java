@@ -41,7 +41,7 @@ final class Structs {
           MemberHandles.of(type.getDeclaredConstructor(types), MAKER_OF_PARTS);
       return new StructAdapter(type, parts, values -> (Object) constructor.invokeExact(values));
     } catch (NoSuchMethodException e) {
-      throw new IllegalArgumentException(type.getName() + " cannot be taken apart: " + e, e);
+      throw new IllegalArgumentException(type.getName() + " cannot be serialized: " + e, e);
     }
   }
 
@@ -76,7 +76,7 @@ final class Structs {
       return type.getDeclaredConstructor();
     } catch (NoSuchMethodException _) {
       throw Shapes.cannotTravel(
-          where, type.getName(), " (make it a record, or give it a constructor without arguments)");
+          where, type.getName(), " (make it a record, or give it a no-argument constructor)");
     }
   }
 

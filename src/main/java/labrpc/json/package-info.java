@@ -1,9 +1,9 @@
 /**
- * Turns objects into JSON and back. Students call it as {@link codec.Codec}.
+ * Converts objects to JSON and back. Solutions use it through {@link codec.Codec}, and labrpc calls
+ * it for every message.
  *
- * <p>Reading order: {@link labrpc.json.Json}, then {@code Shapes} (which types can travel), {@code
- * StructAdapter}, {@code OpenAdapter} with {@code RegisteredTypes}, and {@code Adapters}. Called by
- * labrpc for each message.
+ * <p>Reading order: {@link labrpc.json.Json}, then {@code Shapes} (which types can be serialized),
+ * {@code StructAdapter}, {@code OpenAdapter} with {@code RegisteredTypes}, and {@code Adapters}.
  */
 @NullMarked
 package labrpc.json;

@@ -1,7 +1,7 @@
 package shardkv.rpc;
 
 /**
- * Asks a group to delete a frozen shard, which another group has by now.
+ * Asks a group to delete a frozen shard that another group has installed.
  *
  * @param num the number of the configuration that moves the shard
  */

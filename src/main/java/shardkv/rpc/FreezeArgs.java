@@ -1,7 +1,7 @@
 package shardkv.rpc;
 
 /**
- * Asks a group to stop serving a shard, and for its data.
+ * Asks a group to stop serving a shard and return its data.
  *
  * @param num the number of the configuration that moves the shard
  */

@@ -1,13 +1,13 @@
 package shardkv.rpc;
 
 /**
- * The answer to {@link FreezeArgs}.
+ * The reply to {@link FreezeArgs}.
  *
- * @param data the shard, if the outcome is OK
+ * @param data the shard's contents, if the outcome is OK
  */
 public record FreezeReply(Outcome outcome, ShardData data) {
 
-  /** An answer without data. */
+  /** Creates a reply with no data. */
   public static FreezeReply of(Outcome outcome) {
     return new FreezeReply(outcome, ShardData.EMPTY);
   }

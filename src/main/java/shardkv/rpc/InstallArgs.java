@@ -1,7 +1,7 @@
 package shardkv.rpc;
 
 /**
- * Asks a group to serve a shard from now on.
+ * Asks a group to start serving a shard.
  *
  * @param num the number of the configuration that moves the shard
  */

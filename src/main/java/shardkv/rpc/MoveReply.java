@@ -1,4 +1,4 @@
 package shardkv.rpc;
 
-/** The answer to {@link InstallArgs} and {@link DeleteArgs}. */
+/** The reply to {@link InstallArgs} or {@link DeleteArgs}. */
 public record MoveReply(Outcome outcome) {}

@@ -1,13 +1,13 @@
 package shardkv.rpc;
 
-/** How a group has answered a step of a move. */
+/** A group's reply to one step of a shard move. */
 public enum Outcome {
-  /** The step is done, now or by an earlier request. */
+  /** The step is complete, as a result of either this request or an earlier one. */
   OK,
-  /** Freeze only: the data have been moved already by this change of the configuration. */
+  /** For freeze only: this configuration change has already moved the shard's data. */
   Moved,
-  /** The group has seen a newer change for this shard: whoever asks was overtaken. */
+  /** The request is stale: the group has already seen a newer configuration for this shard. */
   Old,
-  /** Ask another server of the group. */
+  /** This server is not the leader, so try another server in the group. */
   ErrWrongLeader
 }

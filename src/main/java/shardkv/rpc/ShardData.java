@@ -5,16 +5,16 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The keys of a shard with their values and versions.
+ * A shard's keys, with their values and versions.
  *
- * @param entries sorted by key, so that all replicas have the same bytes; cannot be changed, since
- *     {@code Rsm} passes it to other threads
+ * @param entries sorted by key, so that every replica serializes the same bytes, and unmodifiable,
+ *     because {@code Rsm} passes it to other threads
  */
 public record ShardData(Map<String, Entry> entries) {
 
   public static final ShardData EMPTY = new ShardData(Map.of());
 
-  /** A value, and how often its key has been put. */
+  /** A value and its version, which is the number of times the key has been written. */
   public record Entry(String value, long version) {}
 
   public ShardData {

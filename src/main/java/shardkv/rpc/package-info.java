@@ -1,6 +1,6 @@
 /**
- * The messages that move a shard from one group to another. Gets and Puts have those of {@code
- * kvraft.rpc}.
+ * The messages that move a shard from one group to another. Gets and Puts use the messages in
+ * {@code kvraft.rpc}.
  *
  * <p>Reading order: {@link shardkv.rpc.Outcome}, {@link shardkv.rpc.ShardData}, then the arguments
  * and replies. Used by controllers, group servers and tests.
