@@ -15,8 +15,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Not the course's, but run with its tests: what {@link KvClerk} and {@link KvService} promise and
- * no other test asks for. Each test names its promise.
+ * Contract tests, which the kit adds to the course's tests. They check guarantees of {@link
+ * KvClerk} and {@link KvService} that no other test covers. Each test's comment names its
+ * guarantee.
  */
 @LabTest
 class ContractKvTest {
@@ -25,50 +26,49 @@ class ContractKvTest {
   private static final int MOST_REQUESTS = 900;
   private static final Duration WITHOUT_LEADER = Duration.ofSeconds(2);
 
-  /** What is tested. */
+  /** The server under test. */
   KvService.Factory server() {
     return KvServer::new;
   }
 
-  /** What is tested. */
+  /** The clerk under test. */
   KvClerk.Factory clerk() {
     return Clerk::new;
   }
 
   private KvCluster open(String title) {
     KvCluster kv = new KvCluster(server(), clerk(), SERVERS, Net.RELIABLE, -1);
-    kv.cluster().begin("Test contract, not the course's (4B): " + title);
+    kv.cluster().begin("Contract test (4B): " + title);
     return kv;
   }
 
-  // Promise (put() of KvClerk): OK, ErrNoKey and ErrVersion are sure; ErrMaybe takes the place of
-  // the last two only if the Put was sent more than once. (leader() of KvClerk): the server that
-  // answered last.
+  // Contract (KvClerk.put): OK, ErrNoKey and ErrVersion are definite. ErrMaybe replaces the last
+  // two only if the Put was sent more than once.
+  // Contract (KvClerk.leader): it returns the server that replied most recently.
   @Tag("quick")
   @Test
   void TestContractMaybe4B() {
-    KvCluster kv = open("what a clerk knows");
+    KvCluster kv = open("when a Put returns ErrMaybe");
     RelayedTestClerk clerk = RelayedTestClerk.make(kv);
     clerk.trials().checkPuts(clerk::checkLeader);
     kv.cluster().end();
   }
 
-  // Promise (get() of KvClerk): it tries again until a server has executed it, and returns that
-  // answer.
+  // Contract (KvClerk.get): it retries until a server has executed the Get, and returns that reply.
   @Tag("quick")
   @Test
   void TestContractGet4B() {
-    KvCluster kv = open("a clerk's Gets");
+    KvCluster kv = open("Gets with lost messages");
     RelayedTestClerk.make(kv).trials().checkGets();
     kv.cluster().end();
   }
 
-  // Promise (KvClerk): a Put tries again until a server has executed it, however long that takes. A
-  // clerk that does not pause between its rounds keeps the promise: that is worth a warning.
+  // Contract (KvClerk): a Put retries until a server has executed it, however long that takes. A
+  // clerk that never pauses between rounds of retries meets the contract, but gets a warning.
   @Test
   void TestContractPause4B() throws Exception {
-    KvCluster kv = open("a clerk's pauses");
-    kv.servers().all().forEach(kv.servers()::disconnect); // so nobody can be elected
+    KvCluster kv = open("a clerk pauses between retries");
+    kv.servers().all().forEach(kv.servers()::disconnect); // so that no leader can be elected
     RelayedTestClerk clerk = RelayedTestClerk.make(kv);
     CompletableFuture<Err> put =
         kv.cluster().run().fork("writer", () -> clerk.recorded().put("key", "value", 0));
@@ -76,57 +76,57 @@ class ContractKvTest {
     int requests = clerk.losses().requests();
     expect(
         !put.isDone(),
-        "a clerk gave up within %d s, though no server had executed its Put: it said %s",
+        "a clerk gave up within %d s and returned %s, although no server had executed"
+            + " its Put; keep retrying",
         WITHOUT_LEADER.toSeconds(),
         put.getNow(null));
     if (requests > MOST_REQUESTS) {
       kv.cluster()
           .run()
           .warn(
-              "in %d s without a leader a clerk sent %d requests to %d servers (> %d): it should pause when all have answered ErrWrongLeader"
+              ("during %d s with no leader, a clerk sent %d requests to %d servers (>"
+                      + " %d); pause after every server has replied ErrWrongLeader")
                   .formatted(WITHOUT_LEADER.toSeconds(), requests, SERVERS, MOST_REQUESTS));
     }
     kv.servers().connectAll();
     expect(
         Await.until(KvCluster.OPERATION_LIMIT, put::isDone),
-        "a clerk did not return within %d s after all servers were connected",
+        "a clerk did not return within %d s after all servers were reconnected",
         KvCluster.OPERATION_LIMIT.toSeconds());
     kv.checkHistory();
     kv.cluster().end();
   }
 
-  // Promise (put() and get() of KvService): a Put changes its key if the version fits, and nothing
-  // else.
+  // Contract (KvService.put and get): a Put updates its key if the version matches, and changes
+  // nothing else.
   @Test
   void TestContractVersions4B() throws InterruptedException {
     OneLeaderTestScenarios.checkVersions(
-        server(), clerk(), -1, "Test contract, not the course's (4B): keys and versions");
+        server(), clerk(), -1, "Contract test (4B): keys and versions");
   }
 
-  // Promise (StateMachine): a snapshot has the whole state, so keys keep their values and versions.
+  // Contract (StateMachine): a snapshot holds the entire state, so keys keep their values and
+  // versions.
   @Test
   void TestContractVersions4C() throws InterruptedException {
     OneLeaderTestScenarios.checkVersionsAfterSnapshots(
-        server(), clerk(), 1000, "Test contract, not the course's (4C): versions in snapshots");
+        server(), clerk(), 1000, "Contract test (4C): versions in snapshots");
   }
 
-  // The same for a store that has no key yet, and for one with a huge value: after a restart, and
-  // on a server that gets the snapshot from its leader.
+  // The same contract, for an empty store and for a store with a huge value. Both are checked after
+  // a restart, and on a server that receives the snapshot from its leader.
   @Test
   void TestContractExtremes4C() throws InterruptedException {
     OneLeaderTestScenarios.checkExtremes(
-        server(),
-        clerk(),
-        1000,
-        "Test contract, not the course's (4C): an empty store, a huge value");
+        server(), clerk(), 1000, "Contract test (4C): an empty store and a huge value");
   }
 
-  // Promise (put() of KvClerk): it tells the truth even if the Put's reply was lost, and before the
-  // retry a snapshot has replaced the log and all servers have restarted.
+  // Contract (KvClerk.put): the result is accurate even if the Put's reply is lost, and before the
+  // retry a snapshot replaces the log and all servers restart.
   @Test
   void TestContractLostReply4C() throws Exception {
     KvCluster kv = new KvCluster(server(), clerk(), SERVERS, Net.RELIABLE, 1000);
-    kv.cluster().begin("Test contract, not the course's (4C): a lost reply before a snapshot");
+    kv.cluster().begin("Contract test (4C): a lost reply before a snapshot");
     ClientConnections connections = kv.makeConnections();
     RecordedStore clerk = kv.recorded(connections.client(), kv.makeClerk(connections));
     RecordedClerk other = kv.makeClerk();
@@ -147,7 +147,10 @@ class ContractKvTest {
     }
     kv.checkHistory();
     if (!wasReplyLost) {
-      kv.cluster().run().events().doesNotApply("this clerk sends no Put while it gets no replies");
+      kv.cluster()
+          .run()
+          .events()
+          .doesNotApply("this clerk does not send its Put until it has received a reply");
     }
     kv.cluster().end();
   }
@@ -156,7 +159,7 @@ class ContractKvTest {
     kv.servers().all().forEach(i -> client.lose(kv.servers().serverName(i), false, areLost));
   }
 
-  /** Whether another client's Put creates the key in time. */
+  /** Waits for another client's Put to create the key. Returns false on timeout. */
   private static boolean awaitKey(RecordedClerk reader, String key) throws InterruptedException {
     long deadline = System.nanoTime() + KvCluster.OPERATION_LIMIT.toNanos();
     while (reader.get(key).err() != Err.OK) {

@@ -16,19 +16,19 @@ import labkit.cluster.clients.PutLoop;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The test that most of 4B and 4C consists of: three rounds in which clients put and get while all
- * kinds of trouble come over the servers; after each, everything is checked.
+ * The test behind most of 4B and 4C. In each of three rounds, clients issue Puts and Gets while the
+ * test injects faults, and then the results are checked.
  */
 final class GenericTest {
 
-  /** What makes the servers' life hard. */
+  /** The kinds of fault to inject. */
   enum Trouble {
     UNRELIABLE,
     CRASHES,
     PARTITIONS
   }
 
-  /** The key of all clients, unless they draw theirs. */
+  /** The key that all clients share, unless the test uses random keys. */
   static final List<String> ONE_KEY = List.of("k");
 
   static final List<String> RANDOM_KEYS = IntStream.range(0, 100).mapToObj(i -> "k" + i).toList();
@@ -44,7 +44,7 @@ final class GenericTest {
   private final List<String> keys;
   private final Set<Trouble> troubles;
 
-  /** What all rounds that have ended have put. */
+  /** The total of the Puts in all completed rounds. */
   private PutCounts puts = PutCounts.NONE;
 
   GenericTest(KvCluster cluster, int clients, List<String> keys, Set<Trouble> troubles) {
@@ -55,7 +55,7 @@ final class GenericTest {
     this.troubles = troubles.isEmpty() ? Set.of() : EnumSet.copyOf(troubles);
   }
 
-  /** The network that these troubles ask for. */
+  /** The kind of network that these faults require. */
   static Net net(Set<Trouble> troubles) {
     return troubles.contains(Trouble.UNRELIABLE) ? Net.UNRELIABLE : Net.RELIABLE;
   }
@@ -83,8 +83,9 @@ final class GenericTest {
   }
 
   /**
-   * Runs the clients, then reads what they have put: also a clerk, so the partitioner must not stop
-   * before, or it might leave the leader in a minority for good.
+   * Runs the clients, then reads back what they wrote. The read also needs a leader, so the
+   * partitioner must keep running until it is done. Otherwise the leader could be left in a
+   * minority forever.
    */
   private PutCounts runClients() throws InterruptedException, ExecutionException {
     PutCounts sum =
@@ -95,7 +96,7 @@ final class GenericTest {
     return sum;
   }
 
-  /** Leaves the clients alone for a second, then parts the servers anew about every second. */
+  /** Lets the clients run undisturbed for a second, then repartitions about once a second. */
   private void partitionUntilDone(CompletableFuture<PutCounts> clientsRunning)
       throws InterruptedException, ExecutionException {
     Thread.sleep(Duration.ofSeconds(1));
@@ -119,7 +120,7 @@ final class GenericTest {
     return cluster.cluster().network().isReliable() ? "Reliable" : "Unreliable";
   }
 
-  /** Each Put that was executed has raised the version by one; those in doubt may have. */
+  /** Every Put that returned OK incremented the version, and every ErrMaybe may have. */
   private void checkNumberOfPuts(PutCounts puts) {
     try (RecordedClerk clerk = cluster.makeClerk()) {
       long version = clerk.get(keys.getFirst()).version();

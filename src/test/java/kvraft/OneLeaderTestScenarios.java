@@ -7,27 +7,27 @@ import labkit.cluster.CheckFailedError;
 import labkit.cluster.Cluster.Net;
 
 /**
- * Operations of the only client of a quiet service: while one server leads, there is one right
- * answer to each.
+ * Scenarios for a single client of an otherwise idle service. As long as the leader does not
+ * change, each operation has exactly one correct result.
  */
 final class OneLeaderTestScenarios {
 
   private static final int TRIES = 50;
 
-  /** Whoever joins keys and values with a sign of his own, and parts them there, loses some. */
+  /** Breaks a snapshot format that joins keys and values with a separator and then splits on it. */
   private static final String ANY_TEXT =
       "a b, c: \"d\"; e=f|g/h\\i\n{j} [k] \t%s\u0085\u00e4 \ud83d\ude00";
 
-  /** Versions are longs: this is 0 for those who keep an int. */
+  /** Versions are longs. This one becomes 0 if it is truncated to an int. */
   private static final long LARGE = 1L << 32;
 
-  /** Some ways to write a string down end at 65,535 bytes. */
+  /** Some string encodings are limited to 65,535 bytes. */
   private static final String LONG_TEXT = "long ".repeat(20_000);
 
-  /** Larger than what is usually sent in one piece. */
+  /** Larger than a typical chunk, in case a solution sends data in chunks. */
   private static final String HUGE_TEXT = "huge ".repeat(30_000);
 
-  /** Another server leads: an operation may have been executed twice. */
+  /** The leader has changed, so an operation may have been executed twice. */
   private static final class NewLeaderException extends Exception {
 
     private static final long serialVersionUID = 1;
@@ -37,13 +37,13 @@ final class OneLeaderTestScenarios {
   private final RelayedTestClerk clerk;
   private final int term;
 
-  /** So that each try has keys of its own. */
+  /** Gives each attempt its own keys. */
   private final String prefix;
 
   private OneLeaderTestScenarios(KvCluster kv, RelayedTestClerk clerk, int attempt) {
     this.kv = kv;
     this.clerk = clerk;
-    clerk.recorded().get("which server leads"); // the next request goes to it
+    clerk.recorded().get("which server leads"); // so that the next request goes to the leader
     term = kv.term();
     prefix = attempt + "-";
   }
@@ -80,8 +80,8 @@ final class OneLeaderTestScenarios {
   }
 
   /**
-   * One server misses a scenario, after which it needs a snapshot. What is there then is checked on
-   * each two of the servers, and after a restart of all.
+   * Runs a scenario while one server is down, so that the server needs a snapshot to catch up. Then
+   * checks the state with each pair of servers, and again after all of them restart.
    */
   private static void snapshotAfter(KvCluster kv, Scenario scenario, Scenario check)
       throws InterruptedException {
@@ -104,7 +104,7 @@ final class OneLeaderTestScenarios {
     void run(OneLeaderTestScenarios leader) throws NewLeaderException;
   }
 
-  /** Runs a scenario until the same server leads all along. */
+  /** Repeats a scenario until it completes without a change of leader. */
   private static void tryAll(KvCluster kv, Scenario scenario) throws InterruptedException {
     RelayedTestClerk clerk = RelayedTestClerk.make(kv);
     kv.asksForAnswers();
@@ -116,17 +116,18 @@ final class OneLeaderTestScenarios {
         Thread.sleep(100);
       }
     }
-    throw CheckFailedError.fatal("the leader changed %d times, though all are connected", TRIES);
+    throw CheckFailedError.fatal(
+        "the leader changed %d times, although all servers were connected", TRIES);
   }
 
   // ---- scenarios
 
   private void checkVersions() throws NewLeaderException {
-    // A rejected Put names a version that its key never reaches. Otherwise a duplicate that is
-    // still in flight, from a clerk that hedges, could be executed later.
+    // A Put that should be rejected uses a version that its key never reaches. Otherwise a clerk
+    // that hedges its requests could leave a duplicate in flight that succeeds later.
     String missing = prefix + "missing";
     get(missing, Err.ErrNoKey, "", 0);
-    // Only version 0 makes a key.
+    // Only version 0 creates a key.
     put(missing, "early", 3, Err.ErrNoKey);
     put(missing, "early", 1, Err.ErrNoKey);
     put(missing, "early", LARGE, Err.ErrNoKey);
@@ -134,7 +135,7 @@ final class OneLeaderTestScenarios {
     String once = prefix + "once";
     put(once, "one", 0, Err.OK);
     get(once, Err.OK, "one", 1);
-    // A Put that comes again finds another version, and changes nothing.
+    // A repeated Put no longer matches the key's version, and changes nothing.
     put(once, "one", 0, Err.ErrVersion);
     put(once, "late", 2, Err.ErrVersion);
     put(once, "late", 7, Err.ErrVersion);
@@ -145,10 +146,10 @@ final class OneLeaderTestScenarios {
     put(key, "two", 1, Err.OK);
     put(key, "two", 1, Err.ErrVersion);
     get(key, Err.OK, "two", 2);
-    // The same value again is a Put, too.
+    // Writing the same value again still increments the version.
     put(key, "two", 2, Err.OK);
     get(key, Err.OK, "two", 3);
-    // Other keys have versions of their own; empty ones are keys and values like others.
+    // Each key has its own version, and the empty string gets no special treatment.
     String other = prefix + "b";
     get(other, Err.ErrNoKey, "", 0);
     put(other, "", 3, Err.ErrNoKey);
@@ -164,7 +165,7 @@ final class OneLeaderTestScenarios {
     return "key-" + i;
   }
 
-  /** Each key has another version; what is put before is dropped with a snapshot. */
+  /** Brings each key to a different version, then writes enough to force a snapshot. */
   private void fill() throws NewLeaderException {
     for (int i = 1; i <= 5; i++) {
       long have = versionOf(keyOf(i));
@@ -180,7 +181,7 @@ final class OneLeaderTestScenarios {
     }
   }
 
-  /** An earlier try may have done it. */
+  /** Creates a key, unless an earlier attempt already did. */
   private void putOnce(String key, String value) throws NewLeaderException {
     if (versionOf(key) == 0) {
       put(key, value, 0, Err.OK);
@@ -201,7 +202,7 @@ final class OneLeaderTestScenarios {
     put(keyOf(1), "value-0", 0, Err.ErrVersion);
   }
 
-  /** The log grows with Gets as well. */
+  /** Gets make the log grow too. */
   private void fillLog() throws NewLeaderException {
     for (int i = 0; i < 40; i++) {
       get("no such key", Err.ErrNoKey, "", 0);
@@ -246,7 +247,7 @@ final class OneLeaderTestScenarios {
   private void put(String key, String value, long version, Err err) throws NewLeaderException {
     clerk.losses().begin(List.of(), () -> {});
     Err answer = clerk.recorded().put(key, value, version);
-    // The Gets that follow show whether such a Put was executed.
+    // The Gets that follow reveal whether such a Put was executed.
     boolean isInDoubt = answer == Err.ErrMaybe && clerk.losses().hasRetried();
     check(
         answer == err || isInDoubt,

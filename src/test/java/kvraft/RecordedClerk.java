@@ -7,7 +7,7 @@ import labkit.cluster.ClientHistory;
 import labkit.cluster.Cluster;
 import labkit.cluster.clients.RecordedStore;
 
-/** A student's clerk of the replicated service, which also says who leads. */
+/** A student's clerk for the replicated service, which can also report the leader. */
 final class RecordedClerk extends RecordedStore implements AutoCloseable {
 
   private final Cluster cluster;
@@ -28,18 +28,18 @@ final class RecordedClerk extends RecordedStore implements AutoCloseable {
     return new RecordedClerk(client, cluster, ends, factory.make(ends.ends()), history);
   }
 
-  /** The server that the clerk takes for the leader. */
+  /** The server that the clerk believes to be the leader. */
   int leader() {
     int leader = clerk.leader();
     if (leader < 0 || leader >= cluster.servers().size()) {
       CheckFailedError.fatal(
-          "leader() of client %d returned %d; the servers are 0 to %d",
+          "leader() of client %d returned %d, but the servers are numbered 0 to %d",
           client(), leader, cluster.servers().size() - 1);
     }
     return leader;
   }
 
-  /** From now on the clerk reaches only these servers. */
+  /** Restricts the clerk to the given servers. */
   void confineTo(Collection<Integer> servers) {
     ends.confineTo(servers);
   }

@@ -8,7 +8,7 @@ import labkit.cluster.clients.PlannedLosses;
 import labkit.cluster.clients.RecordedStore;
 import raft.RaftState;
 
-/** A clerk whose requests a test counts, and whose messages it can lose. */
+/** A clerk whose requests the test can count, and whose messages it can drop. */
 record RelayedTestClerk(KvCluster kv, KvClerk clerk, RecordedStore recorded, PlannedLosses losses) {
 
   static RelayedTestClerk make(KvCluster kv) {
@@ -22,7 +22,7 @@ record RelayedTestClerk(KvCluster kv, KvClerk clerk, RecordedStore recorded, Pla
     return new ClerkTrials(recorded, losses, kv.makeClerk(), kv::term);
   }
 
-  /** Checks that leader() names the server that has answered last, or the one that leads. */
+  /** Checks that leader() returns either the server that replied last or the actual leader. */
   void checkLeader() {
     int leader = clerk.leader();
     boolean isRight =
@@ -31,7 +31,7 @@ record RelayedTestClerk(KvCluster kv, KvClerk clerk, RecordedStore recorded, Pla
                 || kv.state(leader).filter(RaftState::isLeader).isPresent());
     expect(
         isRight,
-        "%s gave the last answer, but leader() of the clerk is %d",
+        "%s sent the most recent reply, but the clerk's leader() returned %d",
         losses.lastAnswered(),
         leader);
   }

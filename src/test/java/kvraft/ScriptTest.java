@@ -17,8 +17,8 @@ import labkit.script.Action.OfServers;
 import org.junit.jupiter.api.Test;
 
 /**
- * Runs scripts on the service under test: those that show known mistakes, and any other by {@code
- * make SCRIPT=FILE kvraft1}.
+ * Runs scripts against the service under test: the built-in ones, which expose common bugs, or your
+ * own with {@code make SCRIPT=FILE kvraft1}.
  */
 @LabTest
 @RunsScripts({OfServers.class, OfClients.class, OfReplicatedStore.class})
@@ -26,7 +26,7 @@ class ScriptTest {
 
   private static final int NO_SNAPSHOTS = -1;
 
-  /** The script that the user has named, or that of the test. */
+  /** Runs the script that the user named, or else the current test's script. */
   void TestScript() throws InterruptedException {
     ScriptPlay play = ScriptPlay.current();
     int maxRaftState =

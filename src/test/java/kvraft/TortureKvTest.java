@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import rsm.TortureRsmTest;
 
 /**
- * Not the course's: clients read where the state is old, and servers crash right after they have
- * answered or saved. Meant to be simulated with many seeds.
+ * Torture tests, which the kit adds to the course's. Clients read from servers with stale state,
+ * and servers crash right after they reply or persist. Run these in simulation with many seeds.
  */
 @LabTest(with = TortureRsmTest.class, faultProfile = LabTest.FaultProfile.TORTURE)
 class TortureKvTest {
@@ -38,12 +38,12 @@ class TortureKvTest {
   private static final Duration WITHOUT_MAJORITY = Duration.ofSeconds(60);
   private static final String KEY = "k";
 
-  /** What is tested. */
+  /** The server under test. */
   KvService.Factory server() {
     return KvServer::new;
   }
 
-  /** What is tested. */
+  /** The clerk under test. */
   KvClerk.Factory clerk() {
     return Clerk::new;
   }
@@ -54,11 +54,11 @@ class TortureKvTest {
     return kv;
   }
 
-  // Is nothing read from a leader that others have replaced, and nothing old from a new one (§8)?
+  // Do reads avoid stale data, both from a deposed leader and from a newly elected one (§8)?
   @Test
   void TestTortureReads4B() throws Exception {
     KvCluster kv =
-        open(Net.RELIABLE, NO_SNAPSHOTS, "Test torture (4B): reads from old and new leaders");
+        open(Net.RELIABLE, NO_SNAPSHOTS, "Torture test (4B): reads from old and new leaders");
     Random random = kv.cluster().run().random();
     RecordedClerk clerk = kv.makeClerk();
     long version = clerk.putAtLeastOnce(KEY, "first", 0);
@@ -75,8 +75,8 @@ class TortureKvTest {
   }
 
   /**
-   * The leader is cut off, and clients go on reading from it; what followers have acknowledged
-   * before may come late. The others elect another one and put.
+   * Cuts off the leader while clients keep reading from it. Acknowledgments that its followers sent
+   * earlier may reach it late. Meanwhile the others elect a new leader and execute Puts.
    */
   private static long readFromOldLeader(
       KvCluster kv, RecordedClerk clerk, long version, Random random) throws Exception {
@@ -125,12 +125,14 @@ class TortureKvTest {
       throws InterruptedException {
     if (!Await.byDeadline(kv.cluster(), KvCluster.OPERATION_LIMIT, operation::isDone)) {
       throw CheckFailedError.fatal(
-          "an operation did not complete within %d s after a majority was back",
+          "an operation did not complete within %d s after a majority was restored",
           KvCluster.OPERATION_LIMIT.toSeconds());
     }
   }
 
-  /** The leader crashes as soon as it has answered a Put; the next one hears a Get first of all. */
+  /**
+   * Crashes the leader right after it replies to a Put. The next leader's first request is a Get.
+   */
   private static long readFromNewLeader(KvCluster kv, RecordedClerk clerk, long version)
       throws InterruptedException {
     int leader = clerk.leader();
@@ -142,10 +144,10 @@ class TortureKvTest {
     return now;
   }
 
-  // Do clerks wait for as long as it takes, and know in the end what became of their operations?
+  // Do clerks wait as long as it takes, and then report the outcome of their operations correctly?
   @Test
   void TestTorturePatience4B() throws Exception {
-    KvCluster kv = open(Net.RELIABLE, NO_SNAPSHOTS, "Test torture (4B): no majority for a minute");
+    KvCluster kv = open(Net.RELIABLE, NO_SNAPSHOTS, "Torture test (4B): no majority for a minute");
     RecordedClerk clerk = kv.makeClerk();
     long version = clerk.putAtLeastOnce(KEY, "first", 0);
     int leader = clerk.leader();
@@ -158,7 +160,7 @@ class TortureKvTest {
     Thread.sleep(WITHOUT_MAJORITY);
     if (put.isDone() || get.isDone()) {
       CheckFailedError.fatal(
-          "%s returned, though no majority of the servers was running",
+          "%s returned, although only a minority of the servers was running",
           put.isDone() ? "a Put" : "a Get");
     }
     others(left).forEach(kv.servers()::start);
@@ -169,11 +171,14 @@ class TortureKvTest {
     kv.cluster().end();
   }
 
-  // Is each Put executed once at most, whatever happens to servers and requests?
+  // Is each Put executed at most once, despite crashes, partitions and duplicate requests?
   @Test
   void TestTorturePuts4B() throws Exception {
     torment(
-        open(Net.UNRELIABLE, NO_SNAPSHOTS, "Test torture (4B): Puts, crashes and old requests"),
+        open(
+            Net.UNRELIABLE,
+            NO_SNAPSHOTS,
+            "Torture test (4B): Puts, crashes and duplicate requests"),
         GenericTest.ONE_KEY);
   }
 
@@ -181,7 +186,7 @@ class TortureKvTest {
   @Test
   void TestTorturePuts4C() throws Exception {
     torment(
-        open(Net.UNRELIABLE, SHORT_LOG, "Test torture (4C): Puts, crashes and snapshots"),
+        open(Net.UNRELIABLE, SHORT_LOG, "Torture test (4C): Puts, crashes and snapshots"),
         List.of("k0", "k1", "k2", "k3", "k4"));
   }
 
@@ -192,7 +197,8 @@ class TortureKvTest {
         kv.cluster()
             .run()
             .fork("clients", () -> kv.runClients(3, CLIENTS_RUN, new PutLoop(3, keys, random)));
-    // Faults may come faster than a solution elects leaders, so they cannot wait for the clients.
+    // Faults may arrive faster than a solution can elect leaders, so stop injecting them when time
+    // runs short, even if the clients have not finished.
     while (!clients.isDone() && Rounds.isTimeLeft()) {
       switch (random.nextInt(4)) {
         case 0 -> kv.servers().partitionAtRandom();

@@ -19,8 +19,8 @@ import labkit.cluster.raft.PlaysScript;
 import org.junit.jupiter.api.Test;
 
 /**
- * Not the course's, but run with its tests: what {@link DistributedLock} promises and no other test
- * asks for. Each test names its promise.
+ * Contract tests, which the kit adds to the course's tests. They check guarantees of {@link
+ * DistributedLock} that no other test covers. Each test's comment names its guarantee.
  */
 @LabTest
 class ContractLockTest {
@@ -33,29 +33,29 @@ class ContractLockTest {
   private static final Duration LONG_HOLD = Duration.ofSeconds(12);
   private static final Duration SIMULATED_LONG_HOLD = Duration.ofSeconds(70);
 
-  /** Each client may ask about every 20 ms, twice. */
+  /** Allows each client two requests about every 20 ms. */
   private static final int MOST_REQUESTS = 1_000;
 
   private static final long MANY_TURNS = 50;
 
-  /** What is tested. */
+  /** The server under test. */
   KvHandlers.Factory server() {
     return KvServer::new;
   }
 
-  /** What is tested. */
+  /** The clerk under test. */
   ClerkFactory clerk() {
     return Clerk::new;
   }
 
-  /** What is tested. */
+  /** The lock under test. */
   DistributedLock.Factory lock() {
     return Lock::new;
   }
 
   private StoreTestCluster open(String title) {
     StoreTestCluster store = new StoreTestCluster(server(), clerk(), Net.RELIABLE);
-    store.cluster().begin("Test contract, not the course's (2): " + title);
+    store.cluster().begin("Contract test (2): " + title);
     return store;
   }
 
@@ -63,7 +63,7 @@ class ContractLockTest {
     return new RecordedLocks(store.cluster().run(), factory);
   }
 
-  // Here, because scripts of Lab 2 need both the server and the lock.
+  // Lab 2's script tests are in this class because they need both the server and the lock.
   @Test
   @PlaysScript("lost-reply")
   void TestScriptLostReply() throws InterruptedException {
@@ -82,10 +82,10 @@ class ContractLockTest {
     new ScriptTest().TestScript();
   }
 
-  // Promise (Factory.make): different names are different locks, also if they are similar.
+  // Contract (Factory.make): different names are different locks, even if the names are similar.
   @Test
   void TestContractNames2() {
-    StoreTestCluster store = open("names of locks");
+    StoreTestCluster store = open("lock names");
     RecordedLocks locks = locks(store, lock());
     RecordedStore clerk = store.makeClerk();
     List<DistributedLock> all = new ArrayList<>();
@@ -98,11 +98,11 @@ class ContractLockTest {
     store.cluster().end();
   }
 
-  // Promise (release()): a client that does not have the lock takes it from nobody. It never had
-  // it, or it has released it before.
+  // Contract (release): a client that does not hold the lock cannot take it away from the holder.
+  // This covers a client that never held the lock, and one that has already released it.
   @Test
   void TestContractRelease2() throws Exception {
-    StoreTestCluster store = open("a release by somebody else");
+    StoreTestCluster store = open("a release by a client that does not hold the lock");
     RecordedLocks locks = locks(store, lock());
     DistributedLock former = locks.make(store.makeClerk(), NAME);
     former.acquire();
@@ -116,18 +116,18 @@ class ContractLockTest {
     DistributedLock next = locks.make(store.makeClerk(), NAME);
     CompletableFuture<DistributedLock> waiting =
         store.cluster().run().fork("the next client", () -> acquired(next));
-    Thread.sleep(WAIT); // if it gets the lock now, two clients have it
+    Thread.sleep(WAIT); // if it gets the lock now, two clients hold it
     holder.release();
     waiting.get().release();
     store.cluster().end();
   }
 
-  /** The call is a mistake of the client, so the lock may also complain, or never return. */
+  /** This call is a bug in the client, so the lock is also allowed to throw or never return. */
   private static DistributedLock releaseInVain(DistributedLock lock) {
     try {
       lock.release();
     } catch (RuntimeException _) {
-      // As good as doing nothing.
+      // Throwing is as good as doing nothing.
     }
     return lock;
   }
@@ -137,11 +137,11 @@ class ContractLockTest {
     return lock;
   }
 
-  // Promise (DistributedLock): clients do not crash, so a lock has no time limit. A client waits
-  // until the holder releases the lock, however long that takes.
+  // Contract (DistributedLock): clients do not crash, so a lock never expires. A client waits until
+  // the holder releases the lock, however long that takes.
   @Test
   void TestContractLongHold2() throws Exception {
-    StoreTestCluster store = open("a client that has the lock for long");
+    StoreTestCluster store = open("a client holds the lock for a long time");
     RecordedLocks locks = locks(store, lock());
     DistributedLock holder = locks.make(store.makeClerk(), NAME);
     holder.acquire();
@@ -154,7 +154,7 @@ class ContractLockTest {
     store.cluster().end();
   }
 
-  /** A clerk each of whose Puts was sent twice: nothing but ErrMaybe comes back. */
+  /** A clerk that returns ErrMaybe from every Put, as if each one had been sent twice. */
   private record DoubtfulStore(VersionedStore clerk) implements VersionedStore {
 
     @Override
@@ -169,8 +169,8 @@ class ContractLockTest {
     }
   }
 
-  // Promise (VersionedStore): a Put that returned ErrMaybe was executed, or it was not. A lock has
-  // to find out.
+  // Contract (VersionedStore): a Put that returned ErrMaybe may or may not have been executed. The
+  // lock has to find out which.
   @Test
   void TestContractDoubt2() throws Exception {
     StoreTestCluster store = open("every Put returns ErrMaybe");
@@ -200,11 +200,11 @@ class ContractLockTest {
     lock.release();
   }
 
-  // Promise (acquire()): it waits. What that costs others is worth a warning: the requests, and a
-  // client that never gets its turn.
+  // Contract (acquire): it blocks. The test only warns about the cost of waiting: too many
+  // requests, or a client that starves.
   @Test
   void TestContractWaiting2() throws Exception {
-    StoreTestCluster store = open("clients that wait");
+    StoreTestCluster store = open("clients waiting for a lock");
     RecordedLocks locks = locks(store, lock());
     DistributedLock first = locks.make(store.makeClerk(), NAME);
     first.acquire();
@@ -231,7 +231,8 @@ class ContractLockTest {
           .cluster()
           .run()
           .warn(
-              "%d clients that waited for a lock for %d s sent %d requests (> %d): pause between two tries"
+              ("while %d clients waited for a lock for %d s, they sent %d requests (>"
+                      + " %d); pause between attempts")
                   .formatted(CLIENTS, WAIT.toSeconds(), requests, MOST_REQUESTS));
     }
     List<Long> sorted =
@@ -244,7 +245,8 @@ class ContractLockTest {
           .cluster()
           .run()
           .warn(
-              "one client got the lock %d times, another one never: pause before you ask again"
+              ("one client acquired the lock %d times while another never got it; pause"
+                      + " before you try again")
                   .formatted(sorted.getFirst()));
     }
     store.cluster().end();

@@ -18,40 +18,41 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /**
- * Not the course's, but run with its tests: what {@link KvHandlers} and {@link VersionedStore}
- * promise and no other test asks for. Each test names its promise.
+ * Contract tests, which the kit adds to the course's tests. They check guarantees of {@link
+ * KvHandlers} and {@link VersionedStore} that no other test covers. Each test's comment names its
+ * guarantee.
  */
 @LabTest
 class ContractStoreTest {
 
-  /** Versions are longs: this is 0 for those who keep an int. */
+  /** Versions are longs. This one becomes 0 if it is truncated to an int. */
   private static final long LARGE = 1L << 32;
 
   private static final Duration SILENCE = Duration.ofSeconds(2);
 
-  /** In a simulation it costs nothing to wait. */
+  /** Waiting costs nothing in a simulation. */
   private static final Duration LONG_SILENCE = Duration.ofSeconds(60);
 
   private static final String ANY_TEXT =
       "a b, c: \"d\"; e=f|g/h\\i\n{j} [k] \t%s\u0085\u00e4 \ud83d\ude00";
 
-  /** What is tested. */
+  /** The server under test. */
   KvHandlers.Factory server() {
     return KvServer::new;
   }
 
-  /** What is tested. */
+  /** The clerk under test. */
   ClerkFactory clerk() {
     return Clerk::new;
   }
 
   private StoreTestCluster open(String title) {
     StoreTestCluster store = new StoreTestCluster(server(), clerk(), Net.RELIABLE);
-    store.cluster().begin("Test contract, not the course's (2): " + title);
+    store.cluster().begin("Contract test (2): " + title);
     return store;
   }
 
-  // Promise (KvHandlers): a Put changes its key if the version fits, and nothing else.
+  // Contract (KvHandlers): a Put updates its key if the version matches, and changes nothing else.
   @Test
   void TestContractVersions2() {
     StoreTestCluster store = open("keys and versions");
@@ -60,15 +61,15 @@ class ContractStoreTest {
     ask.put("a", "early", 3, Err.ErrNoKey);
     ask.put("a", "early", LARGE, Err.ErrNoKey);
     ask.put("a", "one", 0, Err.OK);
-    // A Put that comes again finds another version, and changes nothing.
+    // A repeated Put no longer matches the key's version, and changes nothing.
     ask.put("a", "one", 0, Err.ErrVersion);
     ask.put("a", "late", 2, Err.ErrVersion);
     ask.put("a", "late", LARGE + 1, Err.ErrVersion);
     ask.get("a", Err.OK, "one", 1);
-    // The same value again is a Put, too.
+    // Writing the same value again still increments the version.
     ask.put("a", "one", 1, Err.OK);
     ask.get("a", Err.OK, "one", 2);
-    // Other keys have versions of their own; empty ones are keys and values like others.
+    // Each key has its own version, and the empty string gets no special treatment.
     ask.get("A", Err.ErrNoKey, "", 0);
     ask.put("", "", 0, Err.OK);
     ask.get("", Err.OK, "", 1);
@@ -78,7 +79,7 @@ class ContractStoreTest {
     store.cluster().end();
   }
 
-  /** The only client, on a reliable network: there is one right answer to each operation. */
+  /** A single client on a reliable network, so each operation has exactly one correct result. */
   private record OneClient(RecordedStore clerk) {
 
     void get(String key, Err err, String value, long version) {
@@ -114,30 +115,29 @@ class ContractStoreTest {
         store.makeClerk(connections, losses.over(connections)), losses, store.makeClerk(), () -> 0);
   }
 
-  // Promise (put() of VersionedStore): OK, ErrNoKey and ErrVersion are sure; ErrMaybe takes the
-  // place of the last two only if the Put was sent more than once.
+  // Contract (VersionedStore.put): OK, ErrNoKey and ErrVersion are definite. ErrMaybe replaces the
+  // last two only if the Put was sent more than once.
   @Tag("quick")
   @Test
   void TestContractMaybe2() {
-    StoreTestCluster store = open("what a clerk knows");
+    StoreTestCluster store = open("when a Put returns ErrMaybe");
     trials(store).checkPuts(() -> {});
     store.cluster().end();
   }
 
-  // Promise (get() of VersionedStore): it tries again until the server has answered, and returns
-  // that answer.
+  // Contract (VersionedStore.get): it retries until the server replies, and returns that reply.
   @Tag("quick")
   @Test
   void TestContractGet2() {
-    StoreTestCluster store = open("a clerk's Gets");
+    StoreTestCluster store = open("Gets with lost messages");
     trials(store).checkGets();
     store.cluster().end();
   }
 
-  // Promise (VersionedStore): both operations try again however long it takes.
+  // Contract (VersionedStore): both operations retry, however long it takes.
   @Test
   void TestContractPatience2() throws Exception {
-    StoreTestCluster store = open("a server that nobody reaches for long");
+    StoreTestCluster store = open("the server is unreachable for a long time");
     store.makeClerk().put("key", "old", 0);
     List<ClientConnections> connections = List.of(store.makeConnections(), store.makeConnections());
     connections.forEach(ClientConnections::disconnect);
@@ -148,13 +148,19 @@ class ContractStoreTest {
     CompletableFuture<GetReply> get = run.fork("reader", () -> reader.get("key"));
     Duration silence = store.cluster().isSimulated() ? LONG_SILENCE : SILENCE;
     Thread.sleep(silence);
-    expect(!put.isDone(), "a Put returned %s, though no server had answered", put.getNow(null));
-    expect(!get.isDone(), "a Get returned %s, though no server had answered", get.getNow(null));
+    expect(
+        !put.isDone(),
+        "a Put returned %s before any server had replied; keep retrying",
+        put.getNow(null));
+    expect(
+        !get.isDone(),
+        "a Get returned %s before any server had replied; keep retrying",
+        get.getNow(null));
     connections.forEach(ClientConnections::connect);
     // A clerk that has two requests in flight may see the second one rejected first.
     expect(
         put.get() == Err.OK || put.get() == Err.ErrMaybe,
-        "no request of a Put had arrived for %d s; then the clerk returned %s, expected OK",
+        "after every attempt at a Put was lost for %d s, the clerk returned %s, expected OK",
         silence.toSeconds(),
         put.get());
     writer.checkGet("key", "new", 2);

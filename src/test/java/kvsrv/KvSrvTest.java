@@ -12,7 +12,7 @@ import labkit.cluster.clients.PutLoop;
 import labkit.cluster.clients.RecordedStore;
 import org.junit.jupiter.api.Test;
 
-/** The course's tests of the key/value server of Lab 2. */
+/** The course's tests for Lab 2's key/value server. */
 @LabTest(with = ContractStoreTest.class)
 class KvSrvTest {
 
@@ -27,15 +27,15 @@ class KvSrvTest {
 
   private static final int ROUNDS = 100;
 
-  /** One reply in ten is lost, so that a correct clerk has met ErrMaybe long before. */
+  /** One reply in ten is lost, so a correct clerk returns ErrMaybe long before this many rounds. */
   private static final int MOST_ROUNDS = 1_000;
 
-  /** What is tested. */
+  /** The server under test. */
   KvHandlers.Factory server() {
     return KvServer::new;
   }
 
-  /** What is tested. */
+  /** The clerk under test. */
   ClerkFactory clerk() {
     return Clerk::new;
   }
@@ -44,7 +44,7 @@ class KvSrvTest {
     return new StoreTestCluster(server(), clerk(), net);
   }
 
-  // Does each operation return what the contracts say?
+  // Does each operation return what the contracts specify?
   @Test
   void TestReliablePut() {
     String value = "6.5840";
@@ -67,7 +67,7 @@ class KvSrvTest {
     store.cluster().end();
   }
 
-  // Is only one of several Puts with the same version executed?
+  // When several Puts use the same version, is only one of them executed?
   @Test
   void TestPutConcurrentReliable() throws Exception {
     int clients = 10;
@@ -87,7 +87,7 @@ class KvSrvTest {
     store.cluster().end();
   }
 
-  // Does the server remember nothing about its clients?
+  // Does the server avoid keeping any per-client state?
   @Test
   void TestMemPutManyClientsReliable() throws InterruptedException {
     StoreTestCluster store = open(Net.RELIABLE);
@@ -124,10 +124,11 @@ class KvSrvTest {
     boolean hasMetMaybe = false;
     for (int version = 0; version < ROUNDS || (!hasMetMaybe && version < MOST_ROUNDS); version++) {
       Err err = clerk.put("k", "0", version);
-      // The only client knows the version, so a Put is refused only if it was executed before.
+      // The only client knows the version, so its Put is rejected only if it was already executed.
       check(
           err != Err.ErrVersion,
-          "Put(\"k\", \"0\", version %d) of the only client returned ErrVersion, expected ErrMaybe",
+          "the only client's Put(\"k\", \"0\", version %d) returned ErrVersion,"
+              + " expected ErrMaybe",
           version);
       for (int i = 1; err == Err.ErrMaybe; i++) {
         hasMetMaybe = true;

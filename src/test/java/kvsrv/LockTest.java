@@ -15,7 +15,7 @@ import labkit.cluster.clients.RecordedStore;
 import labkit.processes.remote.ServerPrograms;
 import org.junit.jupiter.api.Test;
 
-/** The course's tests of the lock of Lab 2. */
+/** The course's tests for Lab 2's lock. */
 @LabTest(with = ContractLockTest.class)
 class LockTest {
 
@@ -23,20 +23,20 @@ class LockTest {
   private static final Duration HOLD = Duration.ofMillis(10);
   private static final int NAME_LENGTH = 12;
 
-  /** While a client has the lock, this key names it. */
+  /** While a client holds the lock, this key holds the client's number. */
   private static final String HOLDER = "l0";
 
-  /** What is tested. */
+  /** The server under test. */
   KvHandlers.Factory server() {
     return KvServer::new;
   }
 
-  /** What is tested. */
+  /** The clerk under test. */
   ClerkFactory clerk() {
     return Clerk::new;
   }
 
-  /** What is tested. */
+  /** The lock under test. */
   DistributedLock.Factory lock() {
     return Lock::new;
   }
@@ -51,7 +51,7 @@ class LockTest {
     return new RecordedLocks(store.cluster().run(), ServerPrograms.locks(lock()));
   }
 
-  // Does a client get a free lock?
+  // Can a client acquire a free lock?
   @Test
   void TestReliableBasic() {
     StoreTestCluster store = open(Net.RELIABLE, "Test: a single Acquire and Release");
@@ -61,7 +61,7 @@ class LockTest {
     store.cluster().end();
   }
 
-  // Are locks of different names different locks?
+  // Are locks with different names independent?
   @Test
   void TestReliableNested() {
     StoreTestCluster store = open(Net.RELIABLE, "Test: one client, two locks");
@@ -102,7 +102,7 @@ class LockTest {
     runClients(10, Net.UNRELIABLE);
   }
 
-  /** Has only one client at a time the lock, and does everybody who waits get it? */
+  /** Does at most one client hold the lock at a time, and does every waiting client get it? */
   private void runClients(int clients, Net net) throws Exception {
     StoreTestCluster store = open(net, "Test: %d lock clients".formatted(clients));
     RecordedLocks locks = locks(store);

@@ -17,7 +17,7 @@ import labkit.script.Action.OfClients;
 import labkit.script.Action.OfLocks;
 import labkit.script.Action.Release;
 
-/** Runs a script on the server and the lock under test: {@code make SCRIPT=FILE kvsrv1}. */
+/** Runs a script against the server and the lock under test: {@code make SCRIPT=FILE kvsrv1}. */
 @LabTest
 @RunsScripts({OfClients.class, OfLocks.class})
 class ScriptTest {
@@ -26,7 +26,7 @@ class ScriptTest {
 
   private final Map<LockOfClient, DistributedLock> locks = new HashMap<>();
 
-  /** The script that the user has named, or that of a test, as {@link ContractLockTest} has. */
+  /** Runs the script that the user named, or else that of a test in {@link ContractLockTest}. */
   void TestScript() throws InterruptedException {
     ScriptPlay play = ScriptPlay.current();
     StoreTestCluster store = new StoreTestCluster(KvServer::new, Clerk::new, Net.RELIABLE);

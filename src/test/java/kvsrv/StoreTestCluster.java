@@ -22,7 +22,7 @@ import labkit.processes.remote.ServerPrograms;
 import labrpc.Servers;
 import labrpc.Service;
 
-/** The single key/value server of Lab 2 and its clients. */
+/** Lab 2's single key/value server and its clients. */
 final class StoreTestCluster {
 
   private final Cluster cluster;
@@ -42,7 +42,7 @@ final class StoreTestCluster {
   }
 
   private Replica start(KvHandlers.Factory factory) {
-    KvHandlers made = CheckFailedError.answered(factory.make(), "making the server");
+    KvHandlers made = CheckFailedError.answered(factory.make(), "the server's factory");
     server.set(made);
     return new Replica(List.of(Service.of("KvServer", made)), () -> {});
   }
@@ -51,17 +51,17 @@ final class StoreTestCluster {
     return cluster;
   }
 
-  /** The memory that the server needs for its data, in bytes. */
+  /** The memory that the server's data occupies, in bytes. */
   long serverMemory() {
     return ServerMemory.of(Objects.requireNonNull(server.get()));
   }
 
-  /** Makes the clerk of a new client. */
+  /** Creates a clerk for a new client. */
   RecordedStore makeClerk() {
     return makeClerk(clients.getAndIncrement(), clerkFactory);
   }
 
-  /** Makes many clerks of one client, which uses one at a time. */
+  /** Creates many clerks for one client, which uses them one at a time. */
   List<RecordedStore> makeClerks(int count) {
     ClerkFactory factory = ServerPrograms.clientsOfOneProcess(ClerkFactory.class, ownClerks);
     int client = clients.getAndIncrement();
@@ -72,25 +72,25 @@ final class StoreTestCluster {
     ClerkConnections ends = cluster.makeClerkEnds(client);
     VersionedStore clerk =
         CheckFailedError.answered(
-            factory.make(ends.ends().getFirst()), "making the clerk of client %d", client);
+            factory.make(ends.ends().getFirst()), "the clerk factory for client %d", client);
     return new RecordedStore(client, cluster, clerk, history);
   }
 
   /**
-   * Makes a clerk of a client.
+   * Creates a clerk for an existing client.
    *
-   * @param itsServers its connections, or what relays its requests
+   * @param itsServers the client's connections, or a relay for its requests
    */
   RecordedStore makeClerk(ClientConnections connections, Servers itsServers) {
     VersionedStore clerk = clerkFactory.make(itsServers.named(cluster.servers().serverName(0)));
     return new RecordedStore(
         connections.client(),
         cluster,
-        CheckFailedError.answered(clerk, "making the clerk of client %d", connections.client()),
+        CheckFailedError.answered(clerk, "the clerk factory for client %d", connections.client()),
         history);
   }
 
-  /** Makes the connections of a new client. */
+  /** Creates the connections for a new client. */
   ClientConnections makeConnections() {
     return cluster.makeConnections(clients.getAndIncrement());
   }
@@ -100,7 +100,7 @@ final class StoreTestCluster {
     return ClientLoop.runAll(cluster.run(), count, this::makeClerk, time, loop);
   }
 
-  /** Judges all that the clients of this test have seen so far. */
+  /** Checks that the history of all clients so far is linearizable. */
   void checkHistory() {
     history.checkLinearizable();
   }

@@ -15,8 +15,8 @@ import labkit.processes.remote.ServerPrograms;
 import org.junit.jupiter.api.Test;
 
 /**
- * Not the course's: requests arrive late, or once more, when others have changed the keys. Meant to
- * be simulated with many seeds.
+ * Torture tests, which the kit adds to the course's. Requests arrive late or twice, after other
+ * clients have changed the keys. Run these in simulation with many seeds.
  */
 @LabTest(faultProfile = LabTest.FaultProfile.TORTURE)
 class TortureStoreTest {
@@ -25,32 +25,32 @@ class TortureStoreTest {
   private static final Duration CLIENTS_RUN = Duration.ofSeconds(10);
   private static final List<String> KEYS = List.of("k0", "k1", "k2");
 
-  /** What is tested. */
+  /** The server under test. */
   KvHandlers.Factory server() {
     return KvServer::new;
   }
 
-  /** What is tested. */
+  /** The clerk under test. */
   ClerkFactory clerk() {
     return Clerk::new;
   }
 
-  /** What is tested. */
+  /** The lock under test. */
   DistributedLock.Factory lock() {
     return Lock::new;
   }
 
-  // Does a Put that arrives again change nothing?
+  // Does a duplicate Put leave the store unchanged?
   @Test
   void TestTorturePuts2() throws Exception {
-    StoreTestCluster store = open("Puts and old requests");
+    StoreTestCluster store = open("Puts and duplicate requests");
     torment(store, new PutLoop(CLIENTS, KEYS, store.cluster().run().random()));
   }
 
-  // Has one client at a time the lock, whatever arrives when?
+  // Does at most one client hold the lock at a time, however late its requests arrive?
   @Test
   void TestTortureLock2() throws Exception {
-    StoreTestCluster store = open("a lock and old requests");
+    StoreTestCluster store = open("a lock and duplicate requests");
     RecordedLocks locks = new RecordedLocks(store.cluster().run(), ServerPrograms.locks(lock()));
     Random random = store.cluster().run().random();
     torment(
@@ -69,7 +69,7 @@ class TortureStoreTest {
 
   private StoreTestCluster open(String title) {
     StoreTestCluster store = new StoreTestCluster(server(), clerk(), Net.UNRELIABLE);
-    store.cluster().begin("Test torture (2): " + title);
+    store.cluster().begin("Torture test (2): " + title);
     return store;
   }
 

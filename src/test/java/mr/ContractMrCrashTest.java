@@ -13,26 +13,29 @@ import mr.JobTestCrashes.TaskId;
 import org.junit.jupiter.api.Test;
 
 /**
- * Contract tests in which workers crash after the application has returned. The course's tests
- * crash them only inside the application, before they have changed any file.
+ * Contract tests in which a worker crashes after map or reduce has returned. The course's tests
+ * crash workers only inside those functions, before they have changed any files.
  */
 @LabTest
 class ContractMrCrashTest extends JobTestSolution {
 
   private static final int REDUCE_TASKS = 4;
 
-  // Promise (JobCoordinator): workers can crash at any time. These have finished their files, but
-  // the coordinator does not know it, so running the task again must do no harm.
+  // Contract (JobCoordinator): workers can crash at any time. These workers have finished their
+  // files but not told the coordinator, so rerunning the task must be harmless.
   @Test
   void TestContractCrashBeforeReport1() throws InterruptedException {
     // The last task of each kind crashes one report later, for solutions that commit in two steps.
     int last = REDUCE_TASKS - 1;
     checkCrashes(
-        "a crash before the report", REDUCE_TASKS, Step.REPORT, it -> it.number() == last ? 2 : 1);
+        "a crash before reporting a task",
+        REDUCE_TASKS,
+        Step.REPORT,
+        it -> it.number() == last ? 2 : 1);
   }
 
-  // Promise (JobCoordinator): workers can crash at any time. These have written or renamed only
-  // some of their files. Each task crashes at a different step.
+  // Contract (JobCoordinator): workers can crash at any time. These workers have written or renamed
+  // only some of their files. Each task crashes at a different step.
   @Test
   void TestContractCrashBetweenFiles1() throws InterruptedException {
     int maps = 2 * REDUCE_TASKS; // a map may write and rename a file for each reduce task

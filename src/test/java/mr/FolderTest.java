@@ -30,8 +30,8 @@ import org.junit.jupiter.api.Test;
 import raft.Persister;
 
 /**
- * Counts the words of a user's texts with the solution, whose workers are processes, and checks the
- * result against a sequential count: {@code make FOLDER=~/books mr}.
+ * Uses your solution to count the words in a folder of text files, with each worker in its own
+ * process, and checks the result against a sequential count: {@code make FOLDER=~/books mr}.
  */
 @LabTest(limitSeconds = 24 * 3600)
 class FolderTest extends JobTestSolution {
@@ -43,14 +43,16 @@ class FolderTest extends JobTestSolution {
   private static final Path TARGET = Path.of("target");
 
   /**
-   * The input of the job.
+   * The job's input.
    *
    * @param folder the shared folder
-   * @param pieces the names of the input files in it
+   * @param pieces the names of the input files in that folder
    */
   record Input(String folder, List<String> pieces) {}
 
-  /** Makes a worker in its own process, which has the application and the files there. */
+  /**
+   * Creates a worker in its own process, which runs the application and accesses the files itself.
+   */
   interface Workers {
     JobWorker make(ClientEnd coordinator, Input input, Progress progress);
   }
@@ -67,7 +69,8 @@ class FolderTest extends JobTestSolution {
     Path folder = Path.of(System.getProperty("lab.folder"));
     try {
       if (FolderTestWorkspace.overlaps(TARGET, folder)) {
-        throw CheckFailedError.fatal("the job itself writes to %s: choose another folder", folder);
+        throw CheckFailedError.fatal(
+            "the job writes its own files to %s; choose another folder", folder);
       }
       try (FolderTestWorkspace workspace = FolderTestWorkspace.claim(TARGET)) {
         countWords(folder, workspace);
@@ -83,7 +86,7 @@ class FolderTest extends JobTestSolution {
     FilesOnDisk shared = new FilesOnDisk(workspace.shared());
     TextTestNotes notes = new TextTestNotes();
     WordTestTotals expected = new WordTestTotals(REDUCE_TASKS);
-    // The job reads copies, so a file that changes meanwhile cannot fail a correct solution.
+    // The job reads copies, so a file that changes during the run cannot fail a correct solution.
     TextTestPieces.split(
         TextTestFiles.below(folder, TARGET, notes),
         notes,
@@ -96,7 +99,7 @@ class FolderTest extends JobTestSolution {
     Input input = new Input(workspace.shared().toAbsolutePath().toString(), shared.names());
     if (input.pieces().isEmpty()) {
       throw CheckFailedError.fatal(
-          "there is no text in %s\n%s", folder, String.join("\n", notes.lines()));
+          "found no text files in %s\n%s", folder, String.join("\n", notes.lines()));
     }
     long bytes = 0;
     for (String piece : input.pieces()) {
@@ -105,7 +108,7 @@ class FolderTest extends JobTestSolution {
     int workers = Math.max(2, Runtime.getRuntime().availableProcessors());
     Job job = new Job(this, input, workers);
     job.cluster.begin(
-        "%d workers count the words of %,.1f MB in %d pieces"
+        "%d workers count the words in %,.1f MB of text, split into %d pieces"
             .formatted(workers, bytes / 1e6, input.pieces().size()));
     notes.lines().forEach(note -> job.cluster.log("%s", note));
     job.run();
@@ -114,7 +117,7 @@ class FolderTest extends JobTestSolution {
     job.cluster.end();
   }
 
-  /** The processes, and what the workers have said. */
+  /** The job's processes, and the progress that the workers have reported. */
   private static final class Job {
 
     private final Input input;
@@ -151,7 +154,7 @@ class FolderTest extends JobTestSolution {
     }
 
     private void run() throws InterruptedException {
-      cluster.log("the processes start");
+      cluster.log("starting the processes");
       IntStream.rangeClosed(0, size).forEach(cluster.servers()::start);
       int running = size;
       while (true) {
@@ -164,8 +167,8 @@ class FolderTest extends JobTestSolution {
           running--;
         } else if (running == 0) {
           throw CheckFailedError.fatal(
-              "all workers have ended, but isDone() is false: %d of %d pieces are mapped, and %d of"
-                  + " %d reduce tasks done",
+              "all workers have exited, but isDone() is false: %d of %d pieces are"
+                  + " mapped, and %d of %d reduce tasks are done",
               mapped.get(), input.pieces().size(), reduced.get(), REDUCE_TASKS);
         }
         cluster.log(
@@ -174,7 +177,7 @@ class FolderTest extends JobTestSolution {
       }
     }
 
-    /** The row of a worker on the page. A task is over when the worker sends its next request. */
+    /** A worker's lane on the timeline. A task ends when the worker sends its next request. */
     private final class Row implements Progress {
 
       private final int worker;
@@ -225,7 +228,7 @@ class FolderTest extends JobTestSolution {
     }
     cluster.log("the output matches a sequential count");
     cluster.log(
-        "%,d words, %,d different ones: %s",
+        "%,d words, %,d of them distinct: %s",
         words.stream().mapToLong(Map.Entry::getValue).sum(), words.size(), result);
     words.stream()
         .limit(MAX_SHOWN)

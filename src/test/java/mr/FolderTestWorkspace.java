@@ -11,18 +11,18 @@ import java.nio.file.Path;
 import labkit.FileTree;
 
 /**
- * Where one word count writes. A run takes the first workspace that no other run has locked, so
- * runs at the same time stay apart, and later runs reuse the disk space.
+ * The files that one word count writes. A run takes the first workspace that no other run has
+ * locked, so concurrent runs stay separate and later runs reuse the disk space.
  *
  * @param shared the job's shared folder
  * @param result the file for the list of words
- * @param lock held until this is closed or the process ends
+ * @param lock held until this workspace is closed or the process exits
  */
 record FolderTestWorkspace(Path shared, Path result, FileChannel lock) implements AutoCloseable {
 
   private static final String NAME = "words";
 
-  /** Whether counting this folder would read what workspaces contain. */
+  /** Whether counting this folder would read files from a workspace. */
   static boolean overlaps(Path target, Path folder) throws IOException {
     Path real = folder.toRealPath();
     Path realTarget = target.toRealPath();
@@ -33,7 +33,9 @@ record FolderTestWorkspace(Path shared, Path result, FileChannel lock) implement
             && files.relativize(real).getName(0).toString().matches(NAME + "(-\\d+)?"));
   }
 
-  /** Locks a workspace below {@code target}, and deletes what an earlier run has left in it. */
+  /**
+   * Locks a workspace under {@code target}, and deletes anything that an earlier run left in it.
+   */
   static FolderTestWorkspace claim(Path target) throws IOException {
     Path files = Files.createDirectories(target.resolve("files"));
     for (int number = 1; ; number++) {

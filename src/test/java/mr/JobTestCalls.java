@@ -17,17 +17,17 @@ import mr.JobTestCrashes.TaskId;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The calls of the application's map and reduce: who made them, and when. Names the rules of {@link
- * JobCoordinator} that a call breaks.
+ * Records which worker called the application's map and reduce functions, and when. Reports any
+ * call that violates the {@link JobCoordinator} contract.
  *
- * <p>Threading: guarded by this; called by {@link TestRun#callTest}.
+ * <p>Threading: guarded by this; called through {@link TestRun#callTest}.
  */
 final class JobTestCalls {
 
-  /** A coordinator waits 10 s. Less is noticed if it is more than messages can take. */
+  /** A coordinator must wait 10 s. This threshold leaves a margin for message delays. */
   private static final double PATIENCE_SECONDS = 9.5;
 
-  /** What the application is called for. */
+  /** Which of the application's functions is called. */
   enum Kind {
     MAP,
     REDUCE
@@ -42,26 +42,26 @@ final class JobTestCalls {
     }
   }
 
-  /** How the program of a worker has ended. */
+  /** How a worker's program ended. */
   enum End {
     CRASHED,
     RETURNED
   }
 
-  /** A call that has begun. All that changes is guarded by the calls. */
+  /** A call that has started. Its mutable fields are guarded by the enclosing JobTestCalls. */
   static final class Call {
     final Work work;
     final int worker;
     final TaskId task;
     final double begin;
 
-    /** When its worker made the first call for this task: a reduce task has many. */
+    /** When the worker made its first call for this task. A reduce task makes many calls. */
     final double taskBegin;
 
     /** When it returned; infinite if it has not. */
     double end = Double.POSITIVE_INFINITY;
 
-    /** What has become of its worker since then; null if that still runs. */
+    /** How the worker has ended since this call; null if it is still running. */
     @Nullable End ofWorker;
 
     private Call(Work work, int worker, TaskId task, double begin, double taskBegin) {
@@ -87,10 +87,10 @@ final class JobTestCalls {
   private final Map<String, Integer> values = new HashMap<>();
   private final Map<Work, List<Call>> calls = new LinkedHashMap<>();
 
-  /** By worker: its latest call. */
+  /** Each worker's most recent call. */
   private final Map<Integer, Call> latest = new HashMap<>();
 
-  /** The rules that were broken. */
+  /** The kinds of violation already reported. */
   private final Set<String> broken = new HashSet<>();
 
   JobTestCalls(TestRun run, Collection<String> files) {
@@ -114,7 +114,8 @@ final class JobTestCalls {
     if (kind == Kind.REDUCE) {
       notMapped()
           .ifPresent(file ->
-              breaks("early reduce", "S%d reduces %s before %s is mapped", worker, work, file));
+              breaks(
+                  "early reduce", "S%d reduces %s before %s has been mapped", worker, work, file));
     }
     before.stream()
         .filter(other -> other.worker == worker && other.ofWorker == null)
@@ -128,7 +129,8 @@ final class JobTestCalls {
         .ifPresent(other ->
             breaks(
                 "too soon",
-                "S%d %s %s only %.1f s after S%d has begun it: a worker has 10 s",
+                "S%d %s %s only %.1f s after S%d started it; give a worker 10 s before"
+                    + " reassigning its task",
                 worker,
                 kind == Kind.MAP ? "maps" : "reduces",
                 work,
@@ -138,7 +140,7 @@ final class JobTestCalls {
     return call;
   }
 
-  /** Records that a rule is broken, but only the first time. */
+  /** Records a violation, but only the first of each kind. */
   private void breaks(String rule, String format, Object... values) {
     if (broken.add(rule)) {
       run.breaksRule(String.format(Locale.ROOT, format, values));
@@ -149,20 +151,22 @@ final class JobTestCalls {
     call.end = seconds();
   }
 
-  /** A map of a file has returned these pairs: the same as any other map of it. */
+  /**
+   * Records the pairs that mapping a file produced. Every map of that file produces the same pairs.
+   */
   synchronized void mapped(String file, List<KeyValue> made) {
     if (mapped.add(file)) {
       made.forEach(pair -> values.merge(pair.key(), 1, Integer::sum));
     }
   }
 
-  /** A reduce gets so many values of a key. */
+  /** Checks the number of values that a reduce call received for a key. */
   synchronized void reduces(int worker, String key, int count) {
     int all = values.getOrDefault(key, 0);
     if (notMapped().isEmpty() && count != all) {
       breaks(
           "values",
-          "S%d reduces \"%s\" with %d value(s), but the maps have made %d",
+          "S%d reduces \"%s\" with %d value(s), but the map tasks produced %d",
           worker,
           key,
           count,
@@ -170,7 +174,7 @@ final class JobTestCalls {
     }
   }
 
-  /** A worker is down. */
+  /** Records that a worker has stopped. */
   synchronized void ended(int worker, End how) {
     calls.values().stream()
         .flatMap(List::stream)
@@ -178,16 +182,16 @@ final class JobTestCalls {
         .forEach(call -> call.ofWorker = how);
   }
 
-  /** A file that nobody has mapped yet. */
+  /** A file that no worker has mapped yet. */
   synchronized Optional<String> notMapped() {
     return files.stream().filter(file -> !mapped.contains(file)).findFirst();
   }
 
   /**
-   * Why the job is not complete.
+   * Explains why the job is not complete.
    *
-   * @param output an output file that is not there yet
-   * @param lost replies of the coordinator that no worker has got
+   * @param output an output file that does not exist yet
+   * @param lost the coordinator's replies that no worker received
    */
   synchronized String delay(Optional<String> output, List<OldRequests.Reply> lost) {
     return new JobTestDelay(seconds(), List.copyOf(calls.values()), notMapped(), output, lost)

@@ -9,8 +9,8 @@ import labkit.cluster.Cluster;
 import mr.JobTestCalls.Kind;
 
 /**
- * Crashes the first attempt of each task just before a chosen step. Steps are counted from the
- * attempt's first call of the application, so they assume nothing about a solution's files and
+ * Crashes the first attempt at each task just before a chosen step. Steps are counted from the
+ * attempt's first call to the application, so they assume nothing about a solution's files and
  * messages. An attempt that never reaches its step simply does not crash.
  *
  * <p>Threading: any thread; guarded by this.
@@ -48,7 +48,7 @@ final class JobTestCrashes {
   private final Cluster cluster;
   private final Set<TaskId> attempted = new HashSet<>();
 
-  /** By worker: the first attempt of a task that it is running. */
+  /** For each worker, the first attempt at a task that it is currently running. */
   private final Map<Integer, Attempt> attempts = new HashMap<>();
 
   private Step counted = Step.REPORT;
@@ -59,9 +59,9 @@ final class JobTestCrashes {
   }
 
   /**
-   * Arms the crashes. Call it before the workers start.
+   * Arms the crashes. Call this before the workers start.
    *
-   * @param nth for each task, before which step of that kind it crashes: 1 for the first
+   * @param nth for each task, the occurrence of the step before which it crashes; 1 is the first
    */
   synchronized void crashFirstAttempts(Step step, ToIntFunction<TaskId> nth) {
     counted = step;
@@ -77,7 +77,7 @@ final class JobTestCrashes {
     }
   }
 
-  /** Called on a thread of the worker. Does not return if the worker crashes here. */
+  /** Called on one of the worker's threads. Does not return if the worker crashes here. */
   void before(Step step, int worker) {
     if (cluster.run().callTest(() -> isCrashDue(step, worker))) {
       cluster.servers().exit();

@@ -12,13 +12,13 @@ import mr.JobTestCalls.Kind;
 import mr.JobTestCalls.Work;
 
 /**
- * Why a job is not complete. Of several reasons the first one is shown.
+ * Explains why a job is not complete. If there are several reasons, it gives the first.
  *
- * @param now in seconds
- * @param calls for each file that was mapped, and each key that was reduced
- * @param notMapped a file that nobody has mapped yet
- * @param output an output file that is not there yet
- * @param lost replies of the coordinator that no worker has got
+ * @param now the current time in seconds
+ * @param calls the calls for each mapped file and each reduced key
+ * @param notMapped a file that no worker has mapped yet
+ * @param output an output file that does not exist yet
+ * @param lost the coordinator's replies that no worker received
  */
 record JobTestDelay(
     double now,
@@ -27,7 +27,7 @@ record JobTestDelay(
     Optional<String> output,
     List<OldRequests.Reply> lost) {
 
-  /** After this time a task is given to another worker. */
+  /** How long a worker has before its task is reassigned. */
   private static final double PATIENCE_SECONDS = 10;
 
   @Override
@@ -49,17 +49,18 @@ record JobTestDelay(
                 .findFirst()
                 .map(reply ->
                     text(
-                        "nobody maps %s, which the coordinator gave away at %.1f s: no worker got"
-                            + " that reply to an old request, so the task is due again after 10 s",
+                        "no worker has mapped %s: the coordinator assigned it at %.1f"
+                            + " s in a reply to a duplicate request, which no worker"
+                            + " received; reassign such a task after 10 s",
                         file, reply.nanos() / 1e9))
-                .orElse("nobody has begun to map " + file));
+                .orElse("no worker has started to map " + file));
   }
 
   private static boolean isMapOf(String file, Work work) {
     return work.kind() == Kind.MAP && work.name().equals(file);
   }
 
-  /** Work that nobody has done, though its last worker is down or late. */
+  /** Finds unfinished work that was not retried, although its last worker is down or overdue. */
   private Optional<String> notRepeated() {
     return calls.stream()
         .filter(all -> all.stream().noneMatch(Call::isOver))
@@ -68,7 +69,7 @@ record JobTestDelay(
         .findFirst()
         .map(last ->
             text(
-                "nobody %s %s again, which S%d began at %.1f s%s",
+                "no other worker %s %s, which S%d started at %.1f s%s",
                 JobTestCalls.verb(last),
                 last.work,
                 last.worker,
@@ -76,7 +77,7 @@ record JobTestDelay(
                 last.ofWorker == End.CRASHED ? " before it crashed" : ""));
   }
 
-  /** The last work of a worker that has crashed before it could report that. */
+  /** Finds work that a worker finished but did not get to report before it crashed. */
   private Optional<String> notReported() {
     return calls.stream()
         .map(List::getLast)
@@ -84,7 +85,8 @@ record JobTestDelay(
         .findFirst()
         .map(call ->
             text(
-                "nobody %s %s again, since S%d crashed when it had done that, and did not report it",
+                "no other worker %s %s, which S%d finished but did not report before"
+                    + " it crashed",
                 JobTestCalls.verb(call), call.work, call.worker));
   }
 
@@ -96,14 +98,14 @@ record JobTestDelay(
     return calls.stream().flatMap(List::stream);
   }
 
-  /** Work that was done, and then begun several times. */
+  /** Finds work that was finished and then restarted several times. */
   private Optional<String> doneAgain() {
     return calls.stream()
         .filter(all -> timesAgain(all) > 1)
         .max(Comparator.comparingLong(JobTestDelay::timesAgain))
         .map(all ->
             text(
-                "%s was %s at %.1f s, and then %d times again",
+                "%s was %s at %.1f s, and then %d more times",
                 all.getFirst().work,
                 all.getFirst().work.kind() == Kind.MAP ? "mapped" : "reduced",
                 firstEnd(all),
@@ -124,23 +126,25 @@ record JobTestDelay(
         .findFirst()
         .map(call ->
             text(
-                "S%d %s %s since %.1f s",
+                "S%d still %s %s, which it started at %.1f s",
                 call.worker, JobTestCalls.verb(call), call.work, call.begin));
   }
 
-  /** All that was begun is done. */
+  /** Explains the delay when all the work that was started has finished. */
   private String notGiven() {
     if (output.isEmpty()) {
-      return "all output files are there";
+      return "all output files exist";
     }
     boolean isReducing = all().anyMatch(call -> call.work.kind() == Kind.REDUCE);
     String what =
         isReducing
-            ? "each map and each reduce that was begun has ended, but there is no " + output.get()
-            : "all files are mapped, but nobody has begun to reduce";
+            ? "every map and reduce call that started has finished, but there is no " + output.get()
+            : "all files are mapped, but no worker has started to reduce";
     return lost.isEmpty()
         ? what
-        : what + "; no worker got the replies to old requests, and a task in one is due again";
+        : what
+            + "; no worker received the replies to duplicate requests, so any task assigned"
+            + " in one must be reassigned";
   }
 
   private static String text(String format, Object... values) {

@@ -9,28 +9,28 @@ import labkit.cluster.CheckFailedError;
 import labkit.cluster.ServersFolder;
 
 /**
- * The output files of a job.
+ * A job's output files.
  *
- * @param input the texts of the input files by their names
+ * @param input the contents of each input file, by name
  */
 record JobTestOutput(ServersFolder folder, Map<String, String> input, int reduceTasks) {
 
-  /** What their names begin with. */
+  /** The prefix of every output file's name. */
   static final String NAME = "mr-out-";
 
-  /** Whether this is the name of an output file, which has to be complete. */
+  /** Whether this is the name of a final output file, which must be complete. */
   static boolean isComplete(String name) {
     return name.matches(NAME + "\\d+");
   }
 
-  /** A file that is none, though it has such a name. */
+  /** A file that has the output prefix but is not an output file. */
   Optional<String> unfinished() {
     return folder.names().stream()
         .filter(name -> name.startsWith(NAME) && !isComplete(name))
         .findFirst();
   }
 
-  /** One that is not there yet. */
+  /** An output file that does not exist yet. */
   Optional<String> missing() {
     List<String> names = folder.names();
     return IntStream.range(0, reduceTasks)
@@ -48,7 +48,7 @@ record JobTestOutput(ServersFolder folder, Map<String, String> input, int reduce
     return lines.stream().sorted().toList();
   }
 
-  /** Compares the output with that of the application in one process. */
+  /** Compares the output with the result of running the application sequentially. */
   void check(Application application) {
     List<String> right =
         JobTestApplications.output(application, input, reduceTasks).stream()
@@ -68,7 +68,7 @@ record JobTestOutput(ServersFolder folder, Map<String, String> input, int reduce
     List<String> wrong = new ArrayList<>(found);
     right.forEach(wrong::remove);
     if (missing.isEmpty()) {
-      return "there is a line \"%s\" too many".formatted(wrong.getFirst());
+      return "unexpected extra line \"%s\"".formatted(wrong.getFirst());
     }
     return wrong.isEmpty()
         ? "the line \"%s\" is missing".formatted(missing.getFirst())
@@ -81,7 +81,7 @@ record JobTestOutput(ServersFolder folder, Map<String, String> input, int reduce
     for (int task = 0; task < reduceTasks; task++) {
       String name = NAME + task;
       if (!folder.names().contains(name)) {
-        throw CheckFailedError.fatal("there is no file %s", name);
+        throw CheckFailedError.fatal("the output file %s is missing", name);
       }
       List<String> found = folder.read(name).lines().toList();
       if (!found.equals(right.get(task))) {
@@ -97,12 +97,12 @@ record JobTestOutput(ServersFolder folder, Map<String, String> input, int reduce
       List<String> foreign = new ArrayList<>(found);
       foreign.retainAll(other == task ? List.of() : right.get(other));
       if (!foreign.isEmpty()) {
-        return "%s has the line \"%s\", whose key belongs to reduce task %d"
+        return "%s contains the line \"%s\", whose key belongs to reduce task %d"
             .formatted(name, foreign.getFirst(), other);
       }
     }
     return found.stream().sorted().toList().equals(expected.stream().sorted().toList())
-        ? "the lines of %s are not in the order of their keys: %s"
+        ? "the lines of %s are not sorted by key: %s"
             .formatted(name, firstOutOfOrder(expected, found))
         : name + ": " + firstDifference(expected, found);
   }
@@ -117,8 +117,8 @@ record JobTestOutput(ServersFolder folder, Map<String, String> input, int reduce
   }
 
   /**
-   * After a crash in the middle of a file: fails the test if that is an output file. Those that are
-   * complete must be right.
+   * Checks the output after a worker has crashed while writing a file. Every output file that
+   * exists must be complete and correct.
    */
   void checkNoPart(Application application) {
     List<List<String>> right = JobTestApplications.output(application, input, reduceTasks);
@@ -131,8 +131,9 @@ record JobTestOutput(ServersFolder folder, Map<String, String> input, int reduce
             "%s",
             folder.isPart(name)
                 ? name
-                    + " is only a part of the output, since its worker has crashed: rename a file"
-                    + " when it is complete"
+                    + " is incomplete, because its worker crashed while writing it;"
+                    + " write to a temporary name, and rename the file once it is"
+                    + " complete"
                 : differences(name, task, right, found));
       }
     }

@@ -26,9 +26,10 @@ import mr.JobTestCalls.End;
 import raft.Persister;
 
 /**
- * A job, and the processes that run it: server 0 is the coordinator, servers 1, 2, ... are workers.
+ * A job and the processes that run it. Server 0 is the coordinator, and servers 1, 2, ... are the
+ * workers.
  *
- * <p>Threading: the thread of the test.
+ * <p>Threading: the test's thread only.
  */
 final class JobTestRun {
 
@@ -38,7 +39,7 @@ final class JobTestRun {
   private static final Duration RESTART = Duration.ofMillis(500);
   private static final Duration JOB_LIMIT = Duration.ofSeconds(100);
 
-  /** How long workers may run after the coordinator. */
+  /** How long workers may keep running after the coordinator exits. */
   private static final Duration WORKERS_LIMIT = Duration.ofSeconds(15);
 
   private final long begin = System.nanoTime();
@@ -59,9 +60,9 @@ final class JobTestRun {
   /**
    * Starts the coordinator.
    *
-   * @param most how many workers there can be
-   * @param input the texts of the input files by their names
-   * @param applications what a worker runs, by its number
+   * @param most the maximum number of workers
+   * @param input the contents of each input file, by name
+   * @param applications returns the application that a worker runs, given its number
    */
   JobTestRun(
       JobTestSolution solution,
@@ -121,7 +122,7 @@ final class JobTestRun {
     } while (!coordinator.isDone());
     output
         .missing()
-        .ifPresent(name -> breaksRule("isDone() is true, but there is no %s yet", name));
+        .ifPresent(name -> breaksRule("isDone() is true, but %s does not exist yet", name));
     Thread.sleep(LOOK_PERIOD);
   }
 
@@ -134,7 +135,7 @@ final class JobTestRun {
     cluster.servers().start(server);
   }
 
-  /** Starts the workers with these numbers, from 1 on. */
+  /** Starts the given workers, which are numbered from 1. */
   void startWorkers(int... numbers) {
     IntStream.of(numbers).forEach(this::start);
   }
@@ -145,61 +146,62 @@ final class JobTestRun {
     running.remove(worker);
   }
 
-  /** From now on a worker that ends is started again, until the coordinator has ended. */
+  /** Restarts every worker that stops from now on, until the coordinator exits. */
   void restartWorkers() {
     restarts = true;
   }
 
-  /** Ends the worker whose application calls this. */
+  /** Crashes the worker whose application calls this. */
   void exit() {
     cluster.servers().exit();
   }
 
-  /** Lets an application take some time. */
+  /** Makes an application take some time. */
   static void pause(Duration time) {
     try {
       Thread.sleep(time);
     } catch (InterruptedException _) {
-      throw new ProcessGoneException(); // in real time, its worker has crashed
+      throw new ProcessGoneException(); // in real time, this means the worker has crashed
     }
   }
 
-  /** A worker is down, and with it what it was doing. */
+  /** Records that a worker has stopped, along with whatever it was doing. */
   private void hasEnded(int worker, End how) {
     calls.ended(worker, how);
     output
         .unfinished()
         .ifPresent(name ->
             breaksRule(
-                "S%d has left %s among the output: the names of other files must not begin with %s",
+                "S%d left %s among the output files; the names of other files must not"
+                    + " start with %s",
                 worker, name, JobTestOutput.NAME));
     Optional.ofNullable(started.remove(worker)).ifPresent(JobTestWorker::onStopped);
   }
 
   // ---- the end
 
-  /** Waits until all processes have ended. The output must be complete when the first one ends. */
+  /** Waits for all processes to exit. The output must be complete when the first one exits. */
   void awaitComplete() throws InterruptedException {
     List<String> early = await();
     List<String> late = output.lines();
     expect(
         early.equals(late),
-        "reduce output changed: %d lines when the first process ended, %d at the end",
+        "reduce output changed: %d lines when the first process exited, %d at the end",
         early.size(),
         late.size());
   }
 
   /**
-   * Waits until all processes have ended.
+   * Waits for all processes to exit.
    *
-   * @return the output at the moment when the first of them ended
+   * @return the output at the moment when the first one exited
    */
   List<String> await() throws InterruptedException {
     long deadline = begin + JOB_LIMIT.toNanos();
     List<String> early = null;
     while (!running.isEmpty()) {
       Duration left = Duration.ofNanos(deadline - System.nanoTime());
-      if (left.isNegative()) { // although workers end again and again
+      if (left.isNegative()) { // even if workers keep exiting and restarting
         throw CheckFailedError.fatal("%s", whoIsLate());
       }
       ProgramEnd end =
@@ -213,7 +215,8 @@ final class JobTestRun {
       if (end.hasReturned() && end.server() > 0 && running.contains(0)) {
         output
             .missing()
-            .ifPresent(name -> breaksRule("S%d ends, but there is no %s yet", end.server(), name));
+            .ifPresent(
+                name -> breaksRule("S%d exits, but %s does not exist yet", end.server(), name));
       }
       running.remove(end.server());
       hasEnded(end.server(), end.hasReturned() ? End.RETURNED : End.CRASHED);
@@ -232,7 +235,7 @@ final class JobTestRun {
 
   private String whoIsLate() {
     if (!running.contains(0)) {
-      return "worker S%d still runs %d s after the coordinator has ended"
+      return "worker S%d is still running %d s after the coordinator exited"
           .formatted(running.iterator().next(), WORKERS_LIMIT.toSeconds());
     }
     String why =
@@ -241,7 +244,7 @@ final class JobTestRun {
             .callTest(
                 () -> calls.delay(output.missing(), cluster.servers().repliesToOldRequests()));
     return running.size() == 1
-        ? "all workers have ended, but isDone() is false: " + why
+        ? "all workers have exited, but isDone() is false: " + why
         : "the job is not complete after %d s: %s".formatted(JOB_LIMIT.toSeconds(), why);
   }
 }

@@ -1,6 +1,6 @@
 package mr;
 
-/** What the tests of Lab 1 test. */
+/** The solution that Lab 1's tests run. */
 abstract class JobTestSolution {
 
   JobCoordinator.Factory coordinator() {

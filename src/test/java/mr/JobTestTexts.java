@@ -5,7 +5,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.TreeMap;
 
-/** Makes the input files of a job. */
+/** Generates a job's input files. */
 final class JobTestTexts {
 
   private static final int WORDS = 150;
@@ -14,7 +14,7 @@ final class JobTestTexts {
 
   private JobTestTexts() {}
 
-  /** Texts in which some words occur more often than others. */
+  /** Generates texts in which some words are more frequent than others. */
   static Map<String, String> of(Random random, int files) {
     Map<String, String> texts = new TreeMap<>();
     for (int file = 0; file < files; file++) {

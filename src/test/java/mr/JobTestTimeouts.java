@@ -40,7 +40,7 @@ final class JobTestTimeouts {
     return run.events().nowNanos() / 1e9;
   }
 
-  /** Crashes the first workers that run the only task, while others are idle. */
+  /** Crashes the first workers to run the only task, while other workers are idle. */
   void checkReassignment(int crashes) throws InterruptedException {
     List<Double> begins = new CopyOnWriteArrayList<>();
     AtomicLong availableSinceNanos = new AtomicLong();
@@ -69,7 +69,7 @@ final class JobTestTimeouts {
     job.output().check(plain);
     expect(
         begins.size() == crashes + 1,
-        "%d worker(s) crashed in a task, which then ran %d more times instead of once",
+        "after %d worker(s) crashed in a task, the task ran %d more times instead of once",
         crashes,
         begins.size() - crashes);
     checkDelays(begins, availableSinceNanos.get() / 1e9);
@@ -78,18 +78,20 @@ final class JobTestTimeouts {
 
   /**
    * The test cannot see when the coordinator starts a task's timer, and a worker may be slow to
-   * begin. So the lower bound counts from a time at which the task was certainly not yet assigned.
+   * start. The lower bound therefore counts from a time when the task was definitely still
+   * unassigned.
    */
   private static void checkDelays(List<Double> begins, double availableSince) {
     for (int retry = 1; retry < begins.size(); retry++) {
       double delay = begins.get(retry) - begins.get(retry - 1);
       expect(
           begins.get(retry) - availableSince >= retry * (TIMEOUT_SECONDS - TOLERANCE_SECONDS),
-          "a task was reassigned after only %.1f s: a worker has 10 s",
+          "a task was reassigned after only %.1f s; give a worker 10 s before"
+              + " reassigning its task",
           delay);
       expect(
           delay < MAX_REASSIGNMENT_SECONDS,
-          "a worker crashed, and its task was reassigned after %.1f s: the limit is %.0f s",
+          "a worker crashed, and its task was not reassigned for %.1f s; the limit is" + " %.0f s",
           delay,
           MAX_REASSIGNMENT_SECONDS);
     }
@@ -114,7 +116,7 @@ final class JobTestTimeouts {
     job.awaitComplete();
     expect(
         calls.get() == millis.size(),
-        "%d %s tasks ran %d times, although each takes less than 10 s",
+        "%d %s tasks ran %d times in total, although each one takes less than 10 s",
         millis.size(),
         kind == Kind.MAP ? "map" : "reduce",
         calls.get());

@@ -17,10 +17,10 @@ import mr.JobTestCrashes.Step;
 import mr.JobTestCrashes.TaskId;
 
 /**
- * The application and the folder that one worker gets, until it ends or crashes. Both record what
- * the worker does. In the timeline, the row of client 1 shows the calls of worker 1.
+ * The application and the folder given to one worker, until it exits or crashes. Both record what
+ * the worker does. On the timeline, client 1's lane shows worker 1's calls.
  *
- * <p>Threading: any thread of the worker.
+ * <p>Threading: any of the worker's threads.
  */
 final class JobTestWorker {
 
@@ -83,8 +83,8 @@ final class JobTestWorker {
     // A worker may cache the output of its own maps. Any other value has to come from a file.
     if (!hasReadIntermediateFile && values.size() > countOwnValues(key)) {
       throw CheckFailedError.fatal(
-          "worker S%d reduces \"%s\", but has read no file that a map has left: workers are"
-              + " processes and share only the folder",
+          "worker S%d reduces \"%s\" without having read any intermediate file;"
+              + " workers are separate processes and may share data only through the folder",
           me, key);
     }
     TaskId task = new TaskId(Kind.REDUCE, new KeyValue(key, "").reduceTask(job.reduceTasks));
@@ -165,18 +165,18 @@ final class JobTestWorker {
   }
 
   /**
-   * Reading is the only way to find out whether a file exists, so a miss is no violation. The
-   * explanation travels in the exception, and shows only if the worker does not catch it.
+   * Reading is the only way to find out whether a file exists, so a miss is not a violation. The
+   * explanation goes in the exception, and is shown only if the worker does not catch it.
    */
   private UncheckedIOException explainMissing(String name) {
     String reason =
         job.cluster
             .run()
             .callTest(job.calls::notMapped)
-            .map(": nobody has mapped %s yet"::formatted)
+            .map(": %s has not been mapped yet"::formatted)
             .orElse("");
     return new UncheckedIOException(
-        "S%d looks for %s, which nobody has written%s".formatted(me, name, reason),
+        "S%d tries to read %s, which no worker has written%s".formatted(me, name, reason),
         new NoSuchFileException(name));
   }
 
@@ -186,8 +186,8 @@ final class JobTestWorker {
       job.cluster
           .run()
           .breaksRule(
-              ("S%d writes %s, of which others can see a part: write a temporary file, and rename"
-                      + " it when it is complete")
+              ("S%d writes directly to %s, so others can see a partial file; write to a"
+                      + " temporary name, and rename the file once it is complete")
                   .formatted(me, name));
     }
     job.folder.write(name, contents);

@@ -11,12 +11,12 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import labkit.cluster.ServersFolder;
 
 /**
- * The shared folder of a worker that does real work: its process reads and writes the files itself.
- * It tells the test what the worker does, as far as files show that.
+ * The shared folder for a worker that does real work, whose process reads and writes the files
+ * itself. It reports the worker's progress to the test, based on which files the worker touches.
  */
 final class LocalTestFolder implements SharedFolder {
 
-  /** Hears what a worker does. */
+  /** Receives reports of a worker's progress. */
   interface Progress {
 
     void maps(String piece);

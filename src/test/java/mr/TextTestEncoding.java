@@ -21,11 +21,11 @@ import java.util.Optional;
 import mr.TextTestNotes.Reason;
 
 /**
- * The encoding of a text file. It is decided from the whole file, because the first letter that is
- * not ASCII can come anywhere.
+ * A text file's encoding. It is determined from the whole file, because the first non-ASCII
+ * character can appear anywhere.
  *
- * @param markLength the bytes of the byte-order mark, or 0
- * @param doubt why some letters may be wrong
+ * @param markLength the length of the byte-order mark in bytes, or 0
+ * @param doubt why some characters may be decoded incorrectly
  */
 record TextTestEncoding(Charset charset, int markLength, Optional<Reason> doubt) {
 
@@ -40,7 +40,7 @@ record TextTestEncoding(Charset charset, int markLength, Optional<Reason> doubt)
 
   private static final int SAMPLE_BYTES = 8_192;
 
-  /** Spaces and line breaks alone are more than one character in this many. */
+  /** Spaces and line breaks alone make up more than one in this many characters. */
   private static final int ASCII_ONCE_IN = 50;
 
   /** What a file contains when it is read in some encoding. */
@@ -51,7 +51,7 @@ record TextTestEncoding(Charset charset, int markLength, Optional<Reason> doubt)
     boolean hasNul;
   }
 
-  /** Empty if the file is not plain text. */
+  /** Detects a file's encoding. Returns empty if the file is not plain text. */
   static Optional<TextTestEncoding> of(Path file) throws IOException {
     byte[] sample;
     try (InputStream in = Files.newInputStream(file)) {
@@ -94,9 +94,9 @@ record TextTestEncoding(Charset charset, int markLength, Optional<Reason> doubt)
   }
 
   /**
-   * Read with the wrong width or byte order, a text has NULs or next to no ASCII. UTF-8 with a
-   * stray NUL can pass for UTF-16 in another script, but lacks the control bytes that such text
-   * has.
+   * Text that is read with the wrong width or byte order contains NULs or almost no ASCII. UTF-8
+   * with a stray NUL can pass for UTF-16 in another script, but it lacks the control bytes that
+   * such text would have.
    */
   private static boolean looksLike(Charset charset, byte[] sample) {
     String text = new String(sample, charset);
@@ -107,7 +107,7 @@ record TextTestEncoding(Charset charset, int markLength, Optional<Reason> doubt)
         && ascii * (hasControlBytes ? ASCII_ONCE_IN : 2) > text.length();
   }
 
-  /** Old editors end a file with Ctrl-Z, and logs contain the escapes of terminals. */
+  /** Allows for old editors that end a file with Ctrl-Z, and for logs with terminal escapes. */
   private static boolean isControl(int c) {
     return c < ' ' && "\b\t\n\013\f\r\032\033".indexOf(c) < 0;
   }
@@ -133,9 +133,7 @@ record TextTestEncoding(Charset charset, int markLength, Optional<Reason> doubt)
     return census;
   }
 
-  /**
-   * Reads the text after the byte-order mark. Invalid bytes become a character that is no letter.
-   */
+  /** Opens the text after the byte-order mark. Invalid bytes are decoded as a non-letter. */
   Reader open(Path file) throws IOException {
     InputStream in = Files.newInputStream(file);
     try {

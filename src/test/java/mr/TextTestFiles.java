@@ -11,7 +11,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import mr.TextTestNotes.Reason;
 
-/** Finds the user's files below a folder. It follows links, and lists each file once. */
+/** Finds the user's files under a folder. It follows links, and lists each file once. */
 final class TextTestFiles {
 
   /**
@@ -34,9 +34,9 @@ final class TextTestFiles {
   }
 
   /**
-   * Lists the files in the order of their paths, and notes what it leaves out.
+   * Lists the files in path order, and records which ones it skips.
    *
-   * @param kitOutput the kit's target folder, which is left out unless {@code folder} is inside it
+   * @param kitOutput the kit's target folder, which is skipped unless {@code folder} is inside it
    */
   static List<Found> below(Path folder, Path kitOutput, TextTestNotes notes) throws IOException {
     TextTestFiles files = new TextTestFiles(folder.toRealPath(), kitOutput.toRealPath(), notes);

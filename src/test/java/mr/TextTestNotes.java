@@ -6,24 +6,24 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 
-/** Tells the user which files were not counted, or may be miscounted: one line for each reason. */
+/** Tells the user which files were skipped or may be miscounted, with one line per reason. */
 final class TextTestNotes {
 
   private static final int MAX_NAMES = 5;
   private static final int MAX_NAME_LENGTH = 60;
 
   enum Reason {
-    HIDDEN("left out (hidden)"),
-    KIT_OUTPUT("left out (written by the kit)"),
-    BINARY("left out (not plain text, or contains NUL)"),
-    UNREADABLE("left out (cannot be read)"),
-    DANGLING_LINK("left out (broken link)"),
-    LINK_LOOP("left out (link to an enclosing folder)"),
+    HIDDEN("skipped (hidden)"),
+    KIT_OUTPUT("skipped (written by the kit)"),
+    BINARY("skipped (not plain text, or contains NUL)"),
+    UNREADABLE("skipped (unreadable)"),
+    DANGLING_LINK("skipped (broken link)"),
+    LINK_LOOP("skipped (link to an enclosing folder)"),
     SEEN_BEFORE("counted once (also reachable by another path)"),
     GUESSED_ENCODING("not UTF-8, so read as Windows-1252 (if that is wrong, convert to UTF-8)"),
     GUESSED_UNICODE("no byte-order mark, but read as UTF-16 or UTF-32"),
-    INVALID_BYTES("invalid bytes were read as spaces (save again as UTF-8)"),
-    ENDLESS_WORD("a word of millions of letters was split");
+    INVALID_BYTES("invalid bytes were read as spaces (save the file again as UTF-8)"),
+    ENDLESS_WORD("a word millions of letters long was split");
 
     private final String text;
 

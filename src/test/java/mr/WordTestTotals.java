@@ -10,7 +10,7 @@ import java.util.stream.Stream;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.environment.FileStore;
 
-/** The words of the user's texts, counted without the solution, to check the solution's output. */
+/** Counts the words in the user's files independently of the solution, to check its output. */
 final class WordTestTotals {
 
   /** Leaves room for an output file in the test's heap. About three million ordinary words fit. */
@@ -37,7 +37,8 @@ final class WordTestTotals {
           }
           if (bytes > MAX_BYTES) {
             throw CheckFailedError.fatal(
-                "the texts have too many different words to check in memory: choose a smaller folder");
+                "the files contain too many distinct words to check in memory; choose"
+                    + " a smaller folder");
           }
         });
   }
@@ -65,7 +66,7 @@ final class WordTestTotals {
     for (int task = 0; task < counts.size(); task++) {
       String name = JobTestOutput.NAME + task;
       if (!outputs.remove(name)) {
-        throw CheckFailedError.fatal("isDone() is true, but there is no %s", name);
+        throw CheckFailedError.fatal("isDone() is true, but %s does not exist", name);
       }
       checkLines(name, task, folder.read(name).lines());
     }
@@ -84,7 +85,7 @@ final class WordTestTotals {
       String place = "%s, line %d".formatted(file, ++number);
       String word = checkLine(place, task, line);
       if (missing.remove(word) == null) {
-        throw CheckFailedError.fatal("%s: a second line for \"%s\"", place, shorten(word));
+        throw CheckFailedError.fatal("%s: duplicate line for \"%s\"", place, shorten(word));
       }
       if (word.compareTo(previous) < 0) {
         throw CheckFailedError.fatal(
@@ -97,12 +98,12 @@ final class WordTestTotals {
       Map.Entry<String, Long> first =
           missing.entrySet().stream().min(Map.Entry.comparingByKey()).orElseThrow();
       throw CheckFailedError.fatal(
-          "%s has no line for \"%s\", which occurs %d time(s) in the texts",
+          "%s has no line for \"%s\", which occurs %d time(s) in the input",
           file, shorten(first.getKey()), first.getValue());
     }
   }
 
-  /** Returns the word of a correct line. */
+  /** Checks one output line, and returns its word. */
   private String checkLine(String place, int task, String line) {
     String[] parts = line.split(" ", -1);
     if (parts.length != 2 || parts[0].isEmpty()) {
@@ -112,7 +113,7 @@ final class WordTestTotals {
     String word = parts[0];
     Long expected = counts.get(taskOf(word)).get(word);
     if (expected == null) {
-      throw CheckFailedError.fatal("%s: \"%s\" does not occur in the texts", place, shorten(word));
+      throw CheckFailedError.fatal("%s: \"%s\" does not occur in the input", place, shorten(word));
     }
     if (taskOf(word) != task) {
       throw CheckFailedError.fatal(
@@ -120,7 +121,7 @@ final class WordTestTotals {
     }
     if (!parts[1].equals(expected.toString())) {
       throw CheckFailedError.fatal(
-          "%s: the count of \"%s\" is %s, but it occurs %d time(s) in the texts",
+          "%s: the count for \"%s\" is %s, but the word occurs %d time(s) in the input",
           place, shorten(word), shorten(parts[1]), expected);
     }
     return word;

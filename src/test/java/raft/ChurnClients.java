@@ -7,10 +7,13 @@ import labkit.cluster.raft.RaftCluster;
 import labkit.cluster.raft.RaftCluster.Started;
 import org.jspecify.annotations.Nullable;
 
-/** Clients that go on submitting commands while servers fail, each when its last is committed. */
+/** Clients that keep submitting commands, one after another, while servers fail. */
 final class ChurnClients {
 
-  /** When a client looks whether its command is committed; then it gives it up. */
+  /**
+   * The pauses between checks on whether a command has committed. After the last, the client moves
+   * on.
+   */
   private static final int[] PAUSES_MS = {10, 20, 50, 100, 200};
 
   private final RaftCluster cluster;
@@ -50,7 +53,7 @@ final class ChurnClients {
     return null;
   }
 
-  /** Until something is committed there, or for some time. */
+  /** Waits a limited time for any command to be committed at the index. */
   private void awaitCommit(int index) throws InterruptedException {
     for (int pauseMs : PAUSES_MS) {
       if (cluster.nCommitted(index) > 0) {

@@ -10,7 +10,7 @@ import labkit.cluster.raft.RaftCluster;
 import labkit.cluster.raft.RaftCluster.Leading;
 import org.junit.jupiter.api.Test;
 
-/** The same as {@link ContractRaftTest} for snapshots (3D). */
+/** Contract tests like those in {@link ContractRaftTest}, but for snapshots (3D). */
 @LabTest
 class ContractSnapshotsTest {
 
@@ -22,21 +22,23 @@ class ContractSnapshotsTest {
     return Raft::new;
   }
 
-  // Promise (RaftPeer.Factory): after a restart the first command to be applied is the one after
-  // the snapshot. (persistBytes() of RaftPeer): the size of the Raft state without the snapshot.
+  // Contract (RaftPeer.Factory): after a restart, the first command applied is the one after the
+  // snapshot.
+  // Contract (RaftPeer.persistBytes): it returns the size of the Raft state, excluding the
+  // snapshot.
   @Test
   void TestContractRestart3D() throws InterruptedException {
     RaftCluster cluster = RaftCluster.withSnapshots(SERVERS, RELIABLE, raft(), INTERVAL);
-    cluster.begin("Test contract, not the course's (3D): restart with a snapshot");
+    cluster.begin("Contract test (3D): restart with a snapshot");
     for (int i = 0; i < 2 * INTERVAL; i++) {
       cluster.one(cluster.randomCommand(), SERVERS);
     }
-    // No snapshot covers this one: the disk must give it back as it was.
+    // No snapshot covers this command, so it must be restored from the log exactly as it was.
     cluster.one("any text: \"quotes\", \\ and\nlines;\u0085\u00e4 \ud83d\ude00", SERVERS);
 
     checkPersistBytes(cluster);
 
-    // Alone at first: nobody can send it a snapshot.
+    // Restart one server alone first, so that no peer can send it a snapshot.
     cluster.servers().crashAll();
     cluster.restart(1);
     Thread.sleep(Duration.ofSeconds(1));
@@ -45,7 +47,7 @@ class ContractSnapshotsTest {
     cluster.end();
   }
 
-  /** Something may be saved between the two looks, but not each time. */
+  /** Retries, because Raft may occasionally persist something between the two readings. */
   private static void checkPersistBytes(RaftCluster cluster) throws InterruptedException {
     int tries = 10;
     for (int server : cluster.servers().all()) {
@@ -58,20 +60,20 @@ class ContractSnapshotsTest {
       }
       expect(
           said == saved,
-          "persistBytes() of server %d is %d, but its Raft state has %d bytes (without the"
-              + " snapshot)",
+          "persistBytes() of server %d returned %d, but its Raft state is %d bytes"
+              + " (excluding the snapshot)",
           server,
           said,
           saved);
     }
   }
 
-  // Promise (ApplyMsg.Snapshot): its term is that of the last entry that the snapshot covers, not
-  // the leader's.
+  // Contract (ApplyMsg.Snapshot): its term is the term of the last entry that the snapshot covers,
+  // not the leader's current term.
   @Test
   void TestContractSnapshotTerm3D() throws InterruptedException {
     RaftCluster cluster = RaftCluster.withSnapshots(SERVERS, RELIABLE, raft(), INTERVAL);
-    cluster.begin("Test contract, not the course's (3D): the term of a snapshot");
+    cluster.begin("Contract test (3D): a snapshot's term");
     Leading leading = cluster.awaitOneLeader();
     int late = cluster.after(leading.server(), 1);
     cluster.disconnect(late);
@@ -81,7 +83,7 @@ class ContractSnapshotsTest {
     }
     boolean isOfOneTerm = cluster.awaitOneLeader().term() == leading.term();
 
-    // The others elect a leader of a later term, who sends what was taken in the earlier one.
+    // The others elect a leader in a later term, which sends the snapshot from the earlier term.
     int other = cluster.after(leading.server(), 2);
     cluster.crash(leading.server(), other);
     cluster.restart(leading.server(), other);
@@ -91,8 +93,8 @@ class ContractSnapshotsTest {
     int term = cluster.termOfSnapshot(late);
     expect(
         !isOfOneTerm || term == 0 || term == leading.term(),
-        "the Raft of server %d sent its service a snapshot up to index %d with term %d, but that"
-            + " entry is of term %d",
+        "Raft on server %d sent its service a snapshot up to index %d with term %d,"
+            + " but that entry has term %d",
         late,
         index,
         term,
@@ -105,48 +107,48 @@ class ContractSnapshotsTest {
     cluster.end();
   }
 
-  // Promise (the lab, Part 3D): nothing refers to entries that a snapshot covers, so that the JVM
-  // can use the memory again.
+  // Contract (Part 3D): Raft keeps no references to entries that a snapshot covers, so the JVM can
+  // reclaim their memory.
   @Test
   void TestContractMemory3D() throws InterruptedException {
     int commands = 100;
     int covered = 80;
-    int most = covered; // of three times as many
-    ForgetfulService service =
-        new ForgetfulService(raft(), "Test contract, not the course's (3D): memory");
+    int most = covered; // out of three times as many
+    ForgetfulService service = new ForgetfulService(raft(), "Contract test (3D): memory");
     for (int i = 0; service.applied() < SERVERS * commands && i < 20 * commands; i++) {
       service.start(i);
       Thread.sleep(20);
     }
     expect(
         service.applied() >= SERVERS * commands,
-        "in 40 s %d servers applied %d commands, all together; wanted %d of each",
+        "in 40 s, %d servers applied only %d commands in total; expected %d each",
         SERVERS,
         service.applied(),
         commands);
     int inMemory = service.inMemoryUpTo(covered);
-    for (int i = 0; i < 20 && inMemory > most; i++) { // an RPC may be under way that has some
+    for (int i = 0; i < 20 && inMemory > most; i++) { // an RPC in flight may still hold some
       Thread.sleep(100);
       inMemory = service.inMemoryUpTo(covered);
     }
     expect(
         inMemory <= most,
-        "%d commands that snapshots cover are still in memory, of %d on %d servers: does the log"
-            + " refer to them, as a subList() does to its whole list?",
+        "%d commands that snapshots cover are still in memory (out of %d on %d"
+            + " servers); does the log still refer to them? A subList() keeps its whole"
+            + " backing list alive",
         inMemory,
         SERVERS * covered,
         SERVERS);
     service.end();
   }
 
-  // Promise (the lab, Parts 3B and 3D): a server that installs a snapshot catches up, and its log
-  // is trimmed. Here its log is longer than the snapshot and differs from it. What it does with
-  // these entries before the next ones come is its own business.
+  // Contract (Parts 3B and 3D): a server that installs a snapshot catches up, and its log is
+  // trimmed. Here its log is longer than the snapshot and conflicts with it. The test does not care
+  // what the server does with those entries until new ones arrive.
   @Test
   void TestContractInstall3D() throws InterruptedException {
     int most = 10_000;
     RaftCluster cluster = RaftCluster.withSnapshots(SERVERS, RELIABLE, raft(), INTERVAL);
-    cluster.begin("Test contract, not the course's (3D): a snapshot in place of another log");
+    cluster.begin("Contract test (3D): a snapshot replaces a conflicting log");
     cluster.one(100, SERVERS);
     int leader = cluster.checkOneLeader();
     cluster.disconnect(leader);
@@ -154,7 +156,7 @@ class ContractSnapshotsTest {
       cluster.start(leader, "only here, and never committed: %1000d".formatted(i));
     }
 
-    // The others go on, up to a snapshot, and no entry more.
+    // The others continue until they take a snapshot, and stop exactly there.
     int index = cluster.oneWithRetry(200, SERVERS - 1);
     while (index < 3 * INTERVAL || (index + 1) % INTERVAL != 0) {
       index = cluster.oneWithRetry(cluster.randomCommand(), SERVERS - 1);
@@ -162,15 +164,15 @@ class ContractSnapshotsTest {
     cluster.connect(leader);
     cluster.awaitCommit(index, SERVERS);
 
-    // It takes part again, and takes snapshots of its own.
+    // The old leader rejoins, and takes its own snapshots.
     for (int i = 0; i < 2 * INTERVAL; i++) {
       cluster.oneWithRetry(cluster.randomCommand(), SERVERS);
     }
     int size = cluster.servers().raftStateSize(leader);
     expect(
         size <= most,
-        "server %d had 40 entries that were never committed; %d commands and a snapshot later, its"
-            + " Raft state still has %d bytes (> %d)",
+        "server %d had 40 entries that were never committed; %d commands and a"
+            + " snapshot later, its Raft state is still %d bytes (> %d)",
         leader,
         2 * INTERVAL,
         size,

@@ -7,8 +7,9 @@ import labkit.cluster.raft.RaftCluster;
 import labkit.cluster.raft.RaftCluster.Started;
 
 /**
- * A leader and one follower agree on something; an old request comes to the follower; the leader
- * crashes before it can make that good, and the follower goes on with a server that knows nothing.
+ * In each round, a leader and one follower commit some entries, and then a stale request reaches
+ * the follower. The leader crashes before it can repair any damage, and the follower continues with
+ * a third server that has none of the entries.
  */
 final class OldRequestTestRounds {
 
@@ -24,7 +25,7 @@ final class OldRequestTestRounds {
     torture = new TortureTestSteps(cluster, TORTURE);
   }
 
-  /** On three servers. */
+  /** Runs the rounds on a cluster of three servers. */
   static void run(RaftCluster cluster) throws InterruptedException {
     cluster.servers().keepOldRequests();
     OldRequestTestRounds rounds = new OldRequestTestRounds(cluster);

@@ -21,16 +21,16 @@ import labkit.events.Harm;
 import org.junit.jupiter.api.Test;
 
 /**
- * The tests of Lab 3, which the Raft under Lab 4 must pass too: 3A elections, 3B the log, 3C
- * persistence, 3D snapshots. Names, titles and limits are the course's.
+ * The tests for Lab 3: elections (3A), log replication (3B), persistence (3C) and snapshots (3D).
+ * Your Raft must still pass them in Lab 4. The names, titles and limits are the course's.
  *
- * <p>Each test opens a cluster, does something to it, and asks {@link RaftCluster} whether Raft's
- * promises held.
+ * <p>Each test starts a cluster, injects some faults, and uses {@link RaftCluster} to check that
+ * Raft's guarantees held.
  */
 @LabTest(with = {ScriptTest.class, ContractRaftTest.class, ContractSnapshotsTest.class})
 class RaftTest {
 
-  /** The Raft under test. The kit's own tests put broken ones here. */
+  /** The Raft under test. The kit's own tests substitute broken implementations here. */
   RaftPeer.Factory raft() {
     return Raft::new;
   }
@@ -60,12 +60,12 @@ class RaftTest {
     // Is a leader elected?
     cluster.checkOneLeader();
 
-    // Do the followers know the term, once they have had time to hear of the election?
+    // Do the followers agree on the term, once they have had time to hear about the election?
     Thread.sleep(50);
     int term = cluster.checkTerms();
     expect(term >= 1, "term is %d, but should be at least 1", term);
 
-    // Do leader and term stay the same as long as nothing fails?
+    // Do the leader and the term stay the same as long as nothing fails?
     sleepTwoElectionTimeouts();
     if (cluster.checkTerms() != term) {
       System.out.println("warning: term changed even though there were no failures");
@@ -80,25 +80,25 @@ class RaftTest {
     RaftCluster cluster = open(3, RELIABLE, "Test (3A): election after network failure");
     int leader1 = cluster.checkOneLeader();
 
-    // Does a new leader take the place of one that is cut off?
+    // Is a new leader elected when the old one is disconnected?
     cluster.disconnect(leader1);
     cluster.checkOneLeader();
 
-    // Does the old leader step down when it hears of the new one?
+    // Does the old leader step down when it hears from the new one?
     cluster.connect(leader1);
     int leader2 = cluster.checkOneLeader();
 
-    // Is nobody elected without a majority?
+    // Without a majority, no leader may be elected.
     int another = cluster.after(leader2, 1);
     cluster.disconnect(leader2, another);
     sleepTwoElectionTimeouts();
     cluster.checkNoLeader();
 
-    // Is somebody elected as soon as there is a majority again?
+    // Is a leader elected as soon as there is a majority again?
     cluster.connect(another);
     cluster.checkOneLeader();
 
-    // Does the return of the last server leave one leader?
+    // Is there still exactly one leader after the last server reconnects?
     cluster.connect(leader2);
     cluster.checkOneLeader();
 
@@ -110,7 +110,7 @@ class RaftTest {
     RaftCluster cluster = open(7, RELIABLE, "Test (3A): multiple elections");
     cluster.checkOneLeader();
 
-    // Whichever three of the seven are cut off: does the leader stay, or do the others elect one?
+    // Disconnect up to three of the seven at random. Does the leader stay, or is a new one elected?
     for (int round = 1; round < 10; round++) {
       int[] three = cluster.random().ints(3, 0, cluster.size()).toArray();
       cluster.disconnect(three);
@@ -128,7 +128,7 @@ class RaftTest {
   void TestBasicAgree3B() throws InterruptedException {
     RaftCluster cluster = open(3, RELIABLE, "Test (3B): basic agreement");
 
-    // Do commands get the indexes 1, 2, 3, and is none committed before it was started?
+    // Do commands get indexes 1, 2 and 3, with nothing committed before it was started?
     for (int index = 1; index <= 3; index++) {
       expect(cluster.nCommitted(index) == 0, "some have committed before Start()");
       int got = cluster.one(index * 100, cluster.size());
@@ -144,7 +144,7 @@ class RaftTest {
     cluster.one(99, cluster.size());
     long bytesBefore = cluster.network().totalBytes();
 
-    // Is each command sent to each server just once?
+    // Is each command sent to each server only once?
     long sent = 0;
     for (int index = 2; index < 12; index++) {
       String command = randomText(cluster.random(), 5000);
@@ -176,14 +176,14 @@ class RaftTest {
     RaftCluster cluster = open(3, RELIABLE, "Test (3B): test progressive failure of followers");
     cluster.one(101, 3);
 
-    // Do two servers go on agreeing without the third?
+    // Can two servers still reach agreement without the third?
     int leader1 = cluster.checkOneLeader();
     cluster.disconnect(cluster.after(leader1, 1));
     cluster.one(102, 2);
     Thread.sleep(ELECTION_TIMEOUT);
     cluster.one(103, 2);
 
-    // Does a leader without any follower commit nothing?
+    // A leader with no followers must not commit anything.
     int leader2 = cluster.checkOneLeader();
     cluster.disconnect(cluster.after(leader2, 1), cluster.after(leader2, 2));
     Optional<Started> started = cluster.start(leader2, 104);
@@ -202,13 +202,13 @@ class RaftTest {
     RaftCluster cluster = open(3, RELIABLE, "Test (3B): test failure of leaders");
     cluster.one(101, 3);
 
-    // Do the followers go on agreeing without their leader?
+    // Can the followers still reach agreement without their leader?
     cluster.disconnect(cluster.checkOneLeader());
     cluster.one(102, 2);
     Thread.sleep(ELECTION_TIMEOUT);
     cluster.one(103, 2);
 
-    // Does nobody commit anything when only one server is left?
+    // Nothing may be committed when only one server is left.
     cluster.disconnect(cluster.checkOneLeader());
     cluster.startOnAll(104);
     sleepTwoElectionTimeouts();
@@ -223,7 +223,7 @@ class RaftTest {
     RaftCluster cluster = open(3, RELIABLE, "Test (3B): agreement after follower reconnects");
     cluster.one(101, 3);
 
-    // Do two servers agree while the third is cut off, both at once and after a while?
+    // Can two servers agree while the third is disconnected, both immediately and after a while?
     int follower = cluster.after(cluster.checkOneLeader(), 1);
     cluster.disconnect(follower);
     cluster.one(102, 2);
@@ -232,7 +232,7 @@ class RaftTest {
     cluster.one(104, 2);
     cluster.one(105, 2);
 
-    // Does the third keep old agreements, and join in new ones?
+    // Does the third server preserve earlier agreements and take part in new ones?
     cluster.connect(follower);
     cluster.oneWithRetry(106, 3);
     Thread.sleep(ELECTION_TIMEOUT);
@@ -247,7 +247,7 @@ class RaftTest {
         open(5, RELIABLE, "Test (3B): no agreement if too many followers disconnect");
     cluster.one(10, 5);
 
-    // Is nothing committed while three of the five are cut off?
+    // Nothing may be committed while three of the five are disconnected.
     int leader = cluster.checkOneLeader();
     int[] three = {cluster.after(leader, 1), cluster.after(leader, 2), cluster.after(leader, 3)};
     cluster.disconnect(three);
@@ -259,8 +259,7 @@ class RaftTest {
     int committed = cluster.nCommitted(index);
     expect(committed == 0, "%d committed but no majority", committed);
 
-    // Then the three may have elected a leader that does not know the command: index 2 or 3 is
-    // free.
+    // The three may have elected a leader that lacks the command, so the next index is 2 or 3.
     cluster.connect(three);
     int leader2 = cluster.checkOneLeader();
     Optional<Started> started2 = cluster.start(leader2, 30);
@@ -276,11 +275,11 @@ class RaftTest {
   void TestConcurrentStarts3B() throws Exception {
     RaftCluster cluster = open(3, RELIABLE, "Test (3B): concurrent Start()s");
 
-    // Are five commands that come at the same time all committed? Only a term without an election
-    // can tell.
+    // Are five concurrent commands all committed? The attempt counts only if the term stays the
+    // same.
     boolean success = startFiveAtOnce(cluster);
     for (int attempt = 1; attempt < 5 && !success; attempt++) {
-      Thread.sleep(3000); // for the elections to settle
+      Thread.sleep(3000); // let the elections settle
       success = startFiveAtOnce(cluster);
     }
     expect(success, "term changed too often");
@@ -288,7 +287,7 @@ class RaftTest {
     cluster.end();
   }
 
-  /** Returns false if the leader's term has ended on the way: only that excuses a refusal. */
+  /** Returns false if the leader's term ends partway, the only valid reason to reject a command. */
   private static boolean startFiveAtOnce(RaftCluster cluster) throws Exception {
     Leading leading = cluster.awaitOneLeader();
     int term = leading.term();
@@ -322,7 +321,10 @@ class RaftTest {
     return true;
   }
 
-  /** Gives a command to a leader; nothing if its term has ended, which must be so if it refuses. */
+  /**
+   * Starts a command on a leader. Returns empty if its term has ended, as it must have if it
+   * rejects the command.
+   */
   private static Optional<Started> startInTerm(
       RaftCluster cluster, Leading leading, Object command) {
     Optional<Started> started = cluster.start(leading.server(), command);
@@ -337,23 +339,23 @@ class RaftTest {
     RaftCluster cluster = open(3, RELIABLE, "Test (3B): rejoin of partitioned leader");
     cluster.oneWithRetry(101, 3);
 
-    // A leader that is cut off takes commands that it cannot commit ...
+    // A disconnected leader accepts commands that it cannot commit ...
     int leader1 = cluster.checkOneLeader();
     cluster.disconnect(leader1);
     cluster.start(leader1, 102);
     cluster.start(leader1, 103);
     cluster.start(leader1, 104);
 
-    // ... while a new one commits another at the same index.
+    // ... while a new leader commits a different command at the same index.
     cluster.oneWithRetry(103, 2);
 
-    // Does the old leader give up its entries when it comes back in place of the new one?
+    // Does the old leader discard its entries when it rejoins and the new leader is disconnected?
     int leader2 = cluster.checkOneLeader();
     cluster.disconnect(leader2);
     cluster.connect(leader1);
     cluster.oneWithRetry(104, 2);
 
-    // Do all agree in the end?
+    // Do all servers agree in the end?
     cluster.connect(leader2);
     cluster.oneWithRetry(105, 3);
 
@@ -374,24 +376,24 @@ class RaftTest {
     startMany(cluster, leader1, 50);
     Thread.sleep(ELECTION_TIMEOUT.dividedBy(2));
 
-    // The other three, alone, commit 50 others.
+    // The other three commit 50 different entries on their own.
     cluster.disconnect(leader1, follower);
     cluster.connect(three);
     oneMany(cluster, 50, 3);
 
-    // One of the three is cut off; their leader gets 50 entries that cannot be committed.
+    // One of the three is disconnected, and their leader gets 50 entries that cannot be committed.
     int leader2 = cluster.checkOneLeader();
     int other = leader2 == three[0] ? three[1] : three[0];
     cluster.disconnect(other);
     startMany(cluster, leader2, 50);
     Thread.sleep(ELECTION_TIMEOUT.dividedBy(2));
 
-    // Does the one that was cut off bring the first two quickly to its log?
+    // Can the server that was disconnected bring the first two up to date quickly?
     cluster.disconnectAll();
     cluster.connect(leader1, follower, other);
     oneMany(cluster, 50, 3);
 
-    // And all of them?
+    // Do all five agree in the end?
     cluster.servers().connectAll();
     cluster.oneWithRetry(cluster.randomCommand(), 5);
 
@@ -415,7 +417,7 @@ class RaftTest {
   void TestCount3B() throws InterruptedException {
     RaftCluster cluster = open(3, RELIABLE, "Test (3B): RPC counts aren't too high");
 
-    // Does an election take few RPCs?
+    // Does an election take only a few RPCs?
     cluster.checkOneLeader();
     int forElection = cluster.network().totalRpcs();
     expect(
@@ -424,15 +426,15 @@ class RaftTest {
         "too many or few RPCs (%d) to elect initial leader",
         forElection);
 
-    // Does agreement? Only a term without an election can tell.
+    // Does agreement take only a few RPCs? The attempt counts only if the term stays the same.
     boolean success = agreeOnTenWithFewRpcs(cluster);
     for (int attempt = 1; attempt < 5 && !success; attempt++) {
-      Thread.sleep(3000); // for the elections to settle
+      Thread.sleep(3000); // let the elections settle
       success = agreeOnTenWithFewRpcs(cluster);
     }
     expect(success, "term changed too often");
 
-    // Does idleness?
+    // Does an idle cluster send only a few RPCs?
     int before = cluster.network().totalRpcs();
     Thread.sleep(ELECTION_TIMEOUT);
     int idle = cluster.network().totalRpcs() - before;
@@ -441,7 +443,7 @@ class RaftTest {
     cluster.end();
   }
 
-  /** Returns false if the term has changed on the way. */
+  /** Returns false if the term changes partway. */
   private static boolean agreeOnTenWithFewRpcs(RaftCluster cluster) throws InterruptedException {
     Leading leading = cluster.awaitOneLeader();
     int term = leading.term();
@@ -452,7 +454,7 @@ class RaftTest {
     }
 
     List<Object> commands = new ArrayList<>();
-    for (int i = 1; i <= 11; i++) { // the last one is not awaited
+    for (int i = 1; i <= 11; i++) { // the test does not wait for the last one
       Object command = cluster.randomCommand();
       commands.add(command);
       Optional<Started> started = startInTerm(cluster, leading, command);
@@ -490,24 +492,24 @@ class RaftTest {
     RaftCluster cluster = open(3, RELIABLE, "Test (3C): basic persistence");
     cluster.oneWithRetry(11, 3);
 
-    // Does the log survive a crash of all?
+    // Does the log survive a crash of all servers?
     cluster.restartAll();
     cluster.oneWithRetry(12, 3);
 
-    // Does the leader's log survive a crash that nobody notices?
+    // Does the leader's log survive a crash followed by an immediate restart?
     int leader1 = cluster.checkOneLeader();
     cluster.crash(leader1);
     cluster.restart(leader1);
     cluster.oneWithRetry(13, 3);
 
-    // Does a leader that comes back find what was committed without it?
+    // Does a restarted leader catch up on what was committed while it was down?
     int leader2 = cluster.checkOneLeader();
     cluster.crash(leader2);
     cluster.oneWithRetry(14, 2);
     cluster.restart(leader2);
     cluster.awaitCommit(4, 3);
 
-    // Does a follower?
+    // Does a restarted follower catch up too?
     int follower = cluster.after(cluster.checkOneLeader(), 1);
     cluster.crash(follower);
     cluster.oneWithRetry(15, 2);
@@ -521,8 +523,8 @@ class RaftTest {
   void TestPersist23C() throws InterruptedException {
     RaftCluster cluster = open(5, RELIABLE, "Test (3C): more persistence");
 
-    // Do three of five go on agreeing, with each majority knowing only by one server what the last
-    // majority has agreed on?
+    // Can three of five servers keep agreeing when each majority shares only one server with the
+    // previous one?
     int command = 11;
     for (int round = 0; round < 5; round++) {
       cluster.oneWithRetry(command++, 5);
@@ -551,7 +553,7 @@ class RaftTest {
         open(3, RELIABLE, "Test (3C): partitioned leader and one follower crash, leader restarts");
     cluster.oneWithRetry(101, 3);
 
-    // One follower misses a command, then the two that know it crash.
+    // One follower misses a command, and then the two servers that have it crash.
     int leader = cluster.checkOneLeader();
     int follower = cluster.after(leader, 1);
     int behind = cluster.after(leader, 2);
@@ -559,7 +561,7 @@ class RaftTest {
     cluster.oneWithRetry(102, 2);
     cluster.crash(leader, follower);
 
-    // Does the old leader bring the command back?
+    // Does the restarted leader still have the command?
     cluster.connect(behind);
     cluster.restart(leader);
     cluster.oneWithRetry(103, 2);
@@ -576,8 +578,9 @@ class RaftTest {
     Random random = cluster.random();
     cluster.oneWithRetry(cluster.randomCommand(), 1);
 
-    // Figure 8 of the paper, at random: leaders get an entry and crash soon, most often after they
-    // have brought it to some servers and before it is committed. Does a committed one ever vanish?
+    // A randomized version of the paper's Figure 8. Each leader gets an entry and soon crashes,
+    // usually after replicating it to some servers but before committing it. No committed entry may
+    // be lost.
     for (int round = 0; round < 1000; round++) {
       List<Started> started = cluster.startOnAll(cluster::randomCommand);
       pauseAsInFigure8(random);
@@ -595,7 +598,7 @@ class RaftTest {
     cluster.end();
   }
 
-  /** Mostly just time for an RPC, sometimes for a part of an election. */
+  /** Usually just long enough for an RPC, and sometimes for part of an election. */
   private static void pauseAsInFigure8(Random random) throws InterruptedException {
     boolean shortPause = random.nextInt(10) > 0;
     Thread.sleep(shortPause ? random.nextInt(13) : random.nextInt(500));
@@ -613,7 +616,7 @@ class RaftTest {
   void TestUnreliableAgree3C() throws Exception {
     RaftCluster cluster = open(5, UNRELIABLE, "Test (3C): unreliable agreement");
 
-    // Do commands get through that come five at a time, while messages get lost?
+    // Are commands committed when they arrive five at a time and messages are being lost?
     List<Future<Integer>> inBackground = new ArrayList<>();
     for (int round = 1; round < 50; round++) {
       for (int i = 0; i < 4; i++) {
@@ -638,8 +641,8 @@ class RaftTest {
     Random random = cluster.random();
     cluster.oneWithRetry(cluster.randomCommand(), 1);
 
-    // As Figure 8, but leaders are cut off instead of crashed, and messages get lost, late and out
-    // of order.
+    // Like the Figure 8 test, but leaders are disconnected rather than crashed, and messages are
+    // lost, delayed and reordered.
     for (int round = 0; round < 1000; round++) {
       if (round == 200) {
         cluster.network().longReordering(true);
@@ -675,15 +678,16 @@ class RaftTest {
   }
 
   /**
-   * Whatever fails: is all that a client saw committed still in the log at the end? It was applied
-   * somewhere; if it were lost, another command would come at its index, at the latest when all
-   * five apply the last one, and the cluster compares all that is applied.
+   * Despite random failures, is every command that a client saw committed still in the log at the
+   * end? The cluster compares everything that is applied. If a committed command were lost, a
+   * different one would be applied at its index by the time all five servers apply the final
+   * command.
    */
   private static void churn(RaftCluster cluster) throws Exception {
     ChurnClients clients = ChurnClients.start(3, cluster);
     for (int step = 0; step < 20; step++) {
       failAndHealSomething(cluster);
-      // Not long enough for things to settle, not so short that nothing gets done.
+      // Too short for the cluster to settle, but long enough for it to make some progress.
       Thread.sleep(ELECTION_TIMEOUT.multipliedBy(7).dividedBy(10));
     }
     Thread.sleep(ELECTION_TIMEOUT);
@@ -754,8 +758,8 @@ class RaftTest {
         openWithSnapshots(3, UNRELIABLE, "Test (3D): crash and restart all servers");
     cluster.oneWithRetry(cluster.randomCommand(), 3);
 
-    // Does the log go on where it was, whether the crash comes soon after a snapshot or late? If it
-    // began anew, commands would come at indexes that others have, which the cluster notices.
+    // Does the log continue where it left off, no matter how long after a snapshot the crash comes?
+    // If it started over, new commands would reuse old indexes, which the cluster detects.
     for (int round = 0; round < 5; round++) {
       int commands = SNAPSHOT_INTERVAL / 2 + cluster.random().nextInt(SNAPSHOT_INTERVAL);
       oneMany(cluster, commands, 3);
@@ -772,13 +776,14 @@ class RaftTest {
     RaftCluster cluster =
         openWithSnapshots(3, UNRELIABLE, "Test (3D): snapshot initialization after crash");
     cluster.oneWithRetry(cluster.randomCommand(), 3);
-    oneMany(cluster, SNAPSHOT_INTERVAL + 1, 3); // the service takes a snapshot on the way
+    oneMany(cluster, SNAPSHOT_INTERVAL + 1, 3); // the service takes a snapshot along the way
 
-    // Does a server that came up from a snapshot save it together with what comes later ...
+    // Does a server that restarted from a snapshot persist that snapshot along with later entries
+    // ...
     cluster.restartAll();
     cluster.oneWithRetry(cluster.randomCommand(), 3);
 
-    // ... so that it comes up again?
+    // ... so that it can restart again?
     cluster.restartAll();
     cluster.oneWithRetry(cluster.randomCommand(), 3);
 

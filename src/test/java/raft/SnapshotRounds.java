@@ -6,8 +6,8 @@ import labkit.cluster.raft.DiskSizes;
 import labkit.cluster.raft.RaftCluster;
 
 /**
- * What most tests of 3D do: many commands, while one server may be away, so long that it needs the
- * leader's snapshot.
+ * The body of most 3D tests. Many commands are committed, optionally while one server is away for
+ * so long that it needs the leader's snapshot.
  */
 final class SnapshotRounds {
 
@@ -31,7 +31,7 @@ final class SnapshotRounds {
     int leader = cluster.checkOneLeader();
 
     for (int round = 0; round < 30; round++) {
-      // Most often it is a follower, each third time the leader.
+      // The victim is usually a follower, but every third round it is the leader.
       int follower = cluster.after(leader, 1);
       boolean leaderIsVictim = round % 3 == 1;
       int victim = leaderIsVictim ? leader : follower;
@@ -39,11 +39,11 @@ final class SnapshotRounds {
 
       remove(victim, what);
       sendMany(sender);
-      // Where all servers stay, all must have caught up before the log is trimmed: this must work
-      // without InstallSnapshot.
+      // If no server was removed, wait for all of them before the log is trimmed, because this case
+      // must work without InstallSnapshot.
       cluster.oneWithRetry(cluster.randomCommand(), what == Victim.STAYS ? 3 : 2);
 
-      // Is the log trimmed? And does a server that was away catch up?
+      // Is the log trimmed, and does the server that was away catch up?
       int size = cluster.servers().raftStateSize();
       if (size >= MAX_LOG_BYTES) {
         throw new AssertionError(
@@ -62,9 +62,7 @@ final class SnapshotRounds {
     cluster.end();
   }
 
-  /**
-   * Between half and one and a half snapshots' worth of commands, as fast as the server takes them.
-   */
+  /** Sends between half and one and a half snapshot intervals of commands, as fast as possible. */
   private void sendMany(int sender) {
     int commands = SNAPSHOT_INTERVAL / 2 + cluster.random().nextInt(SNAPSHOT_INTERVAL);
     for (int i = 0; i < commands; i++) {

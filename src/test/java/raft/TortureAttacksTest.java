@@ -9,8 +9,8 @@ import labkit.cluster.raft.RaftCluster;
 import org.junit.jupiter.api.Test;
 
 /**
- * Not the course's: in each round everything depends on what one server has promised, and it
- * crashes when it has just done so.
+ * Torture tests, which the kit adds to the course's. In each round, safety depends on a promise
+ * made by one server, and that server crashes right after making it.
  */
 @LabTest(faultProfile = LabTest.FaultProfile.TORTURE)
 class TortureAttacksTest {
@@ -20,18 +20,18 @@ class TortureAttacksTest {
   private static final int ROUNDS = 16;
   private static final Duration TORTURE = Duration.ofSeconds(80);
 
-  /** The Raft that is tested. */
+  /** The Raft under test. */
   RaftPeer.Factory raft() {
     return Raft::new;
   }
 
-  // Is there one leader in a term, and one command at an index, whoever's promise decides (§5.2,
-  // §5.4)?
+  // Is there at most one leader per term and one command per index, whichever server's promise is
+  // decisive (§5.2, §5.4)?
   @Test
   void TestTortureAttacks3C() throws InterruptedException {
     attack(
         new RaftCluster(SERVERS, RELIABLE, raft()),
-        "Test torture: everything depends on the promise of one server");
+        "Torture test: safety depends on one server's promise");
   }
 
   // The same with snapshots (§7).
@@ -39,7 +39,7 @@ class TortureAttacksTest {
   void TestTortureAttacks3D() throws InterruptedException {
     attack(
         RaftCluster.withStaggeredSnapshots(SERVERS, RELIABLE, raft(), INTERVAL),
-        "Test torture: everything depends on the promise of one server, and snapshots");
+        "Torture test: safety depends on one server's promise, with snapshots");
   }
 
   private static void attack(RaftCluster cluster, String title) throws InterruptedException {

@@ -13,9 +13,9 @@ import labkit.cluster.raft.RaftCluster.Started;
 import org.junit.jupiter.api.Test;
 
 /**
- * Not the course's: messages of a term that is over, or that the world has moved on from, come when
- * they do the most harm. Whoever looks only whether he is a leader, or a candidate, when a reply
- * comes takes it for one of today.
+ * Torture tests, which the kit adds to the course's. Stale messages, from an earlier term or an
+ * outdated state, arrive when they can do the most harm. A server that checks only its role when a
+ * reply arrives will mistake an old reply for a current one.
  */
 @LabTest(faultProfile = LabTest.FaultProfile.TORTURE)
 class TortureMessagesTest {
@@ -24,24 +24,24 @@ class TortureMessagesTest {
   private static final Duration LONGEST_AGREEMENT = Duration.ofMillis(300);
   private static final Duration HEARTBEAT = Duration.ofMillis(300);
 
-  /** The Raft that is tested. */
+  /** The Raft under test. */
   RaftPeer.Factory raft() {
     return Raft::new;
   }
 
-  // Does a request that comes late, or once more, take back nothing that was acknowledged (§5.3)?
+  // A late or duplicate request must not undo anything that the follower has acknowledged (§5.3).
   @Test
   void TestTortureOldRequests3C() throws InterruptedException {
     RaftCluster cluster = new RaftCluster(3, RELIABLE, raft());
-    cluster.begin("Test torture: old requests come again");
+    cluster.begin("Torture test: old requests are delivered again");
     OldRequestTestRounds.run(cluster);
   }
 
-  // Do votes of an election that is over elect nobody (§5.2)?
+  // Votes from an earlier election must not elect a leader (§5.2).
   @Test
   void TestTortureOldVotes3C() throws InterruptedException {
     RaftCluster cluster = new RaftCluster(3, RELIABLE, raft());
-    cluster.begin("Test torture: votes come when the election is over");
+    cluster.begin("Torture test: votes arrive after the election is over");
     TortureTestSteps torture = new TortureTestSteps(cluster, TORTURE);
     for (int round = 0; round < 15 && torture.isTimeLeft(); round++) {
       int leader = torture.awaitLeader();
@@ -52,7 +52,7 @@ class TortureMessagesTest {
       if (torture.onceIn(2)) {
         torture.restart(leader);
       }
-      // Only the candidate can ask for votes, and it gets them late.
+      // Only the candidate can request votes, and the replies are delayed.
       hold(cluster, candidate, Duration.ofMillis(torture.between(500, 1400)));
       cluster.servers().star(candidate, List.of(leader, voter));
       awaitTerm(cluster, torture, candidate, term + 1);
@@ -80,17 +80,17 @@ class TortureMessagesTest {
     cluster.servers().all().forEach(to -> cluster.servers().holdReplies(from, to, howLong));
   }
 
-  // Does a leader that stands still while it sends speak for its own term alone (Figure 2)? Whoever
-  // reads the term when the message leaves speaks for the next leader.
+  // If a leader stalls while sending, do its messages still carry its own term (Figure 2)? Code
+  // that reads the term just as the message is sent would use the next leader's term.
   @Test
   void TestTortureHalfSent3C() throws InterruptedException {
     RaftCluster cluster = new RaftCluster(3, RELIABLE, raft());
-    cluster.begin("Test torture: a leader stands still while it sends");
+    cluster.begin("Torture test: a leader stalls while sending");
     TortureTestSteps torture = new TortureTestSteps(cluster, TORTURE);
     for (int round = 0; round < 10 && torture.isTimeLeft(); round++) {
       int old = torture.awaitLeader();
       cluster.disconnect(old);
-      torture.startSome(old, torture.between(1, 2)); // which it sends again and again
+      torture.startSome(old, torture.between(1, 2)); // which it keeps resending
       Watch watch = cluster.run().crashPoints().watch(List.of(old), Moment.SENT, 1);
       cluster.connect(old);
       if (watch.await(HEARTBEAT, _ -> goOnWithout(cluster, torture, old))) {
@@ -102,8 +102,8 @@ class TortureMessagesTest {
   }
 
   /**
-   * The old leader will find that it was asked for a vote. It knows nothing of what the others
-   * commit, and reaches only one of them.
+   * When the old leader resumes, it finds a vote request waiting. It knows nothing about what the
+   * others have committed, and can reach only one of them.
    */
   private static void goOnWithout(RaftCluster cluster, TortureTestSteps torture, int old)
       throws InterruptedException {
@@ -124,11 +124,11 @@ class TortureMessagesTest {
     }
   }
 
-  // Does a follower that has followed a newer leader take nothing from an older one (§5.1)?
+  // Does a follower of a newer leader reject entries from an older one (§5.1)?
   @Test
   void TestTortureOldLeaders3C() throws InterruptedException {
     RaftCluster cluster = new RaftCluster(5, RELIABLE, raft());
-    cluster.begin("Test torture: a leader of the past finds a follower");
+    cluster.begin("Torture test: a stale leader reaches a follower");
     TortureTestSteps torture = new TortureTestSteps(cluster, TORTURE);
     for (int round = 0; round < 8 && torture.isTimeLeft(); round++) {
       betweenTwoLeaders(cluster, torture, torture.awaitLeader());
@@ -139,9 +139,9 @@ class TortureMessagesTest {
   }
 
   /**
-   * Three servers go on without the leader and one follower. That follower joins them, after the
-   * election, and makes a majority for what comes then. It meets the old leader, and after that the
-   * two who know nothing of it.
+   * Three servers continue without the old leader and one follower. After their election, the
+   * follower joins them and completes the majority for the next entries. It then meets the old
+   * leader, and finally forms a majority with two servers that lack those entries.
    */
   private static void betweenTwoLeaders(RaftCluster cluster, TortureTestSteps torture, int old)
       throws InterruptedException {
@@ -170,11 +170,11 @@ class TortureMessagesTest {
     torture.pauseUpTo(100);
   }
 
-  // Does a leader count only what followers have acknowledged to this leadership of its own (§5.3)?
+  // Does a leader count only acknowledgments from its current term (§5.3)?
   @Test
   void TestTortureOldReplies3C() throws InterruptedException {
     RaftCluster cluster = new RaftCluster(5, RELIABLE, raft());
-    cluster.begin("Test torture: acknowledgements come in a later term");
+    cluster.begin("Torture test: acknowledgments arrive in a later term");
     TortureTestSteps torture = new TortureTestSteps(cluster, TORTURE);
     int leader = cluster.random().nextInt(5);
     for (int round = 0; round < 6 && torture.isTimeLeft(); round++) {
@@ -189,9 +189,10 @@ class TortureMessagesTest {
   }
 
   /**
-   * A leader replicates to one follower, whose reply takes long. Meanwhile the other three go on
-   * without these two, and replace what they have. Then the old leader leads again, with new
-   * entries at the same indexes; the old reply comes; and the follower has none of them.
+   * A leader replicates entries to one follower, whose reply is delayed. Meanwhile the other three
+   * elect a new leader, which overwrites those entries. The old leader is then reelected and puts
+   * new entries at the same indexes. When the old reply finally arrives, the follower has none of
+   * them.
    */
   private static void overtakenAndBack(
       RaftCluster cluster, TortureTestSteps torture, int leader, List<Integer> others)
@@ -203,10 +204,10 @@ class TortureMessagesTest {
     long heldMs = torture.between(2500, 4500);
     cluster.servers().holdReplies(leader, follower, Duration.ofMillis(heldMs));
     torture.startSome(leader, torture.between(2, 4));
-    Thread.sleep(torture.between(120, 180)); // with the next heartbeat at the latest, all go out
+    Thread.sleep(torture.between(120, 180)); // all are sent by the next heartbeat
     long arrival = System.nanoTime() + Duration.ofMillis(heldMs).toNanos();
     boolean leads = torture.makeLeader(rival, three.subList(1, 3));
-    cluster.servers().holdReplies(leader, follower, Duration.ZERO); // of what it asks from now on
+    cluster.servers().holdReplies(leader, follower, Duration.ZERO); // affects only later requests
     if (!leads) {
       return;
     }
@@ -220,7 +221,7 @@ class TortureMessagesTest {
       cluster.servers().partition(List.of(leader, helper), torture.allBut(leader, helper));
       torture.startSome(leader, torture.between(2, 4));
       Thread.sleep(Duration.ofNanos(Math.max(0, arrival - System.nanoTime())).plusMillis(20));
-      // The three without it go on.
+      // The three servers on the other side continue.
       if (torture.makeLeader(follower, List.of(three.get(0), three.get(1)))) {
         torture.startSome(follower, 1);
         Thread.sleep(50);

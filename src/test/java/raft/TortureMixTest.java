@@ -11,8 +11,8 @@ import labkit.cluster.raft.RaftCluster.Started;
 import org.junit.jupiter.api.Test;
 
 /**
- * Not the course's: no plan, but all that can happen to a cluster, one after the other and without
- * a pause that would let it recover; for mistakes that nobody has thought of.
+ * Torture tests, which the kit adds to the course's. They inject every kind of fault in random
+ * order, with little time to recover, to find bugs that no planned scenario anticipates.
  */
 @LabTest(faultProfile = LabTest.FaultProfile.TORTURE)
 class TortureMixTest {
@@ -23,15 +23,15 @@ class TortureMixTest {
   private static final Duration TORTURE = Duration.ofSeconds(70);
   private static final Duration LONGEST_AGREEMENT = Duration.ofMillis(300);
 
-  /** The Raft that is tested. */
+  /** The Raft under test. */
   RaftPeer.Factory raft() {
     return Raft::new;
   }
 
-  // Does everybody apply the same, whatever happens?
+  // Do all servers apply the same commands, whatever happens?
   @Test
   void TestTortureMix3C() throws InterruptedException {
-    torment(new RaftCluster(SERVERS, RELIABLE, raft()), "Test torture: anything, at any time");
+    torment(new RaftCluster(SERVERS, RELIABLE, raft()), "Torture test: random faults");
   }
 
   // The same with snapshots.
@@ -39,7 +39,7 @@ class TortureMixTest {
   void TestTortureMix3D() throws InterruptedException {
     torment(
         RaftCluster.withStaggeredSnapshots(SERVERS, RELIABLE, raft(), INTERVAL),
-        "Test torture: anything, at any time, and snapshots");
+        "Torture test: random faults, with snapshots");
   }
 
   private static void torment(RaftCluster cluster, String title) throws InterruptedException {
@@ -47,7 +47,7 @@ class TortureMixTest {
     torment(cluster, new TortureTestSteps(cluster, TORTURE));
   }
 
-  /** Does to five servers whatever can be done to them, for as long as there is time. */
+  /** Injects random faults into five servers until the time is up. */
   static void torment(RaftCluster cluster, TortureTestSteps torture) throws InterruptedException {
     cluster.servers().keepOldRequests();
     for (int step = 1; torture.isTimeLeft(); step++) {

@@ -13,7 +13,10 @@ import labkit.cluster.raft.RaftCluster;
 import labkit.cluster.raft.RaftCluster.Started;
 import org.junit.jupiter.api.Test;
 
-/** Not the course's: numbers that a Raft reaches only when it has run for long. */
+/**
+ * Torture tests, which the kit adds to the course's. They reach the high terms and long logs that
+ * normally occur only after Raft has run for a long time.
+ */
 @LabTest(faultProfile = LabTest.FaultProfile.TORTURE)
 class TortureNumbersTest {
 
@@ -26,16 +29,15 @@ class TortureNumbersTest {
   private static final Duration LONGEST_STALL = Duration.ofSeconds(10);
   private static final Duration POLL = Duration.ofMillis(100);
 
-  /** The Raft that is tested. */
+  /** The Raft under test. */
   RaftPeer.Factory raft() {
     return Raft::new;
   }
 
-  // Does all go on in terms beyond 127, where Integers must not be compared with ==?
+  // Does Raft still work in terms above 127, where comparing Integers with == fails?
   @Test
   void TestTortureTerms3C() throws InterruptedException {
-    tormentInHighTerms(
-        new RaftCluster(SERVERS, RELIABLE, raft()), "Test torture: terms beyond 127");
+    tormentInHighTerms(new RaftCluster(SERVERS, RELIABLE, raft()), "Torture test: terms above 127");
   }
 
   // The same with snapshots.
@@ -43,7 +45,7 @@ class TortureNumbersTest {
   void TestTortureTerms3D() throws InterruptedException {
     tormentInHighTerms(
         RaftCluster.withStaggeredSnapshots(SERVERS, RELIABLE, raft(), INTERVAL),
-        "Test torture: terms beyond 127, and snapshots");
+        "Torture test: terms above 127, with snapshots");
   }
 
   private static void tormentInHighTerms(RaftCluster cluster, String title)
@@ -73,20 +75,21 @@ class TortureNumbersTest {
       }
     }
     CheckFailedError.fatal(
-        "nothing is committed in term %d, though all servers are connected: does your code compare"
-            + " Integers with ==? From 128 on, two Integers of the same value are different objects",
+        "nothing was committed in term %d, although all servers are connected; does"
+            + " your code compare Integers with ==? Above 127, two Integers with the same"
+            + " value are different objects",
         torture.highestTerm());
   }
 
-  // Does a follower catch up that lacks thousands of entries? It is down from the beginning, so it
-  // has nothing to persist, and it does not disturb the leader when it starts. A new leader would
-  // have to backtrack over the whole log, and fast backtracking belongs to Part 3C.
+  // Does a follower that is missing thousands of entries catch up? It is down from the start, so it
+  // has nothing to persist and does not disturb the leader when it comes up. A new leader would
+  // have to backtrack over the whole log, and fast backtracking is not required until Part 3C.
   @Test
   void TestTortureLag3B() throws InterruptedException {
     RaftCluster cluster = new RaftCluster(3, RELIABLE, raft());
     int late = cluster.random().nextInt(3);
     cluster.crash(late);
-    cluster.begin("Test torture: a follower lacks thousands of entries");
+    cluster.begin("Torture test: a follower is missing thousands of entries");
     cluster.run().events().needsNoDisk();
     try (CalmPeriod _ = CalmPeriod.begin()) {
       TortureTestSteps torture = new TortureTestSteps(cluster, LONGEST_CATCH_UP);
@@ -102,7 +105,8 @@ class TortureNumbersTest {
         torture.endInAgreement();
       } else {
         if (cluster.appliedBy(leader).isEmpty()) {
-          cluster.oneWithRetry(cluster.randomCommand(), 1); // no progress at all still fails
+          cluster.oneWithRetry(
+              cluster.randomCommand(), 1); // making no progress at all is still a failure
         }
         cluster.run().events().doesNotApply(obstacle.get());
         cluster.end();
@@ -111,9 +115,9 @@ class TortureNumbersTest {
   }
 
   /**
-   * Waits until a server has applied an index. It may be slow, but it fails if it stalls.
+   * Waits until a server has applied an index. The server may be slow, but it must not stall.
    *
-   * @return why the run cannot go on, if it cannot
+   * @return the reason why the run cannot continue, if there is one
    */
   private static Optional<String> awaitApplied(
       RaftCluster cluster, TortureTestSteps torture, int server, int index, int term)
@@ -139,8 +143,7 @@ class TortureNumbersTest {
           index,
           LONGEST_STALL.toSeconds());
       if (applied < index && !torture.isTimeLeft()) {
-        return Optional.of(
-            "server %d was still catching up when the time was over".formatted(server));
+        return Optional.of("server %d was still catching up when time ran out".formatted(server));
       }
     }
     return Optional.empty();

@@ -13,9 +13,9 @@ import labkit.cluster.raft.RaftCluster;
 import org.junit.jupiter.api.Test;
 
 /**
- * Not the course's: servers crash right after they have saved, answered or applied, and others wake
- * up than those that have seen it. Few servers and short logs: one entry that is on no disk is
- * enough.
+ * Torture tests, which the kit adds to the course's. Servers crash right after they persist, reply
+ * or apply, and the ones that restart are not the ones that saw it happen. The cluster is small and
+ * the logs are short, so one unpersisted entry is enough to fail.
  */
 @LabTest(faultProfile = LabTest.FaultProfile.TORTURE)
 class TorturePersistenceTest {
@@ -25,21 +25,22 @@ class TorturePersistenceTest {
   private static final Duration TORTURE = Duration.ofSeconds(60);
   private static final Duration HEARTBEAT = Duration.ofMillis(150);
 
-  /** The Raft that is tested. */
+  /** The Raft under test. */
   RaftPeer.Factory raft() {
     return Raft::new;
   }
 
-  // Is an entry on a majority of disks before anybody hears that it is committed (Figure 2)?
+  // Is an entry persisted on a majority before any server learns that it is committed (Figure 2)?
   @Test
   void TestTorturePersistence3C() throws InterruptedException {
-    torment(RELIABLE, "Test torture: servers crash between save, answer and apply");
+    torment(RELIABLE, "Torture test: servers crash between persisting, replying and applying");
   }
 
-  // The same when messages are lost: then entries come in other messages than one thinks.
+  // The same with lost messages, which make entries arrive in messages where you may not expect
+  // them.
   @Test
   void TestTorturePersistenceUnreliable3C() throws InterruptedException {
-    torment(UNRELIABLE, "Test torture: servers crash, messages are lost");
+    torment(UNRELIABLE, "Torture test: crashes and lost messages");
   }
 
   private void torment(Net net, String title) throws InterruptedException {
@@ -59,7 +60,8 @@ class TorturePersistenceTest {
   }
 
   /**
-   * Whoever has applied it may be the last to come back: the others must have it on their disks.
+   * The server that applied the entry may be the last to restart, so the others must have it on
+   * disk.
    */
   private static void crashAllAsSoonAsItIsApplied(
       RaftCluster cluster, TortureTestSteps torture, int leader) throws InterruptedException {

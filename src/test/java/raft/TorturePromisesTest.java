@@ -13,8 +13,9 @@ import labkit.cluster.raft.RaftCluster.Started;
 import org.junit.jupiter.api.Test;
 
 /**
- * Not the course's: a server gives its word and crashes at once, before it does anything else; the
- * answer arrives all the same. Its next life must keep that word, and everything depends on it.
+ * Torture tests, which the kit adds to the course's. A server makes a promise in a reply and
+ * crashes immediately, but the reply still arrives. Safety depends on the server keeping that
+ * promise after it restarts.
  */
 @LabTest(faultProfile = LabTest.FaultProfile.TORTURE)
 class TorturePromisesTest {
@@ -27,25 +28,25 @@ class TorturePromisesTest {
   private static final Duration ELECTION = Duration.ofMillis(1500);
   private static final Duration LONGEST_AGREEMENT = Duration.ofMillis(400);
 
-  /** The Raft that is tested. */
+  /** The Raft under test. */
   RaftPeer.Factory raft() {
     return Raft::new;
   }
 
-  // Does a server have what it has acknowledged, if it crashes right after that (§5.3)?
+  // If a server crashes right after acknowledging entries, does it still have them (§5.3)?
   @Test
   void TestTortureAcknowledged3C() throws InterruptedException {
     acknowledgeAndCrash(
         new RaftCluster(SERVERS, RELIABLE, raft()),
-        "Test torture: servers crash as soon as they have acknowledged");
+        "Torture test: servers crash right after acknowledging entries");
   }
 
-  // The same where snapshots are acknowledged, too (§7).
+  // The same, with snapshots being acknowledged as well (§7).
   @Test
   void TestTortureAcknowledged3D() throws InterruptedException {
     acknowledgeAndCrash(
         RaftCluster.withStaggeredSnapshots(SERVERS, RELIABLE, raft(), INTERVAL),
-        "Test torture: servers crash as soon as they have acknowledged snapshots");
+        "Torture test: servers crash right after acknowledging snapshots");
   }
 
   private static void acknowledgeAndCrash(RaftCluster cluster, String title)
@@ -64,7 +65,7 @@ class TorturePromisesTest {
       }
       cluster.disconnect(third);
       crashAfterAnswer(cluster, torture, leader, follower);
-      // Only who has acknowledged can tell the third one.
+      // Now only the follower that acknowledged the entries can pass them to the third server.
       cluster.crash(leader);
       cluster.restart(follower);
       cluster.connect(third);
@@ -75,7 +76,7 @@ class TorturePromisesTest {
     torture.endInAgreement();
   }
 
-  /** The follower crashes; the leader hears its answer, commits and applies. */
+  /** The follower crashes, but the leader receives its reply, commits and applies. */
   private static void crashAfterAnswer(
       RaftCluster cluster, TortureTestSteps torture, int leader, int follower)
       throws InterruptedException {
@@ -100,17 +101,17 @@ class TorturePromisesTest {
     }
   }
 
-  // Does a server that has voted, or was elected, and crashes right after it vote for nobody else
-  // in that term (§5.2)?
+  // A server that crashes right after voting, or after being elected, must not vote for another
+  // candidate in that term (§5.2).
   @Test
   void TestTortureBallots3C() throws InterruptedException {
     RaftCluster cluster = new RaftCluster(SERVERS, RELIABLE, raft());
-    cluster.begin("Test torture: servers crash as soon as they have voted");
+    cluster.begin("Torture test: servers crash right after voting");
     TortureTestSteps torture = new TortureTestSteps(cluster, TORTURE);
     for (int round = 0; round < ROUNDS && torture.isTimeLeft(); round++) {
       int voter = torture.awaitLeader();
       List<Integer> candidates = torture.allBut(voter);
-      // Nobody leads any more, and the candidates do not hear of each other.
+      // Now there is no leader, and the candidates cannot reach each other.
       torture.restart(voter);
       cluster.servers().star(voter, candidates);
       for (int candidate : candidates) {
@@ -129,7 +130,7 @@ class TorturePromisesTest {
     torture.endInAgreement();
   }
 
-  /** The other candidate may still be about to begin an election in the same term. */
+  /** The other candidate may still be about to start an election in the same term. */
   private static void askAgainWhoHasVoted(
       RaftCluster cluster, TortureTestSteps torture, int voter, List<Integer> candidates)
       throws InterruptedException {

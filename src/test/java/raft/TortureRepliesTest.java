@@ -12,8 +12,9 @@ import labkit.cluster.raft.RaftCluster;
 import org.junit.jupiter.api.Test;
 
 /**
- * Not the course's: a follower gets all that the leader sends, but its replies are lost. So it has
- * applied more than the leader knows, and perhaps it has taken a snapshot of that.
+ * Torture tests, which the kit adds to the course's. A follower receives everything that the leader
+ * sends, but its replies are lost. It has therefore applied more than the leader realizes, and may
+ * even have taken a snapshot of it.
  */
 @LabTest(faultProfile = LabTest.FaultProfile.TORTURE)
 class TortureRepliesTest {
@@ -26,12 +27,12 @@ class TortureRepliesTest {
   private static final Duration TORTURE = Duration.ofSeconds(60);
   private static final Duration HEARTBEATS = Duration.ofMillis(300);
 
-  /** The Raft that is tested. */
+  /** The Raft under test. */
   RaftPeer.Factory raft() {
     return Raft::new;
   }
 
-  // Does a follower catch up though the leader sends it what its own snapshot covers (§7)?
+  // Does a follower catch up when the leader sends entries that its own snapshot covers (§7)?
   @Test
   void TestTortureOwnSnapshot3D() throws InterruptedException {
     AtomicInteger follower = new AtomicInteger(-1);
@@ -43,7 +44,7 @@ class TortureRepliesTest {
             INTERVAL,
             server -> server == follower.get(),
             _ -> Duration.ZERO);
-    cluster.begin("Test torture: a follower has a snapshot of which the leader does not know");
+    cluster.begin("Torture test: a follower has a snapshot that the leader does not know about");
     TortureTestSteps torture = new TortureTestSteps(cluster, TORTURE);
     for (int round = 0; round < ROUNDS && torture.isTimeLeft(); round++) {
       int leader = torture.awaitLeader();
@@ -56,7 +57,7 @@ class TortureRepliesTest {
     torture.endInAgreement();
   }
 
-  // Does a follower keep its state though the leader sends it an older snapshot (Figure 13)?
+  // Does a follower keep its state when the leader sends it an older snapshot (Figure 13)?
   @Test
   void TestTortureOldSnapshot3D() throws InterruptedException {
     RaftCluster cluster =
@@ -67,7 +68,8 @@ class TortureRepliesTest {
             INTERVAL,
             server -> server == SLOW,
             server -> server == SLOW ? SLOWLY : Duration.ZERO);
-    cluster.begin("Test torture: a leader sends a snapshot of less than the follower has");
+    cluster.begin(
+        "Torture test: a leader sends a snapshot that is older than the follower's state");
     TortureTestSteps torture = new TortureTestSteps(cluster, TORTURE);
     for (int round = 0; round < ROUNDS && torture.isTimeLeft(); round++) {
       List<Integer> others = torture.allBut(SLOW);
@@ -79,12 +81,12 @@ class TortureRepliesTest {
         }
       }
       cluster.servers().connectAll();
-      cluster.oneWithRetry(cluster.randomCommand(), SERVERS - 1); // the slow one is not there yet
+      cluster.oneWithRetry(cluster.randomCommand(), SERVERS - 1); // the slow server is still behind
     }
     torture.endInAgreement();
   }
 
-  /** The follower is cut off as soon as it has answered, until the reply must be lost. */
+  /** Disconnects the follower as soon as it replies, for long enough that the reply is lost. */
   private static void loseReply(
       RaftCluster cluster, TortureTestSteps torture, int leader, int follower)
       throws InterruptedException {

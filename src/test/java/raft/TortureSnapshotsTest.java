@@ -13,8 +13,9 @@ import labkit.cluster.raft.RaftCluster.Started;
 import org.junit.jupiter.api.Test;
 
 /**
- * Not the course's: snapshots each few commands, so that every server that was away gets one, and
- * crashes in the midst of it. The servers take theirs at different indexes, as services do.
+ * Torture tests, which the kit adds to the course's. Snapshots are taken every few commands, so
+ * every server that was away needs one, and servers crash while installing them. As with real
+ * services, each server takes its snapshots at different indexes.
  */
 @LabTest(faultProfile = LabTest.FaultProfile.TORTURE)
 class TortureSnapshotsTest {
@@ -27,7 +28,7 @@ class TortureSnapshotsTest {
   private static final Duration HEARTBEAT = Duration.ofMillis(150);
   private static final Duration LONGEST_AGREEMENT = Duration.ofMillis(400);
 
-  /** The Raft that is tested. */
+  /** The Raft under test. */
   RaftPeer.Factory raft() {
     return Raft::new;
   }
@@ -38,10 +39,10 @@ class TortureSnapshotsTest {
     return cluster;
   }
 
-  // Do state and snapshot fit together on every disk, at every moment (§7)?
+  // Are the Raft state and the snapshot on each disk consistent at every moment (§7)?
   @Test
   void TestTortureSnapshots3D() throws InterruptedException {
-    RaftCluster cluster = open("Test torture: servers crash while they take and install snapshots");
+    RaftCluster cluster = open("Torture test: servers crash while taking and installing snapshots");
     TortureTestSteps torture = new TortureTestSteps(cluster, TORTURE);
     for (int round = 0; round < 25 && torture.isTimeLeft(); round++) {
       int leader = torture.awaitLeader();
@@ -54,13 +55,13 @@ class TortureSnapshotsTest {
     torture.endInAgreement();
   }
 
-  /** A server misses so much that it needs a snapshot; perhaps it has entries of its own. */
+  /** Makes a server miss so much that it needs a snapshot. It may also have conflicting entries. */
   private static void fallBehind(
       RaftCluster cluster, TortureTestSteps torture, int leader, int lagging)
       throws InterruptedException {
     torture.restartAllCrashed();
     if (torture.onceIn(3)) {
-      // The leader itself falls behind, with what it could not replicate.
+      // The leader itself falls behind, holding entries that it could not replicate.
       cluster.disconnect(leader);
       torture.startSome(leader, torture.between(1, 9));
       agree(torture, torture.awaitLeader(), 2);
@@ -98,16 +99,16 @@ class TortureSnapshotsTest {
         });
   }
 
-  // Does an old request take back nothing, where snapshots are among them (§7)?
+  // A stale request, including a stale InstallSnapshot, must not undo anything (§7).
   @Test
   void TestTortureOldRequests3D() throws InterruptedException {
-    OldRequestTestRounds.run(open("Test torture: old requests and snapshots come again"));
+    OldRequestTestRounds.run(open("Torture test: old requests and snapshots are delivered again"));
   }
 
-  // Does a follower that gets a snapshot keep the entries after it, which it has acknowledged (§7)?
+  // When a follower installs a snapshot, does it keep the later entries that it acknowledged (§7)?
   @Test
   void TestTortureInstall3D() throws InterruptedException {
-    RaftCluster cluster = open("Test torture: a snapshot comes after the entries that follow it");
+    RaftCluster cluster = open("Torture test: a snapshot arrives after the entries that follow it");
     TortureTestSteps torture = new TortureTestSteps(cluster, TORTURE);
     for (int round = 0; round < 12 && torture.isTimeLeft(); round++) {
       int leader = torture.awaitLeader();
@@ -121,15 +122,15 @@ class TortureSnapshotsTest {
     torture.endInAgreement();
   }
 
-  // Does a snapshot wait until the service has got the entries that are on their way to it (3D)?
+  // Is a snapshot delivered to the service only after the entries already on their way to it (3D)?
   @Test
   void TestTortureSlowService3D() throws InterruptedException {
     RaftCluster cluster =
         RaftCluster.withSlowService(SERVERS, RELIABLE, raft(), INTERVAL, SLOW, SLOWLY);
-    cluster.begin("Test torture: a snapshot comes while a slow service is busy with entries");
+    cluster.begin("Torture test: a snapshot arrives while a slow service is applying entries");
     TortureTestSteps torture = new TortureTestSteps(cluster, TORTURE);
     for (int round = 0; round < 12 && torture.isTimeLeft(); round++) {
-      cluster.disconnect(SLOW); // it shall follow
+      cluster.disconnect(SLOW); // so that it ends up as a follower
       int leader = torture.awaitLeaderAmong(torture.allBut(SLOW));
       cluster.connect(SLOW);
       torture.startSome(leader, torture.between(4, 9));
@@ -143,8 +144,9 @@ class TortureSnapshotsTest {
   }
 
   /**
-   * A follower acknowledges entries, but the leader hears of it late. By then the other follower
-   * has made it commit some of them, and take a snapshot, which it sends to the first one.
+   * A follower acknowledges entries, but its reply is delayed. By the time it arrives, the leader
+   * has committed some of those entries with the other follower's help, taken a snapshot, and sent
+   * it to the first follower.
    */
   private static void snapshotAfterEntries(
       RaftCluster cluster, TortureTestSteps torture, int leader) throws InterruptedException {

@@ -15,9 +15,9 @@ import labkit.cluster.raft.RaftCluster;
 import org.junit.jupiter.api.Test;
 
 /**
- * Not the course's: servers crash at the worst moments, again and again, which the course's tests
- * hardly ever hit. Meant to be simulated with many seeds; needs what 3C does, and with the classes
- * that it brings along what 3D does.
+ * Torture tests, which the kit adds to the course's. Servers crash repeatedly at the worst moments,
+ * which the course's tests rarely hit. Run these in simulation with many seeds. This class needs
+ * Part 3C, and the classes that run with it also need Part 3D.
  */
 @LabTest(
     with = {
@@ -41,7 +41,7 @@ public class TortureTest {
   private static final int STARTS = 6;
   private static final int LONGEST_PAUSE_NANOS = 8_000_000;
 
-  /** The Raft that is tested. */
+  /** The Raft under test. */
   RaftPeer.Factory raft() {
     return Raft::new;
   }
@@ -52,10 +52,10 @@ public class TortureTest {
     return cluster;
   }
 
-  // Is a vote given once in a term, also by servers that restart right after it (§5.2)?
+  // Does each server vote at most once per term, even if it restarts right after voting (§5.2)?
   @Test
   void TestTortureVotes() throws InterruptedException {
-    RaftCluster cluster = open(UNRELIABLE, "Test torture: servers restart during elections");
+    RaftCluster cluster = open(UNRELIABLE, "Torture test: servers restart during elections");
     TortureTestSteps torture = new TortureTestSteps(cluster, TORTURE);
     int lastTerm = 0;
     while (torture.isTimeLeft()) {
@@ -84,11 +84,10 @@ public class TortureTest {
     }
   }
 
-  // Does what is committed stay, when leaders crash in the middle of replicating (§5.4.2, Figure
-  // 8)?
+  // Do committed entries survive when leaders crash during replication (§5.4.2, Figure 8)?
   @Test
   void TestTortureCommits() throws InterruptedException {
-    RaftCluster cluster = open(RELIABLE, "Test torture: leaders crash while they replicate");
+    RaftCluster cluster = open(RELIABLE, "Torture test: leaders crash during replication");
     TortureTestSteps torture = new TortureTestSteps(cluster, TORTURE);
     while (torture.isTimeLeft()) {
       Thread.sleep(POLL);
@@ -102,8 +101,8 @@ public class TortureTest {
   }
 
   /**
-   * Gives the leader a command of which one other hears or none, or just the time to replicate what
-   * it has; then it crashes.
+   * Either gives the leader a command that reaches at most one follower, or just lets it replicate
+   * what it already has. Then crashes it.
    */
   private static void useAndCrash(RaftCluster cluster, TortureTestSteps torture, int leader)
       throws InterruptedException {
@@ -125,7 +124,7 @@ public class TortureTest {
     cluster.servers().partition(side, others.subList(followers, others.size()));
   }
 
-  /** A majority must run; whether more do is chance. */
+  /** Keeps a majority running. Other servers are restarted at random. */
   private static void restartSome(RaftCluster cluster, TortureTestSteps torture) {
     List<Integer> crashed = torture.crashed();
     if (crashed.size() > SERVERS / 2 || (!crashed.isEmpty() && torture.onceIn(4))) {
@@ -133,12 +132,12 @@ public class TortureTest {
     }
   }
 
-  // Is a command refused that comes just when a leader hears of a newer one (§5.1)? Whoever looks
-  // first and appends later writes into the log of another leader.
+  // Is a command rejected if it arrives just as the leader learns of a newer term (§5.1)? Code that
+  // checks for leadership first and appends later will write into another leader's log.
   @Test
   void TestTortureStarts3B() throws InterruptedException {
     RaftCluster cluster = new RaftCluster(3, RELIABLE, raft());
-    cluster.begin("Test torture: commands come while a leader steps down");
+    cluster.begin("Torture test: commands arrive while a leader steps down");
     TortureTestSteps torture = new TortureTestSteps(cluster, TORTURE);
     for (int round = 0; round < STEPS_DOWN && torture.isTimeLeft(); round++) {
       int old = torture.awaitLeader();

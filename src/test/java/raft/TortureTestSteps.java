@@ -6,30 +6,32 @@ import labkit.cluster.raft.ClusterActions;
 import labkit.cluster.raft.RaftCluster;
 import labkit.cluster.raft.RaftCluster.Started;
 
-/** What the torture tests of Lab 3 do to a cluster. */
+/** The actions that Lab 3's torture tests perform on a cluster. */
 final class TortureTestSteps extends ClusterActions {
 
   private final RaftCluster cluster;
 
   /**
-   * @param time after which the test should end
+   * Creates the actions for one test.
+   *
+   * @param time how long the test should run
    */
   TortureTestSteps(RaftCluster cluster, Duration time) {
     super(cluster, time);
     this.cluster = cluster;
   }
 
-  /** Gives a server some commands; returns the last that it took as a leader. */
+  /** Starts some commands on a server, and returns the last one that it accepted as leader. */
   Optional<Started> startSome(int server, int commands) {
     return cluster.startSome(server, commands);
   }
 
-  /** The same on a thread of its own, because the server may stop or crash meanwhile. */
+  /** The same on a separate thread, because the server may pause or crash during the call. */
   void startApart(int server, int commands) {
     cluster.run().fork("starter", () -> startSome(server, commands));
   }
 
-  /** Waits until this many servers have applied something at an index; false if not in time. */
+  /** Waits until the given number of servers have applied an index. Returns false on timeout. */
   boolean isApplied(int index, int servers, Duration time) throws InterruptedException {
     return cluster.isApplied(index, servers, time);
   }

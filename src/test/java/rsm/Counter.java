@@ -11,13 +11,13 @@ final class Counter implements StateMachine {
     Codec.register(Inc.class, Null.class, Dec.class, IncRep.class, NullRep.class);
   }
 
-  /** Adds one; answered by {@link IncRep}. */
+  /** Adds one, and returns an {@link IncRep}. */
   record Inc() {}
 
-  /** The counter after an {@link Inc}. */
+  /** The counter's value after an {@link Inc}. */
   record IncRep(int n) {}
 
-  /** Does nothing; answered by {@link NullRep}. */
+  /** Does nothing, and returns a {@link NullRep}. */
   record Null() {}
 
   record NullRep() {}
@@ -27,7 +27,7 @@ final class Counter implements StateMachine {
 
   private record Snapshot(int n) {}
 
-  // Guarded by this: the reader thread of the replica changes it, the test looks.
+  // Guarded by this. The replica's reader thread writes these fields, and the test reads them.
   private int n;
   private int restored;
 
@@ -38,10 +38,11 @@ final class Counter implements StateMachine {
       case Null() -> new NullRep();
       case Dec() ->
           throw CheckFailedError.fatal(
-              "a Dec was executed, though it was submitted to a leader without a majority");
+              "a Dec was executed, although it was submitted to a leader that had no"
+                  + " majority");
       case null, default ->
           throw CheckFailedError.fatal(
-              "DoOp was called with %s, which nobody submitted", CounterCluster.shown(req));
+              "doOp was called with %s, which was never submitted", CounterCluster.shown(req));
     };
   }
 
@@ -60,7 +61,7 @@ final class Counter implements StateMachine {
       restored = n;
     } catch (IllegalArgumentException e) {
       throw CheckFailedError.fatal(
-          "restore was called with bytes that snapshot() did not make: %s", e);
+          "restore was called with bytes that snapshot() did not produce: %s", e);
     }
   }
 
@@ -68,7 +69,7 @@ final class Counter implements StateMachine {
     return n;
   }
 
-  /** The value for a message, with the snapshot that it goes back to. */
+  /** Formats the value for a message, including how much of it came from a snapshot. */
   synchronized String describe() {
     return restored == 0
         ? String.valueOf(n)

@@ -33,14 +33,15 @@ import rsm.LedgerTestService.LedgerAdd;
 import rsm.SubmitResult.Done;
 
 /**
- * Three replicas of a {@link LedgerTestService}. Every answer of a submit is checked: it must be
- * that of its own operation, and all that was answered before the submit began must come before it.
+ * Replicas of a {@link LedgerTestService}, three by default. Every submit() result is checked: it
+ * must belong to the caller's own operation, and that operation must be ordered after every
+ * operation that completed before the call began.
  */
 final class LedgerTestCluster implements AttackTarget {
 
   static final int SERVERS = 3;
 
-  /** How long submits may wait and replicas may lag after all faults end; lab4.md states it. */
+  /** How long calls may block, and replicas may lag, after all faults end, as stated in lab4.md. */
   private static final Duration RETURNS_WITHIN = Duration.ofSeconds(5);
 
   private static final Duration ELECTION = Duration.ofSeconds(10);
@@ -49,7 +50,7 @@ final class LedgerTestCluster implements AttackTarget {
 
   private record Member(RsmPeer rsm, RaftPeer raft, LedgerTestService ledger) {}
 
-  /** A submit that has not returned. */
+  /** A submit() call that has not returned. */
   private record Waiting(
       int number, int server, CompletableFuture<Optional<SubmitResult>> result) {}
 
@@ -80,7 +81,9 @@ final class LedgerTestCluster implements AttackTarget {
     LedgerTestService ledger = new LedgerTestService(me, book);
     RsmPeer rsm =
         CheckFailedError.answered(
-            factory.make(peers, me, disk, maxRaftState, ledger), "making the Rsm of server %d", me);
+            factory.make(peers, me, disk, maxRaftState, ledger),
+            "the Rsm factory for server %d",
+            me);
     RaftPeer raft = CheckFailedError.answered(rsm.raft(), "raft() of server %d", me);
     members.set(me, new Member(rsm, raft, ledger));
     return new Replica(List.of(Service.of("Raft", raft)), raft, rsm::kill);
@@ -95,7 +98,7 @@ final class LedgerTestCluster implements AttackTarget {
     return cluster.run().random();
   }
 
-  /** All servers but these, in any order. */
+  /** All servers except the given ones, in random order. */
   List<Integer> allBut(Integer... some) {
     List<Integer> others = new ArrayList<>(servers().all());
     others.removeAll(List.of(some));
@@ -119,14 +122,14 @@ final class LedgerTestCluster implements AttackTarget {
   }
 
   /**
-   * The newest term of the servers that are connected. Those that are cut off may be ahead by many
-   * terms, in which they have tried to get elected.
+   * The highest term among the connected servers. Disconnected servers may be many terms ahead,
+   * because they keep starting elections.
    */
   int newestTerm() {
     return servers().connected().stream().mapToInt(this::term).max().orElse(0);
   }
 
-  /** Waits until the newest term has a leader that is connected. */
+  /** Waits until a connected server is the leader of the highest term. */
   int awaitLeader() throws InterruptedException {
     AtomicInteger leader = new AtomicInteger();
     BooleanSupplier isFound =
@@ -141,12 +144,15 @@ final class LedgerTestCluster implements AttackTarget {
         };
     if (!Await.byDeadline(cluster, ELECTION, isFound)) {
       throw CheckFailedError.fatal(
-          "no leader within %d s, though a majority is connected", ELECTION.toSeconds());
+          "no leader was elected within %d s, although a majority is connected",
+          ELECTION.toSeconds());
     }
     return leader.get();
   }
 
-  /** Makes a server the leader: only it reaches the others. Whether it leads in time. */
+  /**
+   * Makes a server the leader by cutting every link that is not its own. Returns false on timeout.
+   */
   boolean makeLeader(int server) throws InterruptedException {
     servers().star(server, allBut(server));
     return Await.until(RIGGED_ELECTION, () -> isLeader(server));
@@ -154,7 +160,7 @@ final class LedgerTestCluster implements AttackTarget {
 
   // ---- submits
 
-  /** Submits an operation to a server, and does not wait for the answer. */
+  /** Submits an operation to a server without waiting for the result. */
   int submit(int server) {
     int number = numbers.incrementAndGet();
     int answeredBefore = lastAnswered.get();
@@ -171,7 +177,7 @@ final class LedgerTestCluster implements AttackTarget {
     return number;
   }
 
-  /** Submits an operation to a server that was shut down: it must return, too. */
+  /** Submits an operation to a server that has been shut down. This call must return too. */
   void submitAfterKill(int server) {
     int number = numbers.incrementAndGet();
     waiting.add(
@@ -185,7 +191,7 @@ final class LedgerTestCluster implements AttackTarget {
                     () -> ServerGroup.askTheDead(() -> submitTo(server, number)))));
   }
 
-  /** On a thread of the server's life, and so to the Rsm of that. */
+  /** Runs on a thread of the server's current incarnation, so it reaches that incarnation's Rsm. */
   private SubmitResult submitTo(int server, int number) {
     return CheckFailedError.answered(
         members.get(server).rsm.submit(new LedgerAdd(number)),
@@ -194,16 +200,17 @@ final class LedgerTestCluster implements AttackTarget {
         server);
   }
 
-  /** Why a server may have mistaken this operation for the one that it was waiting for. */
+  /** Explains why a server may have mistaken this operation for the one it was waiting for. */
   private String ofAnother(int number, int server) {
     return waiting.stream()
         .filter(submit -> submit.number == number)
         .findFirst()
         .map(submit ->
             submit.server == server
-                ? ", which the same server had begun: each Op needs an id of its own, also across"
-                    + " terms and restarts"
-                : ", which server %d had begun: Rsm does not tell them apart"
+                ? ", which was submitted to the same server; each Op needs a unique ID,"
+                    + " even across terms and restarts"
+                : (", which was submitted to server %d; each Op needs an ID that is"
+                        + " unique across servers")
                     .formatted(submit.server))
         .orElse("");
   }
@@ -212,7 +219,7 @@ final class LedgerTestCluster implements AttackTarget {
     if (answer instanceof Done(Object value)) {
       if (!(value instanceof Added(int itsNumber, int place))) {
         throw CheckFailedError.fatal(
-            "submit(%d) to server %d did not return what doOp had returned", number, server);
+            "submit(%d) to server %d did not return the result of doOp", number, server);
       }
       if (itsNumber != number) {
         throw CheckFailedError.unsafe(
@@ -221,14 +228,14 @@ final class LedgerTestCluster implements AttackTarget {
       }
       if (book.placeOf(number) != place) {
         throw CheckFailedError.unsafe(
-            "submit(%d) to server %d returned that it was executed as number %d, but another operation"
-                + " was executed there",
+            "submit(%d) to server %d reported that its operation was executed at"
+                + " position %d, but a different operation was executed there",
             number, server, place);
       }
       if (place <= answeredBefore) {
         throw CheckFailedError.unsafe(
-            "submit(%d) to server %d was executed as number %d, though number %d had been answered"
-                + " before this submit began",
+            "submit(%d) to server %d was executed at position %d, although the"
+                + " operation at position %d had completed before this call began",
             number, server, place, answeredBefore);
       }
       lastAnswered.accumulateAndGet(place, Math::max);
@@ -237,7 +244,7 @@ final class LedgerTestCluster implements AttackTarget {
     return answer;
   }
 
-  /** Submits until an operation is executed, and waits for it. */
+  /** Keeps submitting until an operation is executed. */
   void submitUntilDone() throws InterruptedException {
     for (long limit = System.nanoTime() + ELECTION.toNanos(); System.nanoTime() < limit; ) {
       int server = awaitLeader();
@@ -247,7 +254,7 @@ final class LedgerTestCluster implements AttackTarget {
       }
     }
     throw CheckFailedError.fatal(
-        "no server executed an operation within %d s, though a majority is connected",
+        "no server executed an operation within %d s, although a majority is connected",
         ELECTION.toSeconds());
   }
 
@@ -270,7 +277,7 @@ final class LedgerTestCluster implements AttackTarget {
     return Await.byDeadline(cluster, time, submit.result::isDone);
   }
 
-  /** Does a submit wait for as long as its server leads, though no majority is in reach? */
+  /** Does submit() keep waiting while its server is the leader, even with no majority reachable? */
   void checkPatience(Duration patience) throws InterruptedException {
     int leader = awaitLeader();
     allBut(leader).forEach(servers()::disconnect);
@@ -281,32 +288,32 @@ final class LedgerTestCluster implements AttackTarget {
     Optional<SubmitResult> answer = answerOf(number);
     if (answer.isPresent() && before.isPresent() && state(leader).equals(before)) {
       throw CheckFailedError.fatal(
-          "submit(%d) to server %d returned %s without a majority, and the server leads term %d as"
-              + " before: %s",
+          "submit(%d) to server %d returned %s without a majority, although the server"
+              + " is still the leader of term %d; %s",
           number,
           leader,
           answer.get().getClass().getSimpleName(),
           term,
           term > Byte.MAX_VALUE
               ? "does your code compare Integers with ==?"
-              : "the operation may be executed yet");
+              : "keep waiting, because the operation may still be executed");
     }
     servers().connectAll();
     checkAllReturn();
   }
 
-  /** What a submit was answered; nothing if it has not been, or its server has crashed. */
+  /** The result of a submit() call, or empty if it has not returned or its server has crashed. */
   Optional<SubmitResult> answerOf(int number) {
     Waiting submit = last(number);
     return submit.result.isDone() ? submit.result.join() : Optional.empty();
   }
 
-  /** The operations that a server has executed since it started, or read from a snapshot. */
+  /** The operations that a server has executed since it started, or restored from a snapshot. */
   List<Integer> executedBy(int server) {
     return members.get(server).ledger.numbers();
   }
 
-  /** From now on the service takes its time in doOp and in snapshot. */
+  /** Makes the service slow in doOp and snapshot from now on. */
   void slowDownService() {
     book.slowDown();
   }
@@ -315,17 +322,17 @@ final class LedgerTestCluster implements AttackTarget {
     return book.placeOf(number) > 0;
   }
 
-  /** All servers reach each other: every submit must return soon, whatever it says. */
+  /** With all servers connected, checks that every submit() call returns soon, with any result. */
   void checkAllReturn() throws InterruptedException {
     for (Waiting submit : waiting) {
       if (!returns(submit, RETURNS_WITHIN)) {
         CheckFailedError.fatal(
-            "submit(%d) to server %d has not returned, %d s after %s; %s",
+            "submit(%d) to server %d still has not returned %d s after %s; %s",
             submit.number,
             submit.server,
             RETURNS_WITHIN.toSeconds(),
             servers().isRunning(submit.server)
-                ? "all servers were connected again"
+                ? "all servers were reconnected"
                 : "that server was killed",
             isExecuted(submit.number)
                 ? "the operation was executed"
@@ -339,7 +346,7 @@ final class LedgerTestCluster implements AttackTarget {
     return servers().all().stream().allMatch(i -> members.get(i).ledger.size() == operations);
   }
 
-  /** All goes well again: does the service, too? */
+  /** Heals all faults, and checks that the service recovers. */
   @Override
   public void agree() throws InterruptedException {
     servers().all().stream()
@@ -350,7 +357,7 @@ final class LedgerTestCluster implements AttackTarget {
       for (int tries = 1; !agreeInOneTerm(); tries++) {
         if (tries == MOST_LEADERS) {
           throw CheckFailedError.fatal(
-              "the leader has changed %d times, though all servers run and are connected", tries);
+              "the leader changed %d times, although all servers are running and connected", tries);
         }
       }
     }
@@ -359,8 +366,9 @@ final class LedgerTestCluster implements AttackTarget {
   /**
    * Whether all replicas agree after one more operation.
    *
-   * <p>If not, the leader must have changed meanwhile: the new one may have the last operations
-   * without being allowed to commit them before it has one of its own term (§5.4.2).
+   * <p>If they do not, the leader must have changed in the meantime. A new leader may hold the last
+   * operations without being allowed to commit them until it has an entry from its own term
+   * (§5.4.2).
    */
   private boolean agreeInOneTerm() throws InterruptedException {
     int term = newestTerm();
@@ -372,7 +380,7 @@ final class LedgerTestCluster implements AttackTarget {
           "%d operations were executed, but 5 s later %s",
           book.size(),
           servers().all().stream()
-              .map(i -> "server %d has executed %d".formatted(i, members.get(i).ledger.size()))
+              .map(i -> "server %d had executed %d".formatted(i, members.get(i).ledger.size()))
               .collect(Collectors.joining(", ")));
     }
     return agree;

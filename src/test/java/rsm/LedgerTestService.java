@@ -13,8 +13,8 @@ import labkit.cluster.ThreadOwner;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A replicated list: each operation adds its number, and is answered by its place. So it is seen
- * whose answer a submit gets, and whether the replicas do the same.
+ * A replicated list. Each operation appends its number and returns its position, which reveals
+ * whose result a submit() call gets and whether the replicas agree.
  */
 final class LedgerTestService implements StateMachine {
 
@@ -23,8 +23,8 @@ final class LedgerTestService implements StateMachine {
   }
 
   /**
-   * Adds a number that no other operation has. But all are equal, as two operations of a service
-   * may be: by equality, nobody can tell his own from another one.
+   * Appends a unique number. All instances are nevertheless equal, as two operations of a real
+   * service may be, so an Rsm cannot use equals() to recognize its own operation.
    */
   record LedgerAdd(int number) {
 
@@ -39,12 +39,12 @@ final class LedgerTestService implements StateMachine {
     }
   }
 
-  /** The answer: the same number, and its place from 1 on. */
+  /** The result: the operation's number and its 1-based position. */
   record Added(int number, int place) {}
 
   private record Snapshot(List<Integer> numbers) {}
 
-  /** What all replicas have executed, in all their lives. */
+  /** The operations that any replica has executed, across all restarts. */
   static final class Book {
 
     // Guarded by this.
@@ -57,13 +57,13 @@ final class LedgerTestService implements StateMachine {
       isSlow = true;
     }
 
-    /** A replica has executed an operation as its n-th one. */
+    /** Checks an operation that a replica has executed at the given position. */
     synchronized void check(int server, int place, int number) {
-      // What a server has executed so far is what the book has up to there.
+      // Everything that the server executed before this position already matches the book.
       int before = places.getOrDefault(number, place);
       if (before < place) {
         throw CheckFailedError.unsafe(
-            "server %d executed operation %d twice, as its %s and as its %s one",
+            "server %d executed operation %d twice, as its %s and its %s operation",
             server, number, ordinal(before), ordinal(place));
       }
       if (place == numbers.size() + 1) {
@@ -73,8 +73,9 @@ final class LedgerTestService implements StateMachine {
       int known = numbers.get(place - 1);
       if (known != number) {
         throw CheckFailedError.unsafe(
-            "server %d executed operation %d as its %s one, but another server, or this one before a"
-                + " restart, executed operation %d as its %s one: the order must be the same",
+            "server %d executed operation %d as its %s operation, but another server,"
+                + " or this one before a restart, executed operation %d as its %s; all"
+                + " replicas must use the same order",
             server, number, ordinal(place), known, ordinal(place));
       }
     }
@@ -88,7 +89,7 @@ final class LedgerTestService implements StateMachine {
       return numbers.size();
     }
 
-    /** Where an operation was executed; 0: nowhere so far. */
+    /** The position at which an operation was executed, or 0 if it has not been executed. */
     synchronized int placeOf(int number) {
       return places.getOrDefault(number, 0);
     }
@@ -103,10 +104,10 @@ final class LedgerTestService implements StateMachine {
   private final AtomicBoolean busy = new AtomicBoolean();
   private final AtomicInteger snapshotsInProgress = new AtomicInteger();
 
-  /** Guarded by this: the reader thread changes it, the test looks. */
+  /** Guarded by this. The reader thread writes it, and the test reads it. */
   private final List<Integer> numbers = new ArrayList<>();
 
-  /** Guarded by this: whether nothing was executed since the last restore. */
+  /** Whether nothing has been executed since the last restore. Guarded by this. */
   private boolean isJustRestored;
 
   LedgerTestService(int server, Book book) {
@@ -117,11 +118,11 @@ final class LedgerTestService implements StateMachine {
   @Override
   public Object doOp(@Nullable Object req) {
     if (!(req instanceof LedgerAdd(int number))) {
-      throw CheckFailedError.fatal("DoOp was called with something that nobody submitted");
+      throw CheckFailedError.fatal("doOp was called with something that was never submitted");
     }
     if (!busy.compareAndSet(false, true)) {
       throw CheckFailedError.fatal(
-          "server %d calls DoOp before its last call of DoOp has returned", server);
+          "server %d called doOp before its previous doOp call had returned", server);
     }
     int place = add(number);
     pauseIfSlow(SLOW_OPERATION_NANOS);
@@ -145,15 +146,16 @@ final class LedgerTestService implements StateMachine {
   private void checkSnapshots(int number) {
     if (snapshotsInProgress.get() > 0) {
       throw CheckFailedError.fatal(
-          "server %d executed an operation while another thread was taking a snapshot: only the"
-              + " reader thread knows a snapshot's index",
+          "server %d executed an operation while another thread was taking a snapshot;"
+              + " take snapshots on the reader thread, which alone knows their index",
           server);
     }
     int place = book.placeOf(number);
     if (isJustRestored && place > 0 && place != numbers.size() + 1) {
       throw CheckFailedError.unsafe(
-          "server %d restored a snapshot that holds %d operations, and then executed the %s one%s:"
-              + " the snapshot does not match the index that Raft has for it",
+          "server %d restored a snapshot that holds %d operations, and then executed"
+              + " the %s operation%s; the snapshot does not match the index that Raft has"
+              + " for it",
           server, numbers.size(), Book.ordinal(place), place <= numbers.size() ? " again" : "");
     }
   }
@@ -181,7 +183,8 @@ final class LedgerTestService implements StateMachine {
     }
     if (restored.size() < numbers.size()) {
       throw CheckFailedError.unsafe(
-          "server %d restores a snapshot of %d operations, though it has executed %d already",
+          "server %d restored a snapshot that holds %d operations, although it had"
+              + " already executed %d",
           server, restored.size(), numbers.size());
     }
     for (int i = 0; i < restored.size(); i++) {
@@ -196,7 +199,7 @@ final class LedgerTestService implements StateMachine {
     return List.copyOf(numbers);
   }
 
-  /** How many operations it has executed, in this life or before its snapshot. */
+  /** The number of operations executed, including those restored from a snapshot. */
   synchronized int size() {
     return numbers.size();
   }

@@ -8,17 +8,18 @@ import labkit.cluster.ServerGroup;
 import labkit.cluster.clients.Await;
 
 /**
- * Makes a server apply one of its own old operations at a log index where a newer submit of the
- * same server waits. The logs of the three servers that lead are, in the end:
+ * Makes a server apply one of its own old operations at a log index where a newer submit() call on
+ * the same server is waiting. Three servers take turns as leader, and end up with these logs:
  *
  * <pre>
- *   witness  a1 a2 a3 a4 d    the origin's first entries; the witness leads last, and commits them
- *   rival    b                it has overwritten the origin's log
- *   origin   b  c1 c2 c3      it has led again; three submits wait
+ * witness  a1 a2 a3 a4 d   has the origin's first entries; leads last, and commits them
+ * rival    b               has overwritten the origin's log
+ * origin   b  c1 c2 c3     was reelected; three submit() calls are waiting
  * </pre>
  *
- * <p>Two more servers only vote. Servers are down while they are not needed, so that their election
- * timers do not interfere. No step fails the test if the solution takes another course.
+ * <p>Two more servers only vote. Servers stay down while they are not needed, so that their
+ * election timers do not interfere. If the solution behaves differently, the scenario stops without
+ * failing the test.
  */
 final class ReturningEntryTestScenario {
 
@@ -31,7 +32,7 @@ final class ReturningEntryTestScenario {
   /** Long enough to cut a candidate off before its votes arrive; shorter than any timeout. */
   private static final Duration VOTE_DELAY = Duration.ofMillis(40);
 
-  /** A pause after which a submit has called start(), so that submits keep their order. */
+  /** Long enough for submit() to call start(), which keeps the operations in order. */
   private static final Duration SUBMIT = Duration.ofMillis(5);
 
   private static final Duration CLOCK_STEP = Duration.ofMillis(20);
@@ -48,7 +49,7 @@ final class ReturningEntryTestScenario {
     witness = ledgers.allBut(origin).getFirst();
   }
 
-  /** Returns why the situation was not reached; empty if it was. Some servers stay down. */
+  /** Returns why the scenario could not be set up, or empty on success. Some servers stay down. */
   Optional<String> run() throws InterruptedException {
     List<Integer> old = submitToMinority();
     int rival = ledgers.awaitLeader();
@@ -67,10 +68,11 @@ final class ReturningEntryTestScenario {
       return Optional.of("no later leader committed the overwritten operations");
     }
     if (waiting.stream().allMatch(number -> ledgers.answerOf(number).isPresent())) {
-      return Optional.of("the old leader gave up its submits before another one was elected");
+      return Optional.of(
+          "the old leader abandoned its submit() calls before a new leader was elected");
     }
     // The origin must learn of the new term from the request that brings the old entries back. If
-    // a reply told it earlier, it would have time to give its submits up.
+    // it learned earlier from a reply, it would have time to abandon its submit() calls.
     servers.connectMuted(origin);
     Await.until(REPLICATION, () -> ledgers.executedBy(origin).contains(old.get(1)));
     servers.connectAll();
@@ -98,16 +100,17 @@ final class ReturningEntryTestScenario {
     ledgers.submit(rival);
     int before = servers.raftStateSize(origin);
     servers.start(origin);
-    // It is refused. But an id that counts submits since the restart now gives c1 the id of a2.
+    // This is rejected, but an ID that counts calls since the restart now gives c1 the same ID as
+    // a2.
     ledgers.submit(origin);
     Await.until(REPLICATION, () -> servers.raftStateSize(origin) < before);
-    Thread.sleep(SUBMIT); // some Rafts save the truncated log before they save the new entry
+    Thread.sleep(SUBMIT); // some Rafts persist the truncated log before the new entry
     servers.crash(rival);
   }
 
   /**
-   * Makes the origin win an election whose voters never hear from it again. With its log they would
-   * not vote for the witness.
+   * Makes the origin win an election, after which its voters never hear from it again. If they had
+   * its log, they would not vote for the witness.
    */
   private boolean electOriginUnheard(List<Integer> voters) throws InterruptedException {
     voters.forEach(voter -> servers.holdReplies(origin, voter, VOTE_DELAY));
@@ -131,8 +134,8 @@ final class ReturningEntryTestScenario {
   }
 
   /**
-   * Elects the witness and lets it commit its log. In a simulation its clock runs fast until it
-   * leads, so that an origin with check-quorum has no time to step down.
+   * Elects the witness and lets it commit its log. In a simulation, its clock runs fast until it is
+   * elected, so that an origin with check-quorum has no time to step down.
    */
   private boolean commitOnWitness(List<Integer> voters) throws InterruptedException {
     servers.start(witness, voters);

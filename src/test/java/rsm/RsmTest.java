@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
 import rsm.Counter.Dec;
 import rsm.CounterCluster.Increment;
 
-/** The course's tests of Lab 4A, and the one of 4C that needs no key/value server. */
+/** The course's tests for Lab 4A, plus the one 4C test that needs no key/value server. */
 @LabTest(with = {ScriptTest.class, ContractRsmTest.class})
 class RsmTest {
 
@@ -23,12 +23,12 @@ class RsmTest {
   private static final int NO_SNAPSHOTS = -1;
   private static final long SECOND_MS = 1000;
 
-  /** What is tested. */
+  /** The Rsm under test. */
   RsmPeer.Factory rsm() {
     return Rsm::new;
   }
 
-  // Does every operation return the result of its execution, on all replicas?
+  // Does every operation return its result, and get executed on all replicas?
   @Test
   void TestBasic4A() throws InterruptedException {
     CounterCluster counters = open("Test RSM basic");
@@ -38,7 +38,7 @@ class RsmTest {
     counters.cluster().end();
   }
 
-  // Do concurrent submits each get their own result?
+  // Does each of many concurrent submit() calls get its own result?
   @Test
   void TestConcurrent4A() throws Exception {
     int submits = 50;
@@ -50,7 +50,7 @@ class RsmTest {
     counters.cluster().end();
   }
 
-  // Does the service go on without its leader, and does the old leader catch up?
+  // Does the service continue without its leader, and does the old leader catch up?
   @Test
   void TestLeaderFailure4A() throws InterruptedException {
     CounterCluster counters = open("Test Leader Failure");
@@ -67,7 +67,7 @@ class RsmTest {
     counters.cluster().end();
   }
 
-  // Do submits to a leader without a majority wait as long as it leads, and never succeed?
+  // Do submit() calls on a minority leader block while it is the leader, and never succeed?
   @Test
   void TestLeaderPartition4A() throws Exception {
     int submits = 100;
@@ -83,17 +83,19 @@ class RsmTest {
         counters.inParallel(submits, i -> () -> submitInMinority(counters, leader, i, healed));
     Thread.sleep(10);
     int after = counters.inc(sides.majority());
-    // A leader may step down when it reaches no majority: then it gives them up (thesis, 6.2).
+    // A leader that cannot reach a majority may step down and abandon them (Ongaro's thesis, §6.2).
     if (isDoneWithin(decs, SECOND_MS) && counters.leads(leader)) {
       CheckFailedError.fatal(
-          "submits in the minority completed, though server %d still leads: they must wait",
+          "submit() calls in the minority returned, although server %d is still the"
+              + " leader; they must keep waiting",
           leader);
     }
 
     healed.set(true);
     counters.cluster().servers().connectAll();
     if (!isDoneWithin(decs, SECOND_MS)) {
-      CheckFailedError.fatal("submits to the old leader did not return after the partition healed");
+      CheckFailedError.fatal(
+          "submit() calls on the old leader did not return after the partition healed");
     }
     counters.checkCounter(after, SERVERS);
     counters.cluster().end();
@@ -111,20 +113,20 @@ class RsmTest {
     counters.cluster().end();
   }
 
-  // Do submits that wait return when the servers are shut down?
+  // Do waiting submit() calls return when the servers are shut down?
   @Test
   void TestShutdown4A() throws Exception {
     CounterCluster counters = open("Test Shutdown");
 
     shutDownDuringSubmits(counters);
 
-    // Until here also a service would pass that turns every submit away.
+    // Without this step, a service that rejects every operation would pass.
     counters.restartAll();
     counters.inc();
     counters.cluster().end();
   }
 
-  // Does a service that was shut down in the midst of submits restart with all that was committed?
+  // If the service is shut down during submit() calls, does it restart with everything committed?
   @Test
   void TestRestartSubmit4A() throws Exception {
     CounterCluster counters = open("Test Restart and submit");
@@ -219,15 +221,16 @@ class RsmTest {
     }
   }
 
-  // An entry that the old leader has appended in the minority is not in the logs of the majority,
-  // which has committed another one there: it must be lost, after the heal, too.
+  // The old leader's entry is not in the majority's logs, and the majority has committed a
+  // different entry at its index. The operation must therefore never succeed, even after the
+  // partition heals.
   private static SubmitResult submitInMinority(
       CounterCluster counters, int leader, int i, AtomicBoolean healed) {
     SubmitResult result = counters.submitTo(leader, new Dec());
     if (result instanceof SubmitResult.Done) {
       CheckFailedError.fatal(
           healed.get()
-              ? "Submit %d, made in the minority, completed after the partition had healed"
+              ? "Submit %d, made in the minority, completed after the partition healed"
               : "Submit %d in minority completed",
           i);
     }

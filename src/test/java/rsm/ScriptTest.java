@@ -23,8 +23,8 @@ import org.junit.jupiter.api.Test;
 import rsm.SubmitResult.Done;
 
 /**
- * Runs scripts on the Rsm under test: those that show known mistakes, and any other by {@code make
- * SCRIPT=FILE rsm1}. See docs/scripts.md.
+ * Runs scripts against the Rsm under test: the built-in ones, which expose common bugs, or your own
+ * with {@code make SCRIPT=FILE rsm1}. See docs/scripts.md.
  */
 @LabTest
 @RunsScripts({OfServers.class, OfRsm.class})
@@ -38,7 +38,7 @@ class ScriptTest {
 
   private final List<Named> submitted = new ArrayList<>();
 
-  /** The script that the user has named, or that of the test. */
+  /** Runs the script that the user named, or else the current test's script. */
   void TestScript() throws InterruptedException {
     ScriptPlay play = ScriptPlay.current();
     int maxRaftState =
@@ -76,7 +76,7 @@ class ScriptTest {
       case MaxRaftState _ -> DONE;
       case Submit(int server, String command) -> {
         if (!ledgers.servers().isRunning(server)) {
-          yield Optional.of("S%d does not run".formatted(server));
+          yield Optional.of("S%d is not running".formatted(server));
         }
         submitted.add(new Named(server, command, ledgers.submit(server)));
         yield DONE;
@@ -103,7 +103,7 @@ class ScriptTest {
             .filter(named -> named.server == server && named.command.equals(command))
             .findFirst();
     if (operation.isEmpty()) {
-      return Optional.of("S%d was never asked for it".formatted(server));
+      return Optional.of("that operation was never submitted to S%d".formatted(server));
     }
     Submitted found =
         ledgers
@@ -115,9 +115,9 @@ class ScriptTest {
 
   private static String words(Submitted found) {
     return switch (found) {
-      case ANSWERED -> "has answered";
-      case REFUSED -> "has refused, as it does not lead";
-      case WAITS -> "has not answered";
+      case ANSWERED -> "has returned a result";
+      case REFUSED -> "has returned WrongLeader";
+      case WAITS -> "has not returned from submit()";
     };
   }
 

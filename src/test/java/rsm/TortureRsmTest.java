@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Test;
 import raft.TortureTest;
 
 /**
- * Not the course's: leaders are cut off, overtaken, brought back and crashed while submits wait.
- * Meant to be simulated with many seeds.
+ * Torture tests, which the kit adds to the course's. Leaders are disconnected, deposed, reelected
+ * and crashed while submit() calls are waiting. Run these in simulation with many seeds.
  */
 @LabTest(with = TortureTest.class, faultProfile = LabTest.FaultProfile.TORTURE)
 public class TortureRsmTest {
@@ -23,33 +23,35 @@ public class TortureRsmTest {
   private static final Duration LONG_WAIT = Duration.ofSeconds(12);
   private static final Duration HEARTBEAT = Duration.ofMillis(150);
 
-  /** What is tested. */
+  /** The Rsm under test. */
   RsmPeer.Factory rsm() {
     return Rsm::new;
   }
 
-  // Does each submit return, and is Done always true, whoever leads meanwhile?
+  // Does every submit() call return, and is every Done correct, however often the leader changes?
   @Test
   void TestTortureSubmits4A() throws InterruptedException {
-    torment(NO_SNAPSHOTS, "Test torture (4A): leaders change while submits wait");
+    torment(NO_SNAPSHOTS, "Torture test (4A): leaders change while submit() calls wait");
   }
 
-  // The same where snapshots stand in for operations for which submits wait.
+  // The same, with snapshots that cover operations for which calls are still waiting.
   @Test
   void TestTortureSubmits4C() throws InterruptedException {
-    torment(SHORT_LOG, "Test torture (4C): leaders change while submits wait, and snapshots");
+    torment(
+        SHORT_LOG, "Torture test (4C): leaders change while submit() calls wait, with snapshots");
   }
 
-  // Does it all go on in terms beyond 127, where Integers must not be compared with ==?
+  // Does the service still work in terms above 127, where comparing Integers with == fails?
   @Test
   void TestTortureTerms4A() throws InterruptedException {
     LedgerTestCluster ledgers =
-        new LedgerTestCluster(rsm(), NO_SNAPSHOTS, "Test torture (4A): terms beyond 127");
+        new LedgerTestCluster(rsm(), NO_SNAPSHOTS, "Torture test (4A): terms above 127");
     boolean areTermsHigh = HighTerms.reach(ledgers.servers(), ledgers::newestTerm);
     ledgers.agree();
     ledgers.checkPatience(LONG_WAIT);
     if (areTermsHigh) {
-      // Whoever gets this far has quick elections, so these rounds fit into the time that is left.
+      // A solution that gets this far has fast elections, so these rounds fit in the remaining
+      // time.
       for (int round = 0; round < ROUNDS / 4; round++) {
         tormentOnce(ledgers);
       }
@@ -96,7 +98,9 @@ public class TortureRsmTest {
     }
   }
 
-  /** The others go on without the leader, for which some submits wait, or do nothing. */
+  /**
+   * Disconnects a leader with waiting calls. The others elect a new leader, which may stay idle.
+   */
   private static void overtake(LedgerTestCluster ledgers, int leader) throws InterruptedException {
     submitSome(ledgers, leader);
     ledgers.servers().disconnect(leader);
@@ -108,7 +112,9 @@ public class TortureRsmTest {
     }
   }
 
-  /** And then it leads again, with submits of two terms that wait. */
+  /**
+   * The same, but the old leader is then reelected, with waiting calls from two different terms.
+   */
   private static void overtakeAndBringBack(LedgerTestCluster ledgers, int leader)
       throws InterruptedException {
     List<Integer> others = ledgers.allBut(leader);

@@ -23,34 +23,35 @@ import org.junit.jupiter.api.Test;
 import shardkv.StoreTestInterlude.Fate;
 
 /**
- * Not the course's, but run with its tests: what {@link ShardController} promises and no other test
- * asks for. Each test names its promise.
+ * Contract tests, which the kit adds to the course's tests. They check guarantees of {@link
+ * ShardController} that no other test covers. Each test's comment names its guarantee.
  */
 @LabTest
 class ContractControllerTest extends ShardTestSolution {
 
   private static final int THIRD = 3;
 
-  /** At how many of its requests a controller is stopped, if there is time for all. */
+  /** The number of different requests at which a controller is stopped, if time allows. */
   private static final int MAX_STOPS = 30;
 
-  /** Enough to store the next configuration and to freeze some shards. */
+  /** Enough requests to store the next configuration and freeze some shards. */
   private static final int SOME_REQUESTS = 6;
 
-  /** How often a new controller asks the store before it moves shards, and some more. */
+  /**
+   * Slightly more than the number of store requests a new controller makes before moving shards.
+   */
   private static final int READS = 4;
 
-  /** A controller has stored the next configuration by then; lab5.md states it. */
+  /** A controller must have stored the next configuration by this time, as stated in lab5.md. */
   private static final Duration TIME_TO_STORE = Duration.ofSeconds(1);
 
-  // Promise (initController): whatever request of a change was a controller's last, another one
-  // completes the change: all keys are there, no group keeps a copy, and the next change can begin.
+  // Contract (initController): no matter at which request a controller stops, another one finishes
+  // its change. Afterward all keys are present, no group keeps a stale copy, and the next change
+  // can start.
   @Test
   void TestContractEachRequest5B() throws Exception {
     ShardTestSteps steps =
-        withKeys(
-            Net.RELIABLE,
-            "Test contract, not the course's (5B): a controller stops at any request");
+        withKeys(Net.RELIABLE, "Contract test (5B): a controller stops at any request");
     ShardTestCluster cluster = steps.cluster();
     cluster.startGroup(SECOND);
     cluster.startGroup(THIRD);
@@ -68,7 +69,8 @@ class ContractControllerTest extends ShardTestSolution {
       joinOrLeave(steps.controller(), after, THIRD);
       expect(
           steps.query().num() == after.num() + 1,
-          "no configuration follows number %d, after a controller has stopped at its request %d",
+          "no change succeeded after configuration %d, once a controller had stopped"
+              + " at its request number %d",
           after.num(),
           requests + 1);
     }
@@ -76,8 +78,9 @@ class ContractControllerTest extends ShardTestSolution {
   }
 
   /**
-   * The numbers of requests after which to stop a controller, in random order. They range over a
-   * whole change of this solution, so a slow one is stopped everywhere, too, given enough seeds.
+   * Picks the request counts at which to stop a controller, in random order. They span one whole
+   * change as this solution performs it, so given enough seeds, even a solution that sends many
+   * requests is stopped at every point.
    */
   private static List<Integer> drawStops(ShardTestSteps steps) {
     ShardTestCluster cluster = steps.cluster();
@@ -94,7 +97,7 @@ class ContractControllerTest extends ShardTestSolution {
         cluster.makeController(connections, counting.over(connections)).controller(),
         steps.query(),
         SECOND);
-    // Few requests go to the store, at the beginning and at the end, but each of them matters.
+    // Only a few requests go to the store, at the start and the end, but each of them matters.
     int count = Math.max(requests.get(), 1);
     List<Integer> stops = new ArrayList<>(IntStream.range(0, count).boxed().toList());
     Random random = cluster.cluster().run().random();
@@ -105,13 +108,17 @@ class ContractControllerTest extends ShardTestSolution {
     return stops;
   }
 
-  /** A new controller, whose requests take this way, completes what another one has begun. */
+  /**
+   * Has a new controller finish an incomplete change, sending its requests through the given relay.
+   */
   private static void recover(
       ShardTestCluster cluster, ClientConnections connections, RequestRelay way) {
     cluster.makeController(connections, way.over(connections)).controller().initController();
   }
 
-  /** A controller lets a group join or leave, and is cut off after this number of requests. */
+  /**
+   * Has a controller add or remove a group, and disconnects it after the given number of requests.
+   */
   private static void changeInPart(
       ShardTestCluster cluster, ShardConfig before, int group, int requests, StepTestLog log)
       throws InterruptedException {
@@ -134,7 +141,7 @@ class ContractControllerTest extends ShardTestSolution {
     return true;
   }
 
-  /** A group that has returned a shard, and is asked for it once more, has nothing to return. */
+  /** Checks that a group which handed over a shard returns no data when it is asked again. */
   private static void checkDeleted(ShardTestSteps steps, StepTestLog log, ShardConfig now)
       throws InterruptedException {
     ClientConnections connections = steps.cluster().cluster().makeConnections();
@@ -147,8 +154,8 @@ class ContractControllerTest extends ShardTestSolution {
         expect(
             Harm.SPACE,
             steps.keyIn(reply).isEmpty(),
-            "%s has not deleted shard %d, which group %d serves since configuration %d, though"
-                + " initController() has returned",
+            "%s has not deleted shard %d, although group %d has served it since"
+                + " configuration %d and initController() has returned",
             step.request().server(),
             ShardConfig.shardOf(key.get()),
             now.groupOf(ShardConfig.shardOf(key.get())),
@@ -157,14 +164,12 @@ class ContractControllerTest extends ShardTestSolution {
     }
   }
 
-  // Promise (initController): others may complete a change and begin the next one between any two
-  // requests of a new controller.
+  // Contract (initController): between any two requests of a new controller, other controllers may
+  // finish one change and start the next.
   @Test
   void TestContractOthersGoOn5C() throws Exception {
     ShardTestSteps steps =
-        withKeys(
-            Net.RELIABLE,
-            "Test contract, not the course's (5C): others go on between two requests");
+        withKeys(Net.RELIABLE, "Contract test (5C): other controllers act between two requests");
     ShardTestCluster cluster = steps.cluster();
     cluster.startGroup(SECOND);
     cluster.startGroup(THIRD);
@@ -181,27 +186,26 @@ class ContractControllerTest extends ShardTestSolution {
     end(steps);
   }
 
-  /** One controller completes a change, and another one begins the next. */
+  /** One controller finishes a change, and another starts the next. */
   private static void goOn(ShardTestCluster cluster) throws InterruptedException {
     ShardController other = cluster.makeController().controller();
     other.initController();
     changeInPart(cluster, ShardTestSteps.query(other), THIRD, SOME_REQUESTS, new StepTestLog());
   }
 
-  // Promise (changeConfigTo): it changes nothing if another controller was first, also if the
-  // request that was to store its own configuration was lost.
+  // Contract (changeConfigTo): it changes nothing if another controller got there first, even if
+  // the request to store its own configuration was lost.
   @Test
   void TestContractLostRequest5C() throws Exception {
     ShardTestSteps steps =
         withKeys(
-            Net.RELIABLE,
-            "Test contract, not the course's (5C): others are first, as a request is lost");
+            Net.RELIABLE, "Contract test (5C): another controller wins while a request is lost");
     ShardTestCluster cluster = steps.cluster();
     cluster.startGroup(SECOND);
     cluster.startGroup(THIRD);
     for (int round : Rounds.upTo(READS)) {
       if (!steps.query().isMember(SECOND)) {
-        check(ShardTestSteps.joinStarted(steps.controller(), SECOND), "group 2 does not join");
+        check(ShardTestSteps.joinStarted(steps.controller(), SECOND), "group 2 did not join");
       }
       ShardConfig before = steps.query();
       ClientConnections connections = cluster.makeConnections();
@@ -220,14 +224,12 @@ class ContractControllerTest extends ShardTestSolution {
     end(steps);
   }
 
-  // Promise (changeConfigTo): it returns if another controller was first, also if that one is gone
-  // for good and has completed nothing.
+  // Contract (changeConfigTo): it returns if another controller got there first, even if that
+  // controller has failed permanently without finishing anything.
   @Test
   void TestContractGoneForGood5C() throws Exception {
     ShardTestSteps steps =
-        withKeys(
-            Net.RELIABLE,
-            "Test contract, not the course's (5C): a controller that never comes back");
+        withKeys(Net.RELIABLE, "Contract test (5C): a controller that never comes back");
     ShardTestCluster cluster = steps.cluster();
     cluster.startGroup(SECOND);
     cluster.startGroup(THIRD);
@@ -240,28 +242,28 @@ class ContractControllerTest extends ShardTestSolution {
           cluster.cluster().run().fork("controller B", () -> joinOrLeave(second, before, THIRD));
       check(
           isDoneWithin(change, PATIENCE_SECONDS),
-          "changeConfigTo of a controller has not returned for %d s; another one had begun"
-              + " configuration %d, and is gone for good after %d requests",
+          "a controller's changeConfigTo() has been blocked for %d s; another"
+              + " controller started configuration %d and failed permanently after %d"
+              + " requests, so do not wait for it",
           PATIENCE_SECONDS,
           before.num() + 1,
           requests);
       cluster.makeController().controller().initController();
       check(
           steps.query().num() > before.num(),
-          "initController() has not completed configuration %d",
+          "initController() did not finish the change to configuration %d",
           before.num() + 1);
       steps.checkShards();
     }
     end(steps);
   }
 
-  // Promise (changeConfigTo): it returns when others have completed the change, also if a group of
-  // it is gone for good.
+  // Contract (changeConfigTo): it returns once other controllers have finished the change, even if
+  // one of the groups involved has left permanently.
   @Test
   void TestContractOvertaken5C() throws Exception {
     ShardTestSteps steps =
-        withKeys(
-            Net.RELIABLE, "Test contract, not the course's (5C): a controller that was overtaken");
+        withKeys(Net.RELIABLE, "Contract test (5C): a controller that was superseded");
     ShardTestCluster cluster = steps.cluster();
     cluster.startGroup(SECOND);
     cluster.cluster().group(SECOND).crashAll();
@@ -282,15 +284,16 @@ class ContractControllerTest extends ShardTestSolution {
     slow.connections().disconnect();
     cluster.cluster().group(SECOND).startAll();
     steps.controller().initController();
-    check(steps.query().isMember(SECOND), "group 2 has not joined when it is back");
-    check(steps.leave(SECOND), "group 2 does not leave");
+    check(steps.query().isMember(SECOND), "group 2 did not join after it restarted");
+    check(steps.leave(SECOND), "group 2 did not leave");
     slow.connections().connect();
     check(
         isDoneWithin(change, PATIENCE_SECONDS),
-        "a controller asks group 2 for %d s, which has left for good",
+        "a controller kept sending to group 2 for %d s, although that group has left"
+            + " permanently",
         PATIENCE_SECONDS);
-    check(!steps.query().isMember(SECOND), "group 2 is a member again");
-    check(steps.query().isMember(FIRST_GROUP), "group 1 is no member");
+    check(!steps.query().isMember(SECOND), "group 2 is a member again, although it had left");
+    check(steps.query().isMember(FIRST_GROUP), "group 1 is not a member");
     steps.checkShards();
     end(steps);
   }

@@ -16,8 +16,9 @@ import labkit.cluster.clients.Rounds;
 import org.junit.jupiter.api.Test;
 
 /**
- * Not the course's, but run with its tests: clerks and controllers whose groups are silent for
- * long, leave, and come back as others. Each test names its promise.
+ * Contract tests, which the kit adds to the course's tests. They check how clerks and controllers
+ * cope with groups that are unresponsive for a long time, leave, or return under another identity.
+ * Each test's comment names its guarantee.
  */
 @LabTest
 class ContractGroupsTest extends ShardTestSolution {
@@ -25,18 +26,18 @@ class ContractGroupsTest extends ShardTestSolution {
   private static final int THIRD = 3;
   private static final Duration SILENCE = Duration.ofSeconds(3);
 
-  /** In a simulation it costs little to wait. */
+  /** Waiting costs little in a simulation. */
   private static final Duration LONG_SILENCE = Duration.ofSeconds(30);
 
-  // Promise (VersionedStore, changeConfigTo): clerks and controllers wait for a group that is
-  // silent, however long that takes. First all its servers are down; then they run, but have no
-  // majority.
+  // Contract (VersionedStore, changeConfigTo): clerks and controllers wait for an unresponsive
+  // group, however long that takes. First all of a group's servers are down. Then a group's servers
+  // are up but cannot form a majority.
   @Test
   void TestContractSilence5A() throws Exception {
     ShardTestSteps steps =
-        withKeys(Net.RELIABLE, "Test contract, not the course's (5A): a group is silent for long");
+        withKeys(Net.RELIABLE, "Contract test (5A): a group is unresponsive for a long time");
     ShardTestCluster cluster = steps.cluster();
-    check(steps.join(SECOND), "group 2 has not joined");
+    check(steps.join(SECOND), "group 2 did not join");
     ServerGroup second = cluster.cluster().group(SECOND);
     second.crashAll();
     changeInSilence(steps, SECOND, second::startAll);
@@ -47,7 +48,7 @@ class ContractGroupsTest extends ShardTestSolution {
     end(steps);
   }
 
-  /** A controller moves shards away from a silent group, and clients use them. */
+  /** A controller moves shards away from an unresponsive group while clients use those shards. */
   private static void changeInSilence(ShardTestSteps steps, int silent, Runnable heal)
       throws Exception {
     ShardTestCluster cluster = steps.cluster();
@@ -62,49 +63,60 @@ class ContractGroupsTest extends ShardTestSolution {
         run.fork("controller", () -> ShardTestSteps.joinOrLeave(steps.controller(), SECOND));
     Duration silence = cluster.cluster().isSimulated() ? LONG_SILENCE : SILENCE;
     Thread.sleep(silence);
-    check(!put.isDone(), "a Put returned %s, though group %d was silent", put.getNow(null), silent);
-    check(!get.isDone(), "a Get returned %s, though group %d was silent", get.getNow(null), silent);
-    check(!change.isDone(), "changeConfigTo returned, though group %d was silent", silent);
+    check(
+        !put.isDone(),
+        "a Put returned %s while group %d was unresponsive; keep retrying",
+        put.getNow(null),
+        silent);
+    check(
+        !get.isDone(),
+        "a Get returned %s while group %d was unresponsive; keep retrying",
+        get.getNow(null),
+        silent);
+    check(
+        !change.isDone(),
+        "changeConfigTo returned while group %d was unresponsive; keep retrying",
+        silent);
     heal.run();
     check(isDoneWithin(put, PATIENCE_SECONDS), unanswered("a Put", silent, silence));
     check(isDoneWithin(get, PATIENCE_SECONDS), unanswered("a Get", silent, silence));
     check(isDoneWithin(change, PATIENCE_SECONDS), unanswered("changeConfigTo", silent, silence));
     check(
         steps.query().num() == before.num() + 1,
-        "changeConfigTo returned without having made configuration %d; group %d had been silent for"
-            + " %d s",
+        "changeConfigTo returned without making configuration %d current, after group"
+            + " %d had been unresponsive for %d s",
         before.num() + 1,
         silent,
         silence.toSeconds());
   }
 
   private static String unanswered(String call, int group, Duration silence) {
-    return "%s has not returned %d s after group %d was back, which had been silent for %d s"
+    return "%s still has not returned %d s after group %d recovered from %d s of downtime"
         .formatted(call, PATIENCE_SECONDS, group, silence.toSeconds());
   }
 
   /**
    * A group that joins.
    *
-   * @param number of the group
-   * @param servers the number in the names of its servers
+   * @param number the group's number
+   * @param servers the number in its servers' names
    */
   private record Guest(int number, int servers) {}
 
-  // Promise (ShardConfig): a group that has left may join again, with new disks; its number may go
-  // to other servers, and its servers may become another group. Clerks that know an old
-  // configuration find the right group.
+  // Contract (ShardConfig): a group that has left may rejoin with empty disks. Its number may be
+  // reused for other servers, and its servers may form another group. Clerks with a stale
+  // configuration must still find the right group.
   @Test
   void TestContractNames5A() throws Exception {
     ShardTestCluster cluster =
         open(
             Net.RELIABLE,
             NO_SNAPSHOTS,
-            "Test contract, not the course's (5A): numbers and names that come back");
+            "Contract test (5A): group numbers and server names are reused");
     ShardTestSteps steps = new ShardTestSteps(cluster);
     MovingTestKeys keys = new MovingTestKeys(steps);
     keys.writeAndRead();
-    // A server that is a process is told the number in its name.
+    // A server that runs in its own process is given the group number from its name.
     boolean haveOtherNames =
         cluster.cluster().run().settings().processes().which() == ProcessMode.Which.NONE;
     List<Guest> guests =
@@ -121,11 +133,11 @@ class ContractGroupsTest extends ShardTestSolution {
       ShardConfig before = steps.query();
       List<String> servers = cluster.startGroup(guest.number, guest.servers);
       steps.controller().changeConfigTo(before.join(guest.number, servers));
-      check(steps.query().isMember(guest.number), "group %d has not joined", guest.number);
-      keys.writeAndRead(); // by clerks that know the group before
+      check(steps.query().isMember(guest.number), "group %d did not join", guest.number);
+      keys.writeAndRead(); // using clerks that know the previous group
       keys.learn();
       steps.controller().changeConfigTo(steps.query().leave(guest.number));
-      check(!steps.query().isMember(guest.number), "group %d has not left", guest.number);
+      check(!steps.query().isMember(guest.number), "group %d did not leave", guest.number);
       cluster.cluster().removeGroup(guest.servers);
     }
     keys.writeAndRead();

@@ -17,9 +17,10 @@ import org.apache.commons.lang3.StringUtils;
 import org.junit.jupiter.api.Test;
 
 /**
- * Not the course's, but run with its tests: what {@link ShardService} promises and no other test
- * asks for. Each test names its promise. A controller of the solution makes the moves, whatever it
- * sends; the test repeats its requests, or disturbs the group that gets one.
+ * Contract tests, which the kit adds to the course's tests. They check guarantees of {@link
+ * ShardService} that no other test covers, and each test's comment names its guarantee. Your own
+ * controller moves the shards, using any messages it likes. The test repeats those requests, or
+ * injects faults into the group that receives them.
  */
 @LabTest
 class ContractShardTest extends ShardTestSolution {
@@ -29,24 +30,24 @@ class ContractShardTest extends ShardTestSolution {
 
   private static final int CUT_MS = 1_000;
 
-  /** Which requests to groups arrive once more after a change. */
+  /** Which requests to groups are delivered again after a change. */
   private enum Again {
     NONE,
     OF_THIS_CHANGE,
     OF_ALL_CHANGES
   }
 
-  /** Makes the way from a controller to the groups. */
+  /** Creates the relay between a controller and the groups. */
   @FunctionalInterface
   private interface Way {
     RequestRelay of(ShardTestCluster cluster, ClientConnections connections);
   }
 
-  // Promise (ShardService): each step of a move may come again, and changes nothing then.
+  // Contract (ShardService): each step of a move is idempotent, so repeating it changes nothing.
   @Test
   void TestContractRepeatedSteps5B() throws Exception {
     moveToAndFro(
-        "Test contract, not the course's (5B): steps that come again",
+        "Contract test (5B): repeated steps",
         NO_SNAPSHOTS,
         Again.OF_THIS_CHANGE,
         (_, connections) ->
@@ -58,12 +59,11 @@ class ContractShardTest extends ShardTestSolution {
             });
   }
 
-  // Promise (ShardService): a group knows which shards it has, also after a restart from a
-  // snapshot.
+  // Contract (ShardService): a group remembers its shards, even after restarting from a snapshot.
   @Test
   void TestContractRestarts5B() throws Exception {
     moveToAndFro(
-        "Test contract, not the course's (5B): restarts between the steps",
+        "Contract test (5B): restarts between steps",
         SHORT_LOG,
         Again.NONE,
         (cluster, connections) ->
@@ -76,13 +76,13 @@ class ContractShardTest extends ShardTestSolution {
                 }));
   }
 
-  // Promise (ShardService): a step is done when a majority of the group knows it. The leader that
-  // is asked may be cut off from the others, and another one be elected.
+  // Contract (ShardService): a step is done only once it has committed. The leader that receives it
+  // may be disconnected from its followers and replaced.
   @Test
   void TestContractCutLeader5B() throws Exception {
     AtomicBoolean isCut = new AtomicBoolean();
     moveToAndFro(
-        "Test contract, not the course's (5B): leaders are cut off between the steps",
+        "Contract test (5B): leaders are disconnected between steps",
         NO_SNAPSHOTS,
         Again.NONE,
         (cluster, connections) ->
@@ -106,31 +106,31 @@ class ContractShardTest extends ShardTestSolution {
     return true;
   }
 
-  // Promise (ShardService): a group remembers the newest number of each shard, also over a restart
-  // from a snapshot, and refuses older ones.
+  // Contract (ShardService): a group remembers the highest configuration number for each shard,
+  // even after restarting from a snapshot, and rejects lower numbers.
   @Test
   void TestContractOldSteps5C() throws Exception {
     moveToAndFro(
-        "Test contract, not the course's (5C): steps that come late",
+        "Contract test (5C): steps that arrive late",
         SHORT_LOG,
         Again.OF_ALL_CHANGES,
         (_, connections) -> request -> request.sendBy(connections));
   }
 
-  /** A group answers no step before it has a leader. */
+  /** Restarts a group and waits for a leader, without which it would not process any step. */
   private static void restart(ShardTestCluster cluster, int group) throws InterruptedException {
     cluster.cluster().group(group).crashAll();
     cluster.cluster().group(group).startAll();
     cluster.awaitLeader(group);
   }
 
-  /** What happens to a group just before it gets a request. */
+  /** A fault that strikes a group just before it receives a request. */
   @FunctionalInterface
   private interface Fault {
     void occur(int group, int server);
   }
 
-  /** Each fault comes after twice as many requests as the one before, so that a change ends. */
+  /** Injects faults at ever longer intervals, so that a change eventually finishes. */
   private static RequestRelay disturbed(
       ShardTestCluster cluster, ClientConnections connections, Fault fault) {
     RelaySteps faults = new RelaySteps();
@@ -152,8 +152,8 @@ class ContractShardTest extends ShardTestSolution {
   }
 
   /**
-   * A group joins and leaves again and again. After each change, clients that know the old
-   * configuration write.
+   * Makes a group join and leave repeatedly. After each change, clients with the old configuration
+   * write to the store.
    */
   private void moveToAndFro(String title, int maxRaftState, Again again, Way way) throws Exception {
     ShardTestCluster cluster = open(Net.RELIABLE, maxRaftState, title);

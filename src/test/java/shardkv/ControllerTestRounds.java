@@ -15,14 +15,14 @@ import java.util.concurrent.atomic.AtomicReference;
 import labkit.cluster.CheckFailedError;
 import shardkv.ShardTestCluster.TestController;
 
-/** Controllers that fail in the middle of a change, come back late, and compete. */
+/** Scenarios in which controllers fail partway through a change, come back late, or compete. */
 final class ControllerTestRounds {
 
   private static final Duration SECOND = Duration.ofSeconds(1);
   private static final int MOST_MORE_MS = 400;
   private static final int COMPETITORS = 4;
 
-  /** Whether the first controller of a round comes back after another one has taken over. */
+  /** Whether a round's first controller comes back after another one has taken over. */
   enum Return {
     NEVER,
     LATE
@@ -43,8 +43,8 @@ final class ControllerTestRounds {
   }
 
   /**
-   * Controller A changes groups again and again, until group 1 crashes and A is cut off. Controller
-   * B must complete what A has begun.
+   * Controller A keeps adding and removing groups until group 1 crashes and A is disconnected.
+   * Controller B must then finish A's change.
    */
   void run(Return returns, boolean areKeysChecked) throws Exception {
     TestController first = cluster.makeController();
@@ -55,7 +55,7 @@ final class ControllerTestRounds {
     AtomicBoolean stop = new AtomicBoolean();
     CompletableFuture<Boolean> changing =
         cluster.cluster().run().fork("controller A", () -> change(first, last, begun, stop));
-    begun.get(); // servers that are processes start slowly
+    begun.get(); // servers in separate processes are slow to start
     Thread.sleep(SECOND.plusMillis(random.nextInt(MOST_MORE_MS)));
     cluster.cluster().group(FIRST_GROUP).crashAll();
     stop.set(true);
@@ -86,7 +86,7 @@ final class ControllerTestRounds {
     second.connections().close();
   }
 
-  /** Joins a group, lets it leave, joins the next, until it is told to stop or is overtaken. */
+  /** Adds a group, removes it, and moves on to the next, until stopped or superseded. */
   private boolean change(
       TestController controller,
       AtomicReference<Change> last,
@@ -95,7 +95,7 @@ final class ControllerTestRounds {
       throws InterruptedException {
     while (!stop.get()) {
       int group = groups.incrementAndGet();
-      cluster.startGroup(group); // before the change begins, so that it cannot fail for this
+      cluster.startGroup(group); // start it first, so that the change cannot fail for lack of it
       if (stop.get()) {
         return false;
       }
@@ -122,11 +122,14 @@ final class ControllerTestRounds {
           "didn't recover %d correctly after %s: %s",
           last.group(),
           last.isJoin() ? "join" : "leave",
-          "initController() must complete the change that another controller has begun");
+          "initController() must finish the change that another controller started");
     }
   }
 
-  /** Several controllers let groups join and leave at once. Only the keys tell who was right. */
+  /**
+   * Several controllers add and remove groups concurrently. The test checks only that no key is
+   * lost.
+   */
   void compete() throws InterruptedException, ExecutionException {
     AtomicBoolean stop = new AtomicBoolean();
     List<CompletableFuture<Boolean>> competitors = new ArrayList<>();

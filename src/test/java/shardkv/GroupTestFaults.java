@@ -8,17 +8,17 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import labkit.cluster.ServerGroup;
 import labkit.cluster.clients.Rounds;
 
-/** Faults within groups, one after another, while clients and controllers work. */
+/** Injects faults into groups, one at a time, while clients and controllers are working. */
 final class GroupTestFaults {
 
   private static final int LONGEST_PAUSE_MS = 600;
 
   private enum Fault {
     RESTART,
-    /** Its leader goes on, and clients reach it, but no other server of the group does. */
+    /** The leader keeps running and clients can reach it, but the rest of its group cannot. */
     CUT_LEADER,
     PARTITION,
-    /** All its servers are down for seconds. */
+    /** All of the group's servers are down for seconds. */
     SILENCE
   }
 
@@ -28,7 +28,7 @@ final class GroupTestFaults {
   private final AtomicBoolean isOver = new AtomicBoolean();
   private final CompletableFuture<Boolean> faults;
 
-  /** Begins to disturb the groups from 1 to this one. */
+  /** Starts injecting faults into groups 1 to {@code groups}. */
   GroupTestFaults(ShardTestCluster cluster, int groups) {
     this.cluster = cluster;
     this.groups = groups;
@@ -36,14 +36,15 @@ final class GroupTestFaults {
     faults = cluster.cluster().run().fork("faults", this::disturb);
   }
 
-  /** Returns when all groups run, and the network loses nothing any more. */
+  /** Stops the faults. When this returns, all groups are running and the network is reliable. */
   void end() throws InterruptedException, ExecutionException {
     isOver.set(true);
     faults.get();
   }
 
   private boolean disturb() throws InterruptedException {
-    // Faults may come faster than a solution recovers, so they cannot wait for the controllers.
+    // Faults may arrive faster than a solution can recover, so stop injecting them when time runs
+    // short, even if the controllers have not finished.
     while (!isOver.get() && Rounds.isTimeLeft()) {
       Thread.sleep(random.nextInt(LONGEST_PAUSE_MS));
       int group = 1 + random.nextInt(groups);

@@ -12,8 +12,8 @@ import labkit.cluster.TestRun;
 import labkit.cluster.clients.RecordedStore;
 
 /**
- * A key in each shard. Clients write them that know an old configuration, and others read them: the
- * history of the test tells whether anything was lost.
+ * One key in each shard. Clients with a stale configuration write these keys, and other clients
+ * read them. The history then shows whether any write was lost.
  */
 final class MovingTestKeys {
 
@@ -23,7 +23,7 @@ final class MovingTestKeys {
 
   private final ShardTestSteps steps;
 
-  /** By key: a clerk that has last asked before the change. */
+  /** For each key, a clerk whose last request was before the change. */
   private final Map<String, RecordedStore> oldClerks = new ConcurrentHashMap<>();
 
   private final AtomicInteger writes = new AtomicInteger();
@@ -40,7 +40,7 @@ final class MovingTestKeys {
         .orElseThrow();
   }
 
-  /** Lets new clerks learn the configuration. */
+  /** Creates clerks that cache the current configuration. */
   void learn() throws InterruptedException, ExecutionException {
     forEachKey(key -> {
       RecordedStore clerk = steps.cluster().makeClerk();
@@ -49,12 +49,12 @@ final class MovingTestKeys {
     });
   }
 
-  /** Lets each of these clerks write, and a new one read. Some group must serve each key. */
+  /** Has each of those clerks write its key, and a new clerk read it. Every key must be served. */
   void writeAndRead() throws InterruptedException, ExecutionException {
     forEachKey(key -> {
       RecordedStore reader = steps.cluster().makeClerk();
       RecordedStore writer = oldClerks.getOrDefault(key, reader);
-      // The reader looks the version up, so that the Put is the old clerk's first request.
+      // The reader looks up the version, so that the Put is the stale clerk's first request.
       steps.awaitServed(
           key,
           () -> writer.put(key, "value " + writes.incrementAndGet(), reader.get(key).version()));
@@ -67,7 +67,7 @@ final class MovingTestKeys {
     void run(String key) throws InterruptedException, ExecutionException;
   }
 
-  /** Works on all keys at once: a new clerk may take a second to find its leader. */
+  /** Handles all keys concurrently, because a new clerk may take a second to find its leader. */
   private void forEachKey(KeyTask task) throws InterruptedException, ExecutionException {
     TestRun run = steps.cluster().cluster().run();
     List<CompletableFuture<String>> tasks = new ArrayList<>();

@@ -19,8 +19,9 @@ import raft.Persister;
 import shardkv.ShardTestCluster.StoreServers;
 
 /**
- * An example of an extension (5D). The configuration is in the replicated service of Lab 4, so it
- * is there while one of its servers is down. Controller and clerk are those of 5A to 5C.
+ * An example of an extension (5D). The configuration is stored in Lab 4's replicated service, so it
+ * stays available while one server is down. The controller and the clerk are unchanged from 5A to
+ * 5C.
  */
 @LabTest
 class ReplicatedStoreTest extends ShardTestSolution {
@@ -49,20 +50,20 @@ class ReplicatedStoreTest extends ShardTestSolution {
                 .toList());
   }
 
-  // Do groups join and leave while a server with the configuration is down?
+  // Can groups join and leave while one of the configuration store's servers is down?
   @Test
   void TestReplicatedStore5D() throws InterruptedException {
     ShardTestSteps steps = withKeys(Net.RELIABLE, "Test (5D): a replicated configuration ...");
     ServerGroup store = steps.cluster().cluster().servers();
     for (int down : store.all()) {
       store.crash(down);
-      check(steps.join(SECOND), "group 2 does not join while S%d is down", down);
+      check(steps.join(SECOND), "group 2 did not join while S%d was down", down);
       steps.checkAll();
-      check(steps.leave(SECOND), "group 2 does not leave while S%d is down", down);
+      check(steps.leave(SECOND), "group 2 did not leave while S%d was down", down);
       steps.checkAll();
       store.start(down);
     }
-    check(steps.query().isMember(FIRST_GROUP), "group 1 does not serve the shards again");
+    check(steps.query().isMember(FIRST_GROUP), "group 1 did not get the shards back");
     end(steps);
   }
 }

@@ -33,8 +33,8 @@ import org.junit.jupiter.api.Test;
 import shardkv.ShardTestCluster.TestController;
 
 /**
- * Runs scripts on the sharded service under test: those that show known mistakes, and any other by
- * {@code make SCRIPT=FILE shardkv}.
+ * Runs scripts against the sharded service under test: the built-in ones, which expose common bugs,
+ * or your own with {@code make SCRIPT=FILE shardkv}.
  */
 @LabTest
 @RunsScripts({OfClients.class, OfGroups.class})
@@ -43,10 +43,10 @@ class ScriptTest extends ShardTestSolution {
   private static final Optional<String> DONE = Optional.empty();
   private static final Duration PATIENCE = Duration.ofSeconds(30);
 
-  /** Of each client, which can also be a controller. */
+  /** One per client, because any client in a script can also act as a controller. */
   private final List<TestController> controllers = new ArrayList<>();
 
-  /** The script that the user has named, or that of the test. */
+  /** Runs the script that the user named, or else the current test's script. */
   void TestScript() throws InterruptedException {
     ScriptPlay play = ScriptPlay.current();
     ShardTestCluster cluster = open(Net.RELIABLE, NO_SNAPSHOTS, play.script().name());
@@ -124,7 +124,7 @@ class ScriptTest extends ShardTestSolution {
                 return Err.OK.name();
               });
       case Disconnect(int client) -> {
-        clients.clerk(client); // it may be new
+        clients.clerk(client); // creates the client if necessary
         controllers.get(client).connections().disconnect();
       }
       case OfServers ofServers -> {
@@ -150,7 +150,8 @@ class ScriptTest extends ShardTestSolution {
             .get(PATIENCE.toSeconds(), TimeUnit.SECONDS);
       } catch (TimeoutException _) {
         return Optional.of(
-            "nobody serves shard %d: a Get waits for %d s".formatted(shard, PATIENCE.toSeconds()));
+            "no group serves shard %d: a Get has been blocked for %d s"
+                .formatted(shard, PATIENCE.toSeconds()));
       } catch (ExecutionException e) {
         throw new IllegalStateException(e);
       }

@@ -12,16 +12,16 @@ import labkit.cluster.clients.PutCounts;
 import org.junit.jupiter.api.Test;
 import shardkv.ControllerTestRounds.Return;
 
-/** The course's tests of Lab 5B and 5C: controllers that fail, and several at once. */
+/** The course's tests for Labs 5B and 5C: controllers that fail, and concurrent controllers. */
 @LabTest
 class ShardControllerTest extends ShardTestSolution {
 
   private static final Duration LONG_CLIENTS_RUN = Duration.ofSeconds(60);
 
-  /** The shard of the first one moves in each round of a controller that fails. */
+  /** The first key's shard moves in every round in which a controller fails. */
   private static final List<String> MOVING_KEYS = List.of("k2", "k0");
 
-  // ---- 5B: another controller completes what one has left unfinished
+  // ---- 5B: a new controller finishes an interrupted change
 
   // Does a change wait for a group that is down?
   @Test
@@ -35,11 +35,11 @@ class ShardControllerTest extends ShardTestSolution {
         steps.cluster().cluster().run().fork("controller", () -> steps.join(SECOND));
     check(
         !isDoneWithin(joining, 2),
-        "Join finished %s, though group %d was down and could not give its shards away",
+        "Join finished %s, although group %d was down and could not hand over its shards",
         joining.getNow(false),
         FIRST_GROUP);
     first.startAll();
-    // More than the course's 2 s: an election and all moves must fit in.
+    // Longer than the course's 2 s, to leave time for an election and all the moves.
     check(isDoneWithin(joining, 5), "Join didn't complete");
     check(joining.get(), "TestJoinLeave5B: Join returned false");
     int num = steps.query().num();
@@ -51,7 +51,7 @@ class ShardControllerTest extends ShardTestSolution {
         steps.cluster().cluster().run().fork("controller", () -> steps.leave(FIRST_GROUP));
     check(
         !isDoneWithin(leaving, 2),
-        "Leave finished, though group %d was down and could not install the shards",
+        "Leave finished, although group %d was down and could not install the shards",
         SECOND);
     second.startAll();
     check(isDoneWithin(leaving, 5), "Leave didn't complete");
@@ -65,7 +65,7 @@ class ShardControllerTest extends ShardTestSolution {
     recover(5, Net.RELIABLE, Return.NEVER, "Test (5B): recover controller ...");
   }
 
-  /** Does the next controller complete the change that another one has begun? */
+  /** Does the next controller finish the change that another one started? */
   private void recover(int count, Net net, Return returns, String title) throws Exception {
     ShardTestSteps steps = withKeys(net, title);
     ControllerTestRounds rounds = new ControllerTestRounds(steps);
@@ -75,7 +75,7 @@ class ShardControllerTest extends ShardTestSolution {
     end(steps);
   }
 
-  // ---- 5C: several controllers at once
+  // ---- 5C: concurrent controllers
 
   @Test
   void TestConcurrentReliable5C() throws Exception {
@@ -87,14 +87,14 @@ class ShardControllerTest extends ShardTestSolution {
     compete(Net.UNRELIABLE);
   }
 
-  /** Does only one of several controllers begin the next change? */
+  /** When several controllers compete, does only one of them start the next change? */
   private void compete(Net net) throws Exception {
     ShardTestSteps steps = withKeys(net, "Test (5C): Concurrent ctrlers ...");
     new ControllerTestRounds(steps).compete();
     end(steps);
   }
 
-  // Does a controller that comes back notice that it was overtaken?
+  // Does a controller that reconnects notice that it has been superseded?
   @Test
   void TestPartitionControllerJoin5C() throws Exception {
     ShardTestSteps steps = withKeys(Net.RELIABLE, "Test (5C): partition controller in join...");
@@ -143,7 +143,7 @@ class ShardControllerTest extends ShardTestSolution {
     recoverWithClerks(3, Net.UNRELIABLE);
   }
 
-  /** Is the service linearizable, also for keys whose move a controller has left half done? */
+  /** Is the service linearizable, even for keys in a shard that a controller left half moved? */
   private void recoverWithClerks(int count, Net net) throws Exception {
     ShardTestSteps steps = setUp(net, "Test (5C): controllers with leased leadership ...");
     CompletableFuture<PutCounts> running = runClients(steps, 5, LONG_CLIENTS_RUN, MOVING_KEYS);

@@ -18,7 +18,7 @@ import labkit.cluster.clients.RecordedStore;
 import labkit.events.Harm;
 import org.junit.jupiter.api.Test;
 
-/** The course's tests of Lab 5A, then those of 5B and 5C, and further ones. */
+/** The course's tests for Lab 5A. The tests for 5B and 5C, and the kit's own, run after them. */
 @LabTest(
     with = {
       ShardControllerTest.class,
@@ -32,12 +32,12 @@ class ShardKvTest extends ShardTestSolution {
   private static final int LAST = 9;
   private static final Duration CLIENTS_RUN = Duration.ofSeconds(20);
 
-  /** Its shard moves when groups 7 and 9 come or go. */
+  /** This key's shard moves when group 7 or 9 joins or leaves. */
   private static final List<String> ONE_KEY = List.of("k0");
 
   // ---- 5A: one controller, which does not fail
 
-  // Does the store have the configuration?
+  // Does query() return the configuration that was stored?
   @Test
   void TestInitQuery5A() {
     ShardTestCluster cluster = open(Net.RELIABLE, NO_SNAPSHOTS, "Test (5A): Init and Query ...");
@@ -49,7 +49,7 @@ class ShardKvTest extends ShardTestSolution {
     cluster.cluster().end();
   }
 
-  // Does one group serve all shards, also after its leader has crashed?
+  // Does a single group serve all shards, even after its leader crashes?
   @Test
   void TestStaticOneShardGroup5A() throws InterruptedException {
     ShardTestSteps steps = withKeys(Net.RELIABLE, "Test (5A): one shard group ...");
@@ -58,7 +58,7 @@ class ShardKvTest extends ShardTestSolution {
     end(steps);
   }
 
-  // Has each of two groups its shards, so that the other one is not needed?
+  // Can each of two groups serve its own shards while the other is down?
   @Test
   void TestJoinBasic5A() throws InterruptedException {
     ShardTestSteps steps = withKeys(Net.RELIABLE, "Test (5A): a group joins...");
@@ -78,7 +78,7 @@ class ShardKvTest extends ShardTestSolution {
     end(steps);
   }
 
-  // Does the old group delete what it has given away?
+  // Does the old group delete the shards that it has handed over?
   @Test
   void TestDeleteBasic5A() throws InterruptedException {
     int maxRaftState = 10_000;
@@ -105,7 +105,7 @@ class ShardKvTest extends ShardTestSolution {
     end(steps);
   }
 
-  // Can a group leave, and join again with its old disks?
+  // Can a group leave, and then rejoin with its old disks?
   @Test
   void TestJoinLeaveBasic5A() throws InterruptedException {
     ShardTestSteps steps = withKeys(Net.RELIABLE, "Test (5A): basic groups join/leave ...");
@@ -136,7 +136,7 @@ class ShardKvTest extends ShardTestSolution {
     manyJoinLeave(Net.UNRELIABLE);
   }
 
-  /** Do all keys stay, however often their shards move? */
+  /** Do all keys survive, however often their shards move? */
   private void manyJoinLeave(Net net) throws InterruptedException {
     ShardTestSteps steps = withKeys(net, "Test (5A): many groups join/leave ...");
     for (int group : groups(SECOND, LAST)) {
@@ -151,7 +151,7 @@ class ShardKvTest extends ShardTestSolution {
     end(steps);
   }
 
-  // Does each group know its shards after a restart?
+  // Does each group remember its shards after a restart?
   @Test
   void TestShutdown5A() throws InterruptedException {
     ShardTestSteps steps = withKeys(Net.RELIABLE, "Test (5A): shutdown ...");
@@ -169,7 +169,7 @@ class ShardKvTest extends ShardTestSolution {
     end(steps);
   }
 
-  // Do groups answer while others are down?
+  // Do groups keep serving requests while other groups are down?
   @Test
   void TestProgressShutdown5A() throws Exception {
     ShardTestSteps steps = withFiveGroups();
@@ -196,7 +196,7 @@ class ShardKvTest extends ShardTestSolution {
     return keys.size();
   }
 
-  // Do groups serve the shards that stay while others move?
+  // While some shards move, do groups keep serving the ones that stay?
   @Test
   void TestProgressJoin5A() throws Exception {
     int guest = 7;
@@ -244,7 +244,7 @@ class ShardKvTest extends ShardTestSolution {
     end(steps);
   }
 
-  /** Whether a shard stays at a group that gives another one away. */
+  /** Whether a shard stays put in a group that hands over some other shard. */
   private static boolean staysAtGiver(ShardConfig before, ShardConfig after, int shard) {
     int group = before.groupOf(shard);
     return after.groupOf(shard) == group

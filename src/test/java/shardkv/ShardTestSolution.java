@@ -20,51 +20,53 @@ import labrpc.Servers;
 import labrpc.Service;
 import shardkv.ShardTestCluster.StoreServers;
 
-/** The solution that the tests of Lab 5 use, and how most of them begin. */
+/** The solution that Lab 5's tests run, and the setup that most of them share. */
 abstract class ShardTestSolution {
 
   static final int NO_SNAPSHOTS = -1;
   static final int SECOND = 2;
 
-  /** How long a call may take once the groups that it needs are healthy; lab5.md states it. */
+  /** How long a call may take once the groups that it needs are healthy, as stated in lab5.md. */
   static final int PATIENCE_SECONDS = 20;
 
   private static final int VALUE = 20;
 
-  /** In a simulation: clients run for up to a minute, and shards move only now and then. */
+  /** The Put rate in a simulation, where clients run for up to a minute and shards rarely move. */
   private static final int PUTS_IN_A_SECOND = 25;
 
-  /** What is tested. */
+  /** The configuration store under test. */
   KvHandlers.Factory store() {
     return kvsrv.KvServer::new;
   }
 
-  /** Makes the clerks of the store. What is tested. */
+  /** Creates the configuration store's clerks, which are also under test. */
   Function<Servers, VersionedStore> storeClerk() {
     return servers -> new kvsrv.Clerk(servers.named(ShardTestCluster.nameOf(0, 0)));
   }
 
-  /** What is tested. */
+  /** The server under test. */
   ShardService.Factory server() {
     return ShardServer::new;
   }
 
-  /** What is tested. */
+  /** The controller under test. */
   ShardController.Factory controller() {
     return Controller::new;
   }
 
-  /** What is tested. */
+  /** The clerk under test. */
   ShardClerks clerk() {
     return Clerk::new;
   }
 
-  /** A process for clients calls this method, too. */
+  /** Also called in the process that runs the clients. */
   ShardClients clients() {
     return ShardClients.of(storeClerk(), controller(), clerk());
   }
 
-  /** Starts the servers with the configuration, each time that one starts. */
+  /**
+   * Describes the configuration store's servers. Its factory is called on every start and restart.
+   */
   StoreServers startStore() {
     KvHandlers.Factory factory = ServerPrograms.servers(KvHandlers.Factory.class, store(), 1);
     return new StoreServers(
@@ -82,7 +84,7 @@ abstract class ShardTestSolution {
     return new ShardTestSteps(open(net, NO_SNAPSHOTS, title));
   }
 
-  /** The same with a value at each key. */
+  /** The same, with a value stored at every key. */
   ShardTestSteps withKeys(Net net, String title) {
     ShardTestSteps steps = setUp(net, title);
     steps.putAll(VALUE);

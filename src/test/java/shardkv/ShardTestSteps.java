@@ -26,7 +26,9 @@ import labkit.cluster.CheckFailedError;
 import labkit.cluster.clients.RecordedStore;
 import shardkv.ShardTestCluster.TestController;
 
-/** What most tests of the sharded service consist of: keys, and groups that join and leave. */
+/**
+ * The steps that most Lab 5 tests share: writing and checking keys, and adding and removing groups.
+ */
 final class ShardTestSteps {
 
   static final int FIRST_GROUP = 1;
@@ -39,10 +41,10 @@ final class ShardTestSteps {
   private final ShardTestCluster cluster;
   private final TestController controller;
 
-  /** It lives through all changes. */
+  /** One clerk that is used across all configuration changes. */
   private final RecordedStore clerk;
 
-  /** The value of each key, which is at version 1. */
+  /** The value of each key. Every key is at version 1. */
   private final Map<String, String> values = new TreeMap<>();
 
   /** Starts group 1, which serves all shards. */
@@ -63,7 +65,7 @@ final class ShardTestSteps {
   }
 
   static ShardConfig query(ShardController controller) {
-    return CheckFailedError.answered(controller.query(), "query() of a controller");
+    return CheckFailedError.answered(controller.query(), "a controller's query()");
   }
 
   ShardConfig query() {
@@ -72,7 +74,7 @@ final class ShardTestSteps {
 
   // ---- keys
 
-  /** Puts random values at all keys. */
+  /** Stores a random value at every key. */
   void putAll(int valueLength) {
     Random random = cluster.cluster().run().random();
     for (int i = 0; i < KEYS; i++) {
@@ -91,7 +93,7 @@ final class ShardTestSteps {
     values.keySet().forEach(key -> check(clerk, key));
   }
 
-  /** Checks one key of each shard, when no shard moves. */
+  /** Checks one key in each shard. Call this only while no shard is moving. */
   void checkShards() throws InterruptedException, ExecutionException {
     Set<Integer> checked = new HashSet<>();
     for (String key : values.keySet()) {
@@ -106,13 +108,14 @@ final class ShardTestSteps {
     }
   }
 
-  /** Lets a client read a key, which some group must serve. */
+  /** Runs a client's read of a key, and fails if no group serves the key. */
   void awaitServed(String key, Callable<?> read) throws InterruptedException, ExecutionException {
     try {
       cluster.cluster().run().fork("reader of " + key, read).get(PATIENCE_SECONDS, SECONDS);
     } catch (TimeoutException _) {
       CheckFailedError.fatal(
-          "nobody serves shard %d (Get(\"%s\") waits for %d s), though no controller works",
+          "no group serves shard %d (Get(\"%s\") has been blocked for %d s), although"
+              + " no controller is active",
           ShardConfig.shardOf(key), key, PATIENCE_SECONDS);
     }
   }
@@ -129,14 +132,14 @@ final class ShardTestSteps {
     }
   }
 
-  /** The keys in the shards of some groups. */
+  /** The keys in the shards that the given groups serve. */
   List<String> keysOf(ShardConfig config, Collection<Integer> groups) {
     return values.keySet().stream()
         .filter(key -> groups.contains(config.groupOf(ShardConfig.shardOf(key))))
         .toList();
   }
 
-  /** A key whose value a message has; empty if it has none. */
+  /** A key whose value appears in a message, or empty if there is none. */
   Optional<String> keyIn(String message) {
     return values.entrySet().stream()
         .filter(entry -> message.contains(entry.getValue()))
@@ -146,31 +149,31 @@ final class ShardTestSteps {
 
   // ---- groups
 
-  /** Starts a new group and lets it join. Returns whether it serves a shard then. */
+  /** Starts a new group and adds it. Returns whether it then serves a shard. */
   boolean join(int group) throws InterruptedException {
     cluster.startGroup(group);
     return joinStarted(controller(), group);
   }
 
-  /** The same, which must succeed; {@code otherwise} is what the course says if it does not. */
+  /** The same, but fails the test with the course's message {@code otherwise} if it does not. */
   void mustJoin(int group, String otherwise) throws InterruptedException {
     if (!join(group)) {
       CheckFailedError.fatal(
-          "%s: changeConfigTo() has returned, but group %d is not in the configuration",
+          "%s: changeConfigTo() returned, but group %d is not in the configuration",
           otherwise, group);
     }
   }
 
-  /** Lets a group leave in the same way. */
+  /** Like {@link #mustJoin}, but removes the group. */
   void mustLeave(int group, String otherwise) throws InterruptedException {
     if (!leave(group)) {
       CheckFailedError.fatal(
-          "%s: changeConfigTo() has returned, but group %d is still in the configuration",
+          "%s: changeConfigTo() returned, but group %d is still in the configuration",
           otherwise, group);
     }
   }
 
-  /** As {@link #join}, for a group that runs. */
+  /** Like {@link #join}, for a group that is already running. */
   static boolean joinStarted(ShardController controller, int group) throws InterruptedException {
     controller.changeConfigTo(query(controller).join(group, ShardTestCluster.serversOf(group)));
     boolean isMember = query(controller).isMember(group);
@@ -180,7 +183,7 @@ final class ShardTestSteps {
     return isMember;
   }
 
-  /** Lets a group leave, and shuts it down for good. Returns whether it serves no shard then. */
+  /** Removes a group and shuts it down permanently. Returns whether it then serves no shards. */
   boolean leave(int group) throws InterruptedException {
     return leaveAndStop(cluster, controller(), group);
   }
@@ -195,13 +198,13 @@ final class ShardTestSteps {
     return hasLeft;
   }
 
-  /** The same, but the group runs on. */
+  /** The same, but leaves the group running. */
   static boolean leaveOnly(ShardController controller, int group) {
     controller.changeConfigTo(query(controller).leave(group));
     return !query(controller).isMember(group);
   }
 
-  /** Lets a group join that is no member, and one leave that is. */
+  /** Adds a group if it is not a member, and removes it if it is. */
   static boolean joinOrLeave(ShardController controller, int group) {
     ShardConfig now = query(controller);
     controller.changeConfigTo(
@@ -212,8 +215,8 @@ final class ShardTestSteps {
   }
 
   /**
-   * Crashes a group while clients read all keys. Those of other groups must answer, and those of
-   * this one must wait until it is back.
+   * Crashes a group while clients read all keys. Reads from other groups must complete, and reads
+   * from this group must block until it restarts.
    */
   void shutDownWhileReading(int group) throws InterruptedException {
     cluster.cluster().group(group).crashAll();

@@ -11,7 +11,7 @@ import labkit.cluster.clients.RequestRelay.Request;
 import labrpc.Servers;
 import org.apache.commons.lang3.StringUtils;
 
-/** What controllers have sent to groups: the steps of their moves, which can arrive once more. */
+/** Records the requests that controllers send to groups, so that these steps can be replayed. */
 final class StepTestLog {
 
   private static final String STORE = "server-0-";
@@ -26,7 +26,7 @@ final class StepTestLog {
     return request.server().startsWith(STORE);
   }
 
-  /** Remembers the steps that this relay sends. */
+  /** Wraps a relay so that the steps it sends are recorded. */
   RequestRelay around(RequestRelay relay) {
     return request -> {
       byte[] reply = relay.relay(request);
@@ -57,14 +57,14 @@ final class StepTestLog {
         : Optional.of(steps.get(random.nextInt(steps.size())));
   }
 
-  /** Sends all steps once more, in their order. */
+  /** Resends all steps, in their original order. */
   void sendAgain(Servers connections) throws InterruptedException {
     for (Step step : all()) {
       sendAgain(step, connections);
     }
   }
 
-  /** Sends a step to all servers of its group, as whoever does not know the leader. */
+  /** Sends a step to every server in its group, as a sender that does not know the leader would. */
   static List<String> sendAgain(Step step, Servers connections) throws InterruptedException {
     Request old = step.request;
     int group = Integer.parseInt(StringUtils.split(old.server(), '-')[1]);

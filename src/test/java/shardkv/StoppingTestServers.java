@@ -5,7 +5,7 @@ import labkit.cluster.ClientConnections;
 import labkit.cluster.clients.RequestRelay;
 import org.jspecify.annotations.Nullable;
 
-/** The connections of a controller that is cut off at one of its requests. */
+/** A controller's connections, which are cut after a given number of requests. */
 final class StoppingTestServers implements RequestRelay {
 
   private final ClientConnections connections;
@@ -24,7 +24,7 @@ final class StoppingTestServers implements RequestRelay {
     return requestsLeft.get() < 0;
   }
 
-  /** Connects it again; from now on it is not cut off any more. */
+  /** Reconnects the controller permanently. */
   void reconnect() {
     requestsLeft.set(-1);
     connections.connect();

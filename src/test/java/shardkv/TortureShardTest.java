@@ -20,9 +20,9 @@ import org.junit.jupiter.api.Test;
 import shardkv.ShardTestCluster.TestController;
 
 /**
- * Not the course's: clients write to shards that move, while controllers fail at each of their
- * steps and come back late, groups lose their leaders or are silent for seconds, and old requests
- * arrive. Meant to be simulated with many seeds.
+ * Torture tests, which the kit adds to the course's. Clients write to moving shards while
+ * controllers fail at every step and come back late, groups lose their leaders or go down for
+ * seconds, and stale requests arrive. Run these in simulation with many seeds.
  */
 @LabTest
 class TortureShardTest extends ShardTestSolution {
@@ -34,24 +34,24 @@ class TortureShardTest extends ShardTestSolution {
   private static final int MOST_REQUESTS = 40;
   private static final int OTHER_GROUP = 2;
 
-  /** Two for the configurations, and three for each shard that moves. */
+  /** Two requests for the configurations, and three for each shard that moves. */
   private static final int REQUESTS_OF_MOVES = 24;
 
   private static final Duration CLIENTS_RUN = Duration.ofSeconds(15);
 
-  /** One in each of the shards 0 to 5, which move most often. */
+  /** One key in each of shards 0 to 5, which move most often. */
   private static final List<String> KEYS = List.of("k2", "k16", "k17", "k14", "k15", "k5");
 
-  // Is no Put lost in a move that a controller has left half done?
+  // Does every Put survive a move that a controller left half done?
   @Test
   void TestTortureMoves5() throws Exception {
-    torment(Net.RELIABLE, "Test torture (5): controllers fail at each of their steps");
+    torment(Net.RELIABLE, "Torture test (5): controllers fail at every step");
   }
 
-  // The same when messages get lost.
+  // The same with lost messages.
   @Test
   void TestTortureMovesUnreliable5() throws Exception {
-    torment(Net.UNRELIABLE, "Test torture (5): controllers fail, messages get lost");
+    torment(Net.UNRELIABLE, "Torture test (5): controller failures and lost messages");
   }
 
   private void torment(Net net, String title) throws Exception {
@@ -101,7 +101,7 @@ class TortureShardTest extends ShardTestSolution {
     cluster.cluster().end();
   }
 
-  /** Whether each key is answered when no shard moves. */
+  /** Checks that every key is served once no shard is moving. */
   private static void checkServed(ShardTestSteps steps) throws Exception {
     for (String key : KEYS) {
       RecordedStore clerk = steps.cluster().makeClerk();
@@ -109,17 +109,20 @@ class TortureShardTest extends ShardTestSolution {
     }
   }
 
-  /** Whether a group can still join or leave. */
+  /** Checks that a group can still join or leave. */
   private static void checkNextChange(ShardTestSteps steps) {
     ShardConfig before = steps.query();
     IntStream groups = IntStream.rangeClosed(FIRST_GROUP, GROUPS);
     change(
         steps.controller(),
         groups.filter(group -> !before.groups().containsKey(group)).findFirst().orElse(GROUPS));
-    check(steps.query().num() > before.num(), "no configuration follows number %d", before.num());
+    check(
+        steps.query().num() > before.num(),
+        "no change succeeded after configuration %d",
+        before.num());
   }
 
-  /** Completes what others have begun, then lets a group join or leave. */
+  /** Finishes any incomplete change, then adds or removes a group. */
   private static boolean changeOnce(ShardController controller, Random random) {
     return change(controller, 1 + random.nextInt(GROUPS));
   }
@@ -135,7 +138,7 @@ class TortureShardTest extends ShardTestSolution {
     return true;
   }
 
-  /** Some steps of earlier moves arrive once more. Groups must not be misled. */
+  /** Delivers some steps of earlier moves again. The groups must not be misled by them. */
   private static void sendOldSteps(
       ShardTestCluster cluster, StepTestLog log, int times, Random random)
       throws InterruptedException {
@@ -151,13 +154,13 @@ class TortureShardTest extends ShardTestSolution {
     }
   }
 
-  // Do clerks find the right group that know old configurations? A shard moves to and fro. In the
-  // middle of a move one clerk writes at the group to which it returns, and another one reads at
-  // the group that has frozen it.
+  // Do clerks with stale configurations find the right group? A shard moves back and forth. In the
+  // middle of a move, one clerk writes to the group that the shard is returning to, while another
+  // reads from the group that has frozen it.
   @Test
   void TestTortureOldClerks5() throws Exception {
     ShardTestCluster cluster =
-        open(Net.RELIABLE, SHORT_LOG, "Test torture (5): clerks that know old configurations");
+        open(Net.RELIABLE, SHORT_LOG, "Torture test (5): clerks with stale configurations");
     ShardTestSteps steps = new ShardTestSteps(cluster);
     cluster.startGroup(OTHER_GROUP);
     Random random = cluster.cluster().run().random();

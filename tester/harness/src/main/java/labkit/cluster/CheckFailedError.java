@@ -4,8 +4,9 @@ import labkit.events.Harm;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Thrown when a check of the kit or of a lab test fails, in any thread: the test ends at once. The
- * runner prints {@code Fatal: message} and the lines of the tests that led here.
+ * Thrown on any thread when one of the kit's or a lab test's checks fails, which ends the test
+ * immediately. The runner prints {@code Fatal: message} and the test's source lines that led to the
+ * failure.
  */
 public sealed class CheckFailedError extends AssertionError permits DeadlockError {
 
@@ -20,7 +21,7 @@ public sealed class CheckFailedError extends AssertionError permits DeadlockErro
     this.isUnsafe = isUnsafe;
   }
 
-  /** A failed check whose stack trace is that of another thread. */
+  /** Creates a failed check with another thread's stack trace. */
   public CheckFailedError(String message, StackTraceElement[] frames) {
     this(message);
     setStackTrace(frames);
@@ -33,8 +34,8 @@ public sealed class CheckFailedError extends AssertionError permits DeadlockErro
   }
 
   /**
-   * Whether the service was not safe: servers disagree, or a client got an answer that no order of
-   * the operations explains. No fault of servers or network excuses that.
+   * Whether this is a safety violation: servers disagree, or a client got a result that is not
+   * linearizable. No server or network fault excuses a safety violation.
    */
   public boolean isUnsafe() {
     return isUnsafe;
@@ -43,15 +44,16 @@ public sealed class CheckFailedError extends AssertionError permits DeadlockErro
   /** The failure of an interrupted test: some solutions interrupt all threads that they find. */
   static CheckFailedError interrupted(InterruptedException e) {
     return new CheckFailedError(
-        "a thread of the test was interrupted; a solution may interrupt only its own threads",
+        "one of the test's threads was interrupted; a solution may interrupt only its"
+            + " own threads",
         e.getStackTrace());
   }
 
   /**
-   * Returns an answer of the code under test, or fails the test if it is null. Without this check,
-   * null would cause an exception somewhere in the kit.
+   * Returns a result from the code under test, or fails the test if the result is null. Without
+   * this check, the null would cause an exception somewhere inside the kit.
    *
-   * @param call what was called, made as by {@link String#format}
+   * @param call describes the call, as a {@link String#format} string
    */
   public static <T> T answered(@Nullable T answer, String call, @Nullable Object... args) {
     if (answer == null) {
@@ -61,21 +63,22 @@ public sealed class CheckFailedError extends AssertionError permits DeadlockErro
   }
 
   /**
-   * Fails the test of the calling thread; the message is made as by {@link String#format}. The test
-   * fails before this throws, because a student's Future or catch block may swallow the exception.
+   * Fails the calling thread's test with a message built by {@link String#format}. The failure is
+   * recorded before this method throws, because a student's Future or catch block might swallow the
+   * exception.
    */
   public static CheckFailedError fatal(String format, @Nullable Object... args) {
     throw failTest(new CheckFailedError(String.format(format, args)));
   }
 
-  /** The same for a check of safety; see {@link #isUnsafe}. */
+  /** Like {@link #fatal}, for a safety violation. See {@link #isUnsafe}. */
   public static CheckFailedError unsafe(String format, @Nullable Object... args) {
     throw failTest(new CheckFailedError(String.format(format, args), true));
   }
 
   /**
-   * The same for a limit on time, messages or space. What is only slow or too much explains no
-   * other failure.
+   * Like {@link #fatal}, for an exceeded limit on time, messages or space. Reports offer slowness
+   * or waste as the cause only for this kind of failure.
    */
   public static CheckFailedError tooMuch(Harm of, String format, @Nullable Object... args) {
     TestRun.current().events().shows(of);

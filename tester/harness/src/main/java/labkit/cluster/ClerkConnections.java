@@ -7,7 +7,7 @@ import labkit.events.Event;
 import labkit.events.EventLog;
 import labrpc.ClientEnd;
 
-/** The ends of one clerk, one for each server. So a clerk can be cut off from some servers. */
+/** One clerk's RPC endpoints, one per server, so that a test can cut it off from some servers. */
 public final class ClerkConnections {
 
   private final ClientConnections connections;
@@ -44,7 +44,7 @@ public final class ClerkConnections {
     }
   }
 
-  /** Deletes the ends, when the clerk is not used any more. */
+  /** Deletes the endpoints. Call this when the clerk is no longer needed. */
   public void close() {
     connections.close(servers);
   }

@@ -15,10 +15,10 @@ import labrpc.Network;
 import labrpc.Servers;
 
 /**
- * The connections of one client to servers of any group. The client can be cut off from all
- * servers, also from those that it has not named yet.
+ * One client's connections to the servers of all groups. Disconnecting the client cuts it off from
+ * every server, including those that it has not looked up yet.
  *
- * <p>Threading: any thread.
+ * <p>Threading: thread-safe.
  */
 public final class ClientConnections implements Servers {
 
@@ -45,7 +45,7 @@ public final class ClientConnections implements Servers {
     this.client = client;
   }
 
-  /** The number of the client. */
+  /** The client's number in the history. */
   public int client() {
     return client;
   }
@@ -79,13 +79,13 @@ public final class ClientConnections implements Servers {
     return new Connection(name, end);
   }
 
-  /** Cuts the client off from all servers. Calls that wait for a reply end without one. */
+  /** Cuts the client off from all servers. Calls that are waiting fail without a reply. */
   public void disconnect() {
     run.events().add(new Event.Reaches(client, List.of(), false));
     enable(false);
   }
 
-  /** Lets the client reach all servers again. */
+  /** Reconnects the client to all servers. */
   public void connect() {
     run.events().add(new Event.Reaches(client, List.of(), true));
     enable(true);
@@ -102,7 +102,9 @@ public final class ClientConnections implements Servers {
     network.enable(connection(server).name, isEnabled);
   }
 
-  /** Whether the client's later requests to a server are lost, or the replies to them. */
+  /**
+   * Sets whether the client's future requests to a server are lost, and whether the replies are.
+   */
   public synchronized void lose(String server, boolean areRequestsLost, boolean areRepliesLost) {
     String end = connection(server).name;
     if (!isClosed) {
@@ -120,7 +122,7 @@ public final class ClientConnections implements Servers {
     }
   }
 
-  /** Deletes the connections, when the client is not used any more. Later calls get no reply. */
+  /** Deletes the connections when the client is no longer needed. Later calls get no reply. */
   public synchronized void close() {
     close(byServer.keySet());
   }

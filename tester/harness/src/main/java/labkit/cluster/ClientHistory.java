@@ -20,10 +20,10 @@ import labkit.events.Harm;
 import labkit.events.Traces;
 
 /**
- * What the clients of a key/value service have asked and got. It must be linearizable: there is an
- * order of all operations that explains each answer.
+ * The history of a key/value service's client operations and their results. The history must be
+ * linearizable: some order of the operations, consistent with real time, must explain every result.
  *
- * <p>Threading: any thread.
+ * <p>Threading: thread-safe.
  */
 public final class ClientHistory {
 
@@ -33,20 +33,24 @@ public final class ClientHistory {
   private volatile Headline headline;
   private final KvHistoryRecorder recorder;
 
-  /** What the message of a failed check begins with, if the history is wrong, too. */
+  /**
+   * What a failure message leads with when a check fails and the history is also not linearizable.
+   */
   public enum Headline {
-    /** What is wrong in the history: the check has only seen the consequence. */
+    /** The violation in the history, because the check saw only a consequence of it. */
     HISTORY,
-    /** The check itself, as it asks for one answer. */
+    /** The check itself, because it expects one specific result. */
     CHECK
   }
 
-  /** An empty history. It also explains the failures of all other checks of this test. */
+  /**
+   * Creates an empty history, which is also used to explain any other failed check in this test.
+   */
   public ClientHistory(Cluster cluster) {
     this(cluster, Headline.HISTORY);
   }
 
-  /** The same, whose explanations begin in another way. */
+  /** Creates an empty history whose explanations lead with the given headline. */
   public ClientHistory(Cluster cluster, Headline headline) {
     this.cluster = cluster;
     this.headline = headline;
@@ -54,25 +58,25 @@ public final class ClientHistory {
     cluster.run().explainFailures(this::explain);
   }
 
-  /** From now on each check asks for one answer, see {@link Headline#CHECK}. */
+  /** Switches to {@link Headline#CHECK}, for checks that each expect one specific result. */
   public void asksForAnswers() {
     headline = Headline.CHECK;
   }
 
-  /** Records calls of clients that use a clerk, which always gets an answer in the end. */
+  /** The recorder for clients that use a clerk, whose calls always return a result eventually. */
   public KvHistoryRecorder recorder() {
     return recorder;
   }
 
   /**
-   * Calls an operation for a client, and records the call and its answer. A client that gets no
-   * answer ends here: nobody knows whether the operation was or will be executed.
+   * Performs a client's operation, and records the call and its result. A client that gets no reply
+   * stops here, because it cannot know whether the operation was or will be executed.
    *
-   * @param client its number; a client has one operation at a time
-   * @param operation what the checker knows of the call
-   * @param call calls the service; empty if there is no answer
-   * @param answer what the checker knows of the reply
-   * @throws NoAnswerException if there is no answer; {@link Cluster#startClients} expects it
+   * @param client the client's number; a client runs one operation at a time
+   * @param operation describes the call for the checker
+   * @param call calls the service, and returns empty if there is no reply
+   * @param answer translates the reply for the checker
+   * @throws NoAnswerException if there is no reply; {@link Cluster#startClients} handles this
    */
   public <R> R call(
       int client, KvInput operation, Supplier<Optional<R>> call, Function<R, KvOutput> answer) {
@@ -83,12 +87,12 @@ public final class ClientHistory {
     return reply;
   }
 
-  /** The answer to a Get, if a version of 0 means that nothing was put yet. */
+  /** Builds the result of a Get, treating version 0 as a key that does not exist. */
   public static KvOutput found(String value, long version) {
     return version == 0 ? new KvOutput.NoKey() : new KvOutput.Found(value, version);
   }
 
-  /** Fails the test if no order of the operations until now explains their answers. */
+  /** Fails the test if the history so far is not linearizable. */
   public void checkLinearizable() {
     OverlappingCalls.warning(recorder.operations()).ifPresent(cluster.run()::warn);
     switch (result()) {
@@ -141,21 +145,22 @@ public final class ClientHistory {
   private String write() {
     TestRun run = cluster.run();
     if (run.settings().traces() != Traces.KEPT) {
-      return "the whole history: kept by the replay"; // of a thousand seeds they fill a disk
+      return "the full history: run the replay command to save it"; // of a thousand seeds they fill
+      // a disk
     }
     Path file = Path.of("target", "history", run + "-" + run.seed() + ".jsonl");
     try {
       HistoryFile.write(file, recorder.operations());
-      return "the whole history: make check HISTORY=" + file;
+      return "the full history: make check HISTORY=" + file;
     } catch (IOException e) {
-      return "the history could not be written to " + file + ": " + e.getMessage();
+      return "could not write the history to " + file + ": " + e.getMessage();
     }
   }
 
-  /** Ends a client whose operation got no answer. */
+  /** Stops a client whose operation got no reply. */
   public static final class NoAnswerException extends RuntimeException {
     private NoAnswerException(int client, KvInput operation) {
-      super("client %d got no answer to %s".formatted(client, KvHistoryRecorder.shown(operation)));
+      super("client %d got no reply to %s".formatted(client, KvHistoryRecorder.shown(operation)));
     }
   }
 }

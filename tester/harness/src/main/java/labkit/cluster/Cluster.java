@@ -33,12 +33,13 @@ import labrpc.Network;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A network, one or several groups of servers on it, and the lines that the test prints. It belongs
- * to the {@link TestRun} of the thread that makes it, and is closed with it.
+ * A network with one or more groups of servers. It also prints the test's title and result lines. A
+ * cluster belongs to the {@link TestRun} of the thread that creates it, and is closed when that run
+ * ends.
  */
 public final class Cluster {
 
-  /** How the network treats messages. */
+  /** Whether the network delays and loses messages. */
   public enum Net {
     RELIABLE,
     UNRELIABLE
@@ -70,7 +71,10 @@ public final class Cluster {
   private int rpcsAtBegin;
   private long operationsAtBegin;
 
-  /** Makes a cluster with group 0; its servers start with {@link ServerGroup#startAll}. */
+  /**
+   * Creates a cluster with one group, number 0. Start its servers with {@link
+   * ServerGroup#startAll}.
+   */
   public Cluster(int size, Net net, ServerFactory factory) {
     network.reliable(net == Net.RELIABLE);
     servers = add(0, size, factory);
@@ -94,7 +98,10 @@ public final class Cluster {
     return network;
   }
 
-  /** From now on this sees each request before it leaves, and may decide what becomes of it. */
+  /**
+   * Shows every future request to the watcher before it is sent, so that the watcher can inject a
+   * fault.
+   */
   public void watchRequests(Consumer<NetworkRecorder.Request> watcher) {
     recorder.watchRequests(watcher);
   }
@@ -108,11 +115,11 @@ public final class Cluster {
   // ---- more groups
 
   /**
-   * Adds a group of servers with empty disks. They start with {@link ServerGroup#startAll}, and are
-   * called {@code server-2-0}, {@code server-2-1} and so on on the network, if the group's number
-   * is 2.
+   * Adds a group of servers with empty disks. Start them with {@link ServerGroup#startAll}. The
+   * servers of group 2, for example, have the network names {@code server-2-0}, {@code server-2-1}
+   * and so on.
    *
-   * @throws IllegalStateException if there is a group of that number
+   * @throws IllegalStateException if the group already exists
    */
   public ServerGroup addGroup(int group, int size, ServerFactory factory) {
     run.checkMayAct();
@@ -125,10 +132,11 @@ public final class Cluster {
     }
     if (number < 0 || number > ServerId.LAST_GROUP) {
       throw new IllegalArgumentException(
-          "a group has a number from 0 to %,d, not %d".formatted(ServerId.LAST_GROUP, number));
+          "a group number must be between 0 and %,d, but got %d"
+              .formatted(ServerId.LAST_GROUP, number));
     }
     if (groups.containsKey(number)) {
-      throw new IllegalStateException("there is a group %d already".formatted(number));
+      throw new IllegalStateException("group %d already exists".formatted(number));
     }
     ServerGroup group = new ServerGroup(run, network, recorder, number, size, factory);
     if (number > 0) {
@@ -140,9 +148,9 @@ public final class Cluster {
   }
 
   /**
-   * Returns a group that was added.
+   * Returns an existing group.
    *
-   * @throws IllegalStateException if there is none of that number
+   * @throws IllegalStateException if there is no such group
    */
   public synchronized ServerGroup group(int group) {
     run.checkMayAct();
@@ -154,13 +162,14 @@ public final class Cluster {
   }
 
   /**
-   * Crashes the servers of a group for good: their disks are lost. A new group may get its number.
+   * Permanently crashes a group's servers and discards their disks. A new group may reuse the
+   * number.
    *
-   * @throws IllegalArgumentException for group 0, which stays until the end of the test
+   * @throws IllegalArgumentException for group 0, which cannot be removed
    */
   public void removeGroup(int group) {
     if (group == 0) {
-      throw new IllegalArgumentException("group 0 stays until the end of the test");
+      throw new IllegalArgumentException("group 0 cannot be removed");
     }
     ServerGroup leaving = group(group);
     leaving.leave();
@@ -179,9 +188,9 @@ public final class Cluster {
   // ---- clients
 
   /**
-   * Makes the connections of a new client, which reach the servers of all groups by their names.
+   * Creates a new client's connections, which can reach any group's servers by name.
    *
-   * @param client the number of the client that uses them
+   * @param client the client's number
    */
   public synchronized ClientConnections makeConnections(int client) {
     ClientConnections made = new ClientConnections(network, recorder, run, client);
@@ -190,33 +199,33 @@ public final class Cluster {
     return made;
   }
 
-  /** Makes the connections of a client that the test itself uses. */
+  /** Creates connections for the test's own use. */
   public ClientConnections makeConnections() {
     return makeConnections(Caller.TESTER);
   }
 
   /**
-   * Makes the ends of a new clerk, which reach all servers of group 0.
+   * Creates a new clerk's RPC endpoints, one for each server in group 0.
    *
-   * @param client the number of the client that uses it
+   * @param client the number of the client that uses the clerk
    */
   public ClerkConnections makeClerkEnds(int client) {
     List<String> names = servers.all().stream().map(servers::serverName).toList();
     return new ClerkConnections(makeConnections(client), run.events(), names);
   }
 
-  /** Makes the ends of a clerk that the test itself uses. */
+  /** Creates RPC endpoints for a clerk that the test itself uses. */
   public ClerkConnections makeClerkEnds() {
     return makeClerkEnds(Caller.TESTER);
   }
 
   /**
-   * Crashes a server of group 0 as soon as it has answered this many requests from now on. The last
-   * answer still arrives, and the server does nothing after it. A crash at any other moment rarely
-   * shows that a server promises something too early. In real time a server may do a little more,
-   * and the answer can get lost.
+   * Crashes a server in group 0 right after it has sent the given number of further replies. This
+   * exposes a server that acknowledges something too early, which a crash at a random moment rarely
+   * does. In a simulation, the last reply still arrives and the server does nothing after sending
+   * it. In real time, the server may run slightly longer and the reply may be lost.
    *
-   * <p>If the server does not answer that often within 2 s, it crashes then.
+   * <p>If the server has not sent that many replies within 2 s, it is crashed anyway.
    */
   public void crashAfterAnswers(int server, int answers) throws InterruptedException {
     String name = servers.serverName(server);
@@ -230,19 +239,19 @@ public final class Cluster {
     }
   }
 
-  /** What a client of a test does. */
+  /** The body of a test's client. */
   @FunctionalInterface
   public interface Client {
 
-    /** Runs on a thread of its own; an exception fails the test. */
+    /** Runs on its own thread. An exception fails the test. */
     void run(int client) throws Exception;
   }
 
   /**
-   * Starts clients. The first has the number 0, and no two have the same, also if this is called
-   * again. A client also ends when {@link ClientHistory#call} gets no answer.
+   * Starts clients, numbered from 0. Numbers are never reused, even across calls to this method. A
+   * client also stops when {@link ClientHistory#call} gets no reply.
    *
-   * @return completes when these clients have ended
+   * @return a future that completes when these clients have stopped
    */
   public Future<?> startClients(int count, Client client) {
     int first = clients.getAndAdd(count);
@@ -261,7 +270,9 @@ public final class Cluster {
     return null;
   }
 
-  /** The operations of clients that have no numbers of their own. */
+  /**
+   * The recorder for operations that appear on the timeline, including those of unnumbered clients.
+   */
   public OperationRecorder operations() {
     return runningOperations;
   }
@@ -275,10 +286,10 @@ public final class Cluster {
     operationsAtBegin = operations.get();
   }
 
-  /** Ends a part of the test that has passed. */
+  /** Ends the current part of the test, and prints that it passed. */
   public void end() {
     if (run.isDecided()) {
-      throw new IllegalStateException("the test has failed already, in another thread");
+      throw new IllegalStateException("the test has already failed on another thread");
     }
     if (run.events().whyItDoesNotApply().isPresent()) {
       return; // a skipped run has not passed
@@ -298,8 +309,8 @@ public final class Cluster {
   }
 
   /**
-   * Prints a line that begins with the time of day, as the course's tests do. In simulation, it
-   * begins with the time since the start of the run.
+   * Prints a line prefixed with the time of day, as the course's tests do. In a simulation, the
+   * prefix is the time since the run started.
    */
   public void log(String format, Object... args) {
     String text = String.format(format, args);
@@ -311,17 +322,22 @@ public final class Cluster {
     TestOutput.print(now + " " + text);
   }
 
-  /** Whether time is simulated. Each request costs much more real time then. */
+  /**
+   * Whether the run is simulated, in which case each request costs far more real time than virtual
+   * time.
+   */
   public boolean isSimulated() {
     return Simulation.isRunning();
   }
 
-  /** Whether the run has more faults than the test makes; never in the course's runs. */
+  /** Whether faults beyond the test's own are injected. This is never so in the course's runs. */
   public boolean hasExtraFaults() {
     return ExtraFaults.areAskedFor();
   }
 
-  /** Whether a server may be delayed by more than the test does, and fall behind the others. */
+  /**
+   * Whether a server may be stalled by more than the test's own faults, and fall behind the others.
+   */
   public boolean holdsServersUp() {
     return hasExtraFaults() || (Simulation.isRunning() && Simulation.neglectsThreads());
   }

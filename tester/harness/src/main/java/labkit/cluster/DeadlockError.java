@@ -1,6 +1,6 @@
 package labkit.cluster;
 
-/** Thrown when a test in real time is ended because threads of servers wait for ever. */
+/** Thrown when a real-time test is stopped because server threads are deadlocked. */
 public final class DeadlockError extends CheckFailedError {
 
   DeadlockError(String message) {

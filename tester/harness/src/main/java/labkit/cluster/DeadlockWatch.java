@@ -78,7 +78,7 @@ final class DeadlockWatch implements AutoCloseable {
   private static String message(RealTimeDeadlock deadlock) {
     return deadlock.kind() == Kind.CIRCLE
         ? deadlock.what()
-        : "nothing has moved for %d s; %s"
+        : "no progress for %d s; %s"
             .formatted(PERIOD.multipliedBy(QUIET_PERIODS).toSeconds(), deadlock.what());
   }
 

@@ -3,7 +3,7 @@ package labkit.cluster;
 import labkit.events.Harm;
 import org.jspecify.annotations.Nullable;
 
-/** The checks that the body of a lab test makes itself, in addition to those of its cluster. */
+/** Assertions for the body of a lab test, in addition to the checks that its cluster makes. */
 public final class Expect {
 
   private Expect() {}
@@ -11,7 +11,7 @@ public final class Expect {
   /**
    * Fails the test unless a condition holds.
    *
-   * @param otherwise the failure's message, made as by {@link String#format}
+   * @param otherwise the failure message, as a {@link String#format} string
    */
   public static void expect(boolean holds, String otherwise, @Nullable Object... args) {
     if (!holds) {
@@ -20,8 +20,8 @@ public final class Expect {
   }
 
   /**
-   * The same for a limit on time, messages or space: what makes servers slow explains only this
-   * failure.
+   * The same, for a limit on time, messages or space. Reports offer slowness or waste as the cause
+   * only for this kind of failure.
    */
   public static void expect(
       Harm limited, boolean holds, String otherwise, @Nullable Object... args) {

@@ -34,8 +34,8 @@ final class HiddenExceptions {
 
   /** What becomes of a task that throws. */
   enum Task {
-    ONCE("kept by its future, and nothing prints it unless your code asks for the result"),
-    REPEATED("kept by its future, and the task is not repeated any more");
+    ONCE("captured by its future, and is never printed unless your code asks for the result"),
+    REPEATED("captured by its future, which stopped the periodic task");
 
     private final String fate;
 
@@ -54,7 +54,7 @@ final class HiddenExceptions {
           + first
           + switch (count) {
             case 1 -> "";
-            case 2 -> " (and once more)";
+            case 2 -> " (and one more time)";
             default -> " (and %d more times)".formatted(count - 1);
           };
     }

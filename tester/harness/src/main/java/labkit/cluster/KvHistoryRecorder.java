@@ -11,10 +11,10 @@ import labkit.events.EventLog;
 import labkit.events.OperationText;
 
 /**
- * Records what the clients of a key/value test do, for the checker and for the page. Both get the
- * same numbers and times of operations.
+ * Records the client operations of a key/value test for both the linearizability checker and the
+ * timeline, using the same operation numbers and times for each.
  *
- * <p>Threading: any thread.
+ * <p>Threading: thread-safe.
  */
 public final class KvHistoryRecorder {
 
@@ -26,7 +26,7 @@ public final class KvHistoryRecorder {
     history = new History<>(events::nowNanos, 0);
   }
 
-  /** Records that a client calls an operation now. */
+  /** Records the start of a client's operation. */
   public Call call(int client, KvInput input) {
     History<KvInput, KvOutput>.Call call = history.call(client, input);
     if (events.isOn()) {
@@ -39,7 +39,7 @@ public final class KvHistoryRecorder {
     return history.operations();
   }
 
-  /** Adds a violation that the checker has found to the events. */
+  /** Adds a violation that the checker found to the run's events. */
   public void judged(CheckResult.Illegal illegal) {
     events.add(new Event.Judged(illegal.form(), illegal.explanation(), illegal.operations()));
   }
@@ -52,7 +52,7 @@ public final class KvHistoryRecorder {
       this.call = call;
     }
 
-    /** Records that the operation returns now. */
+    /** Records the operation's return. */
     public void returned(KvOutput output) {
       call.returned(output);
       if (events.isOn()) {
@@ -69,7 +69,7 @@ public final class KvHistoryRecorder {
     };
   }
 
-  /** A call as text for people. */
+  /** Formats a call for display. */
   public static String shown(KvInput input) {
     return switch (input) {
       case KvInput.Get(String key) -> OperationText.get(key);

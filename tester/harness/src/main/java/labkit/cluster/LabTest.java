@@ -10,30 +10,30 @@ import org.junit.jupiter.api.extension.ExtensionContext;
 import org.junit.jupiter.api.extension.InvocationInterceptor;
 import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 
-/** On a test class: each test method runs as a {@link TestRun}. */
+/** Marks a lab's test class. Each of its test methods runs as a {@link TestRun}. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 @ExtendWith(LabTest.Extension.class)
 public @interface LabTest {
 
-  /** Test classes that always run after this one, each followed by its own list. */
+  /** Test classes that always run after this one. Each is followed by its own {@code with} list. */
   Class<?>[] with() default {};
 
-  /** Which faults a simulation of these tests may have. */
+  /** Which faults the simulator may inject into these tests. */
   FaultProfile faultProfile() default FaultProfile.COURSE;
 
-  /** The time after which a test of this class fails. */
+  /** The time limit for each test in this class. */
   int limitSeconds() default 120;
 
-  /** How severe the faults of a simulation may be. */
+  /** How severe the simulator's faults may be. */
   enum FaultProfile {
-    /** Only what the course's tests are made for. */
+    /** Only the faults that the course's tests are designed for. */
     COURSE,
-    /** Slower messages, and in each seed some of the faults that the variable FAULTS can name. */
+    /** Slower messages, plus a seed-dependent selection of the faults that FAULTS can enable. */
     TORTURE
   }
 
-  /** Makes JUnit run test methods in this way. */
+  /** The JUnit extension that runs each test method as a {@link TestRun}. */
   final class Extension implements InvocationInterceptor {
 
     @Override

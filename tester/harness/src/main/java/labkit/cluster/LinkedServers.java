@@ -18,11 +18,11 @@ import labrpc.ClientEnd;
 import labrpc.Network;
 
 /**
- * The servers of a group on their network: how they are called, and which of them reach each other.
- * Each pair has two links, one for each direction; a link lives as long as the server instance that
- * calls by it. {@link ServerGroup} starts and stops the servers.
+ * The network side of a group of servers: their names, and which of them can reach each other. Each
+ * pair of servers has two links, one in each direction. A link lasts as long as the server instance
+ * that sends on it. {@link ServerGroup} starts and stops the servers.
  *
- * <p>Threading: any thread; one change at a time.
+ * <p>Threading: thread-safe; changes are made one at a time.
  */
 public abstract class LinkedServers {
 
@@ -48,7 +48,8 @@ public abstract class LinkedServers {
   LinkedServers(TestRun run, Network network, NetworkRecorder recorder, int group, int size) {
     if (size > ServerId.MOST_IN_GROUP) {
       throw new IllegalArgumentException(
-          "a group has at most %d servers, not %d".formatted(ServerId.MOST_IN_GROUP, size));
+          "a group can have at most %d servers, but got %d"
+              .formatted(ServerId.MOST_IN_GROUP, size));
     }
     this.run = run;
     this.network = network;
@@ -60,7 +61,7 @@ public abstract class LinkedServers {
     all().forEach(server -> recorder.addServer(serverName(server), id(server)));
   }
 
-  /** How many servers the group has, running or not. */
+  /** The number of servers in the group, whether or not they are running. */
   public int size() {
     return size;
   }
@@ -69,7 +70,7 @@ public abstract class LinkedServers {
     return IntStream.range(0, size).boxed().toList();
   }
 
-  /** The servers that run and are not cut off. */
+  /** The servers that are running and not disconnected. */
   public synchronized List<Integer> connected() {
     return List.copyOf(connected);
   }
@@ -82,17 +83,17 @@ public abstract class LinkedServers {
     return "server-" + group + "-" + server;
   }
 
-  /** The number of the group. */
+  /** The group's number. */
   public int number() {
     return group;
   }
 
-  /** The number by which events know a server; see {@link ServerId}. */
+  /** The ID that identifies a server in events. See {@link ServerId}. */
   public int id(int server) {
     return ServerId.of(group, server);
   }
 
-  /** Whether a server runs, cut off or not. */
+  /** Whether a server is running, even if it is disconnected. */
   public synchronized boolean isRunning(int server) {
     return hasLinks(server);
   }
@@ -137,14 +138,14 @@ public abstract class LinkedServers {
 
   synchronized void connect(int server, Collection<Integer> others) {
     if (!hasLinks(server)) {
-      throw new IllegalStateException(serverName(server) + " does not run; start it");
+      throw new IllegalStateException(serverName(server) + " is not running; start it first");
     }
     connected.add(server);
     enable(server, connected.stream().filter(others::contains).toList(), true);
     recordSides();
   }
 
-  /** Cuts a server off from all others; it goes on running. */
+  /** Cuts a server off from all the others. The server keeps running. */
   public synchronized void disconnect(int server) {
     cutOff(server);
     recordSides();
@@ -155,12 +156,14 @@ public abstract class LinkedServers {
     enable(server, all(), false);
   }
 
-  /** Heals all cuts between the servers that run. */
+  /** Reconnects all running servers to each other. */
   public synchronized void connectAll() {
     running().forEach(this::connect);
   }
 
-  /** Cuts the links between two sides, in both directions, and connects the servers of each. */
+  /**
+   * Cuts the links between two sides in both directions, and connects the servers within each side.
+   */
   public synchronized void partition(Collection<Integer> one, Collection<Integer> other) {
     for (int server : one) {
       enable(server, other, false);
@@ -171,8 +174,8 @@ public abstract class LinkedServers {
   }
 
   /**
-   * Connects a server to some others, and cuts all other links: only this server can win an
-   * election.
+   * Connects one server to the given others and cuts every other link, so that only this server can
+   * win an election.
    */
   public synchronized void star(int center, Collection<Integer> others) {
     all().forEach(server -> enable(server, all(), false));
@@ -180,7 +183,7 @@ public abstract class LinkedServers {
     recordSides();
   }
 
-  /** Puts the leader into the minority, as its last member. */
+  /** Partitions the group so that the leader is in the minority, where it is listed last. */
   public ServerGroup.Sides partitionLeader(int leader) {
     List<Integer> others = all().stream().filter(i -> i != leader).toList();
     int majoritySize = size / 2 + 1;
@@ -199,7 +202,10 @@ public abstract class LinkedServers {
     partition(one, other);
   }
 
-  /** Connects a server that gets requests and answers them; its own requests reach nobody. */
+  /**
+   * Connects a server so that it receives requests and replies to them, but its own requests are
+   * lost.
+   */
   public synchronized void connectMuted(int server) {
     connect(server);
     running().stream().filter(to -> to != server).forEach(to -> enableOneWay(server, to, false));
@@ -222,7 +228,7 @@ public abstract class LinkedServers {
     enabled[from][to] = isEnabled;
   }
 
-  /** Whether a running server was ever cut off from another running one. */
+  /** Whether any two running servers have ever been cut off from each other. */
   public synchronized boolean haveBeenCut() {
     return haveBeenCut;
   }
@@ -255,8 +261,8 @@ public abstract class LinkedServers {
   // ---- faults of single links
 
   /**
-   * Loses, or no longer loses, what one server sends to another; the other direction works. This
-   * stays so however the servers are connected later.
+   * Sets whether everything that one server sends to another is lost. The opposite direction is
+   * unaffected. The setting survives later connects and partitions.
    */
   public synchronized void cutOneWay(int from, int to, boolean isCut) {
     // One of them may be down when the cut is healed.
@@ -267,28 +273,28 @@ public abstract class LinkedServers {
       network.loseReplies(ends.get(to).get(from), isCut);
     }
     run.step(
-        "what S%d sends %s S%d"
-            .formatted(id(from), isCut ? "does not reach" : "reaches again", id(to)));
+        "messages from S%d %s S%d"
+            .formatted(id(from), isCut ? "no longer reach" : "can again reach", id(to)));
   }
 
-  /** Delays the replies to later requests of one server to another by this time. */
+  /** Delays the replies to one server's future requests to another. */
   public synchronized void holdReplies(int from, int to, Duration howLong) {
     if (hasLinks(from)) {
       network.holdReplies(ends.get(from).get(to), howLong);
     }
   }
 
-  /** Keeps the requests to servers from now on, for {@link #bringOldRequest}. */
+  /** Starts saving requests to servers, for use by {@link #bringOldRequest}. */
   public void keepOldRequests() {
     recorder.oldRequests().keep();
   }
 
-  /** What servers have answered to old requests. */
+  /** The servers' replies to redelivered requests. */
   public List<OldRequests.Reply> repliesToOldRequests() {
     return recorder.oldRequests().replies();
   }
 
-  /** Delivers an earlier request to a server, late or once more. */
+  /** Delivers a randomly chosen earlier request to a server, either late or as a duplicate. */
   public void bringOldRequest(int server) {
     recorder
         .oldRequests()

@@ -3,10 +3,10 @@ package labkit.cluster;
 import java.time.Duration;
 
 /**
- * Tells what runs in processes of its own.
+ * Specifies what runs in separate processes.
  *
- * @param debugPort the port at which a debugger of one server attaches; 0: no debugger
- * @param debugged that server
+ * @param debugPort the port on which a debugger can attach to one server, or 0 for none
+ * @param debugged the server to debug
  */
 public record ProcessMode(Which which, int debugPort, int debugged) {
 
@@ -17,9 +17,9 @@ public record ProcessMode(Which which, int debugPort, int debugged) {
 
   public enum Which {
     NONE,
-    /** Each server instance has a process, and the clerks of a test share one. */
+    /** Each server instance has its own process, and a test's clerks share one. */
     SERVERS,
-    /** Each server instance has a process, and so has each clerk. */
+    /** Each server instance and each clerk has its own process. */
     ALL
   }
 
@@ -32,7 +32,7 @@ public record ProcessMode(Which which, int debugPort, int debugged) {
     return debugPort > 0 && debugged == server;
   }
 
-  /** The limit of a wait; it is much longer with a debugger. */
+  /** Returns the given timeout, or a much longer one if a debugger may be attached. */
   public Duration patience(Duration limit) {
     return debugPort > 0 ? WHILE_DEBUGGING : limit;
   }

@@ -3,14 +3,14 @@ package labkit.cluster;
 import java.util.Optional;
 import raft.RaftState;
 
-/** Servers that replicate one log, each with a Raft. */
+/** A group of servers that replicate one log using Raft. */
 public interface RaftGroup {
 
   ServerGroup servers();
 
-  /** The state that a server's Raft reports; empty if the server does not run. */
+  /** The state that a server's Raft reports, or empty if the server is not running. */
   Optional<RaftState> state(int server);
 
-  /** Checks that all servers agree on something new; they run, and reach each other. */
+  /** Checks that all servers can agree on a new command. They must be running and connected. */
   void agree() throws InterruptedException;
 }

@@ -6,9 +6,9 @@ import shardkv.ShardConfig;
 import shardkv.ShardController;
 
 /**
- * Records the calls of the controllers of a test, so that reports can tell which of them waits.
+ * Records the calls of a test's controllers, so that reports can show which one is blocked.
  *
- * <p>Threading: any thread.
+ * <p>Threading: thread-safe.
  */
 public final class RecordedControllers {
 
@@ -21,7 +21,7 @@ public final class RecordedControllers {
     operations = new OperationRecorder(run.events(), FIRST_OPERATION);
   }
 
-  /** The same controller, whose calls are recorded as those of this client. */
+  /** Wraps a controller so that its calls are recorded as the given client's. */
   public ShardController record(ClientConnections client, ShardController controller) {
     return new Recorded(operations, client.client(), controller);
   }
@@ -44,7 +44,7 @@ public final class RecordedControllers {
     @Override
     public ShardConfig query() {
       OperationRecorder.Running running = operations.call(client, "query()");
-      ShardConfig found = CheckFailedError.answered(controller.query(), "query() of a controller");
+      ShardConfig found = CheckFailedError.answered(controller.query(), "a controller's query()");
       running.done("configuration " + found.num());
       return found;
     }

@@ -13,16 +13,16 @@ import labkit.events.Traces;
 import labkit.script.ScriptFile;
 
 /**
- * The settings of a run of a test. They are passed as an argument, because a solution could change
- * a system property.
+ * The settings for one run of a test. They are passed as an argument rather than as system
+ * properties, which a solution could change.
  *
- * @param seed the seed of all random choices of the kit
- * @param topics the topics of the solution's own log to print; {@code all} for all of them
- * @param traces what the run leaves
- * @param processes what runs in processes of its own
- * @param limit the time after which the test fails; in simulation, virtual time
- * @param attack replaces the test's own plan at some point; usually empty
- * @param script what a test that runs scripts does; empty for all others
+ * @param seed the seed for all of the kit's random choices
+ * @param topics the solution's log topics to print; {@code all} selects every topic
+ * @param traces which records the run keeps
+ * @param processes what runs in separate processes
+ * @param limit the test's time limit, in virtual time if the run is simulated
+ * @param attack targeted fault injection that takes over from the test partway; usually empty
+ * @param script the script to run, for tests that run scripts; otherwise empty
  */
 public record RunSettings(
     long seed,

@@ -9,33 +9,33 @@ import labrpc.Service;
 import raft.Persister;
 import raft.RaftPeer;
 
-/** Starts the code of one server; called again for each restart. */
+/** Starts one server's code. The cluster calls it again on every restart. */
 @FunctionalInterface
 public interface ServerFactory extends Serializable {
 
   /**
    * Starts server {@code me} of a group.
    *
-   * @param peers one end for each server of the group, this one included
-   * @param disk what the server had saved before it crashed
+   * @param peers one RPC endpoint for each server in the group, including this one
+   * @param disk whatever the server persisted before it last crashed
    */
   Replica start(List<ClientEnd> peers, int me, Persister disk);
 
-  /** The main method of a server: when it returns, the server ends, as a process does. */
+  /** A server's main method. When it returns, the server exits, as a process would. */
   @FunctionalInterface
   interface Program {
 
-    /** Begins when the server is on the network. */
+    /** Runs once the server is on the network. */
     void run() throws InterruptedException;
   }
 
   /**
    * A running server.
    *
-   * @param services what other servers and clerks may call
-   * @param raft its Raft, if it has one, to ask for its state
-   * @param program what it does by itself, if anything
-   * @param kill stops it
+   * @param services the services that other servers and clerks can call
+   * @param raft the server's Raft peer, if it has one, so that the test can query its state
+   * @param program the server's main method, if it has one
+   * @param kill stops the server
    */
   record Replica(
       List<Service> services, Optional<RaftPeer> raft, Optional<Program> program, Runnable kill) {
@@ -45,15 +45,15 @@ public interface ServerFactory extends Serializable {
     }
 
     /**
-     * A server without threads of its own, which needs no kill().
+     * Creates a server that has no threads of its own, and so needs no kill().
      *
-     * @param services objects with RPC handlers; each service has the name of its class
+     * @param services objects with RPC handlers; each service is named after its class
      */
     public static Replica of(Object... services) {
       return new Replica(Arrays.stream(services).map(Service::of).toList(), () -> {});
     }
 
-    /** The same server, which also runs a program. */
+    /** Returns a copy of this server that also runs a program. */
     public Replica running(Program main) {
       return new Replica(services, raft, Optional.of(main), kill);
     }

@@ -26,11 +26,11 @@ import org.jspecify.annotations.Nullable;
 import raft.Persister;
 
 /**
- * The servers of one replicated service: they crash and restart, and links between them are cut and
- * healed. Server i of group 0 is called {@code server-0-i} on the network. Here a server's number
- * is that in its group.
+ * The servers of one replicated service. A test can crash and restart them, and cut and heal the
+ * links between them. Server i of group 0 has the network name {@code server-0-i}. The methods of
+ * this class identify a server by its number within the group.
  *
- * <p>Threading: any thread; one change at a time.
+ * <p>Threading: thread-safe; changes are made one at a time.
  */
 public final class ServerGroup extends LinkedServers {
 
@@ -64,10 +64,11 @@ public final class ServerGroup extends LinkedServers {
   }
 
   /**
-   * Calls the code of a server for the test. The question itself has to look up the server's
-   * objects: those of the instance before may have crashed with a lock that nobody releases.
+   * Calls into a server's code on the test's behalf. Look up the server's objects inside {@code
+   * question}, because objects from an earlier incarnation may have crashed while holding a lock.
    *
-   * @return the answer; empty if the server does not run, is paused, or has crashed meanwhile
+   * @return the result, or empty if the server is not running, is paused, or crashes during the
+   *     call
    */
   public <T> Optional<T> ask(int server, Supplier<T> question) {
     ServerInstance instance = instance(server);
@@ -75,9 +76,9 @@ public final class ServerGroup extends LinkedServers {
   }
 
   /**
-   * Calls the code of a server that was killed.
+   * Calls into the code of a server that has been killed.
    *
-   * @return the answer; empty if the server was a process, which has ended
+   * @return the result, or empty if the server ran in its own process, which has exited
    */
   public static <T> Optional<T> askTheDead(Supplier<T> question) {
     try {
@@ -88,10 +89,10 @@ public final class ServerGroup extends LinkedServers {
   }
 
   /**
-   * Calls the code of a server on this thread, as its service does. Threads that the code starts
-   * belong to that server.
+   * Calls into a server's code on the current thread, as its service would. Any threads that the
+   * code starts belong to that server.
    *
-   * @return what the call returns, also if the server has crashed
+   * @return the call's result, even if the server has crashed
    */
   public <T> T callAsService(int server, Supplier<T> call) {
     ServerInstance instance = instance(server);
@@ -104,19 +105,22 @@ public final class ServerGroup extends LinkedServers {
 
   // ---- start and stop
 
-  /** Starts a server that does not run, with its disk, and connects it to all connected servers. */
+  /** Starts a stopped server from its disk, and connects it to all connected servers. */
   public void start(int server) {
     start(server, all());
   }
 
-  /** The same, but connects it to none but these. */
+  /** The same, but connects it only to the given servers. */
   public synchronized void start(int server, Collection<Integer> others) {
     ServerInstance instance = prepare(server);
     instance.start(factory);
     join(instance, others);
   }
 
-  /** Starts all servers; processes start in parallel, because that takes them some time. */
+  /**
+   * Starts all servers. If they run in separate processes, which are slow to start, they start in
+   * parallel.
+   */
   public synchronized void startAll() {
     if (!hasProcesses()) {
       all().forEach(this::start);
@@ -144,10 +148,10 @@ public final class ServerGroup extends LinkedServers {
   private ServerInstance prepare(int server) {
     if (isClosed) {
       throw new IllegalStateException(
-          serverName(server) + " cannot start: its group has left, or the test is over");
+          serverName(server) + " cannot start, because its group was removed or the test is over");
     }
     if (instances[server] != null) {
-      throw new IllegalStateException(serverName(server) + " runs already");
+      throw new IllegalStateException(serverName(server) + " is already running");
     }
     Persister disk = disks[server];
     List<ClientEnd> peers = addLinks(server);
@@ -170,7 +174,8 @@ public final class ServerGroup extends LinkedServers {
     if (!isNoted && hasProcesses() && instance.process() == null) {
       isNoted = true;
       TestOutput.print(
-          "note: %s is no process, because its ServerFactory uses objects of the test"
+          ("note: %s does not run in its own process, because its ServerFactory uses"
+                  + " objects from the test")
               .formatted(instance));
     }
     network.addServer(instance.toString(), instance.services);
@@ -181,28 +186,26 @@ public final class ServerGroup extends LinkedServers {
   // ---- programs
 
   /**
-   * The program of a server has ended.
+   * Reports that a server's program has ended.
    *
-   * @param hasReturned false if it has called {@link #exit}
+   * @param hasReturned true if the program returned, and false if it called {@link #exit}
    */
   public record ProgramEnd(int server, boolean hasReturned) {}
 
   /**
-   * Waits until a program ends by itself. Its server is down then, and can be started again.
+   * Waits for any server's program to end on its own. That server is then down and can be
+   * restarted.
    *
-   * @return each end once; empty if there is none in this time
+   * @return the next program end, each of which is reported once, or empty on timeout
    */
   public Optional<ProgramEnd> awaitProgramEnd(Duration patience) throws InterruptedException {
     return Optional.ofNullable(programEnds.poll(patience.toNanos(), TimeUnit.NANOSECONDS));
   }
 
-  /**
-   * Crashes the server whose code calls this, as if it had called {@code System.exit}. It never
-   * returns.
-   */
+  /** Crashes the server whose code calls this, as {@code System.exit} would. Never returns. */
   public void exit() {
     if (!(ThreadOwner.current() instanceof ServerInstance instance)) {
-      throw new IllegalStateException("the test itself cannot exit");
+      throw new IllegalStateException("exit() must be called by a server's code, not by the test");
     }
     run.forkOutside("exit of " + instance, () -> end(instance, false));
     try {
@@ -224,8 +227,8 @@ public final class ServerGroup extends LinkedServers {
   }
 
   /**
-   * Crashes a server: from now on, nothing that it does has any effect, and its disk keeps what it
-   * has saved until now.
+   * Crashes a server. Nothing that it does afterward has any effect, and its disk keeps whatever it
+   * has persisted so far.
    */
   public synchronized void crash(int server) {
     stopOrFail(server, Ending.CRASH);
@@ -236,7 +239,7 @@ public final class ServerGroup extends LinkedServers {
   }
 
   /**
-   * Stops all servers as {@link #crashAll} does, but also calls kill() in simulation, so that calls
+   * Stops all servers like {@link #crashAll}, but calls kill() even in a simulation, so that calls
    * into their code can return.
    */
   public synchronized void shutDownAll() {
@@ -287,7 +290,7 @@ public final class ServerGroup extends LinkedServers {
     return haveCrashed;
   }
 
-  /** Lets time pass for one server alone, in a simulation: its timeouts come so much earlier. */
+  /** Advances one server's clock in a simulation, so that its timeouts fire that much earlier. */
   public synchronized void hasten(int server, Duration howMuch) {
     if (instances[server] instanceof SimulatedInstance instance) {
       instance.host.hasten(howMuch);
@@ -295,8 +298,8 @@ public final class ServerGroup extends LinkedServers {
   }
 
   /**
-   * Lets a server stand still, in a simulation, until it is resumed. Whoever asks it gets no answer
-   * meanwhile, and its clients wait.
+   * Pauses a server in a simulation until it is resumed. In the meantime it does not reply, and its
+   * clients wait.
    */
   public synchronized void pause(int server) {
     if (instances[server] instanceof SimulatedInstance instance) {
@@ -304,14 +307,14 @@ public final class ServerGroup extends LinkedServers {
     }
   }
 
-  /** Lets a paused server go on. */
+  /** Resumes a paused server. */
   public synchronized void resume(int server) {
     if (instances[server] instanceof SimulatedInstance instance) {
       instance.setPaused(false);
     }
   }
 
-  /** The last entry that a server's service has applied, now or before a crash; 0 if none. */
+  /** The last index that a server's service has applied, including before a crash; 0 if none. */
   public synchronized int applied(int server) {
     ServerInstance instance = instances[server];
     return instance == null ? applied[server] : Math.max(applied[server], instance.service.index());
@@ -323,7 +326,7 @@ public final class ServerGroup extends LinkedServers {
     return disks[server].snapshotSize();
   }
 
-  /** What a server would find on its disk if it restarted now. */
+  /** A copy of what a server would find on its disk if it restarted now. */
   public synchronized Persister copyOfDisk(int server) {
     return disks[server].copy();
   }
@@ -332,12 +335,12 @@ public final class ServerGroup extends LinkedServers {
     return disks[server].raftStateSize();
   }
 
-  /** The largest Raft state of the group, in bytes. */
+  /** The size of the largest Raft state in the group, in bytes. */
   public int raftStateSize() {
     return largest(Persister::raftStateSize);
   }
 
-  /** The largest snapshot of the group, in bytes. */
+  /** The size of the largest snapshot in the group, in bytes. */
   public int snapshotSize() {
     return largest(Persister::snapshotSize);
   }

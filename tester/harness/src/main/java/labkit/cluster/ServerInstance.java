@@ -92,7 +92,7 @@ abstract sealed class ServerInstance extends ThreadOwner
         throw CheckFailedError.interrupted(e);
       }
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("the test was over before " + name + " had started");
+      throw new IllegalStateException("the test ended before " + name + " had started");
     }
   }
 

@@ -4,16 +4,19 @@ import java.util.ServiceLoader;
 import labkit.cluster.ProcessMode.Which;
 
 /**
- * Runs servers in processes of their own. What does so knows this package, which finds it as a
- * service.
+ * Runs servers in separate processes. The implementation depends on this package, so it is loaded
+ * as a service.
  */
 @FunctionalInterface
 public interface ServerProcesses {
 
-  /** Makes the same servers as a factory, if possible in processes. */
+  /** Returns a factory for the same servers, which runs them in separate processes if possible. */
   ServerFactory servers(ServerFactory own, int count);
 
-  /** The factory itself, or one whose servers are processes if the run asks for it. */
+  /**
+   * Returns the given factory, or one that uses separate processes if the run's settings ask for
+   * it.
+   */
   static ServerFactory of(TestRun run, ServerFactory own, int count) {
     return run.settings().processes().which() == Which.NONE
         ? own

@@ -46,7 +46,7 @@ final class ServerThreads {
     /** A line that also stands for this many other servers. */
     String line(int others) {
       return owner
-          + (others > 0 ? " and " + others + " like it" : "")
+          + (others > 0 ? " and " + others + " more like it" : "")
           + ": "
           + AllThreads.summary(threads);
     }
@@ -80,7 +80,7 @@ final class ServerThreads {
     }
     byOwner(survivors)
         .limit(MOST_LINES)
-        .forEach(server -> run.warn("threads live on after kill(): " + server.line(0)));
+        .forEach(server -> run.warn("threads are still running after kill(): " + server.line(0)));
   }
 
   /**
@@ -134,7 +134,7 @@ final class ServerThreads {
             .collect(Collectors.joining(", "));
     return ended.isEmpty()
         ? Optional.empty()
-        : Optional.of("threads that received from Raft and have ended: " + ended);
+        : Optional.of("threads that were receiving from Raft and have exited: " + ended);
   }
 
   private static Stream<OfOwner> byOwner(List<OwnedThread> threads) {

@@ -18,13 +18,14 @@ import labkit.simulator.Simulation;
 import mr.SharedFolder;
 
 /**
- * A folder that the servers of a test share, which is empty at first. In a simulation it is in
- * memory, else below {@code target/files}.
+ * A folder that a test's servers share, which starts out empty. It is in memory in a simulation,
+ * and under {@code target/files} otherwise.
  *
- * <p>A server writes a file in several pieces. After each, the test can crash it: see {@link
- * Moment#WRITTEN}. Whoever reads such a part breaks a rule, which a failed test names.
+ * <p>A server writes a file in several pieces, and the test can crash it after any of them (see
+ * {@link Moment#WRITTEN}). Reading a partially written file is a violation, which is reported if
+ * the test fails.
  *
- * <p>Threading: any thread of a server or of the test.
+ * <p>Threading: any server or test thread.
  */
 public final class ServersFolder implements SharedFolder {
 
@@ -52,7 +53,7 @@ public final class ServersFolder implements SharedFolder {
     return files.names();
   }
 
-  /** Whether only a part of a file is written. If its writer has crashed, this stays so. */
+  /** Whether a file is only partially written. If its writer has crashed, it stays that way. */
   public boolean isPart(String name) {
     return unfinished.containsKey(name);
   }
@@ -63,7 +64,7 @@ public final class ServersFolder implements SharedFolder {
     ThreadOwner reader = caller();
     ThreadOwner writer = unfinished.get(name);
     if (writer != null && reader != run && reader != writer) {
-      breaksRule("S%d reads %s, of which S%d has written only a part", reader, name, writer);
+      breaksRule("S%d reads %s, which S%d has only partially written", reader, name, writer);
     }
     return files.read(name);
   }
@@ -82,7 +83,7 @@ public final class ServersFolder implements SharedFolder {
     ThreadOwner other = contents.isEmpty() ? unfinished.get(name) : unfinished.put(name, writer);
     if (other != null && other != writer && !other.isGone()) {
       breaksRule(
-          "S%d writes %s, which S%d is writing, too" + processIdHint(name), writer, name, other);
+          "S%d writes %s while S%d is also writing it" + processIdHint(name), writer, name, other);
     }
     try (FileStore.Output file = files.create(name)) {
       int written = 0;
@@ -105,7 +106,8 @@ public final class ServersFolder implements SharedFolder {
     }
     String id = Long.toString(ProcessHandle.current().pid());
     return List.of(name.split("\\D+")).contains(id)
-        ? ": without PROCESS=1 they share one process id, so use UUID.randomUUID() instead"
+        ? "; without PROCESS=1 all workers share one process ID, so use"
+            + " UUID.randomUUID() instead"
         : "";
   }
 
@@ -141,19 +143,20 @@ public final class ServersFolder implements SharedFolder {
   }
 
   /**
-   * Checks a name by the rules of {@link SharedFolder}, which are the same in memory and on disk.
+   * Checks a name against the rules of {@link SharedFolder}, which are the same in memory and on
+   * disk.
    *
-   * @throws IllegalArgumentException if it is not the name of a file in the folder
+   * @throws IllegalArgumentException if it is not a valid file name
    */
   public static void checkName(String name) {
     if (NOT_FILES.contains(name) || name.chars().anyMatch(c -> c == '/' || c == '\\' || c == 0)) {
       throw new IllegalArgumentException(
-          "\"%s\" is not a file name: it is empty, names a folder or contains a slash"
+          "\"%s\" is not a valid file name: it is empty, names a folder or contains a slash"
               .formatted(name));
     }
     if (name.getBytes(UTF_8).length > MAX_NAME_BYTES) {
       throw new IllegalArgumentException(
-          "\"%.40s...\" is not a file name: it is longer than %d bytes"
+          "\"%.40s...\" is not a valid file name: it is longer than %d bytes"
               .formatted(name, MAX_NAME_BYTES));
     }
   }

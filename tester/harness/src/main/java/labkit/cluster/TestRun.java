@@ -26,11 +26,11 @@ import org.jspecify.annotations.Nullable;
 import trace.Probe;
 
 /**
- * One test from its start to its verdict.
+ * One run of a test, from its start to its verdict.
  *
- * <p>The test's body runs on a thread of its own, so that whatever happens first ends the test: the
- * body returns, a check fails in any thread, an exception ends any thread of the code under test,
- * or the time is up. A body that hangs in a student's code cannot delay the verdict.
+ * <p>The test's body runs on its own thread, so a body that hangs in a student's code cannot delay
+ * the verdict. The test ends as soon as the body returns, a check fails on any thread, an uncaught
+ * exception kills a thread of the code under test, or time runs out.
  */
 public final class TestRun extends ThreadOwner {
 
@@ -39,7 +39,7 @@ public final class TestRun extends ThreadOwner {
     void run() throws Throwable;
   }
 
-  /** How the reason of a test begins that did not end in time. */
+  /** The start of the failure message for a test that ran out of time. */
   public static final String OUT_OF_TIME = "test took longer than ";
 
   /** How long the body may take to end after the test has failed. */
@@ -72,7 +72,7 @@ public final class TestRun extends ThreadOwner {
   }
 
   /**
-   * Runs a test and returns when it has passed and everything it started has been stopped.
+   * Runs a test, and returns once it has passed and everything that it started has been stopped.
    *
    * @throws Throwable the first failure
    */
@@ -81,8 +81,8 @@ public final class TestRun extends ThreadOwner {
   }
 
   /**
-   * The same for a method of a test class. A server in a process of its own loads that class, which
-   * knows the code under test.
+   * The same, for a method of a test class. A server in its own process loads that class to find
+   * the code under test.
    *
    * @throws Throwable the first failure
    */
@@ -109,22 +109,22 @@ public final class TestRun extends ThreadOwner {
   }
 
   /**
-   * The test to which the calling thread belongs.
+   * Returns the test that the calling thread belongs to.
    *
-   * @throws IllegalStateException if it belongs to none
+   * @throws IllegalStateException if the thread belongs to no test
    */
   public static TestRun current() {
     ThreadOwner owner = OWNER.get();
     if (owner == null) {
       throw new IllegalStateException(
-          "no test runs on this thread; is the test class annotated with @LabTest?");
+          "no test is running on this thread; is the test class annotated with @LabTest?");
     }
     return owner.testRun();
   }
 
   /**
-   * The only source of the kit's random choices in this test, made from the seed; thread-safe. In
-   * real time the seed fixes the choices, not which thread draws which.
+   * The thread-safe, seeded source of all of the kit's random choices in this test. In real time,
+   * the seed determines the sequence of numbers, but not which thread draws each one.
    */
   public Random random() {
     return random;
@@ -138,21 +138,21 @@ public final class TestRun extends ThreadOwner {
     return otherProcesses;
   }
 
-  /** The points at which this test may crash servers. */
+  /** The points at which this test can crash servers. */
   public CrashPoints crashPoints() {
     checkMayAct();
     return crashPoints;
   }
 
   /**
-   * An attack replaces the plan of the test: from now on only the calling thread acts on the
-   * cluster, and the test fails only if the service is not safe.
+   * Hands the cluster over to targeted fault injection. From now on, only the calling thread acts
+   * on the cluster, and only a safety violation fails the test.
    */
   public void takeOver() {
     control.take();
   }
 
-  /** The attack is over, and has done no harm. */
+  /** Passes the test, because the targeted fault injection ended without doing any harm. */
   public void passAfterAttack() {
     verdict.pass();
   }
@@ -173,15 +173,16 @@ public final class TestRun extends ThreadOwner {
     events.add(new Event.Step(what, Event.StepResult.OK));
   }
 
-  /** Prints a warning, which does not depend on the verdict; a sweep counts warnings. */
+  /** Prints a warning without affecting the verdict. A sweep counts the warnings. */
   public void warn(String what) {
     events.warn(what);
     TestOutput.print("warning: " + what);
   }
 
   /**
-   * Records that servers break a rule of the lab. A test that fails names the first one; it does
-   * not fail for it, because a solution may have reasons that the rule does not know.
+   * Records that servers violated one of the lab's invariants. If the test fails, its report names
+   * the first violation. The violation alone does not fail the test, because a correct solution may
+   * work in a way that the invariant does not anticipate.
    */
   public void breaksRule(String headline, Integer... servers) {
     events.add(new Event.RuleBroken(headline, List.of(servers)));
@@ -200,15 +201,15 @@ public final class TestRun extends ThreadOwner {
     return settings;
   }
 
-  /** The class of which the test is a method; empty if it is none. */
+  /** The class that declares the test, or an empty string if there is none. */
   public String testClass() {
     return testClass;
   }
 
   /**
-   * Starts a thread of the test, a client for instance. A failure there ends the test.
+   * Starts a test thread, such as a client. A failure on that thread ends the test.
    *
-   * @return completes with what the task returns; never, if the task throws
+   * @return a future for the task's result, which never completes if the task throws
    */
   public <T extends @Nullable Object> CompletableFuture<T> fork(
       String threadName, Callable<T> task) {
@@ -223,8 +224,8 @@ public final class TestRun extends ThreadOwner {
   }
 
   /**
-   * Calls code of the test from the code of a server. A crash of the server does not stop it in the
-   * middle, so it may use locks.
+   * Calls the test's code from a server's code. A crash of the server does not stop the call
+   * partway, so the code may safely use locks.
    */
   public <T extends @Nullable Object> T callTest(Supplier<T> code) {
     return time.outsideOfServers(code);
@@ -235,7 +236,7 @@ public final class TestRun extends ThreadOwner {
     return verdict.isDecided();
   }
 
-  /** Ends the test with a failure; later ones are consequences and are dropped. */
+  /** Fails the test. Later failures are treated as consequences and ignored. */
   public void fail(Throwable failure) {
     if (!control.isTaken() || (failure instanceof CheckFailedError check && check.isUnsafe())) {
       verdict.fail(failure);
@@ -244,17 +245,17 @@ public final class TestRun extends ThreadOwner {
     }
   }
 
-  /** Ends the test as {@link CheckFailedError#fatal} does, but lets the calling thread go on. */
+  /** Fails the test like {@link CheckFailedError#fatal}, but lets the calling thread continue. */
   public void fatal(String format, @Nullable Object... args) {
     fail(new CheckFailedError(String.format(format, args)));
   }
 
-  /** Sets the text that precedes the message of any failed check from now on. */
+  /** Sets a prefix for the message of any check that fails from now on. */
   public void prefixFailures(String prefix) {
     verdict.prefixWith(prefix);
   }
 
-  /** Sets a function that gets the message of any failed check and returns a better one. */
+  /** Sets a function that rewrites the message of any failed check to explain it better. */
   public void explainFailures(UnaryOperator<String> explanation) {
     verdict.explainWith(explanation);
   }
@@ -278,17 +279,19 @@ public final class TestRun extends ThreadOwner {
     return threads.contains(thread);
   }
 
-  /** Adds an action for the end of the test; the last one that was added runs first. */
+  /**
+   * Registers an action to run when the test ends. Actions run in reverse order of registration.
+   */
   public void atEnd(Runnable action) {
     atEnd.addFirst(action);
   }
 
-  /** Says which line of a script is running, for the report if the test runs out of time. */
+  /** Records which script line is running, to be reported if the test runs out of time. */
   public void setScriptLine(String line) {
     scriptLine = Optional.of(line);
   }
 
-  /** Where the test's own threads are, as {@code at A.java:1, at B.java:2}; or empty. */
+  /** Where the test's own threads are, as in {@code at A.java:1, at B.java:2}; empty if unknown. */
   public String places() {
     return ServerThreads.placesOf(this);
   }

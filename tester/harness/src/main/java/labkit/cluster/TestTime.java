@@ -173,7 +173,7 @@ final class TestTime {
     String places = test.places();
     String why =
         waits
-            .or(() -> test.scriptLine.map("that limit ended the script at %s"::formatted))
+            .or(() -> test.scriptLine.map("the limit stopped the script at %s"::formatted))
             .orElse(places.isEmpty() ? "" : "its threads are" + places);
     List<String> lines = new ArrayList<>();
     lines.add(

@@ -8,10 +8,10 @@ import labkit.events.Caller;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The owner of a thread: a test, or a server instance.
+ * The owner of a thread: either a test or a server instance.
  *
- * <p>A thread inherits its owner from the thread that starts it. So every thread that a server's
- * code starts has the right owner, and that code need not know of it.
+ * <p>A thread inherits its owner from the thread that starts it. Every thread that a server's code
+ * starts therefore has the right owner, without that code being aware of it.
  */
 public abstract sealed class ThreadOwner implements OwnedThread.Owner
     permits TestRun, ServerInstance {
@@ -39,7 +39,7 @@ public abstract sealed class ThreadOwner implements OwnedThread.Owner
     return owner == null ? latestTest : owner;
   }
 
-  /** The number by which events know this server; {@link Caller#TESTER} for a test. */
+  /** The ID that identifies this server in events, or {@link Caller#TESTER} for a test. */
   @Override
   public int server() {
     return Caller.TESTER;
@@ -48,12 +48,12 @@ public abstract sealed class ThreadOwner implements OwnedThread.Owner
   /** The test to which this owner belongs. */
   public abstract TestRun testRun();
 
-  /** Whether this owner has ended: what its threads still do does not count any more. */
+  /** Whether this owner has ended, in which case anything that its threads still do is ignored. */
   public abstract boolean isGone();
 
   /** Sets what controls the process in which this server instance runs. */
   public void setControl(ProcessControl control) {
-    throw new IllegalStateException(this + " has no process of its own");
+    throw new IllegalStateException(this + " does not run in its own process");
   }
 
   /**

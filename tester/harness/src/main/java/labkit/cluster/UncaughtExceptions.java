@@ -37,7 +37,8 @@ record UncaughtExceptions(Thread.@Nullable UncaughtExceptionHandler previous)
       TestRun run = owner.testRun();
       if (!run.isDecided()) {
         run.time.explainFailure();
-        TestOutput.print("note: uncaught in thread " + new OwnedThread(thread, owner).fullName());
+        TestOutput.print(
+            "note: uncaught exception in thread " + new OwnedThread(thread, owner).fullName());
         if (owner instanceof ServerInstance instance) {
           String exception = CodePosition.ofThrown(thread, RemoteThrowable.tame(error));
           run.events().add(new Event.Threw(instance.server(), exception));

@@ -1,13 +1,14 @@
 /**
- * Runs one test on a cluster: servers that crash and are cut off, clerks, time limits, the verdict.
+ * Runs one test on a cluster: it crashes and disconnects servers, connects clerks, enforces time
+ * limits and decides the verdict.
  *
- * <p>Read first {@link labkit.cluster.TestRun}, a test from start to verdict; {@link
- * labkit.cluster.Cluster}, which a test opens; {@link labkit.cluster.ServerGroup}, the servers of a
- * service; {@link labkit.cluster.ServerInstance}, a server from its start to its crash, in real
- * time or simulated; {@link labkit.cluster.CheckFailedError}, a failed check.
+ * <p>Start with {@link labkit.cluster.TestRun}, a test from start to verdict; {@link
+ * labkit.cluster.Cluster}, which a test creates; {@link labkit.cluster.ServerGroup}, the servers of
+ * one service; {@link labkit.cluster.ServerInstance}, a real-time or simulated server from its
+ * start to its crash; and {@link labkit.cluster.CheckFailedError}, a failed check.
  *
- * <p>The lab tests call it. It knows the student's code only by its contracts. {@link
- * labkit.cluster.ServerProcesses} puts servers into processes of their own.
+ * <p>The lab tests call this package. It knows a student's code only through the contracts. {@link
+ * labkit.cluster.ServerProcesses} runs servers in separate processes.
  */
 @NullMarked
 package labkit.cluster;

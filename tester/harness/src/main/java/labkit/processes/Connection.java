@@ -188,7 +188,7 @@ public abstract class Connection {
     if (frame.kind() != Kind.CALL) {
       CompletableFuture<Frame> question = open.remove(frame.number());
       if (question == null) {
-        throw new BadFrameException("an answer without a question");
+        throw new BadFrameException("a reply to a call that was never made");
       }
       question.complete(frame);
       return;
@@ -203,7 +203,7 @@ public abstract class Connection {
     if (called == null
         || signature == null
         || signature.parameters().size() != frame.parts().size() - 2) {
-      throw new BadFrameException("a call that nobody can answer: %d.%s".formatted(object, method));
+      throw new BadFrameException("a call to an unknown method: %d.%s".formatted(object, method));
     }
     if (signature.isTold()) {
       listen(frame, called.object, signature);

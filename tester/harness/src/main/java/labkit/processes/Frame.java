@@ -48,8 +48,7 @@ public record Frame(Kind kind, int number, List<byte @Nullable []> parts) {
     }
     if (length > LONGEST) {
       throw new IllegalArgumentException(
-          "%,d bytes are too many for a process; at most %,d can travel at once"
-              .formatted(length, LONGEST));
+          "cannot send %,d bytes to another process; the limit is %,d".formatted(length, LONGEST));
     }
     ByteBuffer out = ByteBuffer.allocate(4 + (int) length);
     out.putInt((int) length).put((byte) kind.ordinal()).putInt(number);
@@ -75,7 +74,7 @@ public record Frame(Kind kind, int number, List<byte @Nullable []> parts) {
       while (true) {
         int length = in.readInt();
         if (length < HEAD || length > LONGEST) {
-          throw new BadFrameException("an invalid frame: its length would be " + length);
+          throw new BadFrameException("a frame with the invalid length " + length);
         }
         byte[] rest = in.readNBytes(length);
         if (rest.length < length) {
@@ -99,7 +98,7 @@ public record Frame(Kind kind, int number, List<byte @Nullable []> parts) {
       int length = in.getInt();
       if (length < -1 || length > in.remaining()) {
         throw new BadFrameException(
-            "a part that announces %d bytes, but has %d".formatted(length, in.remaining()));
+            "a frame part that declares %d bytes, but has %d".formatted(length, in.remaining()));
       }
       byte[] part = length < 0 ? null : new byte[length];
       if (part != null) {
@@ -108,7 +107,7 @@ public record Frame(Kind kind, int number, List<byte @Nullable []> parts) {
       parts.add(part);
     }
     if (in.hasRemaining()) {
-      throw new BadFrameException("a frame with " + in.remaining() + " bytes too many");
+      throw new BadFrameException("a frame with " + in.remaining() + " extra bytes");
     }
     return new Frame(Kind.values()[kind], number, parts);
   }

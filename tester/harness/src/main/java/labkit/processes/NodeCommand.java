@@ -168,7 +168,7 @@ public final class NodeCommand {
     try {
       return List.of(Files.readString(file).split(SEPARATOR, -1));
     } catch (IOException e) {
-      throw new UncheckedIOException("it is not known how servers are started", e);
+      throw new UncheckedIOException("cannot determine how to start server processes", e);
     }
   }
 }

@@ -95,7 +95,7 @@ public final class NodeProcess {
     try {
       return new NodeProcess(started.join());
     } catch (CompletionException e) {
-      throw new IllegalStateException("a process for a server could not be started", e.getCause());
+      throw new IllegalStateException("could not start a process for a server", e.getCause());
     }
   }
 

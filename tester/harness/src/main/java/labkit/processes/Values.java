@@ -126,7 +126,7 @@ final class Values {
       return null;
     }
     if (bytes == null && declared instanceof Class<?> type && type.isPrimitive()) {
-      throw new BadFrameException("no " + declared);
+      throw new BadFrameException("a missing " + declared);
     }
     if (bytes == null || declared == byte[].class) {
       return bytes;
@@ -165,7 +165,7 @@ final class Values {
 
   static int toNumber(byte @Nullable [] bytes) {
     if (bytes == null || bytes.length != 4) {
-      throw new BadFrameException("no number where one must be");
+      throw new BadFrameException("something other than a number where one was expected");
     }
     return ByteBuffer.wrap(bytes).getInt();
   }
@@ -174,7 +174,7 @@ final class Values {
   @SuppressWarnings("unchecked")
   <T> T read(Type type, byte @Nullable [] bytes) {
     if (bytes == null) {
-      throw new BadFrameException("no " + type.getTypeName());
+      throw new BadFrameException("a missing " + type.getTypeName());
     }
     try {
       return (T) Json.decodeAs(type, bytes);
@@ -210,7 +210,7 @@ final class Values {
           public void appended(byte[] moreRaftState) {
             if (disk.raftStateSize() > LARGEST_STATE - moreRaftState.length) {
               throw new BadFrameException(
-                  "more to its disk than %,d bytes".formatted(LARGEST_STATE));
+                  "more than %,d bytes to its disk".formatted(LARGEST_STATE));
             }
             disk.append(moreRaftState);
           }

@@ -5,7 +5,7 @@ import java.util.function.BooleanSupplier;
 import labkit.cluster.CalmPeriod;
 import labkit.cluster.Cluster;
 
-/** Waits for a situation that a test needs. How long that takes depends on the solution. */
+/** Waits for a condition that a test needs, when the time it takes depends on the solution. */
 public final class Await {
 
   private static final Duration POLL = Duration.ofMillis(2);
@@ -26,8 +26,9 @@ public final class Await {
   }
 
   /**
-   * The same for a deadline that a lab text states. It holds only for servers that are up and can
-   * communicate, so if the simulator has been injecting faults, it begins anew without them.
+   * The same, for a deadline stated in a lab's instructions. Such a deadline applies only to
+   * servers that are up and can communicate, so if the simulator has been injecting faults, the
+   * wait starts over without them.
    */
   public static boolean byDeadline(Cluster cluster, Duration deadline, BooleanSupplier condition)
       throws InterruptedException {

@@ -18,8 +18,8 @@ import labkit.cluster.clients.PlannedLosses.Loss;
 import labkit.events.Counted;
 
 /**
- * What a clerk returns when messages get lost. Another client looks whether a Put was executed, so
- * the clerk is judged by the truth, whatever it and the servers send each other.
+ * Checks what a clerk returns when messages are lost. A second client finds out whether each Put
+ * was really executed, so the checks work whatever messages the clerk and the servers exchange.
  */
 public final class ClerkTrials {
 
@@ -83,11 +83,11 @@ public final class ClerkTrials {
   private int keys;
 
   /**
-   * Makes trials of a clerk.
+   * Sets up the checks for a clerk.
    *
-   * @param losses relays its requests
-   * @param other the clerk of another client, for which nothing gets lost
-   * @param term changes when another server leads: what happened meanwhile proves nothing
+   * @param losses the relay for the clerk's requests
+   * @param other another client's clerk, whose messages are never lost
+   * @param term changes whenever the leader does, which makes the current trial inconclusive
    */
   public ClerkTrials(
       RecordedStore clerk, PlannedLosses losses, RecordedStore other, IntSupplier term) {
@@ -98,7 +98,7 @@ public final class ClerkTrials {
   }
 
   /**
-   * Checks what the clerk returns for Puts: the truth, or ErrMaybe if it cannot know.
+   * Checks that each Put returns its true outcome, or ErrMaybe if the clerk cannot know it.
    *
    * @param afterEach runs after each Put
    */
@@ -130,10 +130,10 @@ public final class ClerkTrials {
       return false;
     }
     String shown = RecordedStore.shown(put);
-    expect(isAnswered, "%s returned %s before the clerk had got an answer", shown, err);
+    expect(isAnswered, "%s returned %s before the clerk had received a reply", shown, err);
     expect(
         right.contains(err),
-        "%s %s; %s; the clerk said %s, expected %s",
+        "%s %s; %s; the clerk returned %s, expected %s",
         shown,
         isExecuted.get() ? "was executed" : "was not executed",
         shown(each.losses, requests),
@@ -184,7 +184,7 @@ public final class ClerkTrials {
 
   private static String shown(List<Loss> losses, int requests) {
     if (losses.isEmpty()) {
-      return "nothing was lost, and the clerk had sent "
+      return "no messages were lost, and the clerk sent "
           + Counted.of(requests, "request", "requests");
     }
     return "the network lost "
@@ -193,7 +193,7 @@ public final class ClerkTrials {
             .collect(Collectors.joining(", "));
   }
 
-  /** Checks that Gets return what is there, and not before a server has said so. */
+  /** Checks that Gets return the stored value, and only after a server has replied. */
   public void checkGets() {
     String key = "k" + keys++;
     GetReply missing = new GetReply("", 0, Err.ErrNoKey);
@@ -208,12 +208,12 @@ public final class ClerkTrials {
     losses.end();
     expect(
         losses.replies() > 0,
-        "Get(\"%s\"): the clerk said %s before a server had answered",
+        "Get(\"%s\"): the clerk returned %s before any server had replied",
         key,
         RecordedStore.shown(reply));
     expect(
         reply.err() == expected.err() && (reply.err() != Err.OK || reply.equals(expected)),
-        "Get(\"%s\"): %s; the clerk said %s, expected %s",
+        "Get(\"%s\"): %s; the clerk returned %s, expected %s",
         key,
         shown(lost, losses.requests()),
         RecordedStore.shown(reply),

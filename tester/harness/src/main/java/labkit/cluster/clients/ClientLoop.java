@@ -10,9 +10,9 @@ import java.util.function.Supplier;
 import labkit.cluster.TestRun;
 
 /**
- * What a client does until it is told to stop.
+ * The loop that a client runs until it is told to stop.
  *
- * @param <C> the client's clerk
+ * @param <C> the type of the client's clerk
  */
 @FunctionalInterface
 public interface ClientLoop<C extends RecordedStore> {
@@ -20,10 +20,10 @@ public interface ClientLoop<C extends RecordedStore> {
   PutCounts run(C clerk, AtomicBoolean stop) throws InterruptedException;
 
   /**
-   * Runs clients side by side for some time.
+   * Runs clients concurrently for the given time.
    *
-   * @param clerks makes a clerk for each client
-   * @return what they have counted together
+   * @param clerks creates a clerk for each client
+   * @return the clients' combined Put counts
    */
   static <C extends RecordedStore> PutCounts runAll(
       TestRun run, int clients, Supplier<C> clerks, Duration time, ClientLoop<? super C> loop)

@@ -10,15 +10,14 @@ import labkit.cluster.ClientConnections;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The connections of a client for which the network loses what a test has planned. What was not
- * planned arrives.
+ * A relay that loses exactly the messages that a test specifies, and delivers all others.
  *
- * <p>Threading: any thread. A client may have several requests in flight; those that the plan
- * affects are sent one at a time, and later ones wait for them.
+ * <p>Threading: thread-safe. A client may have several requests in flight. Requests that the plan
+ * affects are sent one at a time, and later requests wait for them.
  */
 public final class PlannedLosses implements RequestRelay {
 
-  /** What is lost of a request and its reply. */
+  /** Which message of an RPC is lost. */
   public enum Loss {
     REQUEST,
     REPLY
@@ -45,11 +44,11 @@ public final class PlannedLosses implements RequestRelay {
   }
 
   /**
-   * Plans the next operation of the client.
+   * Plans the losses for the client's next operation.
    *
-   * @param losses those of its first requests
-   * @param beforeItAsksAgain runs on a thread of the test, after the first request has ended and
-   *     before the second one is sent
+   * @param losses what to lose for each of the operation's first requests
+   * @param beforeItAsksAgain runs on a test thread after the first request has ended and before the
+   *     second is sent
    */
   public synchronized void begin(List<Loss> losses, Runnable beforeItAsksAgain) {
     plan.clear();
@@ -60,7 +59,7 @@ public final class PlannedLosses implements RequestRelay {
     isReplyMissed = false;
   }
 
-  /** Ends the plan when the operation has returned, and waits for what it has set off. */
+  /** Ends the plan once the operation has returned, and waits for any steps that it triggered. */
   public void end() {
     synchronized (this) {
       plan.clear();
@@ -75,8 +74,9 @@ public final class PlannedLosses implements RequestRelay {
   }
 
   /**
-   * Whether the client has sent more than one request since {@link #begin}. One that sends from
-   * several threads may return before the last of them has run, so this waits before it says no.
+   * Whether the client has sent more than one request since {@link #begin}. A client that sends
+   * from several threads may return before the last thread has run, so this waits briefly before it
+   * returns false.
    */
   public boolean hasRetried() {
     try {
@@ -95,12 +95,12 @@ public final class PlannedLosses implements RequestRelay {
     return isReplyMissed;
   }
 
-  /** How many replies it has got since then. */
+  /** How many replies the client has received since {@link #begin}. */
   public synchronized int replies() {
     return replies;
   }
 
-  /** The server whose reply it got last. */
+  /** The server that sent the client's most recent reply. */
   public synchronized String lastAnswered() {
     return lastAnswered;
   }

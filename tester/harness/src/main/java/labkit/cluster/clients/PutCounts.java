@@ -3,10 +3,10 @@ package labkit.cluster.clients;
 import kvraft.rpc.Err;
 
 /**
- * How the Puts of some clients ended.
+ * Counts the outcomes of clients' Puts.
  *
- * @param oks those that were surely executed, once
- * @param maybes those that were executed once or not at all
+ * @param oks the Puts that were definitely executed, exactly once
+ * @param maybes the Puts that were executed either once or not at all
  */
 public record PutCounts(long oks, long maybes) {
 
@@ -16,7 +16,7 @@ public record PutCounts(long oks, long maybes) {
     return new PutCounts(oks + other.oks, maybes + other.maybes);
   }
 
-  /** With one more Put, which has changed something or may have. */
+  /** Adds one Put that returned OK or ErrMaybe. */
   public PutCounts plus(Err err) {
     return err == Err.OK ? new PutCounts(oks + 1, maybes) : new PutCounts(oks, maybes + 1);
   }

@@ -16,8 +16,8 @@ import labkit.cluster.CheckFailedError;
 import labkit.cluster.environment.ClientPace;
 
 /**
- * What a client of the course's tests does: puts a value that tells who wrote it and when, over the
- * version that it last knew, and looks what became of it.
+ * The client loop of the course's tests. The client writes a value that identifies the writer and
+ * the version, using the last version that it saw, and then reads the key to check the outcome.
  */
 public final class PutLoop implements ClientLoop<RecordedStore> {
 
@@ -38,12 +38,12 @@ public final class PutLoop implements ClientLoop<RecordedStore> {
   private final List<String> keys;
   private final Random random;
 
-  /** What each of so many clients does. */
+  /** Creates the loop for each of the given number of clients. */
   public PutLoop(int clients, List<String> keys, Random random) {
     this(() -> new ClientPace(clients), keys, random);
   }
 
-  /** The same at another pace. */
+  /** The same, at a custom pace. */
   public PutLoop(Supplier<ClientPace> pace, List<String> keys, Random random) {
     this.pace = pace;
     this.keys = keys;

@@ -14,10 +14,10 @@ import labkit.events.Event;
 import labkit.events.OperationText;
 
 /**
- * The locks of a test, whose calls are recorded. They fail the test if two clients have a lock, if
- * nobody gets one that is free, or if a release does not return.
+ * Records calls to a test's locks. The test fails if two clients hold the same lock, if no waiting
+ * client acquires a free lock, or if a release does not return.
  *
- * <p>Threading: any thread.
+ * <p>Threading: thread-safe.
  */
 public final class RecordedLocks {
 
@@ -46,18 +46,21 @@ public final class RecordedLocks {
     private final Map<Integer, Long> releasing = new TreeMap<>();
   }
 
-  /** Watches the locks of this test from now on. */
+  /** Starts monitoring the test's locks. */
   public RecordedLocks(TestRun run, DistributedLock.Factory factory) {
     this.run = run;
     this.factory = factory;
     run.fork("watch of the locks", this::watch);
   }
 
-  /** Makes a client's lock. */
+  /** Creates a client's lock. */
   public DistributedLock make(RecordedStore clerk, String name) {
     DistributedLock lock =
         CheckFailedError.answered(
-            factory.make(clerk, name), "making lock %s of client %d", name, clerk.client());
+            factory.make(clerk, name),
+            "the factory for lock %s of client %d",
+            name,
+            clerk.client());
     return new RecordedLock(lock, name, clerk.client());
   }
 
@@ -145,16 +148,16 @@ public final class RecordedLocks {
       lock.releasing.forEach((client, since) -> {
         if (System.nanoTime() - since > PATIENCE.toNanos()) {
           CheckFailedError.fatal(
-              "client %d does not come back from release() for %d s%s",
+              "client %d has been blocked in release() for %d s%s",
               client,
               PATIENCE.toSeconds(),
-              lock.holder < 0 ? "" : ", while client " + lock.holder + " has the lock");
+              lock.holder < 0 ? "" : ", while client " + lock.holder + " holds the lock");
         }
       });
       boolean isIdle = lock.holder < 0 && !lock.waiting.isEmpty();
       if (isIdle && System.nanoTime() - lock.idleSince > PATIENCE.toNanos()) {
         CheckFailedError.fatal(
-            "nobody has lock %s for %d s, but %s in acquire()",
+            "lock %s has been free for %d s, but %s in acquire()",
             name, PATIENCE.toSeconds(), waiting(lock.waiting));
       }
     });
@@ -162,7 +165,7 @@ public final class RecordedLocks {
 
   private static String waiting(Set<Integer> clients) {
     return clients.size() == 1
-        ? "client " + clients.iterator().next() + " waits"
-        : clients.size() + " clients wait";
+        ? "client " + clients.iterator().next() + " is still waiting"
+        : clients.size() + " clients are still waiting";
   }
 }

@@ -11,8 +11,8 @@ import labkit.cluster.Cluster;
 import labkit.cluster.KvHistoryRecorder;
 
 /**
- * A student's clerk with its own ends, whose calls and returns go into the history of the test and
- * are counted. One thread at a time uses it.
+ * Wraps a student's clerk so that its calls are counted and recorded in the test's history. It is
+ * used by one thread at a time.
  */
 public class RecordedStore implements VersionedStore {
 
@@ -24,9 +24,9 @@ public class RecordedStore implements VersionedStore {
   private final KvHistoryRecorder history;
 
   /**
-   * Records what a clerk does from now on.
+   * Starts recording a clerk's calls.
    *
-   * @param client the number of the client that uses it
+   * @param client the number of the client that uses the clerk
    */
   public RecordedStore(int client, Cluster cluster, VersionedStore clerk, ClientHistory history) {
     this.client = client;
@@ -35,22 +35,24 @@ public class RecordedStore implements VersionedStore {
     this.history = history.recorder();
   }
 
-  /** The clerk itself, whose calls are not recorded. */
+  /** The underlying clerk, whose calls are not recorded. */
   public final VersionedStore unrecorded() {
     return clerk;
   }
 
-  /** The number of the client in the history. */
+  /** The client's number in the history. */
   public final int client() {
     return client;
   }
 
-  /** Gets the value and the version of a key; an error other than ErrNoKey is fatal. */
+  /** Gets a key's value and version. Any error other than ErrNoKey fails the test. */
   @Override
   public final GetReply get(String key) {
     KvHistoryRecorder.Call call = history.call(client, new KvInput.Get(key));
     GetReply reply = CheckFailedError.answered(clerk.get(key), "Get(%s) of client %d", key, client);
-    Err err = CheckFailedError.answered(reply.err(), "Get(%s) of client %d: its err", key, client);
+    Err err =
+        CheckFailedError.answered(
+            reply.err(), "Get(%s) of client %d: the reply's err()", key, client);
     if (err == Err.OK && reply.value() == null) {
       throw CheckFailedError.fatal("Get(%s) of client %d returned OK without a value", key, client);
     }
@@ -65,7 +67,7 @@ public class RecordedStore implements VersionedStore {
     return reply;
   }
 
-  /** Puts a value; an error that a clerk may not return is fatal. */
+  /** Puts a value. An error that a clerk must never return fails the test. */
   @Override
   public final Err put(String key, String value, long version) {
     KvHistoryRecorder.Call call = history.call(client, new KvInput.Put(key, value, version));
@@ -86,11 +88,11 @@ public class RecordedStore implements VersionedStore {
   }
 
   /**
-   * Puts again, each time at the next version, until one Put is surely executed. Where there is no
-   * key it begins with version 0: a Put that may have been executed has not been. That a key was
-   * lost is for the history to tell.
+   * Retries a Put at successive versions until one attempt is definitely executed. If the key does
+   * not exist, no earlier attempt was executed, so this starts over at version 0. Detecting a lost
+   * key is left to the history check.
    *
-   * @return the version that the key has then
+   * @return the key's resulting version
    */
   public final long putAtLeastOnce(String key, String value, long version) {
     while (true) {
@@ -126,25 +128,29 @@ public class RecordedStore implements VersionedStore {
     }
   }
 
-  /** An answer that the call may not have; {@code call} tells which call it was. */
+  /**
+   * Fails the test because a call returned an error that it must not. {@code call} describes the
+   * call.
+   */
   public final CheckFailedError wrongError(Err err, String call) {
-    throw CheckFailedError.fatal(
-        "Wrong error %s: the answer to %s of client %d", err, call, client);
+    throw CheckFailedError.fatal("Wrong error %s, returned by %s of client %d", err, call, client);
   }
 
-  /** A call in a message. */
+  /** Formats a call for display. */
   public static String shown(KvInput input) {
     return KvHistoryRecorder.shown(input);
   }
 
-  /** An answer in a message. */
+  /** Formats a reply for display. */
   public static String shown(GetReply reply) {
     return reply.err() == Err.OK
         ? "%s, version %d".formatted(quoted(reply.value()), reply.version())
         : String.valueOf(reply.err());
   }
 
-  /** A value in a message, in quotes so that a blank is seen; of a long one the beginning. */
+  /**
+   * Formats a value for display, in quotes so that spaces are visible. Long values are truncated.
+   */
   public static String quoted(String value) {
     return value.length() <= MOST_SHOWN
         ? "\"" + value + "\""

@@ -6,8 +6,8 @@ import labrpc.Transport;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Stands between a client and its servers: a test decides when a request goes on, and how often. It
- * does not read messages, so clients and servers may use any.
+ * Sits between a client and its servers, so that a test can decide when each request is forwarded,
+ * and how often. It never reads the messages, so clients and servers may use any format.
  */
 @FunctionalInterface
 public interface RequestRelay {
@@ -15,20 +15,20 @@ public interface RequestRelay {
   /** A request to a server, with the names of its types. */
   record Request(String server, String method, String argsType, String replyType, byte[] message) {
 
-    /** Sends it, and waits for the reply; null if there is none. */
+    /** Sends the request and waits for the reply. Returns null if there is none. */
     public byte @Nullable [] sendBy(Servers connections) throws InterruptedException {
       return connections.named(server).transport().exchange(method, argsType, replyType, message);
     }
   }
 
   /**
-   * Handles a request on the thread of the client that sends it.
+   * Handles a request on the sending client's thread.
    *
-   * @return the reply; null if the client gets none
+   * @return the reply, or null if the client gets none
    */
   byte @Nullable [] relay(Request request) throws InterruptedException;
 
-  /** Returns connections whose requests all come here. */
+  /** Returns connections that route all requests through this relay. */
   default Servers over(Servers connections) {
     return server -> {
       Transport transport = connections.named(server).transport();

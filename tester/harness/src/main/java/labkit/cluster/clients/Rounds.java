@@ -7,8 +7,9 @@ import labkit.cluster.RunSettings;
 import labkit.cluster.TestRun;
 
 /**
- * Repeats a scenario as often as the test's time allows. The lab texts bound each operation, not
- * their sum, so a slow but correct solution gets fewer rounds instead of running out of time.
+ * Repeats a scenario as often as the test's time limit allows. The labs bound the time of each
+ * operation but not the total, so a slow but correct solution gets fewer rounds instead of timing
+ * out.
  */
 public final class Rounds {
 
@@ -17,12 +18,12 @@ public final class Rounds {
 
   private Rounds() {}
 
-  /** Whether the calling thread's test may still begin a round or inject a fault. */
+  /** Whether the current test has enough time left to start a round or inject a fault. */
   public static boolean isTimeLeft() {
     return TestRun.current().events().nowNanos() < BUDGET.toNanos();
   }
 
-  /** Counts from 0 to at most {@code count - 1}. The first round runs in any case. */
+  /** Counts from 0 to at most {@code count - 1}. The first round always runs. */
   public static Iterable<Integer> upTo(int count) {
     return () ->
         new Iterator<>() {

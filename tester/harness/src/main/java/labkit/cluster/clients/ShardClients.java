@@ -6,19 +6,19 @@ import labrpc.Servers;
 import shardkv.ShardClerks;
 import shardkv.ShardController;
 
-/** Makes the clients of the sharded service. */
+/** Creates clients for the sharded service. */
 public interface ShardClients {
 
-  /** Makes a controller. */
+  /** Creates a controller. */
   ShardController controller(Servers connections);
 
-  /** Makes a clerk that has a controller of its own. */
+  /** Creates a clerk with its own controller. */
   VersionedStore clerk(Servers connections);
 
   /**
-   * The clients of a solution.
+   * Builds the clients from a solution's factories.
    *
-   * @param storeClerks makes clerks of the store that has the configuration
+   * @param storeClerks creates clerks for the configuration store
    */
   static ShardClients of(
       Function<Servers, VersionedStore> storeClerks,

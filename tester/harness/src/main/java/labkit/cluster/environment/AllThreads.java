@@ -69,8 +69,7 @@ public final class AllThreads {
   private static String names(List<Thread> threads) {
     String first =
         threads.stream()
-            .map(
-                thread -> thread.getName().isEmpty() ? "a thread without a name" : thread.getName())
+            .map(thread -> thread.getName().isEmpty() ? "an unnamed thread" : thread.getName())
             .min(String::compareTo)
             .orElse("");
     return threads.size() == 1 ? first : first + " and " + (threads.size() - 1) + " more";
@@ -117,7 +116,7 @@ public final class AllThreads {
         Stream<Object> inner = (Stream<Object>) children.invoke(container);
         return Stream.concat(own, inner.flatMap(this::threadsIn));
       } catch (ReflectiveOperationException e) {
-        throw new IllegalStateException("this JDK keeps its threads in another way", e);
+        throw new IllegalStateException("this JDK tracks its threads in an unsupported way", e);
       }
     }
 

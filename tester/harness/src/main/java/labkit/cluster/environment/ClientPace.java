@@ -4,9 +4,9 @@ import java.util.concurrent.TimeUnit;
 import labkit.simulator.Simulation;
 
 /**
- * Limits how many operations a client does in a simulated second, because each of them costs real
- * time. A client does some at full speed, and then rests until its next turn. All clients have
- * their turns at the same time, so that they compete as without a limit.
+ * Limits a client's operations per simulated second, because each operation costs real time. A
+ * client runs a burst at full speed, then sleeps until its next turn. All clients take their turns
+ * at the same moment, so they contend just as they would without a limit.
  *
  * <p>In real time there is no limit, as in the course.
  */
@@ -21,15 +21,15 @@ public final class ClientPace {
   private long turn = System.nanoTime();
   private int puts;
 
-  /** The pace of one client, when there are this many. */
+  /** Creates the pace for one of the given number of clients. */
   public ClientPace(int clients) {
     this(clients, PUTS_IN_A_SECOND);
   }
 
   /**
-   * The same for a test that runs for long.
+   * The same with a custom rate, for long-running tests.
    *
-   * @param putsInASecond the Puts of all clients together
+   * @param putsInASecond the combined rate of all clients
    */
   public ClientPace(int clients, int putsInASecond) {
     nanosFromTurnToTurn = clients * PUTS_IN_A_TURN * TimeUnit.SECONDS.toNanos(1) / putsInASecond;

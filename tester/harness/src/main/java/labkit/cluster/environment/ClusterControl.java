@@ -16,7 +16,7 @@ public final class ClusterControl {
     private static final long serialVersionUID = 1;
 
     private LostError() {
-      super("an attack has taken over from the plan of this test", null, false, false);
+      super("targeted fault injection has taken over this test", null, false, false);
     }
   }
 

@@ -13,40 +13,43 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The moments at which a crash is most likely to show a mistake. A test can wait for such a moment
- * and crash servers just then; a sleep would miss it. In a simulation the whole server is paused
- * until the test has acted: so it has not yet done what comes next, such as to save.
+ * The moments at which a crash is most likely to expose a bug. A test can wait for such a moment
+ * and crash servers exactly then, which it could not do with a sleep. In a simulation, the whole
+ * server is paused until the test has acted, so it has not yet taken its next step, such as
+ * persisting.
  *
- * <p>Threading: one test thread at a time waits; the servers' threads report moments. Do not watch
- * a server that is being started: the thread that starts it would wait for ever.
+ * <p>Threading: one test thread at a time waits, and the servers' threads report the moments. Do
+ * not watch a server while it is starting, or the thread that starts it will block forever.
  */
 public final class CrashPoints {
 
   /** What a server has just done. */
   public enum Moment {
-    /** It has saved something. The thread that saved goes on only after the test has acted. */
+    /**
+     * It has persisted something. The thread that did so continues only after the test has acted.
+     */
     SAVED,
-    /** It has written a part of a file. Its thread goes on only after the test has acted. */
+    /** It has written part of a file. Its thread continues only after the test has acted. */
     WRITTEN,
     /**
-     * It has answered a request. If the network holds replies back, the answer arrives even if the
-     * server crashes now.
+     * It has replied to a request. If the network is delaying replies, the reply arrives even if
+     * the server crashes now.
      */
     ANSWERED,
-    /** Its service has taken something from Raft. */
+    /** Its service has received a message from Raft. */
     APPLIED,
-    /** It has sent a request. What it is about to send to others has not left yet. */
+    /** It has sent a request, but not yet the ones that it is about to send to other servers. */
     SENT
   }
 
-  /** What a test does in the moment. */
+  /** What a test does when the moment arrives. */
   @FunctionalInterface
   public interface Action {
 
     /**
-     * Does it.
+     * Performs the action.
      *
-     * @param server has come to the moment
+     * @param server the server that reached the moment
      */
     void at(int server) throws InterruptedException;
   }
@@ -63,10 +66,10 @@ public final class CrashPoints {
   }
 
   /**
-   * Begins to wait for a moment.
+   * Starts watching for a moment.
    *
    * @param servers the servers to watch
-   * @param nth how many times these servers must come to the moment: 1 for the first time
+   * @param nth which occurrence to wait for, counted across these servers; 1 is the first
    */
   public Watch watch(Collection<Integer> servers, Moment moment, int nth) {
     Watch next = new Watch(Set.copyOf(servers), moment, nth);
@@ -74,12 +77,12 @@ public final class CrashPoints {
     return next;
   }
 
-  /** How many things services have taken from their Rafts. */
+  /** The number of messages that services have received from Raft. */
   public int applied() {
     return applied.get();
   }
 
-  /** Reports that a server has come to a moment. */
+  /** Reports that a server has reached a moment. */
   public void happens(Moment moment, int server) {
     if (moment == Moment.APPLIED) {
       applied.incrementAndGet();
@@ -91,8 +94,8 @@ public final class CrashPoints {
   }
 
   /**
-   * Reports that a server was stopped. Its thread that waits for the test goes on: it may hold a
-   * lock that the server needs to stop.
+   * Reports that a server was stopped. If one of its threads is waiting for the test, that thread
+   * is released, because it may hold a lock that the server needs in order to stop.
    */
   public void isOver(int server) {
     Watch current = watch;
@@ -117,9 +120,9 @@ public final class CrashPoints {
     }
 
     /**
-     * Waits for the moment and does something in it.
+     * Waits for the moment, and performs an action when it arrives.
      *
-     * @return whether the moment has come; if not, the action was not called
+     * @return whether the moment arrived; if not, the action was not called
      */
     public boolean await(Duration patience, Action action) throws InterruptedException {
       try {

@@ -2,11 +2,11 @@ package labkit.cluster.environment;
 
 import java.util.List;
 
-/** Where the files of a folder are. A missing file is an {@link java.io.UncheckedIOException}. */
+/** The storage behind a folder. A missing file causes an {@link java.io.UncheckedIOException}. */
 public interface FileStore {
 
   /**
-   * A file that is being written. It stays the same file if it is renamed or replaced meanwhile.
+   * A file that is open for writing. It remains the same file even if it is renamed or replaced.
    */
   interface Output extends AutoCloseable {
 
@@ -16,12 +16,12 @@ public interface FileStore {
     void close();
   }
 
-  /** Creates a file, or empties the one of this name. */
+  /** Creates a file, or truncates an existing one. */
   Output create(String name);
 
   String read(String name);
 
-  /** Replaces the file of the new name, if there is one. */
+  /** Renames a file, replacing any existing file with the new name. */
   void rename(String from, String to);
 
   /** All names, sorted. */

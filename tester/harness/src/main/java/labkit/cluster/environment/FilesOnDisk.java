@@ -15,7 +15,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 
-/** The files of a test in real time. They stay, so that you can look at them after the test. */
+/** The files of a real-time test. They are kept afterward, so that you can inspect them. */
 public record FilesOnDisk(Path folder) implements FileStore {
 
   private interface Access<T> {
@@ -42,7 +42,7 @@ public record FilesOnDisk(Path folder) implements FileStore {
     }
   }
 
-  /** An empty folder; what is in it from an earlier test is deleted. */
+  /** Returns an empty folder, deleting any files left by an earlier test. */
   public static FilesOnDisk empty(Path folder) {
     unchecked(() -> Files.createDirectories(folder));
     FilesOnDisk files = new FilesOnDisk(folder);

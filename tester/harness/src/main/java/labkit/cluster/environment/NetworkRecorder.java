@@ -48,7 +48,10 @@ public final class NetworkRecorder implements NetworkObserver {
     return oldRequests;
   }
 
-  /** From now on this sees each request before it leaves, and may decide what becomes of it. */
+  /**
+   * Shows every future request to the watcher before it is sent, so that the watcher can inject a
+   * fault.
+   */
   public void watchRequests(Consumer<Request> watcher) {
     watch = watcher;
   }

@@ -11,13 +11,14 @@ import java.util.Random;
 import java.util.TreeSet;
 
 /**
- * The latest requests to the servers of a test. A network may deliver a request late, or twice. A
- * test uses these requests to make that happen at a bad moment.
+ * The most recent requests to a test's servers. A network may deliver a request late or twice, and
+ * a test uses these requests to make that happen at a bad moment.
  *
- * <p>A request is old only when its caller no longer waits for a reply. If a copy arrived before,
- * the caller would get the reply to the second execution, and no clerk can handle that.
+ * <p>A request becomes old only once its caller has stopped waiting for a reply. If a duplicate
+ * arrived earlier, the caller would get the reply to the second execution, which no clerk can
+ * handle.
  *
- * <p>Threading: any thread.
+ * <p>Threading: thread-safe.
  */
 public final class OldRequests {
 
@@ -28,7 +29,7 @@ public final class OldRequests {
 
   public record Old(String endName, int server, String method, byte[] request) {}
 
-  /** What a server has answered to an old request. Nobody gets it. */
+  /** A server's reply to a redelivered request, which no caller receives. */
   public record Reply(long nanos, String json) {}
 
   // Guarded by this.

@@ -7,10 +7,10 @@ import labkit.events.Event;
 import labkit.events.EventLog;
 
 /**
- * Records operations for the page and the reports. If clients have no numbers, each running
- * operation gets the lowest free lane of the page.
+ * Records operations for the timeline and for failure reports. If clients are not numbered, each
+ * running operation gets the lowest free lane on the timeline.
  *
- * <p>Threading: any thread.
+ * <p>Threading: thread-safe.
  */
 public final class OperationRecorder {
 
@@ -21,7 +21,9 @@ public final class OperationRecorder {
   private final BitSet busy = new BitSet();
 
   /**
-   * @param first the number of the first operation; no other recorder of the test may reach it
+   * Creates a recorder.
+   *
+   * @param first the first operation number; the test's recorders must use disjoint ranges
    */
   public OperationRecorder(EventLog events, int first) {
     this.events = events;
@@ -29,15 +31,15 @@ public final class OperationRecorder {
   }
 
   /**
-   * Records that an operation is called now.
+   * Records the start of an operation.
    *
-   * @param what the operation as the page shows it
+   * @param what the operation's label on the timeline
    */
   public Running call(String what) {
     return call(takeLane(), what);
   }
 
-  /** The same in the lane of a client that has no other operation now. */
+  /** The same, in the lane of a client that has no other operation in progress. */
   public Running call(int client, String what) {
     Running running = new Running(this, next.getAndIncrement(), client);
     events.add(new Event.Called(client, running.operation, "", what));

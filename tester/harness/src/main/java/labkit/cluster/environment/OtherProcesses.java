@@ -22,7 +22,7 @@ public final class OtherProcesses {
   private static final Duration LIMIT = Duration.ofSeconds(2);
 
   private static final String MISSING =
-      " does not answer: its process has stopped, or is very busy";
+      " is not responding: its process has stopped or is very busy";
 
   private final List<ProcessControl> members = new CopyOnWriteArrayList<>();
 
@@ -40,7 +40,7 @@ public final class OtherProcesses {
         .filter(member -> member.toString().equals(name))
         .flatMap(member -> ask(member).places.stream())
         .filter(places -> !places.isEmpty())
-        .map("; there is "::concat)
+        .map("; its threads: "::concat)
         .findFirst()
         .orElse("");
   }

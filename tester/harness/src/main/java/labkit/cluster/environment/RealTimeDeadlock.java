@@ -94,7 +94,7 @@ public record RealTimeDeadlock(
     all.add(last);
     return new RealTimeDeadlock(
         Kind.CHAIN,
-        "%s waits for %s, and holds a lock for which %d wait: %s"
+        "%s waits for %s while holding a lock that blocks %d thread(s): %s"
             .formatted(last.waiting(), last.what().text, waiting.size(), WaitGraph.names(waiting)),
         List.of(),
         all);
@@ -120,14 +120,16 @@ public record RealTimeDeadlock(
     List<Wait<OwnedThread>> others = all.stream().filter(other -> !other.what().isHeld()).toList();
     String possible =
         others.isEmpty()
-            ? "all of them wait for monitors: " + WaitGraph.names(all)
-            : "one of these may: " + WaitGraph.names(others);
+            ? "all of them are waiting for monitors: " + WaitGraph.names(all)
+            : "it may be one of these: " + WaitGraph.names(others);
     return Optional.of(
         new RealTimeDeadlock(
             Kind.CHAIN,
-            wait.waiting() + " waits for a monitor, and all other threads of its server wait, too",
+            wait.waiting()
+                + " is waiting for a monitor, and all other threads on its server are blocked too",
             List.of(
-                "the JVM cannot safely be asked who holds the monitor of a virtual thread; "
+                "the JVM cannot safely report which thread holds a monitor when"
+                    + " virtual threads are involved; "
                     + possible),
             all));
   }

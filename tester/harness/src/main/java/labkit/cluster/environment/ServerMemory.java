@@ -2,13 +2,16 @@ package labkit.cluster.environment;
 
 import labkit.ObjectSize;
 
-/** The memory that the data of a server need. */
+/** Measures the memory that a server's data occupies. */
 public interface ServerMemory {
 
-  /** All bytes of the server's process that are in use. Only differences mean something. */
+  /** The bytes in use in the server's whole process. Only differences are meaningful. */
   long bytes();
 
-  /** The memory of a server, which may be an object of this process, or a proxy that knows it. */
+  /**
+   * Measures a server, which is either an object in this process or a proxy that reports its own
+   * size.
+   */
   static long of(Object server) {
     return server instanceof ServerMemory itself ? itself.bytes() : ObjectSize.ofAllBelow(server);
   }

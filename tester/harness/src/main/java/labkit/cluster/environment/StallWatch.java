@@ -32,7 +32,8 @@ public final class StallWatch implements AutoCloseable {
     }
     if (carriersMs >= computerMs + CARRIERS_BUSY_MS) {
       notes.add(
-          "note: virtual threads waited up to %d ms for a processor; does a loop never block?"
+          ("note: virtual threads waited up to %d ms for a CPU; do you have a loop that"
+                  + " never blocks?")
               .formatted(carriersMs));
     }
     return notes;

@@ -89,7 +89,7 @@ final class AppliedLog {
     }
     if (commands.size() < lastApplied[server]) {
       CheckFailedError.unsafe(
-          "server %d apply out of order, a snapshot took it back from index %d to %d",
+          "server %d apply out of order, a snapshot rolled it back from index %d to %d",
           server, lastApplied[server], commands.size());
     }
     for (int index = 1; index <= commands.size(); index++) {
@@ -102,7 +102,7 @@ final class AppliedLog {
     if (index == sequence.size() + 1) {
       if (command == null || !isStarted(command)) {
         throw CheckFailedError.unsafe(
-            "server %d applied %s at index %d, but the test has started no such command",
+            "server %d applied %s at index %d, but the test never started that command",
             server, shown(command), index);
       }
       sequence.add(new Applied(command, server, owner));

@@ -7,9 +7,9 @@ import labkit.cluster.environment.CrashPoints;
 import labkit.cluster.environment.CrashPoints.Moment;
 
 /**
- * Rounds in which everything depends on what one server has promised: a vote, entries that it has
- * acknowledged, or the end of its own leadership. If it breaks a promise, two servers lead, or
- * servers disagree.
+ * Rounds in which safety depends on one server's promise: a vote, an acknowledgment of entries, or
+ * stepping down as leader. If the server breaks its promise, a term gets two leaders or the servers
+ * disagree.
  */
 public class AttackRounds extends ClusterActions {
 

@@ -5,7 +5,10 @@ import labkit.cluster.Cluster;
 import labkit.cluster.RaftGroup;
 import labkit.cluster.ServerGroup;
 
-/** What an attack needs of a cluster beside its servers, which the labs do in different ways. */
+/**
+ * What targeted fault injection needs from a cluster besides its servers. Each lab implements it
+ * differently.
+ */
 public interface AttackTarget extends RaftGroup {
 
   Cluster cluster();
@@ -16,14 +19,14 @@ public interface AttackTarget extends RaftGroup {
   }
 
   /**
-   * Gives a server some commands, if it takes any, and waits until this many servers have executed
-   * them.
+   * Submits commands to a server, if it accepts them, and waits until the given number of servers
+   * have executed them.
    *
-   * @param time after which this method returns in any case
+   * @param time the maximum time to wait
    */
   void execute(int server, int commands, int servers, Duration time) throws InterruptedException;
 
-  /** Checks that all servers agree on something new, and ends the test. */
+  /** Checks that all servers can agree on a new command, and ends the test. */
   default void endInAgreement() throws InterruptedException {
     agree();
     cluster().end();

@@ -15,10 +15,10 @@ import org.jspecify.annotations.Nullable;
 import raft.RaftState;
 
 /**
- * Waits in a repeated run for the moment at which a monitor has found a violation before. Then the
- * server is paused, and an attack replaces the plan of the test. It tries to make the harm visible
- * to clients. A solution that is right in another way than the monitors expect does no harm, and
- * passes.
+ * Performs targeted fault injection. In a rerun, it waits for the moment at which a monitor
+ * previously found a violation, pauses the server, and takes over from the test. It then tries to
+ * turn the violation into harm that clients can see. A solution that is correct in a way the
+ * monitors do not anticipate suffers no harm, and passes.
  */
 public final class Attacker extends AttackRounds {
 
@@ -43,7 +43,10 @@ public final class Attacker extends AttackRounds {
     server = violation.servers().getFirst();
   }
 
-  /** Attacks a cluster if the settings of its run say so. To be called when the cluster is made. */
+  /**
+   * Arms targeted fault injection if the run's settings ask for it. Call this when creating the
+   * cluster.
+   */
   public static void watch(AttackTarget target) {
     TestRun run = target.cluster().run();
     run.settings()
@@ -74,7 +77,7 @@ public final class Attacker extends AttackRounds {
   }
 
   private void attack(Runnable first) throws InterruptedException {
-    run().step("attack on S%d: %s".formatted(server, violation.headline()));
+    run().step("targeted fault injection at S%d: %s".formatted(server, violation.headline()));
     target.cluster().network().reliable(true);
     servers().all().forEach(to -> holdReplies(servers().all(), to, Duration.ZERO));
     servers().keepOldRequests();

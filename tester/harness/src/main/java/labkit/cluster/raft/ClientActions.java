@@ -19,8 +19,8 @@ import labkit.script.Action.Put;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out what a script says of clients. Each has a thread of its own and does one thing after
- * another, while the script goes on.
+ * Executes a script's client actions. Each client has its own thread and runs its operations in
+ * order while the script continues.
  */
 public final class ClientActions<S extends RecordedStore> {
 
@@ -79,10 +79,10 @@ public final class ClientActions<S extends RecordedStore> {
     /** Such as {@code C0 got OK for 'put k v 0'}. */
     synchronized String words(int number) {
       if (last == null) {
-        return "C%d has asked nothing".formatted(number);
+        return "C%d has not made any call".formatted(number);
       }
       return waiting > 0
-          ? "C%d still waits for '%s'".formatted(number, last.what)
+          ? "C%d is still waiting for '%s'".formatted(number, last.what)
           : "C%d got %s for '%s'".formatted(number, answer, last.what);
     }
 
@@ -106,16 +106,16 @@ public final class ClientActions<S extends RecordedStore> {
   }
 
   /**
-   * Lets a client do something after all that it was asked before.
+   * Queues an operation for a client, after all of its earlier ones.
    *
-   * @param what in words
-   * @param call gives the answer
+   * @param what describes the operation
+   * @param call performs the operation and returns its result
    */
   public void ask(int client, String what, Supplier<String> call) {
     client(client).ask(new Order(what, call));
   }
 
-  /** Does what a line says; see {@link ScriptPlay.Performer}. */
+  /** Executes one script line. See {@link ScriptPlay.Performer}. */
   public Optional<String> perform(Action.OfClients action) {
     return switch (action) {
       case Put(int client, String key, String value, long version) -> {

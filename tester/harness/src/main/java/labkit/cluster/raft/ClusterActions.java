@@ -15,8 +15,9 @@ import labkit.cluster.TestRun;
 import raft.RaftState;
 
 /**
- * What torture tests and attacks do to a cluster. All methods that look for a leader also check
- * Election Safety: a term has one leader at most, ever (§5.2).
+ * The actions that torture tests and targeted fault injection perform on a cluster. Every method
+ * that looks for a leader also checks Election Safety: a term never has more than one leader
+ * (§5.2).
  */
 public class ClusterActions {
 
@@ -55,7 +56,7 @@ public class ClusterActions {
 
   // ---- random choices
 
-  /** From least to most, both included. */
+  /** A random number from {@code least} to {@code most}, inclusive. */
   public final int between(int least, int most) {
     return least + random.nextInt(most - least + 1);
   }
@@ -72,7 +73,10 @@ public class ClusterActions {
     Thread.sleep(random.nextInt(ms + 1));
   }
 
-  /** Mostly for less than a message takes, or an agreement; sometimes for an election. */
+  /**
+   * Sleeps for a random time: usually less than an agreement takes, but sometimes as long as an
+   * election.
+   */
   public final void pause() throws InterruptedException {
     double nanos = SHORTEST_PAUSE_NANOS * Math.pow(LONGEST_PAUSE, random.nextDouble());
     Thread.sleep(Duration.ofNanos((long) nanos));
@@ -97,7 +101,7 @@ public class ClusterActions {
     servers().start(server);
   }
 
-  /** Restarts enough servers for a majority, and perhaps more. */
+  /** Restarts enough servers to form a majority, and possibly more. */
   public final void restartSome() {
     List<Integer> crashed = new ArrayList<>(crashed());
     Collections.shuffle(crashed, random);
@@ -160,24 +164,25 @@ public class ClusterActions {
     int first = leaderOfTerm.computeIfAbsent(term, _ -> server);
     if (first != server) {
       CheckFailedError.unsafe(
-          "term %d has 2 leaders: server %d, and server %d", term, first, server);
+          "term %d has 2 leaders: server %d and server %d", term, first, server);
     }
   }
 
   /**
-   * Waits until the newest term has a leader. Servers that are cut off do not count: they may be
-   * ahead by many terms, in which they have tried to get elected.
+   * Waits until the highest term has a leader. Disconnected servers are ignored, because they keep
+   * starting elections and may be many terms ahead.
    */
   public final int awaitLeader() throws InterruptedException {
     return awaitLeaderAmong(servers().connected());
   }
 
   /**
-   * Waits until one of these leads the newest term that any of them knows, and is connected.
+   * Waits until one of the given servers is connected and leads the highest term that any of them
+   * knows.
    *
-   * <p>The lab promises a leader only to a majority that can communicate. So if there is none in
-   * time, this removes all obstacles between these servers, cuts them off from the others, and only
-   * then holds them to the deadline.
+   * <p>The lab guarantees a leader only to a majority that can communicate. If no leader emerges in
+   * time, this therefore removes all faults between these servers and isolates them from the rest.
+   * Only then does it enforce the deadline.
    */
   public final int awaitLeaderAmong(List<Integer> some) throws InterruptedException {
     Optional<Integer> leader = pollForLeader(some);
@@ -193,7 +198,7 @@ public class ClusterActions {
       return pollForLeader(some)
           .orElseThrow(() ->
               CheckFailedError.fatal(
-                  "no leader within %d s, though a majority is connected",
+                  "no leader was elected within %d s, although a majority is connected",
                   ELECTION_LIMIT.toSeconds()));
     }
   }
@@ -211,7 +216,7 @@ public class ClusterActions {
     return Optional.empty();
   }
 
-  /** Waits until a server leads; false if it does not in time. */
+  /** Waits until a server is the leader. Returns false on timeout. */
   public final boolean leads(int server, Duration time) throws InterruptedException {
     for (long limit = System.nanoTime() + time.toNanos(); System.nanoTime() < limit; ) {
       checkLeaders();
@@ -223,13 +228,15 @@ public class ClusterActions {
     return false;
   }
 
-  /** Makes a server the leader: only it reaches the others. */
+  /**
+   * Makes a server the leader by cutting every link except those between it and the given servers.
+   */
   public final boolean makeLeader(int server, List<Integer> others) throws InterruptedException {
     servers().star(server, others);
     return leads(server, Duration.ofSeconds(4));
   }
 
-  /** Heals everything, and checks that the cluster agrees on something new. */
+  /** Heals all faults, and checks that the cluster can agree on a new command. */
   public final void endInAgreement() throws InterruptedException {
     restartAllCrashed();
     target.cluster().network().reliable(true);

@@ -7,14 +7,14 @@ import java.util.stream.Collectors;
 import labkit.cluster.ServerGroup;
 
 /**
- * Says which servers have too much on their disks: a line for each, to be added to a message that
- * has only the largest size.
+ * Lists the servers whose disks hold too much, one per line. Append the result to a message that
+ * gives only the largest size.
  */
 public final class DiskSizes {
 
   private DiskSizes() {}
 
-  /** The servers whose Raft state is larger than this, and how much of the log each has applied. */
+  /** The servers whose Raft state exceeds the limit, and how much of the log each has applied. */
   public static String ofLargeStates(ServerGroup servers, int limitBytes) {
     int most = servers.all().stream().mapToInt(servers::applied).max().orElse(0);
     return lines(
@@ -41,7 +41,7 @@ public final class DiskSizes {
         : format("; it has applied %d of %d entries", applied, most);
   }
 
-  /** The servers whose snapshot is larger than this. */
+  /** The servers whose snapshot exceeds the limit. */
   public static String ofLargeSnapshots(ServerGroup servers, int limitBytes) {
     return lines(
         servers,

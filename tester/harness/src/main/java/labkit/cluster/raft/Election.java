@@ -75,10 +75,10 @@ final class Election {
   /** Returns what is wrong if the server does not ask for votes. */
   Optional<String> campaign() throws InterruptedException {
     if (!target.servers().isRunning(server)) {
-      return Optional.of("S%d does not run".formatted(id));
+      return Optional.of("S%d is not running".formatted(id));
     }
     if (leads()) {
-      return Optional.of("S%d leads already".formatted(id));
+      return Optional.of("S%d is already the leader".formatted(id));
     }
     int term = term();
     AtomicInteger asked = network.countVoteRequestsOf(id, term);
@@ -94,7 +94,8 @@ final class Election {
       }
     }
     return Optional.of(
-        "S%d begins no election, though it has heard of no leader for %d s of its time"
+        ("S%d has not started an election, although it has not heard from a leader for"
+                + " %d s by its own clock")
             .formatted(id, STEP.multipliedBy(MAX_STEPS).toSeconds()));
   }
 
@@ -106,7 +107,8 @@ final class Election {
       while (!leads()) {
         if (System.nanoTime() > limit) {
           return Optional.of(
-              "S%d does not lead after %d elections; its log is behind, or too few servers reach it"
+              ("S%d is not the leader after %d elections; either its log is behind or"
+                      + " it cannot reach enough servers")
                   .formatted(id, elections));
         }
         if (elections == ELECTIONS_AMONG_OTHERS) {

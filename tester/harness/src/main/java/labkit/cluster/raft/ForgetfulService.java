@@ -15,8 +15,8 @@ import raft.Persister;
 import raft.RaftPeer;
 
 /**
- * A service that keeps none of its commands and has an empty state: so if a command is still in
- * memory, Raft holds it.
+ * A service that has no state and keeps none of its commands. If a command is still in memory, Raft
+ * must be holding on to it.
  */
 public final class ForgetfulService {
 
@@ -30,7 +30,7 @@ public final class ForgetfulService {
   private final RetainedObjects applied = new RetainedObjects();
   private final Cluster cluster;
 
-  /** Starts the servers, and begins the test with its title. */
+  /** Starts the servers, and prints the test's title. */
   public ForgetfulService(RaftPeer.Factory factory, String title) {
     this.factory = factory;
     cluster = new Cluster(SERVERS, Net.RELIABLE, this::startReplica);
@@ -71,19 +71,19 @@ public final class ForgetfulService {
     cluster.end();
   }
 
-  /** Gives a new command to each server; the leader takes it. */
+  /** Offers a new command to every server, and the leader accepts it. */
   public void start(int number) {
     for (int server : cluster.servers().all()) {
       cluster.servers().ask(server, () -> rafts.get(server).start("command " + number));
     }
   }
 
-  /** How often servers have applied a command. */
+  /** The total number of commands applied, across all servers. */
   public int applied() {
     return applied.size();
   }
 
-  /** How many of the commands up to an index are still in memory, of all servers together. */
+  /** How many commands up to an index are still in memory, across all servers. */
   public int inMemoryUpTo(int index) {
     return applied.countUpTo(index);
   }

@@ -5,8 +5,8 @@ import java.util.function.IntSupplier;
 import labkit.cluster.ServerGroup;
 
 /**
- * Brings servers into terms beyond 127. Up to there the JVM has one Integer object for each number,
- * so that a comparison with {@code ==} works by chance.
+ * Drives servers into terms above 127. Up to 127, the JVM caches one Integer object per value, so
+ * comparing with {@code ==} happens to work.
  */
 public final class HighTerms {
 
@@ -18,11 +18,11 @@ public final class HighTerms {
   private HighTerms() {}
 
   /**
-   * Raises the terms of servers that are all connected. As long as votes arrive too late, each
-   * election does only this. Servers with slow elections or with pre-vote may stay below.
+   * Raises the terms of a fully connected group by delaying every vote, so that each election
+   * fails. Servers with slow elections or with pre-vote may not get that far.
    *
-   * @param newestTerm the newest term that any of them knows
-   * @return whether a server has reached a term beyond 127
+   * @param newestTerm returns the highest term that any server knows
+   * @return whether a server reached a term above 127
    */
   public static boolean reach(ServerGroup servers, IntSupplier newestTerm)
       throws InterruptedException {

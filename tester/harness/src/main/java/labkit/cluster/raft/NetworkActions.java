@@ -35,10 +35,10 @@ import labrpc.RpcFault;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Carries out what a script says of time and of the network: decides what becomes of single
- * requests, and notices who asks for votes.
+ * Executes a script's timing and network actions. It decides the fate of individual requests, and
+ * detects which servers request votes.
  *
- * <p>Threading: any thread.
+ * <p>Threading: thread-safe.
  */
 public final class NetworkActions {
 

@@ -6,13 +6,15 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 
 /**
- * On a test method that runs a script of the kit: a situation that other tests reach by chance. It
- * needs control of time, so it is left out when tests run in real time.
+ * Marks a test method that runs one of the kit's scripts, to set up a situation that other tests
+ * reach only by chance. Scripts need control of time, so the test is skipped in real time.
  */
 @Target(ElementType.METHOD)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface PlaysScript {
 
-  /** Its name in the folder {@code scripts/PACKAGE} of the test's package. */
+  /**
+   * The script's name in the folder {@code scripts/PACKAGE}, where PACKAGE is the test's package.
+   */
   String value();
 }

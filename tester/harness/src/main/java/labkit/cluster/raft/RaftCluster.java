@@ -17,19 +17,21 @@ import raft.RaftPeer;
 import raft.RaftState;
 
 /**
- * The cluster of a Lab 3 test: Rafts with a simple service on each, and checks of them. A check
- * that fails ends the test.
+ * The cluster for a Lab 3 test: Raft peers that each run a simple service, and the checks on them.
+ * A failed check ends the test.
  *
- * <p>The commands that the servers apply are always compared; see {@link AppliedLog}.
+ * <p>The commands that the servers apply are always compared with each other. See {@link
+ * AppliedLog}.
  *
- * <p>Threading: checks and starts from any thread; one thread at a time crashes and cuts servers.
+ * <p>Threading: any thread may run checks and start commands, but only one thread at a time may
+ * crash or disconnect servers.
  */
 public final class RaftCluster extends RaftServers implements AttackTarget {
 
-  /** More than an election needs. The pauses of the tests are multiples of it. */
+  /** A generous bound on the time that an election takes. The tests sleep for multiples of it. */
   public static final Duration ELECTION_TIMEOUT = Duration.ofSeconds(1);
 
-  /** How many commands the service executes from one snapshot to the next. */
+  /** The number of commands that the service executes between snapshots. */
   public static final int SNAPSHOT_INTERVAL = 10;
 
   private static final int LEADER_POLLS = 10;
@@ -38,7 +40,7 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
 
   public record Leading(int server, int term) {}
 
-  /** A command that a server took as the leader of a term, at an index. */
+  /** A command that a server accepted as leader, with the term and index that it reported. */
   public record Started(int server, int term, int index) {}
 
   private RaftCluster(
@@ -58,22 +60,22 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
     this(size, net, factory, (_, _) -> false, _ -> Duration.ZERO);
   }
 
-  /** Starts a cluster whose service takes a snapshot after each tenth command. */
+  /** Starts a cluster whose service takes a snapshot every ten commands. */
   public static RaftCluster withSnapshots(int size, Cluster.Net net, RaftPeer.Factory factory) {
     return withSnapshots(size, net, factory, SNAPSHOT_INTERVAL);
   }
 
-  /** The same with another number of commands from one snapshot to the next. */
+  /** The same, with a custom number of commands between snapshots. */
   public static RaftCluster withSnapshots(
       int size, Cluster.Net net, RaftPeer.Factory factory, int interval) {
     return withServices(size, net, factory, interval, _ -> true, _ -> Duration.ZERO);
   }
 
   /**
-   * The same with services that differ.
+   * The same, with services that behave differently on each server.
    *
-   * @param takesSnapshots whether a server takes snapshots now
-   * @param pause how long each server takes for a command
+   * @param takesSnapshots whether a given server currently takes snapshots
+   * @param pause how long a given server takes to execute a command
    */
   public static RaftCluster withServices(
       int size,
@@ -90,13 +92,13 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
         pause);
   }
 
-  /** The same, but the servers take their snapshots after different commands. */
+  /** The same, but each server takes its snapshots at different indexes. */
   public static RaftCluster withStaggeredSnapshots(
       int size, Cluster.Net net, RaftPeer.Factory factory, int interval) {
     return withSlowService(size, net, factory, interval, 0, Duration.ZERO);
   }
 
-  /** The same with one server whose service takes this long for each command. */
+  /** The same, with one server whose service takes the given time for each command. */
   public static RaftCluster withSlowService(
       int size, Cluster.Net net, RaftPeer.Factory factory, int interval, int slow, Duration pause) {
     return new RaftCluster(
@@ -107,7 +109,7 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
         server -> server == slow ? pause : Duration.ZERO);
   }
 
-  /** Begins the test: prints its title. */
+  /** Starts the test by printing its title. */
   public void begin(String title) {
     cluster().begin(title);
   }
@@ -119,15 +121,15 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
   // ---- leaders and terms
 
   /**
-   * Waits up to about 5 s until a connected server is the leader, and returns the leader of the
-   * newest term. Two leaders in one term are an error. Two leaders in different terms are not: the
-   * older one may not know yet that its term is over.
+   * Waits up to about 5 s for a connected server to be the leader, and returns the leader with the
+   * highest term. Two leaders in the same term fail the test. Two leaders in different terms do
+   * not, because the older one may not know yet that it has been deposed.
    */
   public int checkOneLeader() throws InterruptedException {
     return awaitOneLeader().server();
   }
 
-  /** As {@link #checkOneLeader}; returns the leader's term, too. */
+  /** Like {@link #checkOneLeader}, but also returns the leader's term. */
   public Leading awaitOneLeader() throws InterruptedException {
     for (int poll = 0; poll < LEADER_POLLS; poll++) {
       Thread.sleep(450 + random().nextInt(100));
@@ -178,15 +180,15 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
   }
 
   /**
-   * Checks that a server which has refused a command leads no more. It may have stepped down by
-   * itself, so no other server need have a newer term.
+   * Checks that a server which rejected a command is no longer the leader. It may have stepped down
+   * on its own, so no other server needs to have a higher term.
    */
   public void checkRefusal(Leading leading) {
     if (state(leading.server())
         .filter(state -> state.isLeader() && state.term() == leading.term())
         .isPresent()) {
       CheckFailedError.fatal(
-          "server %d refused a command, though it is still the leader of term %d",
+          "server %d rejected a command, although it is still the leader of term %d",
           leading.server(), leading.term());
     }
   }
@@ -194,18 +196,18 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
   // ---- agreement
 
   /**
-   * Gets a command agreed on: gives it to a leader, and waits up to 2 s until it has been applied.
-   * If a leader has lost it, this tries again, for up to 10 s. So the command may be committed more
-   * than once.
+   * Reaches agreement on a command by giving it to a leader and waiting up to 2 s for it to be
+   * applied. If the leader loses the command, this retries for up to 10 s, so the command may be
+   * committed more than once.
    *
-   * @param expectedServers how many servers must have applied it
-   * @return its index
+   * @param expectedServers how many servers must apply the command
+   * @return the command's index
    */
   public int oneWithRetry(Object command, int expectedServers) throws InterruptedException {
     return one(command, expectedServers, true);
   }
 
-  /** As {@link #oneWithRetry}, but the first leader that takes the command must not lose it. */
+  /** Like {@link #oneWithRetry}, but the first leader to accept the command must not lose it. */
   public int one(Object command, int expectedServers) throws InterruptedException {
     return one(command, expectedServers, false);
   }
@@ -224,19 +226,22 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
     return index.get();
   }
 
-  /** How many servers have applied a command at an index; crashed ones count until they restart. */
+  /**
+   * How many servers have applied the command at an index. Crashed servers count until they
+   * restart.
+   */
   public int nCommitted(int index) {
     return applied.count(index);
   }
 
-  /** Waits up to about 30 s until this many servers have applied a command at an index. */
+  /** Waits up to about 30 s for the given number of servers to apply the command at an index. */
   public Object awaitCommit(int index, int expectedServers) throws InterruptedException {
     return awaitCommitInTerm(index, expectedServers, Integer.MAX_VALUE).orElseThrow();
   }
 
   /**
-   * As {@link #awaitCommit}, but returns an empty result when a server has reached a later term:
-   * the command may be lost then.
+   * Like {@link #awaitCommit}, but returns empty if any server reaches a later term, because the
+   * command may then be lost.
    */
   public Optional<Object> awaitCommitInTerm(int index, int expectedServers, int term)
       throws InterruptedException {
@@ -258,7 +263,7 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
     return Optional.of(applied.command(index));
   }
 
-  /** Waits until this many servers have applied something at an index; false if not in time. */
+  /** Waits until the given number of servers have applied an index. Returns false on timeout. */
   public boolean isApplied(int index, int servers, Duration time) throws InterruptedException {
     for (long limit = System.nanoTime() + time.toNanos(); System.nanoTime() < limit; ) {
       if (nCommitted(index) >= servers) {

@@ -28,7 +28,9 @@ import raft.RaftPeer;
 import raft.RaftState;
 import raft.StartResult;
 
-/** The servers of a {@link RaftCluster}: what a test does with them, and asks them. */
+/**
+ * The servers of a {@link RaftCluster}, and the methods that a test uses to control and query them.
+ */
 abstract class RaftServers {
 
   private final RaftPeer.Factory factory;
@@ -97,7 +99,7 @@ abstract class RaftServers {
     return cluster.servers();
   }
 
-  /** The server that is this many places after another one; after the last comes the first. */
+  /** The server that comes the given number of places after another, wrapping around at the end. */
   public int after(int server, int places) {
     return (server + places) % size();
   }
@@ -106,7 +108,7 @@ abstract class RaftServers {
     return services.get(server).raft();
   }
 
-  /** The state that a server's Raft reports; empty if the server does not run. */
+  /** The state that a server's Raft reports, or empty if the server is not running. */
   public Optional<RaftState> state(int server) {
     Optional<RaftState> state =
         servers()
@@ -124,15 +126,16 @@ abstract class RaftServers {
     return state(server).orElseThrow().term();
   }
 
-  /** The term that came with the last snapshot from a server's Raft; 0 if none has come. */
+  /** The term of the last snapshot that a server's Raft delivered, or 0 if there was none. */
   public int termOfSnapshot(int server) {
     return services.get(server).termOfSnapshot();
   }
 
   /**
-   * Lets the service of a server take a snapshot of all that it has applied.
+   * Makes a server's service take a snapshot of everything that it has applied.
    *
-   * @return up to which index; 0 if it has applied nothing, empty if the server does not run
+   * @return the snapshot's last index; 0 if nothing was applied, and empty if the server is not
+   *     running
    */
   public Optional<Integer> takeSnapshot(int server) {
     return servers().ask(server, () -> services.get(server).takeSnapshot());
@@ -143,12 +146,14 @@ abstract class RaftServers {
     return applied.commandsUpTo(applied.lastApplied(server));
   }
 
-  /** The size of its persisted state that a server's Raft reports; empty if it does not run. */
+  /**
+   * The persisted state size that a server's Raft reports, or empty if the server is not running.
+   */
   public Optional<Integer> persistBytes(int server) {
     return servers().ask(server, () -> raft(server).persistBytes());
   }
 
-  /** Cuts servers off from all others; they go on running. */
+  /** Cuts servers off from all the others. They keep running. */
   public void disconnect(int... which) {
     IntStream.of(which).forEach(servers()::disconnect);
   }
@@ -166,12 +171,12 @@ abstract class RaftServers {
     IntStream.of(which).forEach(servers()::crash);
   }
 
-  /** Starts crashed servers again, with what they saved, and connects them. */
+  /** Restarts crashed servers from their disks, and connects them. */
   public void restart(int... which) {
     IntStream.of(which).forEach(servers()::start);
   }
 
-  /** Crashes all servers before the first one is started again. */
+  /** Crashes all servers, and only then restarts them. */
   public void restartAll() {
     servers().crashAll();
     servers().startAll();
@@ -179,7 +184,7 @@ abstract class RaftServers {
 
   // ---- commands
 
-  /** Gives a command to a server; empty if the server does not run or is not the leader. */
+  /** Starts a command on a server. Returns empty if the server is not running or not the leader. */
   public Optional<Started> start(int server, Object command) {
     applied.start(command);
     return servers()
@@ -207,14 +212,17 @@ abstract class RaftServers {
     int first = leaderOfTerm.computeIfAbsent(result.term(), _ -> server);
     if (first != server) {
       CheckFailedError.unsafe(
-          "start() of server %d took a command as the leader of term %d, but server %d has done so before",
+          "start() of server %d accepted a command as the leader of term %d, but"
+              + " server %d had already done so in that term",
           server, result.term(), first);
     }
     run().events().add(new Event.Accepted(server, result.index(), result.term()));
     return result;
   }
 
-  /** Gives a server some random commands; returns the last that it took as a leader. */
+  /**
+   * Starts some random commands on a server, and returns the last one that it accepted as leader.
+   */
   public Optional<Started> startSome(int server, int commands) {
     Optional<Started> last = Optional.empty();
     for (int i = 0; i < commands; i++) {
@@ -224,19 +232,26 @@ abstract class RaftServers {
     return last;
   }
 
-  /** Gives a command to every running server, cut off or not; several may take it as leaders. */
+  /**
+   * Starts a command on every running server, connected or not. Several may accept it as leaders.
+   */
   public List<Started> startOnAll(Object command) {
     return startOnAll(() -> command);
   }
 
-  /** The same with a different command for each server, so that a disagreement of leaders shows. */
+  /**
+   * The same, with a different command for each server, so that conflicting leaders are detected.
+   */
   public List<Started> startOnAll(Supplier<Object> commands) {
     return servers().all().stream()
         .flatMap(server -> start(server, commands.get()).stream())
         .toList();
   }
 
-  /** Kills a Raft again, and checks that it takes no command, which could never be applied. */
+  /**
+   * Kills a Raft peer a second time, and checks that it rejects commands, which it could never
+   * apply.
+   */
   public void checkRefusesAfterKill(int server) {
     ServerGroup.askTheDead(() -> {
       raft(server).kill();
@@ -246,7 +261,7 @@ abstract class RaftServers {
         .filter(StartResult::isLeader)
         .isPresent()) {
       CheckFailedError.fatal(
-          "server %d was killed, and start() took a command as its leader", server);
+          "server %d was killed, but its start() still accepted a command as leader", server);
     }
   }
 }

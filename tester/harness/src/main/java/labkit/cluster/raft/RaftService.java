@@ -64,7 +64,7 @@ final class RaftService {
     ApplyChannel channel = new ApplyChannel();
     raft =
         CheckFailedError.answered(
-            factory.make(peers, me, disk, channel), "making the Raft of server %d", me);
+            factory.make(peers, me, disk, channel), "the Raft factory for server %d", me);
     Thread.ofVirtual().name("service-" + me).start(() -> applyAll(channel, plan));
   }
 
@@ -120,7 +120,8 @@ final class RaftService {
         int lastIncludedIndex = restore(snapshot);
         if (lastIncludedIndex != index) {
           CheckFailedError.fatal(
-              "the Raft of server %d sent its service a snapshot up to index %d, but it ends at index %d",
+              "Raft on server %d sent its service a snapshot labeled with index %d,"
+                  + " but the snapshot ends at index %d",
               me, index, lastIncludedIndex);
         }
       }
@@ -130,12 +131,12 @@ final class RaftService {
   /** Returns the index of the last command in the snapshot. */
   private int restore(byte @Nullable [] snapshot) {
     if (snapshot == null) {
-      throw CheckFailedError.fatal("server %d got a snapshot that is null", me);
+      throw CheckFailedError.fatal("server %d received a null snapshot", me);
     }
     try {
       State state = Json.decode(snapshot, State.class);
       if (state == null || state.commands == null) {
-        throw new IllegalArgumentException("there are no commands in it");
+        throw new IllegalArgumentException("it contains no commands");
       }
       applied.install(owner, me, state.commands);
       return state.lastIncludedIndex;

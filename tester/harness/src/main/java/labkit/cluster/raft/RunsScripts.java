@@ -6,11 +6,11 @@ import java.lang.annotation.RetentionPolicy;
 import java.lang.annotation.Target;
 import labkit.script.Action;
 
-/** On a test class whose only test runs the script of the {@link labkit.cluster.RunSettings}. */
+/** Marks a test class that can run the script given in the {@link labkit.cluster.RunSettings}. */
 @Target(ElementType.TYPE)
 @Retention(RetentionPolicy.RUNTIME)
 public @interface RunsScripts {
 
-  /** The groups of actions that it carries out, besides those of time and the network. */
+  /** The kinds of action that the class supports, besides timing and network actions. */
   Class<? extends Action>[] value();
 }

@@ -21,17 +21,17 @@ import labkit.script.Script.Role;
 import labkit.script.ScriptException;
 import org.opentest4j.TestAbortedException;
 
-/** Runs the script of the current test, one line after another. */
+/** Runs the current test's script, one line at a time. */
 public final class ScriptPlay {
 
-  /** Carries out an action. */
+  /** Executes a script's actions. */
   @FunctionalInterface
   public interface Performer {
 
     /**
-     * Does what a line says, or checks what it expects.
+     * Performs a line's action, or checks its expectation.
      *
-     * @return what is wrong instead, which ends the test; empty if all is well
+     * @return a description of what went wrong, which ends the test, or empty on success
      */
     Optional<String> perform(Action action) throws InterruptedException;
   }
@@ -51,7 +51,7 @@ public final class ScriptPlay {
     this.script = script;
   }
 
-  /** The script of the current test. */
+  /** Returns the current test's script, ready to run. */
   public static ScriptPlay current() {
     try {
       return new ScriptPlay(
@@ -61,7 +61,8 @@ public final class ScriptPlay {
                   .script()
                   .orElseThrow(() ->
                       new TestAbortedException(
-                          "scripts only run simulated: type make SIM=1 raft1, or SCRIPT=FILE"))));
+                          "scripts run only in simulation; use make SIM=1 raft1, or"
+                              + " SCRIPT=FILE"))));
     } catch (ScriptException e) {
       throw CheckFailedError.fatal("%s", e.getMessage());
     }
@@ -72,9 +73,9 @@ public final class ScriptPlay {
   }
 
   /**
-   * Runs all lines; a check that fails ends the test.
+   * Runs all lines. A failed check ends the test.
    *
-   * @param performer carries out what is not about time and the network
+   * @param performer executes every action other than timing and network actions
    */
   public void run(NetworkActions network, Performer performer) throws InterruptedException {
     Performer all =
@@ -172,7 +173,7 @@ public final class ScriptPlay {
    */
   private void skip(Line line, String problem, NetworkActions network, Performer performer)
       throws InterruptedException {
-    run.step("the situation was not reached; healing all faults");
+    run.step("the script could not set up its scenario; healing all faults");
     network.stopDisturbing();
     if (network.messageKinds.hasRaftGroups()) {
       run.prefixFailures("%s: %s; then, with all faults healed, ".formatted(place(line), problem));

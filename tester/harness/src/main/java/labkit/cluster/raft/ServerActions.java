@@ -29,7 +29,7 @@ import labkit.script.Action.Resume;
 import labrpc.json.Json;
 import raft.RaftState;
 
-/** Carries out what a script says of servers that each have a Raft. */
+/** Executes a script's actions on servers that run Raft. */
 public final class ServerActions {
 
   private static final Optional<String> DONE = Optional.empty();
@@ -44,14 +44,14 @@ public final class ServerActions {
     this(List.of(target), network);
   }
 
-  /** The same for several groups, each with a Raft of its own. */
+  /** The same for several groups, each with its own Raft log. */
   public ServerActions(List<? extends RaftGroup> targets, NetworkActions network) {
     this.network = network;
     targets.forEach(target -> groups.put(target.servers().number(), target));
     network.messageKinds.watch(targets);
   }
 
-  /** Does what a line says; see {@link ScriptPlay.Performer}. */
+  /** Executes one script line. See {@link ScriptPlay.Performer}. */
   public Optional<String> perform(Action.OfServers action) throws InterruptedException {
     return switch (action) {
       case Action.Servers _ -> DONE;
@@ -80,7 +80,7 @@ public final class ServerActions {
         Pattern.compile(Pattern.quote(new String(Json.encode(command), UTF_8)) + "(?!:)");
     return asValue.matcher(new String(state, UTF_8)).find()
         ? DONE
-        : Optional.of("the persisted state of S%d does not contain it".formatted(id));
+        : Optional.of("S%d's persisted state does not contain it".formatted(id));
   }
 
   private RaftGroup groupOf(int id) {
@@ -98,7 +98,7 @@ public final class ServerActions {
   private Optional<String> ifItRuns(int id, ObjIntConsumer<ServerGroup> action) {
     ServerGroup servers = groupOf(id).servers();
     if (!servers.isRunning(ServerId.numberOf(id))) {
-      return Optional.of("S%d does not run".formatted(id));
+      return Optional.of("S%d is not running".formatted(id));
     }
     action.accept(servers, ServerId.numberOf(id));
     return DONE;
@@ -174,8 +174,9 @@ public final class ServerActions {
       group
           .state(server)
           .filter(RaftState::isLeader)
-          .ifPresent(state -> leaders.add("S%d leads term %d".formatted(id, state.term())));
+          .ifPresent(
+              state -> leaders.add("S%d is the leader of term %d".formatted(id, state.term())));
     }
-    return leaders.isEmpty() ? "no server leads" : String.join(", ", leaders);
+    return leaders.isEmpty() ? "there is no leader" : String.join(", ", leaders);
   }
 }

@@ -1,16 +1,17 @@
 /**
- * Groups of servers with a Raft, and what tests and scripts do to them.
+ * Groups of servers that run Raft, and the actions that tests and scripts perform on them.
  *
- * <p>The cluster of a Lab 3 test: {@link labkit.cluster.raft.RaftCluster}, which a test opens;
- * {@link labkit.cluster.raft.RaftService}, a simple service that runs on each Raft; {@link
+ * <p>Lab 3's cluster: {@link labkit.cluster.raft.RaftCluster}, which a test creates; {@link
+ * labkit.cluster.raft.RaftService}, a simple service that runs on each Raft peer; and {@link
  * labkit.cluster.raft.AppliedLog}, which compares what the servers apply.
  *
- * <p>Faults at the worst time: {@link labkit.cluster.raft.ClusterActions}, which the torture tests
- * extend; {@link labkit.cluster.raft.Attacker}, which checks whether a violation does harm.
+ * <p>Faults at the worst moment: {@link labkit.cluster.raft.ClusterActions}, which the torture
+ * tests extend, and {@link labkit.cluster.raft.Attacker}, which checks whether a violation can do
+ * harm.
  *
- * <p>Scripts: {@link labkit.cluster.raft.ScriptPlay} runs one; {@link
- * labkit.cluster.raft.ServerActions} and its like carry out the lines that all labs with servers
- * have in common. The classes {@code ScriptTest} of the labs call them.
+ * <p>Scripts: {@link labkit.cluster.raft.ScriptPlay} runs a script, and {@link
+ * labkit.cluster.raft.ServerActions} and similar classes execute the lines that the labs have in
+ * common. Each lab's {@code ScriptTest} calls them.
  */
 @NullMarked
 package labkit.cluster.raft;

@@ -55,7 +55,7 @@ final class NodeReports implements Reports {
   /** The process may never really exit. */
   @Override
   public void exits(String call, RemoteThrowable stack) {
-    blame("has called " + call, stack.stackTrace());
+    blame("called " + call, stack.stackTrace());
   }
 
   @Override
@@ -92,7 +92,7 @@ final class NodeReports implements Reports {
     if (!hasUncaught) {
       hasUncaught = true;
       String threadName = thread.contains(name) ? thread : thread + " of " + name;
-      TestOutput.print("note: uncaught in thread " + threadName);
+      TestOutput.print("note: uncaught exception in thread " + threadName);
     }
     failures.accept(thrown.toThrowable());
   }
@@ -111,11 +111,11 @@ final class NodeReports implements Reports {
     }
     OptionalInt status = process.awaitEnd();
     if (status.isEmpty() || status.getAsInt() == Connection.DISCONNECTED) {
-      blame("has closed its standard input or output, which the test needs");
+      blame("closed its standard input or output, which the test needs");
     } else {
       int code = status.getAsInt();
       blame(
-          "ended by itself: "
+          "exited unexpectedly: "
               + (code > 128 ? "killed by signal " + (code - 128) : "exit status " + code));
     }
   }

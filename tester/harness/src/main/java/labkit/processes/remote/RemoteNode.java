@@ -89,7 +89,7 @@ final class RemoteNode extends Connection implements ProcessControl {
     this.name = name;
     this.process = process;
     reports = new NodeReports(owner, name, process, failures);
-    process.open(this::print, () -> reports.blame("does not read what it is sent"));
+    process.open(this::print, () -> reports.blame("is not reading its input"));
     export(Reports.class, reports);
     owner.testRun().otherProcesses().add(this);
     reader = Thread.ofPlatform().daemon().name("reader of " + name).start(this::read);
@@ -101,12 +101,12 @@ final class RemoteNode extends Connection implements ProcessControl {
       reports.readyNanos.get(START_LIMIT.toNanos(), TimeUnit.NANOSECONDS);
     } catch (TimeoutException _) {
       throw CheckFailedError.fatal(
-          "a process for %s was not there within %d s", name, START_LIMIT.toSeconds());
+          "the process for %s did not start within %d s", name, START_LIMIT.toSeconds());
     } catch (ExecutionException _) {
       throw new ProcessGoneException();
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
-      throw new IllegalStateException("the test was over before there was a process for " + name);
+      throw new IllegalStateException("the test ended before a process was started for " + name);
     }
   }
 
@@ -167,7 +167,7 @@ final class RemoteNode extends Connection implements ProcessControl {
     try {
       Object answer = call(object, method, arguments);
       if (answer == null && object == 0 && method.getReturnType() != byte[].class) {
-        throw new BadFrameException("nothing as the answer to %s()".formatted(method.getName()));
+        throw new BadFrameException("an empty reply to %s()".formatted(method.getName()));
       }
       return answer;
     } catch (BadFrameException e) {
@@ -183,7 +183,7 @@ final class RemoteNode extends Connection implements ProcessControl {
     }
     return switch (method.getName()) {
       case "kill", "snapshot", "handle" -> null;
-      case "whyNoHandler" -> "its process has ended";
+      case "whyNoHandler" -> "its process has exited";
       default -> throw new ProcessGoneException();
     };
   }
@@ -198,7 +198,8 @@ final class RemoteNode extends Connection implements ProcessControl {
     }
     int left = submits.get();
     if (left > 0) {
-      throw new IllegalStateException("after it %d submits still wait".formatted(left));
+      throw new IllegalStateException(
+          "%d submit() calls were still blocked after it returned".formatted(left));
     }
     return answer;
   }

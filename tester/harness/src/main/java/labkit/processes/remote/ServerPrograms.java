@@ -23,11 +23,11 @@ import org.jspecify.annotations.Nullable;
 import raft.ApplyChannel;
 
 /**
- * Gives a cluster the code under test: as it is, or proxies for it if it runs in processes of its
- * own. Only this class decides which; the cluster uses both in the same way.
+ * Supplies a cluster with the code under test, either directly or through proxies if the code runs
+ * in separate processes. Only this class knows which, and the cluster uses both in the same way.
  *
- * <p>A factory is an interface whose method makes a server or a client. The process calls the
- * method of the test class that returns the factory.
+ * <p>A factory is an interface whose method creates a server or a client. A separate process
+ * obtains it by calling the test class's method that returns that factory type.
  */
 public final class ServerPrograms {
 
@@ -43,9 +43,9 @@ public final class ServerPrograms {
   // ---- servers
 
   /**
-   * Makes servers: with {@code own}, or each in a process.
+   * Returns a server factory: {@code own} itself, or one that runs each server in its own process.
    *
-   * @param count how many there are
+   * @param count the number of servers
    */
   public static <F> F servers(Class<F> factory, F own, int count) {
     return mode().which() == Which.NONE ? own : inProcesses(factory, OF_TEST_CLASS, count);
@@ -103,7 +103,10 @@ public final class ServerPrograms {
 
   // ---- clients
 
-  /** Makes clients: with {@code own}, or in processes if the servers are; see {@link Which}. */
+  /**
+   * Returns a client factory: {@code own} itself, or one that uses separate processes if the
+   * servers do. See {@link Which}.
+   */
   public static <F> F clients(Class<F> factory, F own) {
     if (mode().which() != Which.ALL) {
       return clientsOfOneProcess(factory, own);
@@ -114,7 +117,7 @@ public final class ServerPrograms {
     return proxy(factory, (_, method, arguments) -> method.invoke(next.get(), arguments));
   }
 
-  /** The same for clients that always share a process. */
+  /** The same, for clients that always share one process. */
   public static <F> F clientsOfOneProcess(Class<F> factory, F own) {
     return mode().which() == Which.NONE ? own : startClients(TestRun.current(), "clients", factory);
   }
@@ -128,8 +131,8 @@ public final class ServerPrograms {
   }
 
   /**
-   * The same for locks, which run in the process of their clerk. There they use the clerk itself,
-   * so the test does not see their operations.
+   * The same for locks, which run in their clerk's process. There they call the clerk directly, so
+   * the test does not see their Gets and Puts.
    */
   public static DistributedLock.Factory locks(DistributedLock.Factory own) {
     return mode().which() == Which.NONE ? own : ServerPrograms::makeLock;
@@ -138,7 +141,7 @@ public final class ServerPrograms {
   private static DistributedLock makeLock(VersionedStore store, String name) {
     VersionedStore clerk = store instanceof RecordedStore recorded ? recorded.unrecorded() : store;
     if (!(Connection.of(clerk) instanceof RemoteNode node)) {
-      throw new IllegalArgumentException("no clerk of this test: " + store);
+      throw new IllegalArgumentException("this clerk does not belong to the test: " + store);
     }
     return node.load(DistributedLock.Factory.class, OF_TEST_CLASS, List.of(), false)
         .make(clerk, name);
