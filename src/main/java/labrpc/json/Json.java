@@ -138,7 +138,7 @@ public final class Json {
     String excerpt =
         text.length() <= EXCERPT_CHARACTERS ? text : text.substring(0, EXCERPT_CHARACTERS) + "...";
     return new IllegalArgumentException(
-        "cannot decode a " + Shapes.nameOf(type) + ": " + cause.getMessage() + "; in " + excerpt,
+        "cannot decode " + Shapes.nameOf(type) + ": " + cause.getMessage() + "; in " + excerpt,
         cause);
   }
 }

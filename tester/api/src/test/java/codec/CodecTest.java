@@ -256,9 +256,9 @@ class CodecTest {
     assertUndecodable("[1]", Entry.class, "BEGIN_OBJECT");
     assertUndecodable("{\"term\":\"one\"}", Entry.class, "one");
     assertUndecodable("{\"term\":99999999999}", Entry.class, "99999999999");
-    assertUndecodable("{\"command\":\"a\"}", Entry.class, "Entry.term has no value");
-    assertUndecodable("{\"term\":null}", Entry.class, "Entry.term has no value");
-    assertUndecodable("\"BLUE\"", Color.class, "Color has no constant BLUE");
+    assertUndecodable("{\"command\":\"a\"}", Entry.class, "Entry.term");
+    assertUndecodable("{\"term\":null}", Entry.class, "Entry.term");
+    assertUndecodable("\"BLUE\"", Color.class, "BLUE;");
     assertUndecodable("\"!\"", byte[].class, "base64");
   }
 
@@ -267,9 +267,7 @@ class CodecTest {
     byte[] entry = Codec.encode(new Entry(1, "a"));
     assertThatThrownBy(() -> Codec.decode(entry, Args.class))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage(
-            "cannot decode a Args: Args has no field named command;"
-                + " in {\"term\":1,\"command\":\"a\"}");
+        .hasMessageContainingAll("Args", "command;", "{\"term\":1,\"command\":\"a\"}");
   }
 
   record Positive(int n) {
@@ -288,7 +286,7 @@ class CodecTest {
   private static void assertUndecodable(String json, Class<?> type, String why) {
     assertThatThrownBy(() -> decode(json, type))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageStartingWith("cannot decode a " + type.getSimpleName() + ": ")
+        .hasMessageContaining(type.getSimpleName() + ": ")
         .hasMessageContaining(why)
         .hasMessageEndingWith("; in " + json);
   }

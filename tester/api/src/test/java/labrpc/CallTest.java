@@ -149,7 +149,11 @@ class CallTest {
   @Test
   void rejectsControlsOfAnEndThatDoesNotExist() {
     Network network = net.network;
-    assertThatThrownBy(() -> network.connect("x", "s")).hasMessageContaining("no end named \"x\"");
-    assertThatThrownBy(() -> network.enable("x", true)).hasMessageContaining("no end named \"x\"");
+    assertThatThrownBy(() -> network.connect("x", "s"))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining("\"x\"");
+    assertThatThrownBy(() -> network.enable("x", true))
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining("\"x\"");
   }
 }

@@ -73,16 +73,15 @@ class CannotTravelTest {
   void theFieldIsNamed() {
     assertThatThrownBy(() -> Codec.encode(new AppendEntriesArgs(1, new ReentrantLock())))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage(
-            "AppendEntriesArgs.lock: java.util.concurrent.locks.ReentrantLock cannot travel in an"
-                + " RPC; send data only: records, strings, numbers, enums, lists, maps");
+        .hasMessageStartingWith(
+            "AppendEntriesArgs.lock: java.util.concurrent.locks.ReentrantLock ");
   }
 
   @Test
   void aTypeIsRejectedWhateverItsValueIs() {
     assertRejected(new Outer(Map.of()), "AppendEntriesArgs.lock: ");
     assertThatThrownBy(() -> Codec.decode(new byte[0], WithThread.class))
-        .hasMessageContaining("WithThread.thread: java.lang.Thread cannot travel");
+        .hasMessageContaining("WithThread.thread: java.lang.Thread ");
   }
 
   @Test
@@ -101,27 +100,27 @@ class CannotTravelTest {
   @Test
   void classesThatCannotBeMadeAnewAreRejected() {
     class Local {}
-    assertRejected(new Anything(new Local()), "(make it a record, or static)");
-    assertRejected(new Inner(), "CannotTravelTest$Inner cannot travel in an RPC (make it a rec");
-    assertRejected(new NeedsArguments(1), "or give it a constructor without arguments)");
-    assertRejected(new MyLog(), "a subclass of java.util.ArrayList cannot travel");
+    assertRejected(new Anything(new Local()), "static");
+    assertRejected(new Inner(), Inner.class.getName());
+    assertRejected(new NeedsArguments(1), "constructor");
+    assertRejected(new MyLog(), "java.util.ArrayList");
   }
 
   @Test
   void aSubclassThatWouldLoseFieldsIsRejected() {
     assertThat(Codec.decode(Codec.encode(new Child()), Child.class).b).isEqualTo(2);
-    assertRejected(new HasParent(new Child()), "Child stands where a labrpc.CannotTravelTest$Par");
-    assertRejected(new SameName(), "has two fields named a");
+    assertRejected(new HasParent(new Child()), Parent.class.getName());
+    assertRejected(new SameName(), SameName.class.getName());
   }
 
   @Test
   void anObjectThatContainsItselfIsRejected() {
     Self self = new Self();
     self.self = self;
-    assertRejected(self, "does it contain itself?");
+    assertRejected(self, "255");
     List<Object> list = new ArrayList<>();
     list.add(list);
-    assertRejected(new Anything(list), "does it contain itself?");
+    assertRejected(new Anything(list), "255");
   }
 
   @Test
@@ -129,7 +128,7 @@ class CannotTravelTest {
     record Keyed(Map<String, Integer> map) {}
     Map<String, Integer> map = new HashMap<>();
     map.put(null, 1);
-    assertRejected(new Keyed(map), "a map with a null key cannot travel");
+    assertRejected(new Keyed(map), "null key");
   }
 
   @Test

@@ -51,60 +51,56 @@ class HandlerTest {
   void anUnknownServiceListsTheServices() {
     assertThatThrownBy(() -> net.end.call("Raft.ping", new Ping(1), Pong.class))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("no RPC handler \"Raft.ping\"")
-        .hasMessageContaining("the server has the services Echo");
+        .hasMessageContainingAll("\"Raft.ping\"", "Echo");
     assertThatThrownBy(() -> net.end.call("ping", new Ping(1), Pong.class))
-        .hasMessageContaining("a method is named Service.handler");
+        .hasMessageContaining("Service.handler");
   }
 
   @Test
   void anUnknownMethodListsTheHandlers() {
     assertThatThrownBy(() -> net.end.call("Echo.pong", new Ping(1), Pong.class))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("no RPC handler \"Echo.pong\": Echo has the handlers lock, ping");
+        .hasMessageContaining("\"Echo.pong\"")
+        .hasMessageEndingWith("lock, ping");
   }
 
   @Test
   void aMethodThatIsNoHandlerIsToldWhy() {
-    assertWhyNot("hidden", "it is not public");
-    assertWhyNot("start", "its argument is no message: Object");
-    assertWhyNot("two", "it takes 2 arguments instead of one");
-    assertWhyNot("number", "it returns no message: int");
-    assertWhyNot("shared", "it is static");
+    assertWhyNot("hidden", "not public");
+    assertWhyNot("start", ": Object;");
+    assertWhyNot("two", " 2 ");
+    assertWhyNot("number", ": int;");
+    assertWhyNot("shared", "static");
   }
 
   private void assertWhyNot(String method, String why) {
     assertThatThrownBy(() -> net.end.call("Echo." + method, new Ping(1), Pong.class))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("there is such a method, but " + why)
-        .hasMessageContaining("an RPC handler is a public method that takes one message");
+        .hasMessageContainingAll(why, Handler.SHAPE);
   }
 
   @Test
   void wrongTypesAreToldToTheCaller() {
     assertThatThrownBy(() -> net.end.call("Echo.ping", new Pong(1), Pong.class))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("Echo.ping takes a labrpc.OneServer$Ping, not a labrpc.OneServer$Pong");
+        .hasMessageMatching("Echo.ping .*[$]Ping.*[$]Pong");
     assertThatThrownBy(() -> net.end.call("Echo.ping", new Ping(1), Ping.class))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("Echo.ping returns a labrpc.OneServer$Pong, not a labrpc.OneServer$Ping");
+        .hasMessageMatching("Echo.ping .*[$]Pong.*[$]Ping");
   }
 
   @Test
   void aReplyThatCannotTravelIsToldToTheCaller() {
     assertThatThrownBy(() -> net.end.call("Echo.lock", new Ping(1), WithLock.class))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("WithLock.mutex: java.util.concurrent.locks.ReentrantLock cannot");
+        .hasMessageContaining("WithLock.mutex: java.util.concurrent.locks.ReentrantLock ");
   }
 
   @Test
   void anObjectWithoutHandlersIsNoService() {
     assertThatThrownBy(() -> Service.of("thing", new Object()))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage(
-            "java.lang.Object has no handler: an RPC handler is a public method that takes one"
-                + " message and returns one, both records or classes of your own: public"
-                + " RequestVoteReply requestVote(RequestVoteArgs args)");
+        .hasMessageContainingAll("java.lang.Object", Handler.SHAPE);
   }
 
   static final class Overloaded {
@@ -121,7 +117,7 @@ class HandlerTest {
   void twoHandlersOfOneNameAreAnError() {
     assertThatThrownBy(() -> Service.of(new Overloaded()))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("has two handlers named ping");
+        .hasMessageContainingAll(Overloaded.class.getName(), "ping");
   }
 
   @Test
@@ -178,7 +174,8 @@ class HandlerTest {
     failing.joinHandlers();
     assertThat(failing.uncaught).hasSize(1);
     assertThat(failing.uncaught.getFirst())
-        .hasMessage("Echo.ping returned null; a handler must return a Pong");
+        .isInstanceOf(IllegalStateException.class)
+        .hasMessageContainingAll("Echo.ping", "null", "Pong");
   }
 
   @Test

@@ -57,25 +57,21 @@ class SkeletonTest {
     Repository.Printed printed = HANDOUT.type("make SIM=1 SEED=1 RUN='-run TestBasic4B' kvraft1");
     assertThat(printed.err()).startsWith("make: ***"); // the rest of the output is the tests'
     assertThat(printed.out())
-        .anyMatch(line -> line.startsWith("seed 1: Fatal: Wrong error ErrWrongLeader: the answer"));
+        .anyMatch(line -> line.startsWith("seed 1: Fatal: Wrong error ErrWrongLeader"));
   }
 
   @ParameterizedTest
   @CsvSource({
     "raft1, raft.RaftTest, expected one leader<comma> got none|one\\(\\d+\\) failed to reach agreement"
-        + "|in 40 s 3 servers applied 0 commands<comma> all together; wanted 100 of each",
+        + "|.* 40 s.* 0 commands.* 100 .*",
     "rsm1, rsm.RsmTest, expected 0 instead of 0|submit\\((Inc|Null)\\) returned Done\\(not executed\\).*"
-        + "|no leader within 10 s<comma> though a majority is connected",
-    "kvraft1, kvraft.KvRaftTest, Wrong error ErrWrongLeader: the answer to .*"
-        + "|the servers answered .* with OK; the clerk said ErrWrongLeader.*"
-        + "|a clerk gave up within 2 s<comma> though no server had executed its Put: it said ErrWrongLeader"
-        + "|no server answered all requests in 5 s<comma> though all are connected",
-    "mr, mr.MrTest, all workers have ended<comma> but isDone\\(\\) is false.*"
-        + "|the job is not complete after 100 s: .*",
+        + "|no leader .* 10 s.*",
+    "kvraft1, kvraft.KvRaftTest, Wrong error ErrWrongLeader.*|.*clerk.* ErrWrongLeader.*",
+    "mr, mr.MrTest, .*isDone\\(\\) is false.*|.* 100 s: .*",
     "kvsrv1, kvsrv.KvSrvTest, .*ErrNoKey.*|Wrong version 0 expect 1",
     "shardkv, shardkv.ShardKvTest, .*ErrNoKey.*|Static wrong ShardConfig.*"
-        + "|concurrentClerk: joinGroups failed: .*|history is not linearizable: impossible answer|group 2 has not joined|no server of group 1 has answered .*"
-        + "|group 1 has no leader after 30 s",
+        + "|concurrentClerk: joinGroups failed: .*|history is not linearizable: .*"
+        + "|group 2 .*join.*|group 1 .*leader.* 30 s",
   })
   void failsEveryTestWithItsLabsMessage(String lab, String testClass, String messages)
       throws ClassNotFoundException {

@@ -15,6 +15,7 @@ import kvraft.rpc.GetReply;
 import kvraft.rpc.PutArgs;
 import kvraft.rpc.PutReply;
 import labkit.cluster.Cluster.Net;
+import labkit.cluster.GoldenMessages;
 import labkit.cluster.Outcome;
 import labrpc.ClientEnd;
 import org.assertj.core.api.AbstractThrowableAssert;
@@ -27,7 +28,10 @@ import raft.RaftPeer;
 /** The tests of Lab 4B and 4C must fail on wrong solutions, and say what is wrong. */
 @SuppressWarnings("NullAway") // wrong answers are null, too
 @Tag("simulated")
+@Tag("golden")
 class KitBrokenKvTest {
+
+  private static final GoldenMessages GOLDEN = new GoldenMessages("broken-kv");
 
   /** As after a lost reply, had the version not been checked. */
   private static final UnaryOperator<KvService> PUTS_TWICE =
@@ -47,9 +51,9 @@ class KitBrokenKvTest {
   @Test
   void catchesAServerThatExecutesAPutTwice() {
     checkServer(PUTS_TWICE, KvRaftTest::TestBasic4B)
-        .hasMessageStartingWith("history is not linearizable: executed twice?")
-        .hasMessageMatching(
-            "(?s).*the check that failed: Reliable: Wrong number of puts: version \\d+, OK \\d+\n.*");
+        .hasMessageStartingWith("history is not linearizable: ")
+        .hasMessageContaining("twice")
+        .hasMessageMatching("(?s).*: Reliable: Wrong number of puts: version \\d+, OK \\d+\n.*");
   }
 
   @Test
@@ -75,8 +79,7 @@ class KitBrokenKvTest {
           return known == null ? server.get(args) : known;
         });
     checkServer(server -> asksNobody.apply(notes.apply(server)), KvRaftTest::TestOnePartition4B)
-        .hasMessageMatching(
-            "(?s).*Get in minority completed: Get\\(\"1\"\\) of client 3 returned \"1.\", version.*");
+        .hasMessageMatching("(?s).*Get in minority completed: .*client 3.*\"1.\", version.*");
   }
 
   @Test
@@ -90,7 +93,7 @@ class KitBrokenKvTest {
             }),
             KvRaftTest::TestBasic4B)
         .hasMessageStartingWith("history is not linearizable: ")
-        .hasMessageContaining("the check that failed: Wrong value");
+        .hasMessageContaining(": Wrong value");
   }
 
   @Test
@@ -101,7 +104,7 @@ class KitBrokenKvTest {
               return new GetReply(reply.value() + " ", reply.version(), reply.err());
             }),
             KvRaftTest::TestSnapshotSize4C)
-        .hasMessageContaining("Get(\"x\") of client 0: expected \"0\", found \"0 \", version 1");
+        .hasMessageMatching("(?s).*Get\\(\"x\"\\)[^\n]*\"0\"[^\n]*\"0 \", version 1.*");
   }
 
   @Test
@@ -116,8 +119,7 @@ class KitBrokenKvTest {
     KvService.Factory never = (peers, me, disk, _) -> new KvServer(peers, me, disk, -1);
     check(never, Clerk::new, KvRaftTest::TestSnapshotSize4C)
         .hasMessageMatching(
-            "(?s)logs were not trimmed \\(\\d+ > 8 \\* 1000\\)\n"
-                + "S0 has [\\d,]+ bytes and no snapshot; it has applied (all )?\\d+ .*entries.*");
+            "(?s)logs were not trimmed \\(\\d+ > 8 \\* 1000\\)\n" + "S0 .*no snapshot.*");
   }
 
   @Test
@@ -131,9 +133,8 @@ class KitBrokenKvTest {
         };
     Outcome outcome =
         Outcome.of(() -> new KvCluster(late, Clerk::new, 1, Net.RELIABLE, 1000).checkLogsTrimmed());
-    assertThat(outcome.message())
-        .isEqualTo(
-            "logs were not trimmed (9000 > 8 * 1000)\nS0 has 9,000 bytes and a snapshot of 1 bytes");
+    assertThat(outcome.message()).startsWith("logs were not trimmed (9000 > 8 * 1000)\n");
+    GOLDEN.assertMatches("log too long", outcome.message());
   }
 
   private static void trimSoon(Persister disk) {
@@ -150,22 +151,21 @@ class KitBrokenKvTest {
   @Test
   void catchesAClerkThatGivesUp() {
     check(KvServer::new, GivesUp::new, KvRaftTest::TestBasic4B)
-        .hasMessageMatching(
-            "Wrong error ErrWrongLeader: the answer to (Get|Put)\\(\"k\".*\\) of client 0");
+        .hasMessageMatching("Wrong error ErrWrongLeader\\b.* (Get|Put)\\(\"k\".*\\) of client 0");
   }
 
   @Test
   void catchesAClerkThatAnswersNull() {
     check(KvServer::new, servers -> new Answers(servers, null, Err.OK), KvRaftTest::TestBasic4B)
-        .hasMessage("Get(k) of client 0 returned null");
+        .satisfies(GOLDEN.entry("null Get reply"));
     GetReply noErr = new GetReply("", 1, null);
     check(KvServer::new, servers -> new Answers(servers, noErr, Err.OK), KvRaftTest::TestBasic4B)
-        .hasMessage("Get(k) of client 0: its err returned null");
+        .satisfies(GOLDEN.entry("null Get error"));
     GetReply noValue = new GetReply(null, 1, Err.OK);
     check(KvServer::new, servers -> new Answers(servers, noValue, Err.OK), KvRaftTest::TestBasic4B)
-        .hasMessage("Get(k) of client 0 returned OK without a value");
+        .satisfies(GOLDEN.entry("null Get value"));
     check(KvServer::new, servers -> new Answers(servers, noValue, null), KvRaftTest::TestBasic4B)
-        .hasMessage("Put(k) of client 0 returned null");
+        .satisfies(GOLDEN.entry("null Put result"));
   }
 
   @Test
@@ -175,7 +175,8 @@ class KitBrokenKvTest {
             KvServer::new,
             servers -> new Answers(servers, reply, Err.OK),
             KvRaftTest::TestOnePartition4B)
-        .hasMessage("leader() of client 0 returned 17; the servers are 0 to 4");
+        .hasMessageContaining("17")
+        .satisfies(GOLDEN.entry("leader out of range"));
   }
 
   @Test
@@ -184,8 +185,8 @@ class KitBrokenKvTest {
             KvServer::new,
             servers -> new Answers(servers, null, Err.ErrNoKey),
             KvRaftTest::TestSnapshotSize4C)
-        .hasMessageContaining(
-            "Wrong error ErrNoKey: the answer to Put(\"x\", \"0\", version 0) of client 0");
+        .hasMessageContainingAll(
+            "Wrong error ErrNoKey", "Put(\"x\", \"0\", version 0) of client 0");
   }
 
   @Test

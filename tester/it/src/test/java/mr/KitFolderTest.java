@@ -15,9 +15,11 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import labkit.FileTree;
+import labkit.cluster.GoldenMessages;
 import labkit.cluster.environment.FileStore;
 import labkit.cluster.environment.FilesInMemory;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +27,10 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** How FOLDER= finds, decodes and counts a user's texts, and how it checks a solution's output. */
+@Tag("golden")
 class KitFolderTest {
+
+  private static final GoldenMessages GOLDEN = new GoldenMessages("word-count");
 
   private static final String TEXT = "Größe café,\r\ngröße\tCAFÉ œuf";
   private static final Map<String, Long> WORDS = Map.of("größe", 2L, "café", 2L, "œuf", 1L);
@@ -68,10 +73,14 @@ class KitFolderTest {
     return counts;
   }
 
+  private static void assertNotes(String key, List<String> lines) {
+    GOLDEN.assertMatches(key, String.join("\n", lines));
+  }
+
   /** Without the note about the target folder, which every test has. */
   private List<String> notes() {
     List<String> lines = new ArrayList<>(notes.lines());
-    lines.remove("left out (written by the kit): target");
+    lines.removeIf(line -> line.endsWith(": target"));
     return lines;
   }
 
@@ -83,7 +92,7 @@ class KitFolderTest {
     assertThat(count()).isEqualTo(Map.of("größe", 4L, "café", 4L, "œuf", 2L));
     assertThat(notes())
         .hasSize(encoding.equals("UTF-8") ? 0 : 1)
-        .allMatch(note -> note.matches("no byte-order mark.*: plain.txt"));
+        .allMatch(note -> note.matches(".*UTF-16.*: plain.txt"));
   }
 
   @Test
@@ -98,7 +107,8 @@ class KitFolderTest {
     byte[] bytes = (TEXT + " é").getBytes(UTF_8);
     write("cut.txt", Arrays.copyOf(bytes, bytes.length - 1));
     assertThat(count()).isEqualTo(WORDS);
-    assertThat(notes()).singleElement().asString().startsWith("invalid bytes").endsWith("cut.txt");
+    assertThat(notes()).singleElement().asString().endsWith("cut.txt");
+    assertNotes("invalid bytes", notes());
   }
 
   @Test
@@ -106,7 +116,7 @@ class KitFolderTest {
     write("export.txt", "a field:\n\0next");
     write("russian.txt", "привет мир".getBytes(Charset.forName("UTF-16LE")));
     assertThat(count()).isEqualTo(Map.of("привет", 1L, "мир", 1L));
-    assertThat(notes()).first().asString().endsWith("contains NUL): export.txt");
+    assertThat(notes()).first().asString().contains("NUL").endsWith(": export.txt");
   }
 
   @Test
@@ -136,7 +146,7 @@ class KitFolderTest {
   void saysThatItSplitAWordLongerThanAPiece() throws IOException {
     write("genome.txt", "a".repeat(TextTestPieces.MAX_CHARS + 2));
     assertThat(count()).hasSize(2).containsEntry("aa", 1L);
-    assertThat(notes()).containsExactly("a word of millions of letters was split: genome.txt");
+    assertNotes("endless word", notes());
   }
 
   @Test
@@ -158,11 +168,7 @@ class KitFolderTest {
     write("late.bin", "word ".repeat(10_000) + "\0");
     write("noise.gz", "\037\213word".getBytes(ISO_8859_1));
     assertThat(count()).isEqualTo(WORDS);
-    assertThat(notes.lines())
-        .containsExactly(
-            "left out (hidden): .git",
-            "left out (written by the kit): target",
-            "left out (not plain text, or contains NUL): book.pdf, late.bin, noise.gz");
+    assertNotes("skipped files", notes.lines());
   }
 
   @Test
@@ -171,7 +177,7 @@ class KitFolderTest {
       write("." + i + "\n", "");
     }
     assertThat(count()).isEmpty();
-    assertThat(notes()).containsExactly("left out (hidden): .0?, .1?, .2?, .3?, .4? and 4 more");
+    assertNotes("many skipped files", notes());
   }
 
   @Test
@@ -184,11 +190,7 @@ class KitFolderTest {
     Files.createSymbolicLink(texts().resolve("more"), shelf);
     Files.createSymbolicLink(texts().resolve("up"), Path.of(".."));
     assertThat(count()).isEqualTo(Map.of("mine", 1L, "linked", 1L));
-    assertThat(notes())
-        .containsExactly(
-            "left out (broken link): broken, itself",
-            "left out (link to an enclosing folder): up",
-            "counted once (also reachable by another path): again");
+    assertNotes("links", notes());
   }
 
   @Test
@@ -237,29 +239,32 @@ class KitFolderTest {
       delimiter = '|',
       textBlock =
           """
-          a 1;c 1     | line 1: the count of "a" is 1, but it occurs 2 time(s)
-          a two;c 1   | line 1: the count of "a" is two
-          a 2         | has no line for "c", which occurs 1 time(s)
-          a 2;a 2;c 1 | line 2: a second line for "a"
-          c 1;a 2     | line 2: "a" comes after "c"
-          a 2;b 1;c 1 | line 2: "b" belongs to reduce task 1
-          a 2;c 1;e 1 | line 3: "e" does not occur
-          a=2;c=1     | line 1: expected a word, a space and a count, found "a=2"
-          a 2;;c 1    | line 2: expected a word, a space and a count, found ""
+          a 1;c 1     | mr-out-0, line 1:
+          a two;c 1   | mr-out-0, line 1:
+          a 2         | "c"
+          a 2;a 2;c 1 | mr-out-0, line 2:
+          c 1;a 2     | mr-out-0, line 2:
+          a 2;b 1;c 1 | mr-out-0, line 2:
+          a 2;c 1;e 1 | mr-out-0, line 3:
+          a=2;c=1     | mr-out-0, line 1:
+          a 2;;c 1    | mr-out-0, line 2:
           """)
-  void rejectsWrongOutput(String lines, String message) {
+  void rejectsWrongOutput(String lines, String place) {
     assertThatThrownBy(() -> checkOutput(Map.of("mr-out-0", lines, "mr-out-1", "b 1;")))
         .hasMessageStartingWith("mr-out-0")
-        .hasMessageContaining(message);
+        .hasMessageContaining(place)
+        .satisfies(GOLDEN.entry("output " + lines));
   }
 
   @Test
   void requiresExactlyOneOutputFileForEachReduceTask() {
     checkOutput(Map.of("mr-out-0", "a 2;c 1;", "mr-out-1", "b 1"));
     assertThatThrownBy(() -> checkOutput(Map.of("mr-out-0", "a 2;c 1;")))
-        .hasMessage("isDone() is true, but there is no mr-out-1");
+        .hasMessageContaining("mr-out-1")
+        .satisfies(GOLDEN.entry("missing output"));
     assertThatThrownBy(
             () -> checkOutput(Map.of("mr-out-0", "a 2;c 1", "mr-out-1", "b 1", "mr-out-x", "")))
-        .hasMessageStartingWith("mr-out-x is not the output of a reduce task");
+        .hasMessageStartingWith("mr-out-x ")
+        .satisfies(GOLDEN.entry("extra output"));
   }
 }

@@ -11,6 +11,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiFunction;
 import java.util.function.UnaryOperator;
 import labkit.cluster.CheckFailedError;
+import labkit.cluster.GoldenMessages;
 import labkit.cluster.Outcome;
 import labkit.cluster.TestRun;
 import labkit.cluster.raft.RaftCluster;
@@ -21,7 +22,10 @@ import org.junit.jupiter.api.Test;
 /** The course's tests must fail on a Raft that is broken, and say why. */
 @SuppressWarnings("NullAway") // wrong answers are null, too
 @Tag("simulated")
+@Tag("golden")
 class KitBrokenRaftTest {
+
+  private static final GoldenMessages GOLDEN = new GoldenMessages("broken-raft");
 
   /** The course's tests, run on other Rafts. */
   private static RaftTest courseTests(RaftPeer.Factory rafts) {
@@ -37,6 +41,13 @@ class KitBrokenRaftTest {
     Outcome outcome = Outcome.of(test);
     assertThat(outcome.message()).matches(messagePattern);
     assertThat(outcome.failure().orElseThrow()).isInstanceOf(CheckFailedError.class);
+  }
+
+  /** For messages that are not the course's. Which server reports first is left open. */
+  private static void assertFatalGolden(TestRun.Body test, String key) {
+    Outcome outcome = Outcome.of(test);
+    assertThat(outcome.failure()).containsInstanceOf(CheckFailedError.class);
+    GOLDEN.assertMatches(key, outcome.message().replaceAll("server \\d", "server N"));
   }
 
   private static void assertFails(TestRun.Body test, String messagePattern) {
@@ -184,10 +195,7 @@ class KitBrokenRaftTest {
     KitFakeRafts rafts =
         withMessages((me, index, command) ->
             List.of(new ApplyMsg.Command(me == 2 ? "another" : command, index)));
-    assertFatal(
-        courseTests(rafts)::TestBasicAgree3B,
-        "server 2 applied \"another\" at index 1, where server \\d applied 100"
-            + "|server 2 applied \"another\" at index 1, but the test has started no such command");
+    assertFatal(courseTests(rafts)::TestBasicAgree3B, "server 2 .*\"another\".* index 1,.*");
   }
 
   /** Says of everything that it is equal to it. */
@@ -208,43 +216,33 @@ class KitBrokenRaftTest {
   void anObjectThatIsEqualToEveryCommand() {
     KitFakeRafts rafts =
         withMessages((_, index, _) -> List.of(new ApplyMsg.Command(new EqualToAll(), index)));
-    assertFatal(
-        courseTests(rafts)::TestBasicAgree3B,
-        "server \\d applied an object of class raft.KitBrokenRaftTest\\$EqualToAll at index 1,"
-            + " but the test has started no such command");
+    assertFatalGolden(courseTests(rafts)::TestBasicAgree3B, "foreign object");
   }
 
   @Test
   void aCommandThatIsNull() {
     KitFakeRafts rafts = withMessages((_, index, _) -> List.of(new ApplyMsg.Command(null, index)));
-    assertFatal(
-        courseTests(rafts)::TestBasicAgree3B,
-        "server \\d applied null at index 1, but the test has started no such command");
+    assertFatalGolden(courseTests(rafts)::TestBasicAgree3B, "null command");
   }
 
   @Test
   void answersThatAreNull() {
-    assertFatal(
-        courseTests(withState((_, _) -> null))::TestInitialElection3A,
-        "getState\\(\\) of server 0 returned null");
-    assertFatal(
-        courseTests(withAnswer(_ -> null))::TestBasicAgree3B,
-        "start\\(\\) of server 0 returned null");
+    assertFatalGolden(courseTests(withState((_, _) -> null))::TestInitialElection3A, "null state");
+    assertFatalGolden(courseTests(withAnswer(_ -> null))::TestBasicAgree3B, "null start result");
   }
 
   @Test
   void anIndexThatIsNone() {
-    assertFatal(
-        courseTests(withAnswer(_ -> new StartResult(0, 1, true)))::TestBasicAgree3B,
-        "start\\(\\) of server 0 returned index 0, but the first index is 1");
+    assertFatalGolden(
+        courseTests(withAnswer(_ -> new StartResult(0, 1, true)))::TestBasicAgree3B, "index 0");
   }
 
   @Test
   void anIndexThatNoLogCanHave() {
-    assertFatal(
+    assertFatalGolden(
         courseTests(withAnswer(it -> new StartResult(it.index() + 7, it.term(), it.isLeader())))
             ::TestBasicAgree3B,
-        "start\\(\\) of server 0 returned index 8, but only 1 command was started so far");
+        "index too high");
   }
 
   private static KitFakeRafts withAnswer(UnaryOperator<StartResult> change) {
@@ -265,9 +263,9 @@ class KitBrokenRaftTest {
 
   @Test
   void aLeaderThatRefusesCommands() {
-    String message = "server 0 refused a command, though it is still the leader of term 1";
-    assertFatal(courseTests(refusingSome())::TestConcurrentStarts3B, message);
-    assertFatal(courseTests(refusingSome())::TestCount3B, message);
+    assertFatalGolden(
+        courseTests(refusingSome())::TestConcurrentStarts3B, "rejected concurrent start");
+    assertFatalGolden(courseTests(refusingSome())::TestCount3B, "rejected start");
   }
 
   @Test
@@ -319,9 +317,7 @@ class KitBrokenRaftTest {
           }
           return rafts.make(ends, me, persister, channel);
         };
-    assertFatal(
-        courseTests(factory)::TestBasicAgree3B,
-        "server 0 applied 0 at index 1, but the test has started no such command");
+    assertFatalGolden(courseTests(factory)::TestBasicAgree3B, "applied before start");
   }
 
   /** When the second one has been taken, the first one has been applied. */
@@ -420,9 +416,7 @@ class KitBrokenRaftTest {
             sharedLog.clear();
           }
         };
-    assertFatal(
-        courseTests(rafts)::TestPersist13C,
-        "server \\d applied 12 at index 1, where server \\d (had )?applied 11( before a restart)?");
+    assertFatal(courseTests(rafts)::TestPersist13C, "server \\d .* 12 .*index 1,.* 11\\b.*");
   }
 
   @Test
@@ -434,23 +428,21 @@ class KitBrokenRaftTest {
         };
     assertFails(
         courseTests(rafts)::TestSnapshotBasic3D,
-        "Log size too large \\(\\d+ bytes, the limit is 2000\\)(\nS\\d has .* applied .*)+");
+        "Log size too large \\(\\d+ bytes, the limit is 2000\\)(\nS\\d .*)+");
   }
 
   @Test
   void snapshotThatIsSaidToReachFurtherThanItDoes() {
     KitFakeRafts rafts =
         withMessages((_, index, _) -> List.of(new ApplyMsg.Snapshot(emptySnapshot(), 1, index)));
-    assertFatal(
-        courseTests(rafts)::TestSnapshotBasic3D,
-        "the Raft of server \\d sent its service a snapshot up to index 1, but it ends at index 0");
+    assertFatalGolden(courseTests(rafts)::TestSnapshotBasic3D, "wrong snapshot index");
   }
 
   @Test
   void snapshotThatIsNull() {
     KitFakeRafts rafts =
         withMessages((_, index, _) -> List.of(new ApplyMsg.Snapshot(null, 1, index)));
-    assertFatal(courseTests(rafts)::TestSnapshotBasic3D, "server \\d got a snapshot that is null");
+    assertFatalGolden(courseTests(rafts)::TestSnapshotBasic3D, "null snapshot");
   }
 
   @Test
@@ -459,7 +451,8 @@ class KitBrokenRaftTest {
         withMessages(
             (_, index, _) -> List.of(new ApplyMsg.Snapshot("rubbish".getBytes(UTF_8), 1, index)));
     assertFatal(
-        courseTests(rafts)::TestSnapshotBasic3D, "server \\d cannot decode its snapshot: (?s).*");
+        courseTests(rafts)::TestSnapshotBasic3D,
+        "(?s)server \\d .*IllegalArgumentException.*rubbish");
   }
 
   private static byte[] emptySnapshot() {

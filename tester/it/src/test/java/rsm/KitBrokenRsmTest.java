@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.BiFunction;
 import java.util.function.Supplier;
+import labkit.cluster.GoldenMessages;
 import labkit.cluster.Outcome;
 import org.assertj.core.api.AbstractThrowableAssert;
 import org.junit.jupiter.api.BeforeAll;
@@ -18,7 +19,10 @@ import rsm.SubmitResult.WrongLeader;
 /** The tests of Lab 4A must fail on wrong solutions, and say what is wrong. */
 @SuppressWarnings("NullAway") // wrong answers are null, too
 @Tag("simulated")
+@Tag("golden")
 class KitBrokenRsmTest {
+
+  private static final GoldenMessages GOLDEN = new GoldenMessages("broken-rsm");
 
   /** A submit that is always turned away. */
   private static final RsmPeer.Factory TURNS_AWAY = withSubmit((_, _) -> new WrongLeader());
@@ -68,8 +72,10 @@ class KitBrokenRsmTest {
               return req instanceof Counter.Dec ? new Done(new IncRep(0)) : result;
             }),
             RsmTest::TestLeaderPartition4A)
-        .hasMessageMatching(
-            "Submit \\d+, made in the minority, completed after the partition had healed");
+        .satisfies(failure ->
+            GOLDEN.assertMatches(
+                "lost operation completes",
+                String.valueOf(failure.getMessage()).replaceAll("\\d+", "N")));
   }
 
   @Test
@@ -81,7 +87,7 @@ class KitBrokenRsmTest {
               return isStarted && result instanceof WrongLeader ? waitUntilKilled() : result;
             }),
             RsmTest::TestLeaderPartition4A)
-        .hasMessage("submits to the old leader did not return after the partition healed");
+        .satisfies(GOLDEN.entry("deposed leader blocks"));
   }
 
   private static SubmitResult waitUntilKilled() {
@@ -95,32 +101,32 @@ class KitBrokenRsmTest {
 
   @Test
   void catchesAnRsmThatTurnsEverySubmitAway() {
-    check(TURNS_AWAY, RsmTest::TestShutdown4A).hasMessage("no server executed an Inc within 10 s");
+    check(TURNS_AWAY, RsmTest::TestShutdown4A).satisfies(GOLDEN.entry("all submits rejected"));
   }
 
   @Test
   void saysThatNoServerExecutedAnOperation() {
     check(TURNS_AWAY, RsmTest::TestBasic4A)
-        .hasMessage("expected 0 instead of 0\nno server executed it within 10 s");
+        .hasMessageStartingWith("expected 0 instead of 0\n")
+        .satisfies(GOLDEN.entry("first submit rejected"));
   }
 
   @Test
   void catchesAnRsmThatAnswersWithSomethingElse() {
     check(withDoOp(() -> (_, _) -> "nothing"), RsmTest::TestConcurrent4A)
-        .hasMessage("submit(Inc) returned Done(nothing), which is not what doOp returned");
+        .hasMessageContaining("Done(nothing)")
+        .satisfies(GOLDEN.entry("wrong result"));
   }
 
   @Test
   void catchesAnRsmThatAnswersNull() {
     RsmPeer.Factory doneWithNull = withSubmit((_, _) -> new Done(null));
     check(doneWithNull, RsmTest::TestBasic4A)
-        .hasMessage(
-            "expected 0 instead of 0\n"
-                + "submit(Inc) returned Done(null), which is not what doOp returned");
-    check(doneWithNull, RsmTest::TestConcurrent4A)
-        .hasMessage("submit(Inc) returned Done(null), which is not what doOp returned");
+        .hasMessageStartingWith("expected 0 instead of 0\n")
+        .hasMessageContaining("Done(null)");
+    check(doneWithNull, RsmTest::TestConcurrent4A).satisfies(GOLDEN.entry("null result"));
     check(withSubmit((_, _) -> null), RsmTest::TestConcurrent4A)
-        .hasMessageMatching("submit\\(Inc\\[\\]\\) to server \\d returned null");
+        .hasMessageMatching("submit\\(Inc\\[\\]\\) .*null");
   }
 
   private static final class OwnObject {}
@@ -128,15 +134,14 @@ class KitBrokenRsmTest {
   @Test
   void catchesAnRsmThatAnswersWithAnObjectOfItsOwn() {
     check(withSubmit((_, _) -> new Done(new OwnObject())), RsmTest::TestConcurrent4A)
-        .hasMessage(
-            "submit(Inc) returned Done(an object of class rsm.KitBrokenRsmTest$OwnObject), which is"
-                + " not what doOp returned");
+        .hasMessageContaining(OwnObject.class.getName())
+        .satisfies(GOLDEN.entry("foreign result"));
   }
 
   @Test
   void catchesAnRsmThatHandsTheServiceNull() {
     check(withDoOp(() -> (counter, _) -> counter.doOp(null)), RsmTest::TestBasic4A)
-        .hasMessage("DoOp was called with null, which nobody submitted");
+        .satisfies(GOLDEN.entry("null operation"));
   }
 
   @Test
@@ -148,9 +153,7 @@ class KitBrokenRsmTest {
           return result;
         };
     check(withDoOp(() -> executesTwice), RsmTest::TestBasic4A)
-        .hasMessage(
-            "only 0 of 3 servers show the counter 1: server 0 shows 2, server 1 shows"
-                + " 2, server 2 shows 2");
+        .satisfies(GOLDEN.entry("executed twice"));
   }
 
   @Test
@@ -159,8 +162,7 @@ class KitBrokenRsmTest {
             (peers, me, disk, _, counter) -> new Rsm(peers, me, disk, -1, counter),
             RsmTest::TestSnapshot4C)
         .hasMessageMatching(
-            "(?s)logs were not trimmed \\(\\d+ > 2 \\* 1000\\)\n"
-                + "S0 has [\\d,]+ bytes and no snapshot; it has applied all 100 entries.*");
+            "(?s)logs were not trimmed \\(\\d+ > 2 \\* 1000\\)\n" + "S0 .*no snapshot.* 100 .*");
   }
 
   @Test

@@ -18,9 +18,7 @@ public final class CalmPeriod implements AutoCloseable {
     this.resumeFaults = resumeFaults;
   }
 
-  /**
-   * Starts a calm period, which may overlap with others. Faults in progress end within a second.
-   */
+  /** Starts a calm period, which may overlap others. Faults in progress end within a second. */
   public static CalmPeriod begin() {
     return new CalmPeriod(Simulation.isRunning() ? Simulation.suspendFaults() : () -> {});
   }

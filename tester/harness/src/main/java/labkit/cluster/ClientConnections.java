@@ -102,9 +102,7 @@ public final class ClientConnections implements Servers {
     network.enable(connection(server).name, isEnabled);
   }
 
-  /**
-   * Sets whether the client's future requests to a server are lost, and whether the replies are.
-   */
+  /** Sets whether the client's future requests to a server, or their replies, are lost. */
   public synchronized void lose(String server, boolean areRequestsLost, boolean areRepliesLost) {
     String end = connection(server).name;
     if (!isClosed) {

@@ -33,9 +33,7 @@ public final class ClientHistory {
   private volatile Headline headline;
   private final KvHistoryRecorder recorder;
 
-  /**
-   * What a failure message leads with when a check fails and the history is also not linearizable.
-   */
+  /** What a failed check reports first if the history is also not linearizable. */
   public enum Headline {
     /** The violation in the history, because the check saw only a consequence of it. */
     HISTORY,
@@ -43,9 +41,7 @@ public final class ClientHistory {
     CHECK
   }
 
-  /**
-   * Creates an empty history, which is also used to explain any other failed check in this test.
-   */
+  /** Creates an empty history, which also helps to explain the test's other failed checks. */
   public ClientHistory(Cluster cluster) {
     this(cluster, Headline.HISTORY);
   }

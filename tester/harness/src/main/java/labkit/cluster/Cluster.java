@@ -71,10 +71,7 @@ public final class Cluster {
   private int rpcsAtBegin;
   private long operationsAtBegin;
 
-  /**
-   * Creates a cluster with one group, number 0. Start its servers with {@link
-   * ServerGroup#startAll}.
-   */
+  /** Creates a cluster with only group 0. Start it with {@link ServerGroup#startAll}. */
   public Cluster(int size, Net net, ServerFactory factory) {
     network.reliable(net == Net.RELIABLE);
     servers = add(0, size, factory);
@@ -98,10 +95,7 @@ public final class Cluster {
     return network;
   }
 
-  /**
-   * Shows every future request to the watcher before it is sent, so that the watcher can inject a
-   * fault.
-   */
+  /** Shows each future request to the watcher before it is sent, so it can inject a fault. */
   public void watchRequests(Consumer<NetworkRecorder.Request> watcher) {
     recorder.watchRequests(watcher);
   }
@@ -270,9 +264,7 @@ public final class Cluster {
     return null;
   }
 
-  /**
-   * The recorder for operations that appear on the timeline, including those of unnumbered clients.
-   */
+  /** Records operations for the timeline, including those of unnumbered clients. */
   public OperationRecorder operations() {
     return runningOperations;
   }
@@ -322,10 +314,7 @@ public final class Cluster {
     TestOutput.print(now + " " + text);
   }
 
-  /**
-   * Whether the run is simulated, in which case each request costs far more real time than virtual
-   * time.
-   */
+  /** Whether the run is simulated, in which case requests are expensive in real time. */
   public boolean isSimulated() {
     return Simulation.isRunning();
   }
@@ -335,9 +324,7 @@ public final class Cluster {
     return ExtraFaults.areAskedFor();
   }
 
-  /**
-   * Whether a server may be stalled by more than the test's own faults, and fall behind the others.
-   */
+  /** Whether faults beyond the test's own may stall a server and make it fall behind. */
   public boolean holdsServersUp() {
     return hasExtraFaults() || (Simulation.isRunning() && Simulation.neglectsThreads());
   }

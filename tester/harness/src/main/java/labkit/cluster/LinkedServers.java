@@ -161,9 +161,7 @@ public abstract class LinkedServers {
     running().forEach(this::connect);
   }
 
-  /**
-   * Cuts the links between two sides in both directions, and connects the servers within each side.
-   */
+  /** Cuts all links between two sides, and connects the servers within each side. */
   public synchronized void partition(Collection<Integer> one, Collection<Integer> other) {
     for (int server : one) {
       enable(server, other, false);
@@ -173,10 +171,7 @@ public abstract class LinkedServers {
     recordSides();
   }
 
-  /**
-   * Connects one server to the given others and cuts every other link, so that only this server can
-   * win an election.
-   */
+  /** Cuts every link except those between one server and the others, so only it can be elected. */
   public synchronized void star(int center, Collection<Integer> others) {
     all().forEach(server -> enable(server, all(), false));
     enable(center, others, true);
@@ -202,10 +197,7 @@ public abstract class LinkedServers {
     partition(one, other);
   }
 
-  /**
-   * Connects a server so that it receives requests and replies to them, but its own requests are
-   * lost.
-   */
+  /** Connects a server that can receive requests and reply, but whose own requests are lost. */
   public synchronized void connectMuted(int server) {
     connect(server);
     running().stream().filter(to -> to != server).forEach(to -> enableOneWay(server, to, false));

@@ -117,10 +117,7 @@ public final class ServerGroup extends LinkedServers {
     join(instance, others);
   }
 
-  /**
-   * Starts all servers. If they run in separate processes, which are slow to start, they start in
-   * parallel.
-   */
+  /** Starts all servers. Separate processes are slow to start, so they start in parallel. */
   public synchronized void startAll() {
     if (!hasProcesses()) {
       all().forEach(this::start);
@@ -226,10 +223,7 @@ public final class ServerGroup extends LinkedServers {
     }
   }
 
-  /**
-   * Crashes a server. Nothing that it does afterward has any effect, and its disk keeps whatever it
-   * has persisted so far.
-   */
+  /** Crashes a server. Its disk survives, and nothing that it does afterward has any effect. */
   public synchronized void crash(int server) {
     stopOrFail(server, Ending.CRASH);
   }
@@ -297,10 +291,7 @@ public final class ServerGroup extends LinkedServers {
     }
   }
 
-  /**
-   * Pauses a server in a simulation until it is resumed. In the meantime it does not reply, and its
-   * clients wait.
-   */
+  /** Pauses a simulated server until it is resumed. It sends no replies in the meantime. */
   public synchronized void pause(int server) {
     if (instances[server] instanceof SimulatedInstance instance) {
       instance.setPaused(true);

@@ -13,10 +13,7 @@ public interface ServerProcesses {
   /** Returns a factory for the same servers, which runs them in separate processes if possible. */
   ServerFactory servers(ServerFactory own, int count);
 
-  /**
-   * Returns the given factory, or one that uses separate processes if the run's settings ask for
-   * it.
-   */
+  /** Returns the given factory, or one that uses separate processes if the run asks for them. */
   static ServerFactory of(TestRun run, ServerFactory own, int count) {
     return run.settings().processes().which() == Which.NONE
         ? own

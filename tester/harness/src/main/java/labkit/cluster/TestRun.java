@@ -279,9 +279,7 @@ public final class TestRun extends ThreadOwner {
     return threads.contains(thread);
   }
 
-  /**
-   * Registers an action to run when the test ends. Actions run in reverse order of registration.
-   */
+  /** Registers an action for the end of the test. The last one registered runs first. */
   public void atEnd(Runnable action) {
     atEnd.addFirst(action);
   }

@@ -35,9 +35,7 @@ final class TestTime {
     this.test = test;
   }
 
-  /**
-   * Nanoseconds since the test began. The clock of a simulated server may be wrong; this is not.
-   */
+  /** Nanoseconds since the test began, unaffected by any simulated server's clock skew. */
   long nanosSinceStart() {
     return isVirtual ? Simulation.nanosSinceStart() : System.nanoTime() - start;
   }

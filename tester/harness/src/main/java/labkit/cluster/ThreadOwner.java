@@ -19,9 +19,7 @@ public abstract sealed class ThreadOwner implements OwnedThread.Owner
   /** The owner of the current thread. Also the key by which {@link ServerThreads} finds threads. */
   static final InheritableThreadLocal<@Nullable ThreadOwner> OWNER = new InheritableThreadLocal<>();
 
-  /**
-   * The test that began last. It gets what threads without an owner do, until the next test begins.
-   */
+  /** The most recently started test, which is held responsible for threads with no owner. */
   static volatile @Nullable TestRun latestTest;
 
   /**

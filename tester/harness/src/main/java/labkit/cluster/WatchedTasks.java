@@ -52,9 +52,7 @@ public final class WatchedTasks {
     return task == null ? null : value -> origin.call(() -> task.apply(value));
   }
 
-  /**
-   * A function that makes a future's value from two others, or from the value or exception of one.
-   */
+  /** A function of two futures' values, or of one future's value and exception. */
   public static <T, U, R> @Nullable BiFunction<T, U, R> watched(
       @Nullable BiFunction<T, U, R> task) {
     Origin origin = Origin.ofCaller(Task.ONCE);
@@ -92,9 +90,7 @@ public final class WatchedTasks {
         };
   }
 
-  /**
-   * A solution's default handler: it is called after the one that there was, which is the kit's.
-   */
+  /** Wraps a solution's default handler so that it runs after the kit's. */
   public static @Nullable UncaughtExceptionHandler second(
       @Nullable UncaughtExceptionHandler handler) {
     UncaughtExceptionHandler first = Thread.getDefaultUncaughtExceptionHandler();

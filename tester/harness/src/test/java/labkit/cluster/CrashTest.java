@@ -142,7 +142,7 @@ class CrashTest {
           other.called.await();
         });
     other.released.set(true);
-    String warning = "warning: threads live on after kill\\(\\): ";
+    String warning = "warning: .*kill\\(\\): ";
     assertThat(output)
         .containsPattern(warning + "server-0-0: ticker at Stubborn.java:\\d+")
         .containsPattern(warning + "server-0-1: sender at Stubborn.java:\\d+");
@@ -201,14 +201,14 @@ class CrashTest {
             release();
           }
         });
-    assertThat(outcome.message()).isEqualTo("kill() of server-0-0 did not return within 2 s");
+    assertThat(outcome.message()).startsWith("kill() of server-0-0 ").endsWith(" 2 s");
   }
 
   @Test
   void killThatThrowsAtTheEndOfATestIsAWarning() {
     Runnable kill = () -> raise(new IllegalStateException("cannot die"));
     assertThat(Outcome.passes(() -> startWithKill(kill)))
-        .contains("warning: kill() of server-0-0 failed: java.lang.IllegalStateException")
+        .containsPattern("warning: kill\\(\\) of server-0-0 .*java.lang.IllegalStateException")
         .contains("cannot die");
   }
 

@@ -5,10 +5,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.concurrent.locks.ReentrantLock;
 import labrpc.ClientEnd;
 import labrpc.Transport;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** An RPC that was never sent is reported, though the code under test hides the exception. */
+@Tag("golden")
 class HiddenExceptionsTest {
+
+  private static final GoldenMessages GOLDEN = new GoldenMessages("hidden-exceptions");
 
   private static final Transport NOBODY =
       new Transport() {
@@ -38,9 +42,8 @@ class HiddenExceptionsTest {
     Outcome outcome = Outcome.of(() -> call("Raft.x", new Locked(new ReentrantLock())));
     assertThat(outcome.failure()).isEmpty();
     assertThat(outcome.output())
-        .startsWith(
-            "note: an RPC was not executed: Raft.x: Locked.lock:"
-                + " java.util.concurrent.locks.ReentrantLock cannot travel");
+        .startsWith("note: ")
+        .contains("Raft.x: Locked.lock: java.util.concurrent.locks.ReentrantLock ");
   }
 
   @Test
@@ -67,9 +70,8 @@ class HiddenExceptionsTest {
           Thread.interrupted();
           throw new IllegalStateException("no leader");
         });
-    assertThat(outcome.output())
-        .isEqualTo(
-            "note: an RPC was not executed: Raft.requestVote: the thread was interrupted before\n");
+    assertThat(outcome.output()).hasLineCount(1).startsWith("note: ").contains("Raft.requestVote");
+    GOLDEN.assertMatches("interrupted call", outcome.output());
   }
 
   @Test
@@ -77,6 +79,6 @@ class HiddenExceptionsTest {
     Outcome outcome =
         Outcome.of(() -> ClientEnd.over(NOBODY).call("Raft.AppendEntries", "x", String.class));
     assertThat(outcome.failure()).isPresent();
-    assertThat(outcome.output()).doesNotContain("not executed");
+    assertThat(outcome.output()).doesNotContain("Raft.AppendEntries");
   }
 }

@@ -9,10 +9,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import java.util.List;
 import java.util.Set;
 import labkit.events.Event;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @LabTest
+@Tag("golden")
 class ServerGroupTest {
+
+  private static final GoldenMessages GOLDEN = new GoldenMessages("server-group");
 
   private final EchoService echo = new EchoService();
 
@@ -103,9 +107,13 @@ class ServerGroupTest {
   @Test
   void rejectsToStartOrConnectAServerInTheWrongState() {
     ServerGroup servers = open(2);
-    assertThatThrownBy(() -> servers.start(1)).hasMessage("server-0-1 runs already");
+    assertThatThrownBy(() -> servers.start(1))
+        .hasMessageStartingWith("server-0-1 ")
+        .satisfies(GOLDEN.entry("start a running server"));
     servers.crash(1);
-    assertThatThrownBy(() -> servers.connect(1)).hasMessageContaining("server-0-1 does not run");
+    assertThatThrownBy(() -> servers.connect(1))
+        .hasMessageStartingWith("server-0-1 ")
+        .satisfies(GOLDEN.entry("connect a crashed server"));
     servers.crash(1); // a crashed server has nothing left to crash
   }
 

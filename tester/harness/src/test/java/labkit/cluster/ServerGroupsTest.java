@@ -13,11 +13,15 @@ import java.util.List;
 import labkit.cluster.ServerFactory.Replica;
 import labkit.events.Event;
 import labrpc.ClientEnd;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Several groups of servers in one cluster, and clients that name servers. */
 @LabTest
+@Tag("golden")
 class ServerGroupsTest {
+
+  private static final GoldenMessages GOLDEN = new GoldenMessages("server-groups");
 
   private static Cluster open() {
     return start(1, new EchoService());
@@ -96,8 +100,12 @@ class ServerGroupsTest {
     ServerGroup left = cluster.group(1);
     cluster.removeGroup(1);
     assertThat(answers(cluster.makeConnections().named("server-1-1"))).isFalse();
-    assertThatThrownBy(() -> cluster.group(1)).hasMessage("there is no group 1");
-    assertThatThrownBy(() -> left.start(1)).hasMessageStartingWith("server-1-1 cannot start");
+    assertThatThrownBy(() -> cluster.group(1))
+        .isInstanceOf(IllegalStateException.class)
+        .satisfies(GOLDEN.entry("get a removed group"));
+    assertThatThrownBy(() -> left.start(1))
+        .hasMessageStartingWith("server-1-1 ")
+        .satisfies(GOLDEN.entry("start in a removed group"));
 
     assertThat(addGroup(cluster, 1, 2).instance(1).disk.raftStateSize()).isZero();
     assertThat(answers(cluster.makeConnections().named("server-1-1"))).isTrue();
@@ -107,11 +115,21 @@ class ServerGroupsTest {
   void rejectsGroupsThatCannotBe() {
     Cluster cluster = open();
     EchoService echo = new EchoService();
-    assertThatThrownBy(() -> cluster.addGroup(0, 1, echo)).hasMessage("there is a group 0 already");
-    assertThatThrownBy(() -> cluster.addGroup(-1, 1, echo)).hasMessageContaining("not -1");
-    assertThatThrownBy(() -> cluster.addGroup(1, 101, echo)).hasMessageContaining("at most 100");
-    assertThatThrownBy(() -> cluster.removeGroup(0)).hasMessageContaining("stays until the end");
-    assertThatThrownBy(() -> cluster.removeGroup(3)).hasMessage("there is no group 3");
+    assertThatThrownBy(() -> cluster.addGroup(0, 1, echo))
+        .isInstanceOf(IllegalStateException.class)
+        .satisfies(GOLDEN.entry("add a group twice"));
+    assertThatThrownBy(() -> cluster.addGroup(-1, 1, echo))
+        .hasMessageContaining("-1")
+        .satisfies(GOLDEN.entry("negative group number"));
+    assertThatThrownBy(() -> cluster.addGroup(1, 101, echo))
+        .hasMessageContainingAll("100", "101")
+        .satisfies(GOLDEN.entry("too many servers"));
+    assertThatThrownBy(() -> cluster.removeGroup(0))
+        .isInstanceOf(IllegalArgumentException.class)
+        .satisfies(GOLDEN.entry("remove group 0"));
+    assertThatThrownBy(() -> cluster.removeGroup(3))
+        .isInstanceOf(IllegalStateException.class)
+        .satisfies(GOLDEN.entry("remove an unknown group"));
   }
 
   @Test

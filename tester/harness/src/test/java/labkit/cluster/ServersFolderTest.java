@@ -18,6 +18,7 @@ import labkit.cluster.environment.FileStore;
 import labkit.cluster.environment.FilesInMemory;
 import labkit.cluster.environment.FilesOnDisk;
 import labkit.events.Event;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,7 +26,10 @@ import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** What servers see of a file that one of them writes. */
+@Tag("golden")
 class ServersFolderTest {
+
+  private static final GoldenMessages GOLDEN = new GoldenMessages("shared-folder");
 
   private static final String TEXT = "one \ud83d\ude00 two \ud83d\ude00 three";
 
@@ -83,8 +87,14 @@ class ServersFolderTest {
 
       cluster.servers().start(1);
       assertThat(cluster.servers().awaitProgramEnd(PATIENCE)).isPresent();
-      String rule = "S1 reads a, of which S0 has written only a part";
-      assertThat(events()).contains(new Event.RuleBroken(rule, List.of(1, 0)));
+      assertThat(events())
+          .filteredOn(Event.RuleBroken.class::isInstance)
+          .map(Event.RuleBroken.class::cast)
+          .singleElement()
+          .satisfies(violation -> {
+            assertThat(violation.servers()).containsExactly(1, 0);
+            GOLDEN.assertMatches("partial read", violation.headline());
+          });
     });
   }
 
@@ -102,7 +112,8 @@ class ServersFolderTest {
   void rejectsANameThatIsTooLongForADisk() {
     ServersFolder.checkName("a".repeat(255));
     assertThatThrownBy(() -> ServersFolder.checkName("\u00e4".repeat(128)))
-        .hasMessageEndingWith("it is longer than 255 bytes");
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining("255");
   }
 
   @Test
@@ -111,8 +122,8 @@ class ServersFolderTest {
     assertThat(violationsOfTwoWriters(name, TEXT))
         .singleElement()
         .asString()
-        .startsWith("S1 writes %s, which S0 is writing, too".formatted(name))
-        .contains("share one process id");
+        .contains("PROCESS=1")
+        .satisfies(text -> GOLDEN.assertMatches("shared process ID", text.replace(name, "NAME")));
   }
 
   @Test
@@ -153,7 +164,7 @@ class ServersFolderTest {
       ServersFolder files = new ServersFolder(TestRun.current());
       assertThatThrownBy(() -> files.write(name, "x"))
           .isInstanceOf(IllegalArgumentException.class)
-          .hasMessageContaining("is not a file name");
+          .hasMessageStartingWith("\"" + name.substring(0, Math.min(name.length(), 40)));
       assertThatThrownBy(() -> files.read(name)).isInstanceOf(IllegalArgumentException.class);
     });
   }

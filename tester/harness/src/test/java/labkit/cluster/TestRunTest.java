@@ -153,7 +153,9 @@ class TestRunTest {
   void whoeverInterruptsTheThreadsOfTheTestIsToldSo() {
     Outcome outcome =
         hangingAfter(() -> Thread.startVirtualThread(Thread.currentThread()::interrupt));
-    assertThat(outcome.message()).startsWith("a thread of the test was interrupted; ");
+    assertThat(outcome.failure()).containsInstanceOf(CheckFailedError.class);
+    assertThat(outcome.message())
+        .isEqualTo(CheckFailedError.interrupted(new InterruptedException()).getMessage());
   }
 
   @Test

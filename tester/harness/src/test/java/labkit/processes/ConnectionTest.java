@@ -16,14 +16,19 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import labkit.ProcessGoneException;
+import labkit.cluster.GoldenMessages;
 import labkit.processes.Frame.Kind;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Two sides of a connection in one process: calls of a contract of which the kit knows nothing. */
+@Tag("golden")
 class ConnectionTest {
+
+  private static final GoldenMessages GOLDEN = new GoldenMessages("connection");
 
   record Item(String name, int count) {}
 
@@ -211,16 +216,20 @@ class ConnectionTest {
   void onlyKnownObjectsAndMethodsCanBeCalled() {
     byte[] object = {0, 0, 0, 0};
     assertThatThrownBy(() -> take(Kind.CALL, 1, new byte[] {0, 0, 0, 9}, text("fail()V")))
-        .hasMessage("a call that nobody can answer: 9.fail()V");
+        .hasMessageEndingWith(": 9.fail()V")
+        .satisfies(GOLDEN.entry("unknown object"));
     for (String method : List.of("fail", "hashCode()I", "getClass()Ljava/lang/Class;", "")) {
       assertThatThrownBy(() -> take(Kind.CALL, 1, object, text(method)))
-          .hasMessage("a call that nobody can answer: 0." + method);
+          .isInstanceOf(BadFrameException.class)
+          .hasMessageEndingWith(": 0." + method);
     }
     assertThatThrownBy(() -> take(Kind.CALL, 1, object, text("fail()V"), new byte[1]))
-        .hasMessage("a call that nobody can answer: 0.fail()V");
-    assertThatThrownBy(() -> take(Kind.CALL, 1, object)).hasMessageContaining("without");
-    assertThatThrownBy(() -> take(Kind.CALL, 1, null, null)).hasMessageContaining("no number");
-    assertThatThrownBy(() -> take(Kind.ANSWER, 7)).hasMessage("an answer without a question");
+        .isInstanceOf(BadFrameException.class)
+        .hasMessageEndingWith(": 0.fail()V");
+    assertThatThrownBy(() -> take(Kind.CALL, 1, object)).satisfies(GOLDEN.entry("no method"));
+    assertThatThrownBy(() -> take(Kind.CALL, 1, null, null))
+        .satisfies(GOLDEN.entry("no object number"));
+    assertThatThrownBy(() -> take(Kind.ANSWER, 7)).satisfies(GOLDEN.entry("unexpected reply"));
   }
 
   @Test
@@ -233,7 +242,8 @@ class ConnectionTest {
         text("{\"count\":\"many\"}"));
 
     await().until(() -> owner.wrong.get() != null);
-    assertThat(owner.wrong.get()).startsWith("an object that cannot be read: ");
+    GOLDEN.assertMatches(
+        "unreadable argument", String.valueOf(owner.wrong.get()).replaceFirst("(?s): .*", ""));
   }
 
   @Test
@@ -242,6 +252,6 @@ class ConnectionTest {
       take(Kind.CALL, call, new byte[4], text("sleep()V"));
     }
     assertThatThrownBy(() -> take(Kind.CALL, 4, new byte[4], text("sleep()V")))
-        .hasMessage("more than 3 calls at once");
+        .satisfies(GOLDEN.entry("too many calls"));
   }
 }

@@ -9,14 +9,19 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.HexFormat;
 import java.util.List;
+import labkit.cluster.GoldenMessages;
 import labkit.processes.Frame.Kind;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The frames, byte by byte, as docs/internals/processes.md describes them. */
+@Tag("golden")
 class FramesTest {
+
+  private static final GoldenMessages GOLDEN = new GoldenMessages("frames");
 
   @Test
   void aFrameIsItsLengthItsKindItsNumberAndItsParts() {
@@ -45,21 +50,22 @@ class FramesTest {
   }
 
   @ParameterizedTest
-  @CsvSource({
-    "00000004, an invalid frame: its length would be 4",
-    "48656c6c, an invalid frame: its length would be 1214606444",
-    "ffffffff, an invalid frame: its length would be -1",
-    "00000005fe00000000, a frame of an unknown kind: -2",
-    "00000006000000000000, a frame with 1 bytes too many",
-    "0000000900000000000000000a, 'a part that announces 10 bytes, but has 0'",
-    "00000009000000000080000000, 'a part that announces -2147483648 bytes, but has 0'",
-  })
-  void anInvalidFrameIsRefused(String hex, String message) {
+  @ValueSource(
+      strings = {
+        "00000004",
+        "48656c6c",
+        "ffffffff",
+        "00000005fe00000000",
+        "00000006000000000000",
+        "0000000900000000000000000a",
+        "00000009000000000080000000"
+      })
+  void anInvalidFrameIsRefused(String hex) {
     byte[] bytes = HexFormat.of().parseHex(hex);
 
     assertThatThrownBy(() -> readAll(bytes))
         .isInstanceOf(BadFrameException.class)
-        .hasMessage(message);
+        .satisfies(GOLDEN.entry(hex));
   }
 
   @Test
@@ -68,7 +74,8 @@ class FramesTest {
 
     assertThatThrownBy(frame::toBytes)
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessageContaining("16,777,225 bytes are too many");
+        .hasMessageContaining("16,777,225")
+        .satisfies(GOLDEN.entry("too long to send"));
   }
 
   private static List<Frame> readAll(byte[] bytes) throws IOException {

@@ -3,16 +3,21 @@ package labkit.cluster.raft;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
+import labkit.cluster.GoldenMessages;
 import labkit.cluster.IdleServers;
 import labkit.cluster.LabTest;
 import labkit.cluster.Outcome;
 import labkit.cluster.ThreadOwner;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 @LabTest
+@Tag("golden")
 class AppliedLogTest {
+
+  private static final GoldenMessages GOLDEN = new GoldenMessages("applied-log");
 
   private final AppliedLog log = new AppliedLog(3);
 
@@ -79,48 +84,37 @@ class AppliedLogTest {
   @Test
   void rejectsAnotherCommandAtAnIndexAlsoAfterAllHaveRestarted() {
     log.apply(owner(), 0, 1, "a");
-    assertThat(applying(2, 1, "b"))
-        .isEqualTo("server 2 applied \"b\" at index 1, where server 0 applied \"a\"");
+    GOLDEN.assertMatches("conflict", applying(2, 1, "b"));
     log.restart(0);
     assertThat(log.count(1)).isZero();
-    assertThat(applying(0, 1, "b"))
-        .isEqualTo(
-            "server 0 applied \"b\" at index 1, where server 0 had applied \"a\" before a restart");
+    GOLDEN.assertMatches("conflict across a restart", applying(0, 1, "b"));
   }
 
   @Test
   void rejectsAnObjectThatIsEqualToEverything() {
-    String applied = " applied an object of " + EqualToAll.class + " at index 1, ";
-    assertThat(applying(0, 1, new EqualToAll()))
-        .isEqualTo("server 0" + applied + "but the test has started no such command");
+    GOLDEN.assertMatches("foreign object", applying(0, 1, new EqualToAll()));
     log.apply(owner(), 0, 1, "a");
-    assertThat(applying(1, 1, new EqualToAll()))
-        .isEqualTo("server 1" + applied + "where server 0 applied \"a\"");
+    GOLDEN.assertMatches("foreign object in conflict", applying(1, 1, new EqualToAll()));
   }
 
   @Test
   void rejectsWhatNobodyHasStarted() {
-    String why = " at index 1, but the test has started no such command";
-    assertThat(applying(0, 1, "other")).isEqualTo("server 0 applied \"other\"" + why);
-    assertThat(applying(0, 1, null)).isEqualTo("server 0 applied null" + why);
+    GOLDEN.assertMatches("never started", applying(0, 1, "other"));
+    GOLDEN.assertMatches("null command", applying(0, 1, null));
   }
 
   @Test
   void rejectsASnapshotThatTakesAServerBackOrHasOtherCommands() {
     log.apply(owner(), 0, 1, "a");
     log.apply(owner(), 0, 2, "b");
-    assertThat(installing(0, "a"))
-        .isEqualTo("server 0 apply out of order, a snapshot took it back from index 2 to 1");
-    assertThat(installing(1, "b"))
-        .isEqualTo("server 1 applied \"b\" at index 1, where server 0 applied \"a\"");
+    GOLDEN.assertMatches("older snapshot", installing(0, "a"));
+    GOLDEN.assertMatches("conflicting snapshot", installing(1, "b"));
   }
 
   @Test
   void shortensLongCommandsInMessages() {
     log.apply(owner(), 0, 1, LONG);
-    assertThat(applying(1, 1, "y"))
-        .isEqualTo(
-            "server 1 applied \"y\" at index 1, where server 0 applied \"%s...\"", "x".repeat(20));
+    assertThat(applying(1, 1, "y")).contains("\"y\"", "\"" + "x".repeat(20) + "...\"");
   }
 
   @Test

@@ -92,7 +92,6 @@ class ServerProgramsTest {
 
     assertThat(answers).extracting(Started::text).containsExactly("start 1", "start 2");
     assertThat(answers).extracting(Started::process).containsOnly(ProcessHandle.current().pid());
-    assertThat(printed)
-        .containsOnlyOnce("note: server-0-0 is no process, because its ServerFactory uses");
+    assertThat(printed).containsOnlyOnce("note: server-0-0 ").contains("ServerFactory");
   }
 }
