@@ -35,9 +35,7 @@ final class TestTime {
     this.test = test;
   }
 
-  /**
-   * Nanoseconds since the test began. The clock of a simulated server may be wrong; this is not.
-   */
+  /** Nanoseconds since the test began, unaffected by any simulated server's clock skew. */
   long nanosSinceStart() {
     return isVirtual ? Simulation.nanosSinceStart() : System.nanoTime() - start;
   }
@@ -173,7 +171,7 @@ final class TestTime {
     String places = test.places();
     String why =
         waits
-            .or(() -> test.scriptLine.map("that limit ended the script at %s"::formatted))
+            .or(() -> test.scriptLine.map("the limit stopped the script at %s"::formatted))
             .orElse(places.isEmpty() ? "" : "its threads are" + places);
     List<String> lines = new ArrayList<>();
     lines.add(
