@@ -65,7 +65,7 @@ public final class GivenPackages {
           .map(name -> name.substring(0, name.length() - CLASS.length()) + ".java")
           .anyMatch(name -> Files.exists(solution.resolve(name)));
     } catch (IOException e) {
-      throw new UncheckedIOException(jar + " cannot be read", e);
+      throw new UncheckedIOException("cannot read " + jar, e);
     }
   }
 }

@@ -57,7 +57,8 @@ public record Lab(
       }
       List<String> words = List.of(line.strip().split("\\s+", COLUMNS));
       if (words.size() < COLUMNS) {
-        throw new IOException(LIST + ": this line has fewer than " + COLUMNS + " words: " + line);
+        throw new IOException(
+            LIST + ": expected at least " + COLUMNS + " columns in this line: " + line);
       }
       lines.add(words);
       packages.addAll(packages(words));

@@ -121,7 +121,7 @@ public final class ObjectSize {
       field.setAccessible(true);
       return field.get(object);
     } catch (IllegalAccessException e) {
-      throw new IllegalStateException("a class of a solution is in no module", e);
+      throw new IllegalStateException("cannot access a field of a solution class", e);
     }
   }
 }

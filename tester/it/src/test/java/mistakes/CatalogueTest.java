@@ -9,6 +9,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
+import labkit.events.ViolationKind;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -58,7 +59,7 @@ class CatalogueTest {
           a server never votes,
           so nobody is elected
       in: monitors
-      names: S\\d refuses its vote
+      names: NO_ELECTION VOTE_DENIED_WITHOUT_REASON
       test: raft1 TestReElection3A SEED=3
       near: no leader
       file: raft/Raft.java
@@ -79,7 +80,10 @@ class CatalogueTest {
     assertThat(read.base()).isEqualTo(Base.MONITORS);
     assertThat(read.finder().lab().testClass()).isEqualTo("raft.RaftTest");
     assertThat(read.finder().seed()).isEqualTo(3);
-    assertThat(read.finder().verdict("now S2 refuses its vote")).contains(Finder.Verdict.NAMES);
+    assertThat(read.finder().verdict(suspicion(ViolationKind.VOTE_DENIED_WITHOUT_REASON)))
+        .contains(Finder.Verdict.NAMES);
+    assertThat(read.finder().verdict(suspicion(ViolationKind.SILENT_LEADER))).isEmpty();
+    assertThat(read.finder().verdict("Fatal: no leader")).contains(Finder.Verdict.NEAR);
     assertThat(read.finder().verdict("deadlock")).isEmpty();
     assertThat(read.changes())
         .extracting(change -> change.applyTo("if (canVote) { vote(); } persist();"))
@@ -104,6 +108,10 @@ class CatalogueTest {
     assertThat(LINES).contains(right);
     assertThatThrownBy(() -> read(LINES.replace(right, wrong)))
         .hasMessage("%s:%d: %s".formatted(folder.resolve("votes.txt"), line, message));
+  }
+
+  private static String suspicion(ViolationKind kind) {
+    return "suspicious: " + kind.headline("S2");
   }
 
   private List<EditedSolution> read(String lines) throws IOException {

@@ -4,8 +4,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import labkit.Lab;
+import labkit.events.Headlines;
+import labkit.events.ViolationKind;
 import labkit.runner.workers.WorkerSetup.Races;
 
 /**
@@ -46,8 +49,27 @@ record Finder(Sign sign, Lab lab, String test, int seed, List<Judged> lines) {
     MISLEADS
   }
 
-  /** A line that was judged. One with other words has to be judged anew. */
-  record Judged(Verdict verdict, Pattern says) {}
+  /** The verdict on the first lines that {@code says} accepts. */
+  record Judged(Verdict verdict, Predicate<String> says) {
+
+    private static final Pattern KINDS = Pattern.compile("[A-Z_]+( [A-Z_]+)*");
+
+    /**
+     * Parses a verdict's value from the catalog. Constants of {@link ViolationKind}, separated by
+     * spaces, accept those violations however they are worded. Anything else is a regular
+     * expression, for lines that no monitor reports.
+     *
+     * @throws IllegalArgumentException if a constant does not exist
+     */
+    static Judged parse(Verdict verdict, String value) {
+      if (!KINDS.matcher(value).matches()) {
+        return new Judged(verdict, Pattern.compile(value).asPredicate());
+      }
+      Set<ViolationKind> kinds = Headlines.kindsNamed(value);
+      return new Judged(
+          verdict, line -> Headlines.kindIn(line).filter(kinds::contains).isPresent());
+    }
+  }
 
   Finder {
     lines = List.copyOf(lines);
@@ -61,10 +83,7 @@ record Finder(Sign sign, Lab lab, String test, int seed, List<Judged> lines) {
 
   /** What a line tells a student; empty if it was not judged. */
   Optional<Verdict> verdict(String line) {
-    return lines.stream()
-        .filter(judged -> judged.says.matcher(line).find())
-        .map(Judged::verdict)
-        .findFirst();
+    return lines.stream().filter(judged -> judged.says.test(line)).map(Judged::verdict).findFirst();
   }
 
   /** Whether a test fails for it, also if nobody looks for data races. */

@@ -113,7 +113,7 @@ final class SolutionFile {
       case "race" -> it.with(finder(Sign.RACE, entry.value, it.finder().lines()));
       case "names", "near", "misleads" -> {
         Verdict verdict = Verdict.valueOf(entry.key.toUpperCase(Locale.ROOT));
-        yield it.with(it.finder().with(new Judged(verdict, Pattern.compile(entry.value))));
+        yield it.with(it.finder().with(Judged.parse(verdict, entry.value)));
       }
       case "file" -> {
         if (!Files.exists(it.base().root().resolve(entry.value))) {

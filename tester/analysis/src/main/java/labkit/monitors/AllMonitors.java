@@ -6,6 +6,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.stream.Collectors;
 import labkit.events.Event;
+import labkit.events.ViolationKind;
 import labkit.monitors.clients.AppliedOperations;
 import labkit.monitors.clients.ClerkRules;
 import labkit.monitors.clients.EarlyAnswers;
@@ -110,7 +111,7 @@ final class AllMonitors {
     @Override
     public void event(Event event) {
       if (event instanceof Event.RuleBroken(String headline, var servers)) {
-        wrong(Evidence.of("%s", headline))
+        wrong(Evidence.of(ViolationKind.CUSTOM, headline))
             .at(servers.toArray(Integer[]::new))
             .lastsWhile(() -> true);
       }

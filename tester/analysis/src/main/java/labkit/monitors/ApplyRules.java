@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.List;
 import labkit.events.Counted;
 import labkit.events.Event;
+import labkit.events.ViolationKind;
 import labkit.monitors.facts.AnnouncedCommits;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.LogCommand;
@@ -35,39 +36,38 @@ final class ApplyRules {
       }
       if (rpc.commit > from.justifiedByNow()
           && !facts.committed.allows(rpc.commit, from.leads.termAt(rpc.commit))) {
-        String headline =
-            "%s, leading term %d, commits entry %d too early".formatted(from, rpc.term, rpc.commit);
+        Evidence headline = about(from, ViolationKind.COMMITTED_TOO_EARLY, rpc.term, rpc.commit);
         wrong(tooEarly(from, rpc.commit, headline));
       }
     }
 
     /** Names the rule that the leader has broken, if that is known. */
-    private Evidence tooEarly(ServerFacts leader, int index, String headline) {
+    private Evidence tooEarly(ServerFacts leader, int index, Evidence headline) {
       int term = leader.leads.termAt(index);
       int others = leader.leads.followersWith(index);
       long asked = leader.offered.values().stream().filter(end -> end >= index).count();
       RaftExchange late = leader.leads.lateAcknowledgement;
-      String said = headline;
+      Evidence said = headline;
       if (others + 1 >= facts.majority() && term > 0 && term < leader.leads.term) {
         said =
-            "S%d commits entry %d of term %d before one of its own term %d"
-                .formatted(leader.id, index, term, leader.leads.term);
+            about(leader, ViolationKind.COMMITTED_OLD_TERM_ENTRY, index, term, leader.leads.term);
       } else if (late != null && late.end() >= index && others + 2 >= facts.majority()) {
         said =
-            "S%d, leading term %d, counts an acknowledgement of term %d for entry %d"
-                .formatted(leader.id, leader.leads.term, late.term, index);
+            about(
+                leader,
+                ViolationKind.COMMITTED_WITH_STALE_REPLY,
+                leader.leads.term,
+                late.term,
+                index);
       } else if (asked + 1 < facts.majority()) {
-        said =
-            "S%d, leading term %d, commits entry %d before it has sent it to a majority"
-                .formatted(leader.id, leader.leads.term, index);
+        said = about(leader, ViolationKind.COMMITTED_BEFORE_SENDING, leader.leads.term, index);
       }
-      return headline(leader, said)
-          .because(
-              "%s acknowledged entry %d%s; it may commit entries up to %d",
-              Counted.of(others, "other server has", "other servers have"),
-              index,
-              term < 0 ? "" : ", which is of term " + term,
-              leader.justifiedByNow());
+      return said.because(
+          "%s acknowledged entry %d%s, so commitIndex may be at most %d",
+          Counted.of(others, "other server has", "other servers have"),
+          index,
+          term < 0 ? "" : " (term " + term + ")",
+          leader.justifiedByNow());
     }
 
     @Override
@@ -78,16 +78,15 @@ final class ApplyRules {
           || facts.committed.allows(index, server.log.term(index))) {
         return;
       }
-      String headline = "S%d applies entry %d before it is committed".formatted(server.id, index);
+      Evidence headline = about(server, ViolationKind.APPLIED_UNCOMMITTED, index);
       AnnouncedCommits.Told told = server.followed.newest();
       wrong(
           server.leads.term > told.term()
               ? tooEarly(server, index, headline)
-              : headline(server, headline)
-                  .because(
-                      "it has accepted entries up to %d from the leader of term %d, which has sent"
-                          + " leaderCommit %d",
-                      told.upTo(), told.term(), told.commit()));
+              : headline.because(
+                  "it has accepted entries through index %d from the leader of term %d, whose"
+                      + " leaderCommit was %d",
+                  told.upTo(), told.term(), told.commit()));
     }
 
     private boolean isJudged() {
@@ -111,12 +110,13 @@ final class ApplyRules {
     public void applied(ServerFacts server, int index, LogCommand command) {
       boolean isFirst = server.applied == 0;
       if (isFirst && index > server.reachedEver() + 1) {
-        wrong(server, "begins with entry %d and skips others", index)
+        wrong(server, ViolationKind.SKIPPED_FIRST_ENTRIES, index)
             .because(
-                "before, it had applied entries up to %d, and it has got no snapshot of later ones",
+                "it had applied entries only through index %d, and has received no snapshot"
+                    + " that covers later ones",
                 server.appliedEver);
       } else if (!isFirst && index != server.applied + 1) {
-        wrong(server, "applies entry %d after %d", index, server.applied);
+        wrong(server, ViolationKind.APPLIED_OUT_OF_ORDER, index, server.applied);
       }
     }
 
@@ -125,10 +125,7 @@ final class ApplyRules {
       if (event instanceof Event.SnapshotApplied(int id, int index) && id >= 0) {
         int applied = facts.peer(id).applied;
         if (index < applied) {
-          wrong(
-                  Evidence.of(
-                      "a snapshot takes the service of S%d back from %d to %d", id, applied, index))
-              .at(id);
+          wrong(Evidence.of(ViolationKind.SNAPSHOT_ROLLED_BACK_SERVICE, id, applied, index)).at(id);
         }
       }
     }
@@ -162,7 +159,7 @@ final class ApplyRules {
           && !known.command.text().equals(command.text())) {
         wrong(differing(facts.peer(known.server), server, index))
             .because(
-                "S%d applied %s, and then S%d applied %s",
+                "S%d applied %s, then S%d applied %s",
                 known.server, known.command.shown(), server.id, command.shown());
       }
     }
@@ -170,18 +167,17 @@ final class ApplyRules {
     /** Names the server with the wrong command if only one had another entry there before. */
     private static Evidence differing(ServerFacts first, ServerFacts second, int index) {
       if (first.id == second.id) {
-        return about(second, "applies two commands at index %d", index);
+        return about(second, ViolationKind.REAPPLIED_DIFFERENT_COMMAND, index);
       }
 
       boolean isReplaced = first.log.hasReplaced(index);
       if (isReplaced != second.log.hasReplaced(index)
           && first.log.term(index) == second.log.term(index)) {
         int wrong = isReplaced ? first.id : second.id;
-        return Evidence.of(
-                "S%d applies its old entry %d, which a leader has replaced", wrong, index)
+        return Evidence.of(ViolationKind.APPLIED_REPLACED_ENTRY, wrong, index)
             .at(first.id, second.id);
       }
-      return Evidence.of("%s and %s apply two commands at index %d", first, second, index)
+      return Evidence.of(ViolationKind.STATE_MACHINE_SAFETY, first, second, index)
           .at(first.id, second.id);
     }
   }

@@ -3,6 +3,7 @@ package labkit.monitors;
 import java.util.HashMap;
 import java.util.Map;
 import labkit.events.Event;
+import labkit.events.ViolationKind;
 import labkit.monitors.Streaks.Streak;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.Monitor;
@@ -52,9 +53,9 @@ final class BackingUpSuspicions {
           refusals.add(rpc.link(), new Refused(rpc.term, rpc.before), facts.nanos());
       if (now.count() == MANY) {
         Evidence evidence =
-            suspicious(headline(facts.peer(rpc.to), sentence(rpc)))
+            suspicious(diagnose(rpc).at(rpc.to))
                 .because(
-                    "S%d has refused them %d times since %.3f s, in term %d",
+                    "S%d has rejected the same prevLogIndex %d times since %.3f s, in term %d",
                     rpc.to, now.count(), now.sinceNanos() / 1e9, rpc.term)
                 .since(now.sinceNanos());
         Accepted last = accepted.get(rpc.link());
@@ -63,7 +64,7 @@ final class BackingUpSuspicions {
           evidence
               .since(last.nanos)
               .because(
-                  "%s; the last that S%d has accepted was an %s up to %d, at %.3f s",
+                  "%s; the last RPC that S%d accepted was an %s through index %d, at %.3f s",
                   evidence.details(),
                   rpc.to,
                   last.rpc.kind.paperName,
@@ -73,30 +74,34 @@ final class BackingUpSuspicions {
       }
     }
 
-    private String sentence(RaftExchange rpc) {
+    private Evidence diagnose(RaftExchange rpc) {
       if (rpc.before > 0 && rpc.termBefore == 0) {
-        return ("S%d has forgotten the term of entry %d,"
-                + " and S%d refuses what follows it again and again")
-            .formatted(rpc.from, rpc.before, rpc.to);
+        return Evidence.of(ViolationKind.PREV_LOG_TERM_FORGOTTEN, rpc.from, rpc.before, rpc.to);
       }
       RaftExchange snapshot = facts.peer(rpc.to).lastSnapshot;
       if (snapshot != null
           && snapshot.from == rpc.from
           && snapshot.last == rpc.before
           && snapshot.lastTerm != rpc.termBefore) {
-        return "S%d has sent S%d a snapshot up to %d as of term %d, though that entry is of term %d"
-            .formatted(rpc.from, rpc.to, rpc.before, snapshot.lastTerm, rpc.termBefore);
+        return Evidence.of(
+            ViolationKind.WRONG_LAST_INCLUDED_TERM,
+            rpc.from,
+            rpc.to,
+            rpc.before,
+            snapshot.lastTerm,
+            rpc.termBefore);
       }
       if (endsSnapshot(facts.peer(rpc.to), rpc)) {
-        return "S%d refuses what follows entry %d again and again, though its snapshot ends there"
-            .formatted(rpc.to, rpc.before);
+        return Evidence.of(ViolationKind.REJECTS_AT_SNAPSHOT_END, rpc.to, rpc.before);
       }
       // What is applied is committed, and so is the imaginary entry 0: no leader has another one.
       return facts.areIndicesKnown && rpc.before <= facts.peer(rpc.to).applied
-          ? "S%d refuses what follows entry %d again and again, though it has applied entry %d"
-              .formatted(rpc.to, rpc.before, facts.peer(rpc.to).applied)
-          : "S%d acts as if S%d had entry %d, though S%d refuses what follows it again and again"
-              .formatted(rpc.from, rpc.to, rpc.before, rpc.to);
+          ? Evidence.of(
+              ViolationKind.REJECTS_AT_APPLIED_ENTRY,
+              rpc.to,
+              rpc.before,
+              facts.peer(rpc.to).applied)
+          : Evidence.of(ViolationKind.NO_LOG_BACKTRACKING, rpc.from, rpc.to, rpc.before);
     }
 
     private static boolean endsSnapshot(ServerFacts follower, RaftExchange rpc) {
@@ -163,10 +168,10 @@ final class BackingUpSuspicions {
       }
       steps.put(rpc.link(), new Steps(last.refused, -1, last.count + 1, last.sinceNanos));
       if (last.count + 1 == MANY) {
-        suspicious(from, "goes back by only one entry with each heartbeat to S%d", rpc.to)
+        suspicious(from, ViolationKind.SLOW_LOG_BACKTRACKING, rpc.to)
             .because(
-                "S%d has refused what follows entries %d to %d since %.3f s; the next attempt always"
-                    + " waited for a heartbeat",
+                "S%d has rejected prevLogIndex %d down to %d since %.3f s, and each retry"
+                    + " waited for the next heartbeat",
                 rpc.to, rpc.before + MANY, rpc.before + 1, last.sinceNanos / 1e9)
             .since(last.sinceNanos);
       }
@@ -215,14 +220,10 @@ final class BackingUpSuspicions {
       boolean isMoreToSend = from.log.last() > last.end;
       if (again >= SEVERAL && isMoreToSend && facts.nanos() - last.atNanos > LONG_NANOS) {
         ServerFacts follower = facts.peer(rpc.to);
-        suspicious(
-                from,
-                "sends %s the snapshot up to %d again and again, though %1$s has acknowledged it",
-                follower,
-                last.end)
+        suspicious(from, ViolationKind.SNAPSHOT_RESENT, follower, last.end)
             .because(
-                "%d times since the answer came; entry %d must follow: does the answer raise"
-                    + " nextIndex?",
+                "%d times since the reply arrived; entry %d should come next, so check that"
+                    + " the reply advances nextIndex",
                 again, last.end + 1)
             .since(last.atNanos)
             .lastsWhile(() -> follower.applied <= last.end);

@@ -8,6 +8,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import labkit.events.Caller;
 import labkit.events.Event;
+import labkit.events.ViolationKind;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
@@ -72,8 +73,10 @@ final class CandidateSuspicions {
           && now.asked.size() == 1
           && facts.size() > 2
           && facts.nanos() - now.sinceNanos > LONG_NANOS) {
-        suspicious(candidate, "has asked only %s for a vote in its election", names(now.asked))
-            .because("for %.1f s, in term %d", LONG_NANOS / 1e9, now.term)
+        suspicious(candidate, ViolationKind.ASKED_ONE_VOTER, names(now.asked))
+            .because(
+                "%.1f s into its election for term %d; send the requests to all peers in parallel",
+                LONG_NANOS / 1e9, now.term)
             .since(now.sinceNanos)
             .lastsWhile(() -> candidate.leadersTerm < now.term && candidate.leads.term < now.term);
         campaigns.remove(id);
@@ -97,9 +100,9 @@ final class CandidateSuspicions {
           candidate.id,
           new Campaign(rpc.term, new HashSet<>(Set.of(rpc.to)), unfinished, facts.nanos()));
       if (unfinished == MANY) {
-        suspicious(candidate, "does not ask all servers for their votes")
+        suspicious(candidate, ViolationKind.SKIPPED_VOTERS)
             .because(
-                "in term %d it asked only %s before it began its next election",
+                "in term %d it asked only %s before starting its next election",
                 last.term, names(last.asked));
       }
     }
@@ -155,9 +158,9 @@ final class CandidateSuspicions {
           && rpc.term == last.term + 1
           && last.before + 1 == SEVERAL
           && facts.nanos() - last.atNanos > A_WHILE) {
-        suspicious(from, "has a majority of votes in term %d, and does not lead", last.term)
+        suspicious(from, ViolationKind.WON_WITHOUT_LEADING, last.term)
             .because(
-                "it has %s, with its own, and there are %d servers; it begins its next election",
+                "it has %s, out of %d servers, yet it starts another election",
                 VoteRules.LeadersVotes.shown(from.votesWithItsOwn(last.term)), facts.size())
             .since(last.atNanos)
             .lastsWhile(() -> from.leadersTerm < last.term && from.leads.term < last.term);
@@ -217,8 +220,8 @@ final class CandidateSuspicions {
       Growth now = new Growth(before.count + 1, before.sinceNanos);
       growths.put(server.id, now);
       if (now.count == SEVERAL && facts.size() > 1) {
-        suspicious(server, "begins elections and asks nobody for a vote")
-            .because("its term is %d now, and it sends no message", term)
+        suspicious(server, ViolationKind.SILENT_CANDIDATE)
+            .because("its term has risen to %d, but it has sent no RPCs", term)
             .since(now.sinceNanos)
             .lastsWhile(() -> growths.containsKey(server.id));
       }
@@ -254,8 +257,8 @@ final class CandidateSuspicions {
       if (rpc.isVote()
           && refusals.contains(refusal)
           && askedAgain.merge(refusal, 1, Integer::sum) == MANY) {
-        suspicious(from, "begins one election after the other in term %d", rpc.term)
-            .because("S%d had refused its vote, and was asked again %d times", rpc.to, MANY);
+        suspicious(from, ViolationKind.ELECTION_WITHOUT_NEW_TERM, rpc.term)
+            .because("S%d had already denied its vote and was asked %d more times", rpc.to, MANY);
       }
     }
   }

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import labkit.events.Caller;
 import labkit.events.Event;
+import labkit.events.ViolationKind;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
@@ -117,14 +118,15 @@ final class ElectionSuspicions {
       }
       lookForShortTimeouts(rpc, from);
       if (ties >= MANY_TIES) {
-        suspicious(headline(from, "candidates begin elections at the same time, again and again"))
+        suspicious(headline(from, ViolationKind.SIMULTANEOUS_ELECTIONS))
             .because(
-                "%d times in a row, two began within 10 ms: their election timeouts are equal",
+                "%d times in a row, two started within 10 ms of each other; randomize the"
+                    + " election timeout to avoid split votes",
                 ties);
       } else if (terms.size() >= MANY_TERMS && facts.nanos() - sinceNanos > LONG_NANOS) {
-        suspicious(headline(from, "elections without end"))
+        suspicious(headline(from, ViolationKind.ENDLESS_ELECTIONS))
             .because(
-                "%d elections since %.3f s and no leader, though a majority can reach each other",
+                "%d elections since %.3f s, although a majority of the servers can communicate",
                 terms.size(), sinceNanos / 1e9)
             .since(sinceNanos);
       }
@@ -145,10 +147,10 @@ final class ElectionSuspicions {
           && from.campaigns.isEmpty()
           && sinceStart < TOO_SOON_NANOS
           && facts.size() > 1) {
-        suspicious(from, "begins an election as soon as it has restarted")
+        suspicious(from, ViolationKind.ELECTION_RIGHT_AFTER_RESTART)
             .because(
-                "%d ms after its restart; it must first wait for a leader as long as its election"
-                    + " timeout",
+                "only %d ms had passed; it must first wait a full election timeout to hear"
+                    + " from a leader",
                 sinceStart / 1_000_000);
       }
     }
@@ -159,9 +161,9 @@ final class ElectionSuspicions {
       int count = pauseNanos < TOO_SOON_NANOS ? before.tooSoon + 1 : 0;
       campaigns.put(from.id, new Campaigns(facts.nanos(), count));
       if (count == MANY_TOO_SOON) {
-        suspicious(from, "does not wait before its next election")
+        suspicious(from, ViolationKind.ELECTIONS_WITHOUT_PAUSE)
             .because(
-                "it began one %d ms after its last one; it has done so %d times in a row",
+                "it started one %d ms after the previous one, and has done so %d times in a row",
                 pauseNanos / 1_000_000, count);
       }
     }
@@ -175,9 +177,10 @@ final class ElectionSuspicions {
       }
       tooSoon++;
       if (tooSoon >= MANY_TOO_SOON) {
-        suspicious(headline(from, "elections begin right after heartbeats"))
+        suspicious(headline(from, ViolationKind.ELECTION_RIGHT_AFTER_HEARTBEAT))
             .because(
-                "S%d begins one %d ms after it got a heartbeat; this has happened %d times",
+                "S%d started one %d ms after a heartbeat, and this has happened %d times;"
+                    + " check the election timeout and when it is reset",
                 from.id, (facts.nanos() - heard) / 1_000_000, tooSoon);
       }
     }
@@ -271,9 +274,10 @@ final class ElectionSuspicions {
           && isJudged
           && !leaders.contains(server)
           && facts.steadyNanos() - since > LONG_NANOS) {
-        suspicious(facts.peer(server), "begins no election")
+        suspicious(facts.peer(server), ViolationKind.NO_ELECTION)
             .because(
-                "it has heard no leader and voted for nobody for %d s", LONG_NANOS / 1_000_000_000)
+                "it has neither heard from a leader nor granted a vote for %d s",
+                LONG_NANOS / 1_000_000_000)
             .since(facts.nanosAt(since));
         goesOn(server);
       }

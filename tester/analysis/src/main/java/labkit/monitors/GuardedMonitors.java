@@ -40,7 +40,8 @@ public final class GuardedMonitors implements EventListener {
   }
 
   private static String note(String what, Throwable thrown) {
-    return "%s%s for the rest of this run, which does not affect the result: %s"
+    return ("%s%s for the rest of this run after an internal error, which does not affect"
+            + " the result: %s")
         .formatted(NOTE, what, OneLine.of(thrown.toString()));
   }
 

@@ -7,7 +7,9 @@ import java.util.Map;
 import java.util.Set;
 import labkit.events.Event;
 import labkit.events.Harm;
+import labkit.events.ViolationKind;
 import labkit.monitors.Streaks.Streak;
+import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.OpenCalls;
 import labkit.monitors.facts.RaftExchange;
@@ -67,17 +69,17 @@ final class LeaderSuspicions {
       }
       due.put(from.id, first.andAMessage());
       if (first.messages >= SEVERAL_MESSAGES && facts.nanos() - first.sinceNanos > LONG_NANOS) {
-        suspicious(from, sentence(from, first), first.index)
-            .because("its messages say leaderCommit %d", rpc.commit)
+        suspicious(from, kindOf(from, first), first.index)
+            .because("its AppendEntries still carry leaderCommit %d", rpc.commit)
             .since(first.sinceNanos);
         due.remove(from.id);
       }
     }
 
-    private static String sentence(ServerFacts leader, Due entry) {
+    private static ViolationKind kindOf(ServerFacts leader, Due entry) {
       return leader.applied >= entry.index
-          ? "does not tell the others that entry %d is committed"
-          : "does not commit entry %d, though a majority has it";
+          ? ViolationKind.COMMIT_NOT_ANNOUNCED
+          : ViolationKind.COMMIT_OVERDUE;
     }
   }
 
@@ -133,7 +135,7 @@ final class LeaderSuspicions {
       if (facts.size() > 1) {
         lastSent.forEach((server, since) -> {
           if (facts.nanos() - since > LONG_NANOS && reachesMajority(server)) {
-            isSilent(server, since, "");
+            isSilent(server, since, about(facts.peer(server), ViolationKind.SILENT_LEADER));
           }
         });
       }
@@ -155,20 +157,22 @@ final class LeaderSuspicions {
       silent.remove(server);
     }
 
-    private void isSilent(int server, long sinceNanos, String consequence) {
-      suspicious(facts.peer(server), "leads and sends nothing%s", meanwhile(server, consequence))
-          .because("for %.1f s", (facts.nanos() - sinceNanos) / 1e9)
+    private void isSilent(int server, long sinceNanos, Evidence otherwise) {
+      int awaited = awaitedBy(server);
+      suspicious(
+              awaited == OpenCalls.NOBODY
+                  ? otherwise
+                  : about(facts.peer(server), ViolationKind.SILENT_LEADER_AWAITS_REPLY, awaited))
+          .because("the gap has lasted %.1f s", (facts.nanos() - sinceNanos) / 1e9)
           .since(sinceNanos)
           .lastsWhile(() -> silent.contains(server));
       lastSent.replace(server, facts.nanos());
       silent.add(server);
     }
 
-    private String meanwhile(int server, String otherwise) {
-      int awaited = calls.awaited(server);
-      return awaited != OpenCalls.NOBODY && facts.size() > 2
-          ? " while it waits for S%d to answer".formatted(awaited)
-          : otherwise;
+    /** The peer whose reply may be holding up the leader's other RPCs, or {@code NOBODY}. */
+    private int awaitedBy(int server) {
+      return facts.size() > 2 ? calls.awaited(server) : OpenCalls.NOBODY;
     }
 
     @Override
@@ -198,9 +202,12 @@ final class LeaderSuspicions {
       if (partedNanos > sinceNanos || (side != null && !side.contains(follower.id))) {
         return;
       }
-      String consequence = " for so long that S%d begins an election".formatted(follower.id);
+
       if (facts.nanos() - sinceNanos > SEVERAL_HEARTBEATS) {
-        isSilent(leader.id, sinceNanos, consequence);
+        isSilent(
+            leader.id,
+            sinceNanos,
+            about(leader, ViolationKind.SILENT_LEADER_CAUSES_ELECTION, follower.id));
         return;
       }
       Last last = requests.get(new Link(leader.id, follower.id));
@@ -208,9 +215,13 @@ final class LeaderSuspicions {
           && last.rpc.term == leader.leads.term
           && last.rpc.hasArrived // else it may be cut off, or the leader waits for its answer
           && facts.nanos() - last.atNanos > SEVERAL_HEARTBEATS) {
-        String why = meanwhile(leader.id, consequence);
-        suspicious(leader, "leads and sends S%d nothing%s", follower.id, why)
-            .because("for %.1f s", (facts.nanos() - last.atNanos) / 1e9)
+        int awaited = awaitedBy(leader.id);
+        suspicious(
+                awaited == OpenCalls.NOBODY
+                    ? about(leader, ViolationKind.NEGLECTED_FOLLOWER_STARTS_ELECTION, follower.id)
+                    : about(
+                        leader, ViolationKind.FOLLOWER_NEGLECTED_FOR_REPLY, follower.id, awaited))
+            .because("the gap has lasted %.1f s", (facts.nanos() - last.atNanos) / 1e9)
             .since(last.atNanos);
       }
     }
@@ -246,7 +257,7 @@ final class LeaderSuspicions {
           rpc.link(), row -> rpc.entries() > 0 || facts.nanos() - row.sinceNanos() > SHORT_NANOS);
       Streak<Integer> now = rows.add(rpc.link(), rpc.commit, facts.nanos());
       if (now.count() == MANY + 1) {
-        suspicious(from, "sends S%d far more than ten heartbeats a second", rpc.to)
+        suspicious(from, ViolationKind.TOO_MANY_HEARTBEATS, rpc.to)
             .because("%d heartbeats in %.3f s", MANY, (facts.nanos() - now.sinceNanos()) / 1e9)
             .harms(Harm.MESSAGES)
             .since(now.sinceNanos());

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import labkit.events.Counted;
 import labkit.events.Event;
+import labkit.events.ViolationKind;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KnownLog;
 import labkit.monitors.facts.Monitor;
@@ -35,10 +36,10 @@ final class LogRules {
     public void sent(RaftExchange rpc, ServerFacts from) {
       boolean isOfNow = rpc.term >= from.termShown && rpc.term > from.leadersTerm;
       if (rpc.isVote() && isOfNow && from.isLongestKnown && rpc.last > from.longest) {
-        wrong(from, "claims entries that no leader has sent it")
+        wrong(from, ViolationKind.CLAIMED_UNSENT_ENTRIES)
             .because(
-                "it asks for votes in term %d and says that its log ends with entry %d; leaders have sent"
-                    + " it no more than %d",
+                "its RequestVote for term %d has lastLogIndex %d, but leaders have sent it"
+                    + " entries only through index %d",
                 rpc.term, rpc.last, from.longest);
       }
     }
@@ -54,9 +55,9 @@ final class LogRules {
             && rpc.termBefore >= 0
             && known != rpc.termBefore
             && rpc.before > to.appliedEver) {
-          rpc.mustRefuse = "its own entry %d is of term %d".formatted(rpc.before, known);
+          rpc.mustRefuse = "the follower's entry %d is from term %d".formatted(rpc.before, known);
         } else if (to.isLongestKnown && rpc.before > to.longest) {
-          rpc.mustRefuse = "its log has only %s".formatted(Counted.entries(to.longest));
+          rpc.mustRefuse = "the follower's log has only %s".formatted(Counted.entries(to.longest));
         }
       }
     }
@@ -67,9 +68,9 @@ final class LogRules {
           && rpc.isAppend()
           && rpc.isTaken()
           && by.leadersMessages == rpc.leadersMessages) {
-        wrong(by, "takes entries that do not match its log")
+        wrong(by, ViolationKind.LOG_MATCHING)
             .because(
-                "S%d, leading term %d, has sent entries that follow entry %d of term %d, but %s",
+                "S%d, leader of term %d, sent prevLogIndex %d and prevLogTerm %d, but %s",
                 rpc.from, rpc.term, rpc.before, rpc.termBefore, rpc.mustRefuse);
       }
     }
@@ -106,7 +107,7 @@ final class LogRules {
             index,
             rpc.last,
             rpc.lastTerm,
-            "now it asks for votes in term %d and says that its log ends with entry %d of term %d"
+            "now its RequestVote for term %d says its log ends at index %d (term %d)"
                 .formatted(rpc.term, rpc.last, rpc.lastTerm));
       }
     }
@@ -123,7 +124,7 @@ final class LogRules {
               i,
               i,
               rpc.termAt(i),
-              "now, as leader of term %d, it has an entry of term %d there"
+              "now, as leader of term %d, it has an entry from term %d at that index"
                   .formatted(rpc.term, rpc.termAt(i)));
           return;
         }
@@ -143,7 +144,8 @@ final class LogRules {
             rpc.before,
             0,
             KnownLog.UNKNOWN,
-            "now, in term %d, it refuses the entries after it".formatted(rpc.term));
+            "now, in term %d, it rejects an AppendEntries that follows that entry"
+                .formatted(rpc.term));
       }
     }
 
@@ -156,33 +158,29 @@ final class LogRules {
       boolean isKept = other >= index && server.log.hasReplaced(other, otherTerm);
       Evidence evidence =
           isKept
-              ? about(
-                  server,
-                  "has kept its entry %d of term %d, which a leader has replaced",
-                  other,
-                  otherTerm)
-              : about(server, "has lost entry %d, which %s", index, whyItIsDue(server, index));
+              ? about(server, ViolationKind.KEPT_CONFLICTING_ENTRY, other, otherTerm)
+              : diagnoseLoss(server, index);
       wrong(evidence)
           .because(
-              "it had acknowledged an entry of term %d from the leader of term %d; %s",
+              "it had acknowledged an entry from term %d to the leader of term %d; %s",
               server.log.term(index), server.log.leadersTerm(index), now);
     }
 
-    private static String whyItIsDue(ServerFacts server, int index) {
+    private static Evidence diagnoseLoss(ServerFacts server, int index) {
       RaftExchange snapshot = server.lastSnapshot;
       if (snapshot != null
           && snapshot.last < index
           && server.log.isKnownBefore(index, snapshot.deliveredAt)) {
-        return "a snapshot up to %d did not replace".formatted(snapshot.last);
+        return about(server, ViolationKind.ENTRY_LOST_TO_SNAPSHOT, index, snapshot.last);
       }
       if (server.isRestarted()
           && server.acceptedAt < 0
           && server.log.isKnownBefore(index, server.crashedAt)) {
-        return "it had acknowledged, over a restart";
+        return about(server, ViolationKind.ENTRY_LOST_IN_RESTART, index);
       }
       return server.inDoubtFrom < index && server.log.isKnownBefore(index, server.inDoubtBefore)
-          ? "a message up to %d did not replace".formatted(server.inDoubtFrom)
-          : "it had acknowledged";
+          ? about(server, ViolationKind.ENTRY_LOST_TO_TRUNCATION, index, server.inDoubtFrom)
+          : about(server, ViolationKind.ENTRY_LOST, index);
     }
   }
 
@@ -201,14 +199,15 @@ final class LogRules {
     @Override
     public void sent(RaftExchange rpc, ServerFacts from) {
       if (rpc.rewrites >= 0) {
-        wrong(ofLeader(from.id, rpc.term, "overwrites its own log"))
+        wrong(from, ViolationKind.LEADER_OVERWROTE_LOG, rpc.term)
             .because(
-                "its entry %d is now of term %d, and was of another term before",
+                "its entry %d is now from term %d but used to be from a different term",
                 rpc.rewrites, rpc.termAt(rpc.rewrites));
       } else if (rpc.exchanges >= 0) {
-        wrong(ofLeader(from.id, rpc.term, "has two commands at index " + rpc.exchanges))
+        wrong(from, ViolationKind.LEADER_CHANGED_COMMAND, rpc.term, rpc.exchanges)
             .because(
-                "it sends S%d another one than it has sent before, both as of term %d",
+                "the command it sends S%d differs from one it sent earlier, and both are from"
+                    + " term %d",
                 rpc.to, rpc.termAt(rpc.exchanges));
       }
     }
@@ -218,13 +217,9 @@ final class LogRules {
       if (event instanceof Event.Accepted(int server, int index, int term)) {
         ServerTerm office = new ServerTerm(server, term);
         if (!accepted.computeIfAbsent(office, _ -> new HashSet<>()).add(index)) {
-          wrong(ofLeader(server, term, "gives index %d to two commands".formatted(index)));
+          wrong(Evidence.of(ViolationKind.LEADER_REUSED_INDEX, server, term, index).at(server));
         }
       }
-    }
-
-    private static Evidence ofLeader(int server, int term, String what) {
-      return Evidence.of("S%d, leading term %d, %s", server, term, what).at(server);
     }
   }
 
@@ -247,7 +242,8 @@ final class LogRules {
             && rpc.term > facts.committed.committedIn(i)) {
           wrong(howLost(rpc, from, i))
               .because(
-                  "its entry there is of term %d; the one of term %d was committed in term %d",
+                  "the current leader's entry at that index is from term %d, but the entry from"
+                      + " term %d was committed in term %d",
                   term, committed, facts.committed.committedIn(i));
           break;
         }
@@ -268,13 +264,8 @@ final class LogRules {
           .committed
           .restartedCommitter(index)
           .filter(committer -> !hasAnother && voters.contains(committer.id))
-          .map(committer ->
-              about(
-                  committer,
-                  "has lost entry %d in a crash, which it had committed as leader",
-                  index))
-          .orElseGet(
-              () -> about(leader, "leads term %d without committed entry %d", rpc.term, index));
+          .map(committer -> about(committer, ViolationKind.COMMITTED_ENTRY_LOST_IN_CRASH, index))
+          .orElseGet(() -> about(leader, ViolationKind.LEADER_COMPLETENESS, rpc.term, index));
     }
   }
 }

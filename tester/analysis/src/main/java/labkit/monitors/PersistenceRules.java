@@ -11,6 +11,7 @@ import labkit.events.Counted;
 import labkit.events.Event;
 import labkit.events.Harm;
 import labkit.events.ServerId;
+import labkit.events.ViolationKind;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
@@ -46,7 +47,7 @@ final class PersistenceRules {
     public void sent(RaftExchange rpc, ServerFacts from) {
       // A candidate has begun a new term, and only a candidate can become leader.
       if (from.isRestarted() && rpc.term <= from.termBeforeStart) {
-        forgotten(from, "it sends %s of term %d".formatted(rpc.kind.paperName, rpc.term));
+        forgotten(from, "it sends %s with term %d".formatted(rpc.kind.paperName, rpc.term));
       }
     }
 
@@ -57,7 +58,7 @@ final class PersistenceRules {
         case Event.Observed(int server, int term, boolean _) when server >= 0 -> {
           ServerFacts known = facts.peer(server);
           if (known.isUp && known.isRestarted() && term < known.termBeforeStart) {
-            forgotten(known, "getState() says term " + term);
+            forgotten(known, "getState() returns term " + term);
           }
         }
         default -> {}
@@ -69,8 +70,8 @@ final class PersistenceRules {
       int before = server.savedBefore.term();
       boolean isTerm = before == server.termShown; // or it is something else with that name
       if (isTerm && now >= 0 && now < before) {
-        wrong(server, "goes back from term %d to term %d", before, now)
-            .because("it has saved the lower term");
+        wrong(server, ViolationKind.TERM_DECREASED, before, now)
+            .because("it persisted the lower term, but terms must never decrease");
       }
     }
 
@@ -82,10 +83,10 @@ final class PersistenceRules {
         return;
       }
       if (by.isRestarted() && term < by.termBeforeStart) {
-        forgotten(by, "it answers with term " + term);
+        forgotten(by, "it replies with term " + term);
       } else if (term < rpc.termToldBefore) {
-        wrong(by, "goes back from term %d to term %d", rpc.termToldBefore, term)
-            .because("it answers S%d's %s with term %d", rpc.from, rpc.kind.paperName, term);
+        wrong(by, ViolationKind.TERM_DECREASED, rpc.termToldBefore, term)
+            .because("it replies to S%d's %s with term %d", rpc.from, rpc.kind.paperName, term);
       } else {
         takesLaterTerm(rpc, by);
       }
@@ -96,8 +97,8 @@ final class PersistenceRules {
       Untaken open = untaken.get(by.id);
       if (open != null && open.starts == by.starts && term < open.term) {
         if (rpc.deliveredAt > open.answeredAt) {
-          wrong(by, "does not take the later term %d", open.term)
-              .because("it answers S%d's %s with term %d", rpc.from, rpc.kind.paperName, term);
+          wrong(by, ViolationKind.LATER_TERM_IGNORED, open.term)
+              .because("it replies to S%d's %s with term %d", rpc.from, rpc.kind.paperName, term);
         }
       } else if (term < rpc.term && (rpc.isLeaders() || rpc.isGranted())) {
         untaken.put(by.id, new Untaken(rpc.term, by.starts, facts.event()));
@@ -105,7 +106,7 @@ final class PersistenceRules {
     }
 
     private void forgotten(ServerFacts server, String what) {
-      wrong(server, "has forgotten its term over a restart")
+      wrong(server, ViolationKind.TERM_LOST_IN_RESTART)
           .because("before the restart it was in term %d; now %s", server.termBeforeStart, what)
           .harms(Harm.DATA_OVER_RESTART);
     }
@@ -142,9 +143,9 @@ final class PersistenceRules {
     }
 
     /** It does harm only if the server crashes before its next save. */
-    private Evidence unsaved(ServerFacts server, String format, Object... values) {
+    private Evidence unsaved(ServerFacts server, ViolationKind kind, Object... values) {
       int saves = server.saves;
-      return wrong(server, format, values)
+      return wrong(server, kind, values)
           .harms(Harm.DATA_IN_CRASH)
           .lastsWhile(() -> server.saves == saves);
     }
@@ -156,13 +157,13 @@ final class PersistenceRules {
       }
       int campaigns = from.campaigns.size() + (from.campaigns.contains(rpc.term) ? 0 : 1);
       if (from.saves - from.savesBeforeStart < campaigns) {
-        unsaved(from, "asks for votes in term %d before it has saved it", rpc.term)
+        unsaved(from, ViolationKind.CAMPAIGN_NOT_PERSISTED, rpc.term)
             .because(
-                "since its start it has begun %s and saved its state %s",
+                "since it came up, it has started %s and %s",
                 Counted.of(campaigns, "election", "elections"),
                 from.saves == from.savesBeforeStart
-                    ? "never"
-                    : Counted.times(from.saves - from.savesBeforeStart));
+                    ? "never persisted its state"
+                    : "persisted its state " + Counted.times(from.saves - from.savesBeforeStart));
       }
     }
 
@@ -173,12 +174,17 @@ final class PersistenceRules {
           && rpc.from != by.id
           && given.add(new Vote(rpc.from, rpc.term, by.id))
           && rpc.firstForVote.savesBefore == by.saves) {
-        unsaved(by, "votes in term %d and has not saved it", rpc.term)
-            .because("it has saved nothing since S%d asked for the vote", rpc.from);
+        unsaved(by, ViolationKind.VOTE_NOT_PERSISTED, rpc.term)
+            .because(
+                "it has persisted nothing since S%d's RequestVote arrived; persist before replying",
+                rpc.from);
       }
       if (rpc.isAppend() && rpc.bringsNew && rpc.isTaken() && rpc.savesBefore == by.saves) {
-        unsaved(by, "acknowledges entries that it has not saved")
-            .because("it has saved nothing since S%d's entries up to %d came", rpc.from, rpc.end());
+        unsaved(by, ViolationKind.ENTRIES_NOT_PERSISTED)
+            .because(
+                "it has persisted nothing since S%d's entries through index %d arrived;"
+                    + " persist before replying",
+                rpc.from, rpc.end());
       }
       answersWithNewTerm(rpc, by);
       judge(by);
@@ -213,9 +219,9 @@ final class PersistenceRules {
             suspect.starts != server.starts || server.campaigns.contains(suspect.term);
         boolean isSure = facts.nanos() - suspect.nanos > NANOS_UNTIL_SURE;
         if (!isCleared && isSure) {
-          unsaved(server, "answers with term %d and has not saved it", suspect.term)
+          unsaved(server, ViolationKind.TERM_NOT_PERSISTED, suspect.term)
               .because(
-                  "when it answered, at %.6f s, it had saved nothing since it heard of that term",
+                  "when it replied at %.6f s, it had persisted nothing since learning of that term",
                   suspect.nanos / 1e9);
         }
         if (isCleared || isSure) {
@@ -248,8 +254,8 @@ final class PersistenceRules {
               && from.saved.vote() == from.id
               && ServerId.numberOf(from.id) > 0;
       if (isTermKnown && from.saved.term() < rpc.term) {
-        wrong(from, "asks for votes in term %d before it has saved it", rpc.term)
-            .because("the last term that it saved is %d", from.saved.term())
+        wrong(from, ViolationKind.CAMPAIGN_NOT_PERSISTED, rpc.term)
+            .because("the last term it persisted is %d", from.saved.term())
             .harms(Harm.DATA_IN_CRASH)
             .lastsWhile(() -> from.saved.term() < rpc.term);
       }
@@ -270,9 +276,9 @@ final class PersistenceRules {
           && before.term() == now.term()
           && before.vote() >= 0
           && now.vote() == SavedState.NOBODY) {
-        wrong(server, "saves that it has not voted in term %d, though it has", now.term())
+        wrong(server, ViolationKind.PERSISTED_VOTE_ERASED, now.term())
             .because(
-                "it had saved a vote for S%d, which must stay saved until the term is over",
+                "it had persisted a vote for S%d, and votedFor must not change until the term does",
                 before.vote())
             .harms(Harm.DATA_IN_CRASH)
             .lastsWhile(() -> server.saved.term() == now.term() && server.saved.vote() < 0);
@@ -286,8 +292,8 @@ final class PersistenceRules {
       }
       int told = rpc.isGranted() ? Math.max(rpc.term, rpc.replyTerm()) : rpc.replyTerm();
       if (told > by.saved.term()) {
-        wrong(by, "answers with term %d and has not saved it", told)
-            .because("the last term that it saved is %d", by.saved.term())
+        wrong(by, ViolationKind.TERM_NOT_PERSISTED, told)
+            .because("the last term it persisted is %d", by.saved.term())
             .harms(Harm.DATA_IN_CRASH)
             .lastsWhile(() -> by.saved.term() < told);
       } else if (isVoteKnown
@@ -296,8 +302,8 @@ final class PersistenceRules {
           && by.saved.vote() != SavedState.UNKNOWN_VOTE
           && by.saved.vote() != rpc.from) {
         String saved = by.saved.vote() < 0 ? "no vote" : "a vote for S" + by.saved.vote();
-        wrong(by, "votes in term %d and has not saved it", rpc.term)
-            .because("it votes for S%d; the last that it saved is %s", rpc.from, saved)
+        wrong(by, ViolationKind.VOTE_NOT_PERSISTED, rpc.term)
+            .because("it votes for S%d, but its persisted state has %s", rpc.from, saved)
             .harms(Harm.DATA_IN_CRASH)
             .lastsWhile(() -> by.saved.term() == rpc.term && by.saved.vote() != rpc.from);
       }

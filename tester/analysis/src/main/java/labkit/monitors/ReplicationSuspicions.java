@@ -5,6 +5,7 @@ import java.util.Map;
 import java.util.TreeMap;
 import labkit.events.Event;
 import labkit.events.Harm;
+import labkit.events.ViolationKind;
 import labkit.monitors.Streaks.Streak;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
@@ -107,9 +108,11 @@ final class ReplicationSuspicions {
         long delay = steps.sending.add(facts.nanos() - steps.asked.lastEntry().getValue());
         steps.asked.clear();
         if (delay > 0) {
-          suspicious(from, "sends new entries %d ms after their requests came", delay)
+          suspicious(from, ViolationKind.SLOW_REPLICATION, delay)
               .because(
-                  "in a third of %d operations or more: does it wait for a heartbeat?", SEVERAL)
+                  "this affects at least a third of %d operations; check whether it waits for"
+                      + " the next heartbeat",
+                  SEVERAL)
               .harms(Harm.TIME);
         }
       }
@@ -140,9 +143,11 @@ final class ReplicationSuspicions {
       }
       long delay = steps.applying.add(facts.nanos() - since);
       if (delay > 0) {
-        suspicious(server, "applies entries %d ms after a majority has them", delay)
+        suspicious(server, ViolationKind.SLOW_APPLIER, delay)
             .because(
-                "in a third of %d operations or more: does anything wake its applier?", SEVERAL)
+                "this affects at least a third of %d operations; check that advancing"
+                    + " commitIndex wakes the applier",
+                SEVERAL)
             .harms(Harm.TIME);
       }
     }
@@ -185,23 +190,23 @@ final class ReplicationSuspicions {
       }
       Streak<Message> now = behind.add(rpc.link(), new Message(rpc.term, rpc.end()), facts.nanos());
       if (now.count() > SEVERAL && facts.nanos() - now.sinceNanos() > LONG_NANOS) {
-        suspicious(headline(at, sentence(rpc, follower)))
+        suspicious(diagnose(rpc, follower).at(at.id))
             .because("S%d has committed entry %d", at.id, rpc.commit)
             .since(now.sinceNanos());
         behind.end(rpc.link());
       }
     }
 
-    private static String sentence(RaftExchange rpc, ServerFacts follower) {
+    private static Evidence diagnose(RaftExchange rpc, ServerFacts follower) {
       return follower.hasStoppedAfterOldMessage()
           ? stopped(follower)
-          : "S%d sends S%d nothing of what follows entry %d".formatted(rpc.from, rpc.to, rpc.end());
+          : Evidence.of(ViolationKind.FOLLOWER_LEFT_BEHIND, rpc.from, rpc.to, rpc.end());
     }
   }
 
-  private static String stopped(ServerFacts server) {
-    return "S%d does not go on after entry %d, as if a message up to there had removed what follows"
-        .formatted(server.id, server.applied);
+  private static Evidence stopped(ServerFacts server) {
+    return Evidence.of(ViolationKind.STALLED_AFTER_TRUNCATION, server, server.applied)
+        .at(server.id);
   }
 
   /**
@@ -254,14 +259,11 @@ final class ReplicationSuspicions {
       if (first != null && server.isUp && facts.nanos() - first.getValue() > LONG_NANOS) {
         Evidence evidence =
             server.hasStoppedAfterOldMessage()
-                ? headline(server, stopped(server))
-                : about(
-                    server,
-                    "does not apply entry %d, though it knows that it is committed",
-                    first.getKey());
+                ? stopped(server)
+                : about(server, ViolationKind.COMMITTED_NOT_APPLIED, first.getKey());
         suspicious(evidence)
             .because(
-                "%.1f s later it has applied entries up to %d only",
+                "%.1f s later, it has applied entries only through index %d",
                 (facts.nanos() - first.getValue()) / 1e9, server.applied)
             .since(first.getValue());
         itsOwn.clear();

@@ -9,6 +9,7 @@ import labkit.events.Caller;
 import labkit.events.Counted;
 import labkit.events.Event;
 import labkit.events.OperationText;
+import labkit.events.ViolationKind;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
@@ -86,12 +87,12 @@ final class RequestSuspicions {
         if (facts.steadyNanos() - request.sinceNanos <= LONG_NANOS) {
           return request;
         }
-        suspicious(server, sentence(server, request), request.what)
+        suspicious(server, kindOf(server, request), request.what)
             .because(
                 server.applied > request.applied
-                    ? "%s, the last %d s ago: has it executed the operation, and woken the handler"
-                        + " that waits?"
-                    : "its whole log, %s, was applied %d s ago",
+                    ? "it has applied %s, the last one %d s ago; check that it executes the"
+                        + " operation and wakes the waiting handler"
+                    : "it finished applying its whole log (%s) %d s ago",
                 Counted.entries(server.applied),
                 LONG_NANOS / 1_000_000_000)
             .since(facts.nanosAt(request.sinceNanos))
@@ -101,19 +102,19 @@ final class RequestSuspicions {
     }
 
     // What a leader has started is in its log as long as its term lasts.
-    private static String sentence(ServerFacts server, Waiting request) {
+    private static ViolationKind kindOf(ServerFacts server, Waiting request) {
       if (request.leadsTerm < 0) {
-        return "does not answer %s, though it did not lead when the request came";
+        return ViolationKind.NO_REPLY_FROM_FOLLOWER;
       }
       if (server.termShown > request.leadsTerm) {
-        return "does not answer %s, though it no longer leads the term in which the request came";
+        return ViolationKind.NO_REPLY_AFTER_STEPPING_DOWN;
       }
       if (server.log.last() == request.last) {
-        return "leads, and does not append the operation of %s to its log";
+        return ViolationKind.OPERATION_NOT_APPENDED;
       }
       return server.applied > request.applied
-          ? "does not answer %s, though its service has received the whole log"
-          : "does not answer %s, though it has no entry left to apply";
+          ? ViolationKind.NO_REPLY_AFTER_APPLYING
+          : ViolationKind.NO_REPLY_WITH_NOTHING_TO_APPLY;
     }
   }
 
@@ -158,7 +159,7 @@ final class RequestSuspicions {
             ends(
                 returned.operation(),
                 returned.what().equals(OperationText.WRONG_LEADER),
-                "submits");
+                "callers of submit()");
         case Event.Delivered(long rpc, int server) ->
             facts
                 .request()
@@ -218,10 +219,10 @@ final class RequestSuspicions {
               .and(leader.applied > request.applied);
       refusals.put(leader.id, now);
       if (now.count >= SEVERAL && now.followers.size() + 1 >= facts.majority()) {
-        suspicious(leader, "tells %s that it is not the leader, though it is", whom)
+        suspicious(leader, ViolationKind.LEADER_DENIES_LEADING, whom)
             .because(
-                "%d times since %.3f s, in term %d; in %d cases it had applied something"
-                    + " since the request came",
+                "%d times since %.3f s, in term %d; in %d of these cases it had applied an"
+                    + " entry since the request arrived",
                 now.count, now.sinceNanos / 1e9, now.term, now.applied)
             .since(now.sinceNanos)
             .lastsWhile(() -> leads(leader) && leader.leads.term == now.term);

@@ -8,6 +8,7 @@ import java.util.regex.Pattern;
 import labkit.events.Counted;
 import labkit.events.Event;
 import labkit.events.Harm;
+import labkit.events.ViolationKind;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
@@ -100,23 +101,21 @@ final class ServerSuspicions {
       // Entry 1 is at this index, or before it if the log has an element for the snapshot's last
       // one.
       boolean beginsAgain = server.applied == 0 && server.isRestarted() && at <= 1 - covered;
-      String when = "";
-      String because = "it has applied %d".formatted(server.applied);
+      ViolationKind kind = ViolationKind.READ_COMPACTED_ENTRY;
+      String because = "it has applied entries through index %d".formatted(server.applied);
       if (isInstalled && 0 <= saved && saved < covered) {
-        when = ", which it has installed and not saved";
+        kind = ViolationKind.READ_COMPACTED_ENTRY_UNPERSISTED;
       } else if (isInstalled && server.isInstalledNow()) {
-        when = ", which it has just installed";
+        kind = ViolationKind.READ_COMPACTED_ENTRY_AFTER_INSTALL;
       } else if (beginsAgain) {
-        when = ", after a restart";
-        because =
-            "it begins again with entry 1, and must go on with entry %d".formatted(covered + 1);
+        kind = ViolationKind.READ_COMPACTED_ENTRY_AFTER_RESTART;
+        because = "it starts over at entry 1 but must resume at entry %d".formatted(covered + 1);
       } else if (server.isLeader() && server.leads.followersWith(covered) + 1 < facts.size()) {
-        when = ", as the leader of a server that lacks them";
+        kind = ViolationKind.READ_COMPACTED_ENTRY_FOR_FOLLOWER;
       } else if (server.applied == 0 && server.isRestarted()) {
-        when = ", after a restart";
+        kind = ViolationKind.READ_COMPACTED_ENTRY_AFTER_RESTART;
       }
-      suspicious(server, "looks for entries that the snapshot up to %d covers%s", covered, when)
-          .because("%s; %s", because, exception);
+      suspicious(server, kind, covered).because("%s; %s", because, exception);
     }
 
     private void looksBeyond(ServerFacts server, int at, int length, String exception) {
@@ -132,19 +131,12 @@ final class ServerSuspicions {
           length == UNKNOWN ? at >= entries : length == entries || length == entries + 1;
       int most = length == UNKNOWN ? at : length;
       if (last.commit > end && mayEndThere) {
-        suspicious(
-                server,
-                "looks for entry %d, which its leader has committed, though its own log ends with %d",
-                last.commit,
-                end)
+        suspicious(server, ViolationKind.COMMIT_INDEX_BEYOND_LOG, last.commit, end)
             .because("%s", exception);
       } else if (last.isTaken()
           && server.log.last() >= last.end()
           && most < server.log.last() - covered) {
-        suspicious(
-                server,
-                "has acknowledged entries up to %d, and its log is shorter",
-                server.log.last())
+        suspicious(server, ViolationKind.LOG_SHORTER_THAN_ACKNOWLEDGED, server.log.last())
             .because("%s", exception);
       }
     }
@@ -152,11 +144,10 @@ final class ServerSuspicions {
     private void looksBack(ServerFacts server, String exception) {
       RaftExchange last = told.get(server.id);
       if (last != null && Math.min(last.commit, last.end()) < server.applied) {
-        suspicious(
-                server,
-                "has applied %d, and takes an older commit index from a message",
-                server.applied)
-            .because("leaderCommit %d, entries up to %d; %s", last.commit, last.end(), exception);
+        suspicious(server, ViolationKind.COMMIT_INDEX_DECREASED, server.applied)
+            .because(
+                "the RPC had leaderCommit %d and ended at index %d; %s",
+                last.commit, last.end(), exception);
       }
     }
   }
@@ -209,14 +200,10 @@ final class ServerSuspicions {
         RaftExchange snapshot = installed.remove(id);
         int saved = server.snapshot.index();
         if (snapshot != null && saved >= 0 && snapshot.last > saved) {
-          suspicious(
-                  server,
-                  "has crashed and lost the snapshot up to %d that S%d had sent it",
-                  snapshot.last,
-                  snapshot.from)
+          suspicious(server, ViolationKind.INSTALLED_SNAPSHOT_LOST, snapshot.last, snapshot.from)
               .because(
-                  "it had answered S%d before it saved that snapshot; the one that it has saved"
-                      + " covers entries up to %d",
+                  "it replied to S%d before persisting that snapshot; its persisted snapshot"
+                      + " ends at index %d",
                   snapshot.from, saved)
               .harms(Harm.DATA_OVER_RESTART);
         }
@@ -240,11 +227,7 @@ final class ServerSuspicions {
           && !before.hasLed
           && before.leadersMessages == from.leadersMessages
           && rpc.last > before.last) {
-        suspicious(
-                from,
-                "went down with %s and came back with %d",
-                Counted.entries(before.last),
-                rpc.last)
+        suspicious(from, ViolationKind.LOG_GREW_IN_RESTART, Counted.entries(before.last), rpc.last)
             .because("no leader has sent it entries since its restart")
             .harms(Harm.DATA_OVER_RESTART);
       }
@@ -258,11 +241,7 @@ final class ServerSuspicions {
           && server.applied == 0
           && before.snapshot > 0
           && index <= before.snapshot) {
-        suspicious(
-                server,
-                "has taken a snapshot after entry %d, and applies entry %d again after a restart",
-                before.snapshot,
-                index)
+        suspicious(server, ViolationKind.REAPPLIED_SNAPSHOTTED_ENTRY, before.snapshot, index)
             .harms(Harm.DATA_OVER_RESTART);
       }
     }
@@ -304,10 +283,10 @@ final class ServerSuspicions {
         RaftExchange rpc = oldest.getKey();
         if (facts.steadyNanos() - oldest.getValue() > LONG_NANOS) {
           long waiting = open.keySet().stream().filter(other -> other.to == rpc.to).count();
-          suspicious(facts.peer(rpc.to), "does not answer other servers")
+          suspicious(facts.peer(rpc.to), ViolationKind.HANDLER_BLOCKED)
               .because(
-                  "its handler for the %s of S%d of term %d has not returned for %.1f s;"
-                      + " %d requests wait",
+                  "its %s handler, called by S%d in term %d, has been blocked for %.1f s; RPCs"
+                      + " waiting: %d",
                   rpc.kind.paperName, rpc.from, rpc.term, LONG_NANOS / 1e9, waiting)
               .since(facts.nanosAt(oldest.getValue()));
           open.keySet().removeIf(other -> other.to == rpc.to);
@@ -329,7 +308,7 @@ final class ServerSuspicions {
       if (event instanceof Event.TaskEnded(int id, String exception)) {
         ServerFacts server = facts.peer(id);
         int starts = server.starts;
-        suspicious(headline(server, "a task that %s repeats has ended with %s", server, exception))
+        suspicious(server, ViolationKind.PERIODIC_TASK_DIED, exception)
             .lastsWhile(() -> server.starts == starts);
       }
     }

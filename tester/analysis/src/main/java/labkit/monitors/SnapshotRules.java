@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import labkit.events.Event;
 import labkit.events.Harm;
+import labkit.events.ViolationKind;
 import labkit.monitors.clients.AppliedOperations;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
@@ -63,15 +64,15 @@ final class SnapshotRules {
     private void saved(ServerFacts server, Event.Saved saved) {
       int before = server.savedBefore.snapshotBytes();
       if (before > 0 && saved.snapshotBytes() == 0) {
-        wrong(server, "saves its state without its snapshot")
-            .because("the snapshot that it had saved before, of %d bytes, is lost", before);
+        wrong(server, ViolationKind.SNAPSHOT_ERASED)
+            .because("this erases the %d-byte snapshot it had persisted earlier", before);
       }
       State last = states.getOrDefault(server.id, new State(0, false));
       int lostBytes = server.savedBefore.stateBytes() - saved.stateBytes();
       if (saved.isNewSnapshot() && last.lacksEntries && lostBytes == 0) {
-        suspicious(
-                server, "saves its shortened log first, and then the snapshot that covers the rest")
-            .because("a crash between the two saves loses the entries that are in neither")
+        suspicious(server, ViolationKind.SNAPSHOT_NOT_ATOMIC)
+            .because(
+                "a crash between the two saves would lose those entries; persist both atomically")
             .harms(Harm.DATA_IN_CRASH)
             .lastsWhile(() -> true);
       }
@@ -94,8 +95,9 @@ final class SnapshotRules {
     public void sent(RaftExchange rpc, ServerFacts from) {
       int saved = from.saved.snapshotBytes();
       if (rpc.isSnapshot() && rpc.bytes < saved) {
-        suspicious(from, "sends only a part of its snapshot")
-            .because("%,d of %,d bytes, and says that this is all", rpc.bytes, saved)
+        suspicious(from, ViolationKind.PARTIAL_SNAPSHOT_SENT)
+            .because(
+                "it sends %,d of %,d bytes as if they were the whole snapshot", rpc.bytes, saved)
             .harms(Harm.DATA);
       }
       if (!rpc.isSnapshot() || uncertain.contains(from.id)) {
@@ -104,20 +106,12 @@ final class SnapshotRules {
       Set<Integer> ends = taken.getOrDefault(from.id, Set.of());
       int newest = ends.stream().mapToInt(end -> end).max().orElse(Integer.MAX_VALUE);
       if (rpc.last > newest) {
-        suspicious(
-                from,
-                "sends its snapshot as ending with entry %d, though it ends with entry %d",
-                rpc.last,
-                newest)
-            .because("S%d never gets the entries between them", rpc.to)
+        suspicious(from, ViolationKind.LAST_INCLUDED_INDEX_TOO_HIGH, rpc.last, newest)
+            .because("S%d will never receive the entries in between", rpc.to)
             .harms(Harm.DATA);
       }
       if (!ends.contains(rpc.last) && ends.contains(rpc.last + 1)) {
-        suspicious(
-                from,
-                "has taken a snapshot after entry %d, and sends it as ending with entry %d",
-                rpc.last + 1,
-                rpc.last)
+        suspicious(from, ViolationKind.LAST_INCLUDED_INDEX_TOO_LOW, rpc.last + 1, rpc.last)
             .harms(Harm.DATA);
       }
     }
@@ -128,7 +122,7 @@ final class SnapshotRules {
           && index != 1
           && !server.hasFoundSnapshot()
           && !operations.storeNothingUpTo(index - 1)) { // else an empty snapshot is right
-        wrong(server, "begins with entry %d, but has no snapshot", index);
+        wrong(server, ViolationKind.STARTED_WITHOUT_SNAPSHOT, index);
       }
     }
   }
@@ -172,10 +166,10 @@ final class SnapshotRules {
     public void applied(ServerFacts server, int index, LogCommand command) {
       Integer end = ends.remove(server.id);
       if (end != null && operations.isStoredUpTo(end)) {
-        wrong(server, "has an empty snapshot up to entry %d", end)
+        wrong(server, ViolationKind.EMPTY_SNAPSHOT, end)
             .because(
-                "0 bytes, though Puts up to there were executed: does snapshot() of the service"
-                    + " return its state?")
+                "Puts were executed before that index; check that the service's snapshot()"
+                    + " returns its state")
             .lastsWhile(server.snapshot::isEmpty);
       }
     }

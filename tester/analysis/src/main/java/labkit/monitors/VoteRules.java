@@ -7,6 +7,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import labkit.events.Event;
+import labkit.events.ViolationKind;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KnownLog;
 import labkit.monitors.facts.Monitor;
@@ -48,9 +49,13 @@ final class VoteRules {
       Vote before =
           votes.putIfAbsent(new ServerTerm(server.id, term), new Vote(candidate, server.starts));
       if (before != null && before.candidate != candidate) {
-        String when = before.starts != server.starts ? ", before and after a restart" : "";
-        wrong(server, "votes twice in term %d%s", term, when)
-            .because("first for S%d, and then for S%d", before.candidate, candidate);
+        wrong(
+                server,
+                before.starts == server.starts
+                    ? ViolationKind.VOTED_TWICE
+                    : ViolationKind.VOTED_TWICE_ACROSS_RESTART,
+                term)
+            .because("first for S%d, then for S%d", before.candidate, candidate);
       }
     }
   }
@@ -73,27 +78,27 @@ final class VoteRules {
       }
       Set<Integer> votes = from.votesWithItsOwn(rpc.term);
       if (facts.areVotesTold && votes.size() < facts.majority()) {
-        wrong(from, "leads term %d %s", rpc.term, how(from, rpc.term))
+        wrong(withoutMajority(from, rpc.term))
             .because(
-                "in this term it has only %s; there are %d servers", shown(votes), facts.size());
+                "in this term it received only %s, out of %d servers", shown(votes), facts.size());
       }
     }
 
-    private String how(ServerFacts leader, int term) {
+    private Evidence withoutMajority(ServerFacts leader, int term) {
       ServerFacts.LateVote late = leader.lateVote;
       if (late != null && late.cameIn() == term) {
-        return "with a vote of term %d".formatted(late.term());
+        return about(leader, ViolationKind.ELECTED_WITH_STALE_VOTE, term, late.term());
       }
       return leader.campaigns.stream()
           .filter(
               before -> before < term && leader.votesWithItsOwn(before).size() >= facts.majority())
           .max(Comparator.naturalOrder())
-          .map("with the votes of term %d"::formatted)
-          .orElse("without a majority of votes");
+          .map(before -> about(leader, ViolationKind.ELECTED_WITH_EARLIER_VOTES, term, before))
+          .orElseGet(() -> about(leader, ViolationKind.ELECTED_WITHOUT_MAJORITY, term));
     }
 
     static String shown(Set<Integer> votes) {
-      return (votes.size() == 1 ? "the vote of " : "the votes of ")
+      return (votes.size() == 1 ? "a vote from " : "votes from ")
           + votes.stream().map(server -> "S" + server).collect(Collectors.joining(", "));
     }
   }
@@ -139,10 +144,10 @@ final class VoteRules {
           || !isUnfounded(server, claim)) {
         return claim;
       }
-      wrong(server, "says that it leads term %d, though nobody has elected it", claim.term)
+      wrong(server, ViolationKind.CLAIMED_LEADERSHIP, claim.term)
           .because(
-              "getState() returns isLeader = true, but in this term it has only %s, and it sends"
-                  + " no AppendEntries",
+              "getState() returns isLeader = true, but in this term it received only %s and"
+                  + " has sent no AppendEntries",
               LeadersVotes.shown(server.votesWithItsOwn(claim.term)))
           .since(claim.sinceNanos)
           .lastsWhile(
@@ -173,9 +178,9 @@ final class VoteRules {
       }
       Integer first = leaders.putIfAbsent(rpc.term, from.id);
       if (first != null && first != from.id) {
-        wrong(Evidence.of("term %d has two leaders", rpc.term))
+        wrong(Evidence.of(ViolationKind.TWO_LEADERS, rpc.term))
             .at(first, from.id)
-            .because("%s, %s", leader(facts.peer(first), rpc.term), leader(from, rpc.term));
+            .because("%s and %s", leader(facts.peer(first), rpc.term), leader(from, rpc.term));
       }
     }
 
@@ -203,42 +208,42 @@ final class VoteRules {
       int own = lastKnownBefore(rpc.firstForVote.deliveredAt, by.log);
       int ownTerm = by.log.term(own);
       if (own > 0 && isBehind(rpc, own, ownTerm)) {
-        wrong(by, "votes for S%d%s", rpc.from, how(rpc, by, own))
+        wrong(diagnose(rpc, by, own))
             .because(
-                "in term %d; the log of S%d ends with entry %d of term %d, that of S%d has entry %d"
-                    + " of term %d",
-                rpc.term, rpc.from, rpc.last, rpc.lastTerm, by.id, own, ownTerm);
+                "S%d's log ends at index %d (term %d), but %s has index %d (term %d)",
+                rpc.from, rpc.last, rpc.lastTerm, by, own, ownTerm);
       }
     }
 
     /** It may compare rightly, with a log that is not what it should be. */
-    private static String how(RaftExchange rpc, ServerFacts by, int own) {
+    private static Evidence diagnose(RaftExchange rpc, ServerFacts by, int own) {
       RaftExchange snapshot = by.lastSnapshot;
       if (snapshot != null
           && 0 < snapshot.last
           && snapshot.last < own
           && by.log.isKnownBefore(own, snapshot.deliveredAt)
           && !isBehind(rpc, snapshot.last, snapshot.lastTerm)) {
-        return " as if the snapshot up to %d had replaced what follows it".formatted(snapshot.last);
+        return about(
+            by, ViolationKind.VOTED_AFTER_SNAPSHOT_TRUNCATION, rpc.from, rpc.term, snapshot.last);
       }
       if (by.isRestarted()
           && by.acceptedAt < 0
           && by.log.isKnownBefore(own, by.crashedAt)
           && !by.hasKeptItsLog()) {
-        return ", whose log is behind what it had acknowledged before a restart";
+        return about(by, ViolationKind.VOTED_AFTER_LOSING_LOG, rpc.from, rpc.term);
       }
       if (!by.log.isKnownBefore(own, by.inDoubtBefore)) {
-        return ", whose log is behind its own";
+        return about(by, ViolationKind.VOTED_FOR_STALE_LOG, rpc.from, rpc.term);
       }
       int end = by.inDoubtFrom;
       boolean isShortened = 0 < end && end < own && !isBehind(rpc, end, by.log.term(end));
       if (isShortened) {
-        return " as if a message up to %d had replaced what follows it".formatted(end);
+        return about(by, ViolationKind.VOTED_AFTER_TRUNCATION, rpc.from, rpc.term, end);
       }
       int removed = by.log.lastRemoved();
       return removed > own && !isBehind(rpc, removed, by.log.formerTerm(removed))
-          ? " as if it still had its old entry %d, which a leader has removed".formatted(removed)
-          : ", whose log is behind what it has acknowledged";
+          ? about(by, ViolationKind.VOTED_WITH_DELETED_ENTRY, rpc.from, rpc.term, removed)
+          : about(by, ViolationKind.VOTED_AGAINST_ACKNOWLEDGED_LOG, rpc.from, rpc.term);
     }
 
     private static int lastKnownBefore(long event, KnownLog log) {

@@ -4,6 +4,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
+import labkit.events.ViolationKind;
 import labkit.monitors.Streaks.Streak;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
@@ -73,9 +74,10 @@ final class VotingSuspicions {
           && hasNoReason(rpc, by)) {
         Set<Integer> terms = refusedTerms.computeIfAbsent(by.id, _ -> new HashSet<>());
         if (terms.add(rpc.term) && terms.size() == MANY) {
-          suspicious(by, "refuses its vote, though it has not voted in that term")
+          suspicious(by, ViolationKind.VOTE_DENIED_WITHOUT_REASON)
               .because(
-                  "this has happened in %d terms; now it refuses S%d in term %d, whose log is as new as its own",
+                  "this has happened in %d terms; the latest candidate is S%d in term %d, whose"
+                      + " log is at least as up to date",
                   MANY, rpc.from, rpc.term);
         }
       }
@@ -121,7 +123,7 @@ final class VotingSuspicions {
           && from.leads.term == rpc.term - 1
           && from.termShown < rpc.term
           && facts.nanos() - led.getOrDefault(from.id, 0L) < A_MOMENT) {
-        suspicious(from, "leads term %d, and begins an election", from.leads.term);
+        suspicious(from, ViolationKind.LEADER_STARTED_ELECTION, from.leads.term);
       }
     }
   }
@@ -150,9 +152,9 @@ final class VotingSuspicions {
       }
       Streak<Integer> now = answers.add(rpc.link(), rpc.term, facts.nanos());
       if (now.count() > SEVERAL && facts.nanos() - now.sinceNanos() > LONG_NANOS) {
-        suspicious(at, "goes on leading term %d, though S%d is in a later one", rpc.term, rpc.to)
+        suspicious(at, ViolationKind.LEADER_DID_NOT_STEP_DOWN, rpc.term, rpc.to)
             .because(
-                "S%d is in term %d, and has answered %d messages since then",
+                "S%d has moved on to term %d and has since replied to the leader %d times",
                 rpc.to, follower.termShown, now.count() - 1)
             .since(now.sinceNanos())
             .lastsWhile(() -> at.termShown == rpc.term);

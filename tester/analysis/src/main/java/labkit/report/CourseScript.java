@@ -68,12 +68,12 @@ final class CourseScript {
     }
     List<String> lines = new ArrayList<>();
     lines.add(
-        "# What %s has done to the servers with seed %d: %s"
+        "# The faults and requests of %s with seed %d: %s"
             .formatted(
                 timeline.recording().test(),
                 timeline.recording().seed(),
                 ResultText.sentence(timeline, summary)));
-    lines.add("# Messages take other times here, so your code may pass.");
+    lines.add("# Message timing differs from the test, so your code may pass this script.");
     lines.addAll(new CourseScript(timeline).lines());
     return Optional.of(
         new PageData.AsScript(

@@ -27,14 +27,14 @@ public final class FailureSummary {
     UnreadMessages.of(timeline).ifPresent(what -> lines.add(INDENT + "note: " + what));
     RpcCounts.of(timeline)
         .ifPresent(counts -> {
-          lines.add(INDENT + "RPCs until then, by kind and pair:");
+          lines.add(INDENT + "RPCs before the failure, by type, sender and receiver:");
           counts.lines().forEach(line -> lines.add(INDENT + "  " + line));
         });
     int left = LINES_OF_A_SCREEN - printedLines - lines.size();
     List<String> events =
         left > 0 ? LastEvents.of(timeline, Math.min(left, MOST_EVENTS)) : List.of();
     if (!events.isEmpty()) {
-      lines.add(INDENT + "what happened last:");
+      lines.add(INDENT + "last events:");
       events.forEach(line -> lines.add(INDENT + line));
     }
     return lines;

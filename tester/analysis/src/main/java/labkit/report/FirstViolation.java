@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import labkit.events.Caller;
+import labkit.events.CodePosition;
 import labkit.events.Event;
 import labkit.events.RecordedEvent;
 import labkit.events.Violation;
@@ -54,7 +55,7 @@ record FirstViolation(
           .ifPresent(rpc -> leadUp(timeline, violation, rpc, messages));
       appliedBy(timeline, entry).ifPresent(messages::add);
     }
-    String prefix = violation.isSure() ? "" : "suspicious: ";
+    String prefix = violation.isSure() ? "" : Violation.Certainty.SUSPECTED.words;
     return new FirstViolation(
         violation.sinceNanos(),
         violation.nanos(),
@@ -159,7 +160,7 @@ record FirstViolation(
       if (entry.event() instanceof Event.Threw(int server, String exception)) {
         Set<RecordedRpc> messages = new LinkedHashSet<>();
         timeline.rpcs().all().stream()
-            .filter(rpc -> exception.contains("handler") && rpc.sent().to() == server)
+            .filter(rpc -> CodePosition.isThrownByHandler(exception) && rpc.sent().to() == server)
             .filter(rpc -> rpc.delivered().filter(at -> at.nanos() <= entry.nanos()).isPresent())
             .filter(rpc -> rpc.answered().isEmpty())
             .reduce((_, last) -> last)

@@ -7,12 +7,11 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import labkit.events.Event;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
+import labkit.events.Violation;
 import labkit.timeline.CommandConflict;
 import labkit.timeline.EventFormatter;
 import labkit.timeline.MessageFields;
@@ -31,7 +30,6 @@ final class LastEvents {
 
   private static final int COLUMNS = 100;
   private static final int MOST_SHARDS = 2;
-  private static final Pattern SHARD = Pattern.compile("\\bshard (\\d{1,9})\\b");
 
   /** The kinds of lines. Lines of one kind can be folded. */
   private enum Kind {
@@ -113,9 +111,8 @@ final class LastEvents {
     Optional<Integer> named =
         timeline.findings().stream()
             .findFirst()
-            .map(finding -> SHARD.matcher(finding.headline()))
-            .filter(Matcher::find)
-            .map(found -> Integer.valueOf(found.group(1)));
+            .map(Violation::shard)
+            .filter(shard -> shard != Violation.NO_SHARD);
     Set<Integer> ofKeys =
         timeline.operations().values().stream()
             .map(Timeline.ClientCall::called)
@@ -156,9 +153,9 @@ final class LastEvents {
     return ShardStep.of(sent.get())
         .filter(step -> shards.contains(step.shard()))
         .map(step ->
-            "%ss shard %d for configuration %d, as %s asks"
+            "%ss shard %d for configuration %d, at the request of %s"
                 .formatted(step.kind().label(), step.shard(), step.num(), sent.get().from()))
-        .map(what -> line(Kind.MOVE, "steps of moves", entry, what));
+        .map(what -> line(Kind.MOVE, "shard migration steps", entry, what));
   }
 
   /** The line of an event that is always relevant. Warnings are not: they are printed already. */
@@ -167,12 +164,12 @@ final class LastEvents {
       case Event.GroupAdded _, Event.GroupRemoved _ -> line(Kind.LIFE, "groups", entry);
       case Event.Started _ -> line(Kind.LIFE, "starts", entry);
       case Event.Crashed _ -> line(Kind.LIFE, "crashes", entry);
-      case Event.Ended _ -> line(Kind.LIFE, "ends", entry);
+      case Event.Ended _ -> line(Kind.LIFE, "exits", entry);
       case Event.Parted(List<List<Integer>> sides) -> {
         boolean isHealed = sides.size() <= 1 && !partitionEnds.isByCrash(entry);
         yield line(Kind.PARTITION, isHealed ? "heals" : "partitions", entry);
       }
-      case Event.NetworkSet _ -> line(Kind.NETWORK, "changes of the network", entry);
+      case Event.NetworkSet _ -> line(Kind.NETWORK, "network changes", entry);
       case Event.Called called when operations.contains(called.operation()) ->
           line(Kind.OPERATION, "calls", entry);
       case Event.Returned returned when operations.contains(returned.operation()) ->
@@ -195,7 +192,7 @@ final class LastEvents {
             && Optional.ofNullable(timeline.operations().get(called.operation()))
                 .filter(call -> call.returned().isEmpty())
                 .isPresent();
-    String what = log.what(entry) + (isPending ? " (no answer)" : "");
+    String what = log.what(entry) + (isPending ? " (no reply)" : "");
     return Optional.of(line(kind, label, entry, what));
   }
 

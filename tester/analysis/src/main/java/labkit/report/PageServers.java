@@ -224,7 +224,7 @@ final class PageServers {
       }
       case Event.Found found -> startsWith(found);
       case Event.Crashed(int server) -> mark(entry, server, MarkKind.CRASH, "crashed");
-      case Event.Ended(int server) -> mark(entry, server, MarkKind.ANNOTATION, "has ended");
+      case Event.Ended(int server) -> mark(entry, server, MarkKind.ANNOTATION, "exited");
       case Event.Saved saved ->
           mark(
               entry,
@@ -241,15 +241,15 @@ final class PageServers {
       }
       case Event.Conflict(int index, int first, int second) -> {
         if (conflict.isPresent() && conflict.get().second().isEmpty()) {
-          String before = first == second ? "before" : "S" + first;
-          String text = "has a different command at index " + index + " than " + before;
+          String before = first == second ? "its earlier one" : "S" + first + "'s";
+          String text = "applied a command at index " + index + " that differs from " + before;
           mark(entry, second, MarkKind.ERROR, text + as(servers.of(second)));
         }
       }
       case Event.SnapshotApplied(int server, int index) ->
-          mark(entry, server, MarkKind.SNAPSHOT, "applied a snapshot up to " + index);
+          mark(entry, server, MarkKind.SNAPSHOT, "applied a snapshot through index " + index);
       case Event.TaskEnded(int server, String exception) ->
-          mark(entry, server, MarkKind.ERROR, "a repeated task ended: " + exception);
+          mark(entry, server, MarkKind.ERROR, "a periodic task stopped: " + exception);
       case Event.Threw(int server, String exception) ->
           mark(entry, server, MarkKind.ERROR, "threw " + exception);
       case Event.Annotated(int server, String text) ->
@@ -275,13 +275,13 @@ final class PageServers {
   private static String as(ServerState state) {
     return " (as "
         + state.roleAndTerm()
-        + (state.isCutOff() && !state.isDown() ? ", cut off)" : ")");
+        + (state.isCutOff() && !state.isDown() ? ", isolated)" : ")");
   }
 
   // Shorter than in the text log, because there are many saves.
   private static String saved(Event.Saved saved, ServerState state) {
     if (!saved.hasNewSnapshot()) {
-      return String.format(Locale.ROOT, "saved %,d B", saved.stateBytes());
+      return String.format(Locale.ROOT, "persisted %,d B", saved.stateBytes());
     }
     String upTo = state.snapshotUpTo();
     String comma = upTo.isEmpty() ? "" : ",";

@@ -34,7 +34,7 @@ final class PageThinning {
   /** The kinds of items, by rank; the lowest rank is left out first. */
   private enum Kind {
     HEARTBEAT(0, "heartbeats"),
-    SAVE(1, "saves"),
+    SAVE(1, "state saves"),
     MESSAGE(2, "messages"),
     APPLY(2, "applied commands"),
     OTHER(3, "marks");
@@ -103,7 +103,7 @@ final class PageThinning {
       missing += lane.commit().size() - commit.size() + lane.applied().size() - applied.size();
     }
     if (missing > 0) {
-      note(missing, "of the steps of commit and applied", 0);
+      note(missing, "updates of commitIndex and lastApplied", 0);
     }
     return lanes;
   }
@@ -150,7 +150,8 @@ final class PageThinning {
     far.forEach((kind, count) -> note(count, kind.label, nearestMicros.getOrDefault(kind, 0L)));
     String between = seconds(" between", focus.fromMicros()) + seconds(" and", focus.toMicros());
     near.forEach((kind, count) ->
-        notes.add(counted(count, kind.label) + between + " are left out, too: there are too many"));
+        notes.add(
+            counted(count, kind.label) + between + " are also omitted because there are too many"));
   }
 
   /** Notes that items were left out, the nearest one at this distance from the focus. */
@@ -160,7 +161,7 @@ final class PageThinning {
     String before = fromMicros > 0 ? seconds(" before", fromMicros) : "";
     String after =
         toMicros < endMicros ? seconds(before.isEmpty() ? " after" : " and after", toMicros) : "";
-    String why = " are left out to keep the page small; the text log has them";
+    String why = " are omitted to keep the timeline small; see the text log for them";
     notes.add(counted(count, label) + before + after + why);
   }
 

@@ -37,7 +37,7 @@ final class PageWriter {
   static void write(Path file, PageData data) throws IOException {
     Path folder = file.toAbsolutePath().getParent();
     if (folder == null) {
-      throw new IOException("cannot write a page to " + file);
+      throw new IOException("cannot write the timeline to " + file);
     }
     Files.createDirectories(folder);
     Path unfinished =
@@ -78,7 +78,7 @@ final class PageWriter {
   private static String resource(String name) throws IOException {
     try (InputStream in = PageWriter.class.getResourceAsStream(FOLDER + name)) {
       if (in == null) {
-        throw new IOException("the kit lacks " + FOLDER + name);
+        throw new IOException("the kit is missing " + FOLDER + name);
       }
       // The browser hashes the text with \n as line end.
       return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");

@@ -36,7 +36,9 @@ final class ResultText {
 
   private static Stream<PageData.Found> counts(Timeline timeline) {
     return RpcCounts.of(timeline).stream()
-        .map(counts -> new PageData.Found("RPCs until then, by kind and pair", counts.lines()));
+        .map(counts ->
+            new PageData.Found(
+                "RPCs before the failure, by type, sender and receiver", counts.lines()));
   }
 
   private static PageData.Found found(Event.Warned warned) {

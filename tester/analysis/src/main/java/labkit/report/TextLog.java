@@ -135,7 +135,7 @@ final class TextLog {
     for (String note : DroppedEvents.notes(recording.log())) {
       comment(out, note);
     }
-    comment(out, "time     who  term role      event (#: an RPC, op: an operation of a client)");
+    comment(out, "time     who  term role      event (#: an RPC, op: a client operation)");
   }
 
   private static void comment(Writer out, String text) throws IOException {

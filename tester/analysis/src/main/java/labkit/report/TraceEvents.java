@@ -127,7 +127,7 @@ final class TraceEvents {
       Phase phase = roles.get(i);
       long untilMicros = i + 1 < roles.size() ? roles.get(i + 1).atMicros() : timeline.endMicros();
       String term = phase.term() > 0 && phase.role() != ServerRole.DOWN ? " t" + phase.term() : "";
-      String role = phase.role().label() + term + (phase.isCutOff() ? ", cut off" : "");
+      String role = phase.role().label() + term + (phase.isCutOff() ? ", isolated" : "");
       slice(track, phase.atMicros(), untilMicros, role);
       terms.add(new Progress(phase.atMicros(), phase.term() > 0 ? phase.term() : Progress.UNKNOWN));
     }
@@ -200,7 +200,7 @@ final class TraceEvents {
       String answer =
           call.returned()
               .map(end -> EventFormatter.answer(end.event().answer(), end.event().what()))
-              .orElse("no answer");
+              .orElse("no reply");
       String name =
           "op%d %s: %s".formatted(call.called().operation(), call.called().what(), answer);
       slice(free, fromMicros, toMicros, name);

@@ -87,7 +87,7 @@ public final class EventFormatter {
       case Event.Returned returned ->
           "return op" + returned.operation() + " " + answer(returned.answer(), returned.what());
       case Event.Reaches(int client, List<Integer> servers, boolean areAll) ->
-          "%s reaches %s"
+          "%s can reach %s"
               .formatted(
                   client == Caller.TESTER ? "the test" : "client " + client,
                   areAll ? "all servers" : only(servers));
@@ -100,26 +100,29 @@ public final class EventFormatter {
       case Event.Lost(long rpc, Caller _, Event.Loss why) ->
           message(rpc, "->", receiver(rpc)) + " " + RecordedRpc.words(why);
       case Event.GroupAdded(int group, int servers) ->
-          "group %d begins with %d servers, from S%d on"
+          "group %d starts with %d servers, numbered from S%d"
               .formatted(group, servers, ServerId.of(group, 0));
-      case Event.GroupRemoved(int group) -> "group " + group + " has left for good";
+      case Event.GroupRemoved(int group) -> "group " + group + " has left permanently";
       case Event.Started _ -> "started";
       case Event.Found found -> found(found, after);
       case Event.Accepted(int _, int index, int term) ->
           "start: index " + index + " in term " + term;
       case Event.Crashed _ -> "crashed";
-      case Event.Ended _ -> "its program has ended";
+      case Event.Ended _ -> "exited";
       case Event.RuleBroken(String headline, List<Integer> _) -> "wrong: " + OneLine.of(headline);
       case Event.Saved saved -> saved(saved, after);
       case Event.Applied(int _, int index, Object command) -> applied(index, command);
       case Event.SnapshotMade(int _, int index, int bytes) ->
           String.format(
-              Locale.ROOT, "the service makes a snapshot up to %d (%,d bytes)", index, bytes);
-      case Event.SnapshotApplied(int _, int index) -> "applied a snapshot up to " + index;
+              Locale.ROOT,
+              "the service takes a snapshot through index %d (%,d bytes)",
+              index,
+              bytes);
+      case Event.SnapshotApplied(int _, int index) -> "applied a snapshot through index " + index;
       case Event.Observed(int _, int term, boolean isLeader) ->
           "getState: term " + term + (isLeader ? ", leader" : ", not leader");
       case Event.Annotated(int _, String text) -> "note: " + OneLine.of(text);
-      case Event.TaskEnded(int _, String exception) -> "a repeated task ended: " + exception;
+      case Event.TaskEnded(int _, String exception) -> "a periodic task stopped: " + exception;
       case Event.Threw(int _, String exception) -> "threw " + exception;
       case Event.Logged(int _, String topic, String text) -> LogLine.logged(topic, text);
       case Event.Parted parted ->
@@ -147,14 +150,14 @@ public final class EventFormatter {
 
   private static String found(Event.Found found, Optional<ServerState> state) {
     String text =
-        String.format(Locale.ROOT, "finds %,d bytes of state on its disk", found.stateBytes());
+        String.format(Locale.ROOT, "finds %,d bytes of persisted state", found.stateBytes());
     return found.snapshotBytes() == 0
         ? text
         : text + ", and a snapshot" + snapshot(state, found.snapshotBytes());
   }
 
   private static String saved(Event.Saved saved, Optional<ServerState> state) {
-    String text = String.format(Locale.ROOT, "saved %,d bytes", saved.stateBytes());
+    String text = String.format(Locale.ROOT, "persisted %,d bytes", saved.stateBytes());
     return saved.snapshotBytes() == 0 && !saved.hasNewSnapshot()
         ? text
         : text
@@ -194,7 +197,7 @@ public final class EventFormatter {
     return switch (answer) {
       case DONE -> text;
       case REFUSED -> text + " (not executed)";
-      case MAYBE -> text + " (executed or not)";
+      case MAYBE -> text + " (may have been executed)";
     };
   }
 
@@ -235,7 +238,7 @@ public final class EventFormatter {
 
   private String again(RecordedRpc rpc) {
     int times = refusals.map(some -> some.place(rpc)).orElse(0);
-    return times > 1 ? " (again, " + times + " times now)" : "";
+    return times > 1 ? " (" + times + " times so far)" : "";
   }
 
   private String arrived(long number) {

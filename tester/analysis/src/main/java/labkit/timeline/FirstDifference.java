@@ -12,7 +12,7 @@ import labkit.events.RecordedEvent;
 public record FirstDifference(long atMicros, String here, String there) {
 
   private static final int TEXT_CHARACTERS = 160;
-  private static final String NOTHING = "nothing more";
+  private static final String NOTHING = "nothing further";
 
   /** The first difference; empty if both runs have the same events. */
   public static Optional<FirstDifference> of(Timeline first, Timeline other) {
@@ -40,7 +40,7 @@ public record FirstDifference(long atMicros, String here, String there) {
     }
     Optional<RecordedRpc> rpc = other.rpcs().get(number);
     return rpc.flatMap(RecordedRpc::arrived)
-        .map(entry -> time(entry) + " #" + number + " is answered: " + rpc.get().outcome());
+        .map(entry -> time(entry) + " #" + number + " gets its reply: " + rpc.get().outcome());
   }
 
   private static long micros(List<RecordedEvent> entries, int place) {

@@ -88,7 +88,7 @@ public record RaftReply(
     }
     boolean isVote = kind == RaftMessage.Kind.REQUEST_VOTE;
     String answer =
-        isYes() ? (isVote ? "vote granted" : "ok") : isVote ? "vote refused" : "refused";
+        isYes() ? (isVote ? "vote granted" : "ok") : isVote ? "vote denied" : "rejected";
     return answer + RaftMessage.number(" t", term, "");
   }
 

@@ -134,19 +134,19 @@ public final class RecordedRpc {
       return "the outcome was not recorded";
     }
     if (answered != null) {
-      return said + ", still on its way";
+      return said + ", still in flight";
     }
-    return delivered == null ? "still on its way" : "no answer yet";
+    return delivered == null ? "still in flight" : "no reply yet";
   }
 
   /** The reason for a missing reply in words. */
   public static String words(Event.Loss why) {
     return switch (why) {
-      case UNREACHABLE -> "lost: not reachable";
-      case REQUEST_LOST -> "lost: the request";
-      case REPLY_LOST -> "lost: the reply";
+      case UNREACHABLE -> "lost: receiver unreachable";
+      case REQUEST_LOST -> "lost: request dropped";
+      case REPLY_LOST -> "lost: reply dropped";
       case HANDLER_FAILED -> "no reply: the handler threw";
-      case CUT -> "lost: cut off or crashed meanwhile";
+      case CUT -> "lost: disconnected or crashed in flight";
     };
   }
 
@@ -161,7 +161,7 @@ public final class RecordedRpc {
       }
       case Event.Arrived _ -> arrived = first(arrived, entry);
       case Event.Lost _ -> lost = first(lost, entry);
-      default -> throw new IllegalArgumentException("no part of an RPC: " + entry);
+      default -> throw new IllegalArgumentException("not part of an RPC: " + entry);
     }
   }
 

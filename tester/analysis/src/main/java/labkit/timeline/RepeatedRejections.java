@@ -25,7 +25,7 @@ public final class RepeatedRejections {
       RaftMessage first = rpcs.getFirst().request();
       return String.format(
           Locale.ROOT,
-          "refuses S%d's entries after entry %s, %d times since %.3f s",
+          "rejects S%d's AppendEntries with prevLogIndex %s, %d times since %.3f s",
           from,
           first.before < 0 ? "?" : String.valueOf(first.before),
           rpcs.size(),

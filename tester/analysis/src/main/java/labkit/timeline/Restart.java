@@ -98,17 +98,17 @@ public final class Restart {
     List<String> had = new ArrayList<>();
     add(had, "term %d", before.term());
     add(had, "vote for S%d", before.votedFor());
-    add(had, "entries up to %d", before.last());
+    add(had, "entries through index %d", before.last());
     if (before.snapshotBytes() > 0) {
-      add(had, "a snapshot up to %d", before.snapshot());
+      add(had, "a snapshot through index %d", before.snapshot());
     }
     add(had, "applied %d", Math.max(0, before.applied()));
     List<String> shows = new ArrayList<>();
     add(shows, "term %d", term);
-    add(shows, "entries up to %d", last);
+    add(shows, "entries through index %d", last);
     add(shows, "applies %d first", applied);
-    add(shows, "applies a snapshot up to %d first", snapshot);
-    return "went down with: %s\ncame back with: %s"
+    add(shows, "applies a snapshot through index %d first", snapshot);
+    return "crashed with: %s\nrestarted with: %s"
         .formatted(String.join(", ", had), String.join(", ", shows));
   }
 

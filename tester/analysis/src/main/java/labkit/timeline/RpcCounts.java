@@ -7,14 +7,12 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.TreeMap;
-import java.util.regex.Pattern;
 import java.util.stream.Collectors;
-import labkit.events.Event;
+import labkit.events.Harm;
 
 /** Counts the RPCs by kind and by sender and receiver, to explain a failure about their number. */
 public final class RpcCounts {
 
-  private static final Pattern ABOUT_RPCS = Pattern.compile("too (many|few)( or few)? RPC");
   private static final long SLOT_NANOS = 100_000_000;
   private static final int MOST_PAIRS = 4;
 
@@ -30,7 +28,7 @@ public final class RpcCounts {
   public static Optional<RpcCounts> of(Timeline timeline) {
     return timeline
         .failure()
-        .filter(failure -> isAboutRpcs(failure.event()))
+        .filter(_ -> timeline.recording().log().isShowing(Harm.MESSAGES))
         .map(failure ->
             new RpcCounts(
                 timeline.rpcs().all().stream()
@@ -38,15 +36,7 @@ public final class RpcCounts {
                     .toList()));
   }
 
-  private static boolean isAboutRpcs(Event event) {
-    return switch (event) {
-      case Event.Failed(String why) -> ABOUT_RPCS.matcher(why).find();
-      case Event.Step(String what, Event.StepResult _) -> ABOUT_RPCS.matcher(what).find();
-      default -> false;
-    };
-  }
-
-  /** The counts in one line: {@code appendEntries 80: S0->S1 40, S0->S2 40; most in 0.1 s: ...}. */
+  /** The counts in one line: {@code appendEntries 80: S0->S1 40, S0->S2 40; busiest 0.1 s: ...}. */
   public String line() {
     return String.join("; ", kinds(rpcs)) + burst().map(burst -> "; " + words(burst)).orElse("");
   }
@@ -64,7 +54,7 @@ public final class RpcCounts {
 
   private static String words(Burst burst) {
     return String.format(
-        Locale.ROOT, "most in 0.1 s: %,d from %.1f s on", burst.count, burst.slot / 10.0);
+        Locale.ROOT, "busiest 0.1 s: %,d RPCs starting at %.1f s", burst.count, burst.slot / 10.0);
   }
 
   private static long slot(RecordedRpc rpc) {

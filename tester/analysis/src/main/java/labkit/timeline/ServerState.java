@@ -64,7 +64,7 @@ public record ServerState(
 
   /** The same in words: {@code " up to 120"}; empty if it is unknown or there is no snapshot. */
   public String snapshotUpTo() {
-    return snapshot() > 0 ? " up to " + snapshot() : "";
+    return snapshot() > 0 ? " through index " + snapshot() : "";
   }
 
   /** The role and term: {@code leader of t7}. */

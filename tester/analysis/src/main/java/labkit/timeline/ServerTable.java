@@ -147,7 +147,7 @@ public final class ServerTable {
   private static String remark(ServerState state) {
     List<String> remarks = new ArrayList<>();
     if (state.isCutOff() && !state.isDown()) {
-      remarks.add("cut off");
+      remarks.add("isolated");
     }
     if (state.appliedBefore() > Math.max(0, state.applied())) {
       remarks.add("had applied " + state.appliedBefore() + " before its restart");

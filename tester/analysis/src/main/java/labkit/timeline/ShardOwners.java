@@ -124,11 +124,11 @@ public final class ShardOwners {
         .filter(it -> fromMicros <= it.rpc.sentMicros() && it.rpc.sentMicros() < untilMicros)
         .findFirst()
         .map(last ->
-            "group %d %s to install"
+            "group %d %s to the install request"
                 .formatted(
                     last.step.group(),
-                    last.outcome().map("answers "::concat).orElse("does not answer")))
-        .orElse("nobody asks a group to install it");
+                    last.outcome().map("replies "::concat).orElse("does not reply")))
+        .orElse("no controller asks a group to install it");
   }
 
   private Shard shard(int number) {

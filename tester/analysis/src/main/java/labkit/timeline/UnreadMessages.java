@@ -46,7 +46,7 @@ public final class UnreadMessages {
     return methods.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "the kit cannot read %s, so it checks few rules about moves of shards"
+            "the kit cannot interpret %s, so it skips most checks on shard migration"
                 .formatted(methods));
   }
 
@@ -65,15 +65,15 @@ public final class UnreadMessages {
     if (unread.size() >= SEVERAL && !isAnyLeadersRead) {
       String methods = methods(unread.stream().map(RecordedRpc::sent));
       return Optional.of(
-          "the kit cannot read the messages of %s, so it checks few rules; the paper's names help:"
-                  .formatted(methods)
-              + " requestVote, appendEntries, term, prevLogIndex ...");
+          ("the kit cannot interpret %s, so it skips most invariant checks; use the"
+                  + " names from Figure 2: requestVote, appendEntries, term, prevLogIndex ...")
+              .formatted(methods));
     }
     String missing = String.join(", ", missing(rpcs));
     return missing.isEmpty()
         ? Optional.empty()
         : Optional.of(
-            "the kit checks few rules about the log: it finds no field "
+            "the kit skips most log invariants because it finds no field named "
                 + missing
                 + " in AppendEntries and its replies");
   }

@@ -61,7 +61,9 @@ class EventLogTest {
       script.add(new Event.Delivered(i, 0));
     }
     assertThat(DroppedEvents.notes(script.recording().log()))
-        .containsExactly("messages and other events of S0 before 0.002 s were not kept (1 event)");
+        .singleElement()
+        .asString()
+        .contains("S0", "0.002 s", "1 event");
     assertThat(DroppedEvents.notes(new Script().start(2).recording().log())).isEmpty();
   }
 

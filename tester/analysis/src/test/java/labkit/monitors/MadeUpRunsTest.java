@@ -115,8 +115,12 @@ class MadeUpRunsTest {
     List<String> found =
         monitors(script).violations().stream()
             .map(it ->
-                "%.3f s %s%s"
-                    .formatted(it.sinceNanos() / 1e9, it.isSure() ? "" : "suspicious: ", it.text()))
+                "%.3f s [%s] %s%s"
+                    .formatted(
+                        it.sinceNanos() / 1e9,
+                        it.kind(),
+                        it.isSure() ? "" : "suspicious: ",
+                        it.text()))
             .toList();
     return found.isEmpty() ? List.of("nothing is wrong") : found;
   }

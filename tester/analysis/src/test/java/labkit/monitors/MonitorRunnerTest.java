@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import labkit.events.Event;
 import labkit.events.Violation;
+import labkit.events.ViolationKind;
 import labkit.timeline.MadeUpRun;
 import labkit.timeline.Script;
 import org.junit.jupiter.api.Test;
@@ -26,10 +27,9 @@ class MonitorRunnerTest {
   void theMethodsOfACommandAreNotCalled() {
     Script script = new Script().start(3);
     script.add(new Event.Applied(0, 1, new Touchy(1))).add(new Event.Applied(1, 1, new Touchy(2)));
-    assertThat(firstWrongIn(script).text())
-        .isEqualTo(
-            "S0 and S1 apply two commands at index 1: S0 applied Touchy[id=1], and then S1 applied"
-                + " Touchy[id=2]");
+    Violation violation = firstWrongIn(script);
+    assertThat(violation.kind()).isEqualTo(ViolationKind.STATE_MACHINE_SAFETY);
+    assertThat(violation.evidence()).contains("Touchy[id=1]", "Touchy[id=2]");
   }
 
   @SuppressWarnings("UnusedMethod") // nobody must call them

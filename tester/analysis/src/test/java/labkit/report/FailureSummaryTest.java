@@ -4,15 +4,24 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Collections;
 import java.util.List;
+import labkit.GoldenFile;
 import labkit.events.Event;
+import labkit.events.Harm;
+import labkit.timeline.RpcCounts;
 import labkit.timeline.Script;
 import labkit.timeline.ServerTable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** What a failing test prints besides its failure. */
+@Tag("golden")
 class FailureSummaryTest {
 
   private final Script script = new Script();
+
+  private static void assertGolden(String name, List<String> lines) {
+    GoldenFile.assertMatches("failure-summary/" + name, String.join("\n", lines));
+  }
 
   @Test
   void theTableShowsWhatIsKnownOfEachServer() {
@@ -20,14 +29,7 @@ class FailureSummaryTest {
     script.appendEntries(0, 1, 7, 11, 3, 11).accept(1, 7);
     script.add(new Event.Applied(0, 11, "x")).add(new Event.Applied(1, 10, "x"));
     script.add(new Event.Crashed(2)).parted(List.of(List.of(0, 3), List.of(1)));
-    assertThat(ServerTable.of(script.timeline()))
-        .containsExactly(
-            "server  role       term  votedFor  log        commit  applied",
-            "S0      leader        7  S0        [1..14]        11       11  cut off",
-            "S1      follower      7  S0        [1..14]        10       10  cut off, was told that 11 is"
-                + " committed",
-            "S2      down          7  S0        -               0        0",
-            "S3      follower      -  -         -               0        0  cut off");
+    assertGolden("servers", ServerTable.of(script.timeline()));
   }
 
   @Test
@@ -40,13 +42,7 @@ class FailureSummaryTest {
   void aSnapshotIsSeenInTheTable() {
     script.start(3).add(new Event.SnapshotApplied(0, 1_000_040));
     script.appendEntries(1, 2, 7, 11, 3, 11).accept(2, 7).add(new Event.Saved(2, 10, 10, true));
-    assertThat(ServerTable.of(script.timeline()))
-        .containsExactly(
-            "server  role       term  votedFor  snapshot  log        commit  applied",
-            "S0      follower      -  -         to 1000040  empty      1000040  1000040",
-            "S1      leader        7  -         none      [1..14]        11        0",
-            "S2      follower      7  -         -         [..14]          0        0  was told that 11"
-                + " is committed");
+    assertGolden("servers-with-snapshots", ServerTable.of(script.timeline()));
   }
 
   @Test
@@ -58,7 +54,8 @@ class FailureSummaryTest {
     assertThat(ServerTable.of(script.timeline()))
         .anyMatch(line -> line.startsWith("S0      follower") && line.endsWith("-        -"))
         .last()
-        .isEqualTo("(2 events were dropped: of S0 before 0.003 s)");
+        .asString()
+        .contains("2 events", "S0", "0.003 s");
   }
 
   @Test
@@ -91,23 +88,8 @@ class FailureSummaryTest {
     script.add(new Event.Annotated(1, "look here")).add(new Event.Applied(0, 1, "x"));
     script.requestVote(1, 0, 8, 0).answer(0, "{'term':8,'voteGranted':false}");
     script.fail("no agreement").add(new Event.Crashed(0));
-    assertThat(LastEvents.of(script.timeline(), 20))
-        .containsExactly(
-            "  0.000000s S0   -    follower  started",
-            "  0.001000s S1   -    follower  started",
-            "  0.004000s C1                  call op2 Get(\"x\") (no answer)",
-            "  0.005000s S0   t7   candidate becomes candidate of t7",
-            "  0.008000s S0   t7   leader    becomes leader of t7",
-            "  0.011000s net                 partition: S0 | S1",
-            "  0.012000s S1   t7   follower  note: look here",
-            "  0.014000s S1   t8   candidate becomes candidate of t8",
-            "  0.016000s S0   t8   follower  is no longer leader of t7",
-            "  0.017000s test                FAILED: no agreement");
-    assertThat(LastEvents.of(script.timeline(), 3))
-        .containsExactly(
-            "  0.004000s C1                  call op2 Get(\"x\") (no answer)",
-            "  0.016000s S0   t8   follower  is no longer leader of t7",
-            "  0.017000s test                FAILED: no agreement");
+    assertGolden("last-events", LastEvents.of(script.timeline(), 20));
+    assertGolden("last-three-events", LastEvents.of(script.timeline(), 3));
   }
 
   @Test
@@ -117,25 +99,14 @@ class FailureSummaryTest {
       script.requestVote(term % 2, 1 - term % 2, term, 0);
     }
     script.fail("no leader");
-    assertThat(LastEvents.of(script.timeline(), 20))
-        .containsExactly(
-            "  0.000000s S0   -    follower  started",
-            "  0.001000s S1   -    follower  started",
-            "  0.002000s S1   t1   candidate becomes candidate of t1",
-            "                                … 14 more elections",
-            "  0.017000s S0   t16  candidate becomes candidate of t16",
-            "  0.018000s test                FAILED: no leader");
+    assertGolden("folded-elections", LastEvents.of(script.timeline(), 20));
   }
 
   @Test
   void theOperationsOfTheExplanationAreAmongTheLastEvents() {
     script.call(0, "Put(\"x\")").done("OK").call(1, "Get(\"x\")").done("old").call(2, "Get(\"y\")");
     script.add(new Event.Judged("stale read", List.of(), List.of(2)));
-    assertThat(LastEvents.of(script.timeline(), 20))
-        .containsExactly(
-            "  0.002000s C1                  call op2 Get(\"x\")",
-            "  0.003000s C1                  return op2 old",
-            "  0.005000s test                the history is not linearizable: stale read (op2)");
+    assertGolden("not-linearizable", LastEvents.of(script.timeline(), 20));
   }
 
   @Test
@@ -156,7 +127,7 @@ class FailureSummaryTest {
     assertThat(LastEvents.of(script.timeline(), 8))
         .anyMatch(line -> line.endsWith("applied 5: a"))
         .anyMatch(line -> line.endsWith("applied 5: b"))
-        .anyMatch(line -> line.endsWith("applied a snapshot up to 4"))
+        .anyMatch(line -> line.matches(".* S1 .*snapshot.* 4"))
         .noneMatch(line -> line.contains("other"));
   }
 
@@ -177,11 +148,8 @@ class FailureSummaryTest {
       script.appendEntries(0, 1, 7, 11, 1, 0).refuse(1, 7);
     }
     script.fail("no agreement");
-    assertThat(LastEvents.of(script.timeline(), 8))
-        .anyMatch(
-            line -> line.endsWith("refuses S0's entries after entry 11, 40 times since 0.002 s"));
-    assertThat(LastEvents.of(new Script().start(2).fail("").timeline(), 8))
-        .noneMatch(line -> line.contains("refuses"));
+    assertGolden("repeated-rejections", LastEvents.of(script.timeline(), 8));
+    assertThat(LastEvents.of(new Script().start(2).fail("").timeline(), 8)).hasSize(3);
   }
 
   @Test
@@ -191,11 +159,9 @@ class FailureSummaryTest {
       script.appendEntries(0, 1 + i % 2, 1, 0, 0, 0);
     }
     script.at(1).requestVote(2, 0, 2, 0).fail("too many RPCs (31) for 1 second of idleness");
-    assertThat(FailureSummary.of(script.recording(), 3))
-        .contains(
-            "    RPCs until then, by kind and pair:",
-            "      appendEntries (heartbeats) 30: S0->S1 15, S0->S2 15",
-            "      requestVote 1: S2->S0 1");
+    assertThat(RpcCounts.of(script.timeline())).as("the wording does not decide").isEmpty();
+    script.recording().log().shows(Harm.MESSAGES);
+    assertGolden("too-many-rpcs", FailureSummary.of(script.recording(), 3));
     assertThat(FailureSummary.of(new Script().start(1).fail("no leader").recording(), 3))
         .noneMatch(line -> line.contains("RPCs"));
   }

@@ -6,14 +6,17 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import labkit.GoldenFile;
 import labkit.events.Event;
 import labkit.timeline.EventFormatter;
 import labkit.timeline.Script;
 import labkit.timeline.ServerTable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The reports of a run with several groups of servers. */
+@Tag("golden")
 class GroupsOfServersTest {
 
   @TempDir Path folder;
@@ -32,14 +35,8 @@ class GroupsOfServersTest {
 
   @Test
   void theTableNamesTheServersOfAllGroups() {
-    assertThat(ServerTable.of(run().timeline()))
-        .containsExactly(
-            "server  role       term  votedFor  log        commit  applied",
-            "S0      down          -  -         -               0        0",
-            "S200    follower      -  -         -               0        0  cut off",
-            "S201    leader        7  S201      [1..14]        11        0",
-            "S202    follower      7  S201      [1..14]         0        0  was told that 11 is"
-                + " committed");
+    GoldenFile.assertMatches(
+        "failure-summary/servers-in-groups", String.join("\n", ServerTable.of(run().timeline())));
   }
 
   /** A new group elects its second server. */
@@ -110,10 +107,6 @@ class GroupsOfServersTest {
     Path log = folder.resolve("run.log");
     Script script = run().parted(List.of(List.of(200, 201, 202)));
     TextLog.write(log, script.timeline(), Script.failed("no"), EventFormatter.Messages.SHORT);
-    assertThat(Files.readString(log))
-        .contains(" test                group 2 begins with 3 servers, from S200 on\n")
-        .contains(" S201 t7   leader    ok t7 <- S202 #2\n")
-        .contains(" net                 partition: S200 | S201 S202\n")
-        .contains(" net                 no partition in group 2\n");
+    GoldenFile.assertMatches("text-log/groups", Files.readString(log));
   }
 }

@@ -11,7 +11,9 @@ import java.lang.management.ManagementFactory;
 import java.lang.management.ThreadMXBean;
 import java.util.Arrays;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import labkit.GoldenFile;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.Event.Warning;
@@ -38,7 +40,7 @@ class PageBuilderTest {
   private static final ThreadMXBean PROCESSOR = ManagementFactory.getThreadMXBean();
 
   private static final String LEFT_OUT =
-      " are left out to keep the page small; the text log has them";
+      " are omitted to keep the timeline small; see the text log for them";
 
   private final Script script = new Script();
 
@@ -75,26 +77,18 @@ class PageBuilderTest {
   }
 
   @Test
+  @Tag("golden")
   void marksSayWhatHappened() {
     script.start(1).requestVote(0, 1, 3, 0).appendEntries(0, 1, 3, 0, 1, 0);
     script.add(new Event.Saved(0, 1234, 0, false)).add(new Event.Saved(0, 1234, 500, true));
     script.add(new Event.Applied(0, 1, "x=1")).add(new Event.SnapshotApplied(0, 9));
     script.add(new Event.Annotated(0, "look\nhere")).add(new Event.Logged(0, "vote", "got 2"));
     script.add(new Event.Annotated(Caller.TESTER, "now")).add(new Event.Crashed(0));
-    assertThat(passed().marks())
-        .extracting(PageData.Mark::kind, PageData.Mark::text)
-        .containsExactly(
-            tuple(MarkKind.START, "started"),
-            tuple(MarkKind.ELECTION, "candidate of t3"),
-            tuple(MarkKind.ELECTION, "leader of t3"),
-            tuple(MarkKind.SAVE, "saved 1,234 B"),
-            tuple(MarkKind.SNAPSHOT, "snapshot 500 B"),
-            tuple(MarkKind.APPLY, "applied 1: x=1"),
-            tuple(MarkKind.SNAPSHOT, "applied a snapshot up to 9"),
-            tuple(MarkKind.ANNOTATION, "look\\nhere"),
-            tuple(MarkKind.LOG, "[vote] got 2"),
-            tuple(MarkKind.ANNOTATION, "now"),
-            tuple(MarkKind.CRASH, "crashed"));
+    GoldenFile.assertMatches(
+        "timeline-marks",
+        passed().marks().stream()
+            .map(mark -> mark.kind() + ": " + mark.text())
+            .collect(Collectors.joining("\n")));
   }
 
   @Test
@@ -139,7 +133,7 @@ class PageBuilderTest {
     assertThat(messages.what())
         .containsExactly(
             "appendEntries t3 prev 0 (t1) heartbeat commit 3", "requestVote t4 last 0 (t1)");
-    assertThat(messages.outcome()).containsExactly("ok t3", "lost: the request");
+    assertThat(messages.outcome()).containsExactly("ok t3", "lost: request dropped");
     assertThat(messages.reply()).containsExactly("{\"term\":3,\"success\":true}", "");
   }
 
@@ -299,7 +293,7 @@ class PageBuilderTest {
         .extracting(PageData.Mark::server, PageData.Mark::text)
         .containsExactly(
             tuple(0, "applied 5: a (as follower)"),
-            tuple(1, "has a different command at index 5 than S0 (as follower)"));
+            tuple(1, "applied a command at index 5 that differs from S0's (as follower)"));
   }
 
   // ---- Where nothing goes on
@@ -444,7 +438,7 @@ class PageBuilderTest {
 
     assertThat(page.notes())
         .anyMatch(note -> note.matches("[0-9,]+ heartbeats before [0-9.]+ s" + LEFT_OUT))
-        .anyMatch(note -> note.matches("[0-9,]+ of the steps of commit and applied before .*"));
+        .anyMatch(note -> note.matches("[0-9,]+ .*commitIndex.* before .*"));
     assertThat(points(page)).isBetween(99_000L, 100_000L);
     assertThat(page.servers().getFirst().applied()).hasSizeLessThan(4600);
     // Near the failure nothing is missing.

@@ -179,7 +179,7 @@ class PageControlsTest extends BrowserTest {
     press("n", "ArrowDown");
     assertThat(textOf("title")).startsWith("C2: Put");
     press("ArrowDown");
-    assertThat(textOf("title")).isEqualTo("S0: leader t7, cut off");
+    assertThat(textOf("title")).isEqualTo("S0: leader t7, isolated");
     press("m");
     assertThat(textOf("said")).startsWith("S0 to S1: appendEntries");
   }
@@ -188,7 +188,7 @@ class PageControlsTest extends BrowserTest {
   void findsWhatIsHiddenToo() {
     toggle("saves");
     press("w");
-    find("saved 412");
+    find("persisted 412");
     assertThat(text("page.selected.type")).isEqualTo("mark");
     assertThat(number("page.drawn.marks")).isPositive();
   }

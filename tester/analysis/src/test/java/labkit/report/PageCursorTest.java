@@ -41,7 +41,7 @@ class PageCursorTest extends BrowserTest {
     Script run = run().at(0.2).send(0, 2, "Raft.installSnapshot", snapshot);
     run.answer(2, "{'term':2}").add(new Event.SnapshotApplied(2, 120));
     open(run.fail("wrong"));
-    assertThat(states()).contains("S2: follower t2, snapshot to 120, committed 120");
+    assertThat(states()).contains("S2: follower t2, snapshot through 120, committed 120");
   }
 
   @Test
@@ -86,7 +86,7 @@ class PageCursorTest extends BrowserTest {
       run.at(0.25 + 0.001 * i).call(i % 2, "Put(\"k\")");
     }
     open(run.at(2).fail("wrong"));
-    assertThat(labels()).contains("37 operations wait, since 0.250 s").doesNotContain("no answer");
+    assertThat(labels()).contains("37 operations pending since 0.250 s").doesNotContain("no reply");
     String top = "page.lane('S0').bottom - page.lane('S0').height";
     assertThat(number("page.drawn.taken.filter(({ y2 }) => y2 > " + top + ").length"))
         .as("what S1 threw")

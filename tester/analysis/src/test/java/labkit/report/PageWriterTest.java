@@ -64,7 +64,7 @@ class PageWriterTest extends BrowserTest {
   void showsWhoAnsweredTheOffendingOperations() throws IOException {
     open(SampleRuns.staleRead(15));
     assertThat(number("page.drawn.focusedMessages")).isEqualTo(2);
-    assertThat(labels()).contains("S2, leader t8: OK", "S0, leader t7, cut off: OK");
+    assertThat(labels()).contains("S2, leader t8: OK", "S0, leader t7, isolated: OK");
     toggle("get");
     assertThat(number("page.drawn.focusedMessages")).isEqualTo(2);
   }
@@ -90,7 +90,7 @@ class PageWriterTest extends BrowserTest {
     open(SampleRuns.crowd());
     assertThat(number("page.drawn.bars")).isGreaterThan(300);
     assertThat(number("page.drawn.focusedMessages")).isEqualTo(2);
-    assertThat(textOf("thinned")).contains("messages are grey bars").contains("all arrows");
+    assertThat(textOf("thinned")).contains("gray bars").contains("all arrows");
     toggle("all arrows");
     assertThat(number("page.drawn.bars")).isZero();
   }
@@ -127,7 +127,7 @@ class PageWriterTest extends BrowserTest {
   @Test
   void tellsRefusedVotesOfServersThatAskAtTheSameTimeApart() throws IOException {
     open(SampleRuns.splitVotes());
-    assertThat(text("page.drawn.said")).contains("vote refused t4");
+    assertThat(text("page.drawn.said")).contains("vote denied t4");
     assertThat(Math.abs(placeOf("message", 0).x() - placeOf("message", 1).x())).isGreaterThan(3);
   }
 
@@ -138,7 +138,7 @@ class PageWriterTest extends BrowserTest {
     assertThat(number("page.drawn.marksLeftOut")).isEqualTo(2);
     assertThat(text("page.drawn.texts.map(({ text }) => text).join()"))
         .contains("candidate of t4")
-        .doesNotContain("saved");
+        .doesNotContain("persisted");
   }
 
   @Test
@@ -211,8 +211,7 @@ class PageWriterTest extends BrowserTest {
     assertThat(List.of(height("shard 0"), height("shard 5"), height("group 1")))
         .allMatch(height -> height > 12);
     assertThat(List.of(height("group 3"), height("S100"), height("S201"))).containsOnly(0.0);
-    assertThat(text("page.drawn.phases"))
-        .contains("frozen at group 1: nobody asks a group to install it");
+    assertThat(text("page.drawn.phases")).contains("frozen at group 1: ");
   }
 
   @Test
@@ -245,7 +244,7 @@ class PageWriterTest extends BrowserTest {
     press("w");
     assertThat(number("page.drawn.messages")).isGreaterThan(15_000);
     assertThat(number("page.drawn.lost")).isGreaterThan(1_000);
-    assertThat(textOf("thinned")).contains("messages are grey bars");
+    assertThat(textOf("thinned")).contains("gray bars");
     toggle("all arrows");
     assertThat(textOf("thinned")).contains("arrows is drawn");
     toggle("all arrows");

@@ -7,16 +7,19 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import labkit.GoldenFile;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.OneLine;
 import labkit.timeline.EventFormatter;
 import labkit.timeline.RunSummary;
 import labkit.timeline.Script;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The events as lines. */
+@Tag("golden")
 class TextLogTest {
 
   @TempDir Path folder;
@@ -35,36 +38,7 @@ class TextLogTest {
     script.add(new Event.Step("checking for a leader", Event.StepResult.FAILED));
     script.add(new Event.Judged("stale read", List.of("because"), List.of(1, 2)));
     script.add(new Event.Crashed(1)).fail("no\nleader");
-    assertThat(written(Script.failed("no leader", "  at all")))
-        .containsExactly(
-            "# test TestSomething, seed 17",
-            "# replay: make SEED=17 kvraft1",
-            "# history is not linearizable: stale read",
-            "#   no leader",
-            "#     at all",
-            "# time     who  term role      event (#: an RPC, op: an operation of a client)",
-            "  0.000000s S0   -    follower  started",
-            "  0.001000s S1   -    follower  started",
-            "  1.305213s S0   t7   leader    appendEntries t7 prev 11 (t1) [12..14] commit 11 -> S1 #1",
-            "  1.305213s S0   t7   leader    becomes leader of t7",
-            "  1.306213s S1   -    follower  appendEntries t7 prev 11 (t1) [12..14] commit 11 <- S0 #1",
-            "  1.307213s S1   t7   follower  ok t7 -> S0 #1",
-            "  1.307213s S1   t7   follower  becomes follower of t7",
-            "  1.308213s S0   t7   leader    ok t7 <- S1 #1",
-            "  1.309213s S1   t8   candidate requestVote t8 last 14 (t1) -> S0 #2",
-            "  1.309213s S1   t8   candidate becomes candidate of t8",
-            "  1.310213s S1   t8   candidate requestVote t8 last 14 (t1) -> S0 #2 lost: the request",
-            "  1.311213s C0                  call op1 Put(\"x\", \"a\")",
-            "  1.312213s C0                  return op1 ErrMaybe (executed or not)",
-            "  1.313213s net                 partition: S0 | S1",
-            "  1.314213s net                 unreliable: on",
-            "  1.316213s S1   t8   candidate [election] 2 votes",
-            "  1.317213s S0   t7   leader    saved 1,234 bytes",
-            "  1.318213s test                note: look",
-            "  1.319213s test                checking for a leader ... FAILED",
-            "  1.320213s test                the history is not linearizable: stale read (op1 op2)",
-            "  1.321213s S1   t8   down      crashed",
-            "  1.322213s test                FAILED: no\\nleader");
+    assertGolden("all-events", written(Script.failed("no leader", "  at all")));
   }
 
   @Test
@@ -72,15 +46,7 @@ class TextLogTest {
     script.add(new Event.Answered(9, 0, Script.json("{'term':3}")));
     script.add(new Event.Arrived(9, Caller.server(0))).add(new Event.Delivered(8, 0));
     script.add(new Event.Returned(9, Event.Answer.REFUSED, "ErrVersion"));
-    assertThat(written(PASSED))
-        .containsExactly(
-            "# test TestSomething, seed 17",
-            "# passed",
-            "# time     who  term role      event (#: an RPC, op: an operation of a client)",
-            "  0.000000s S0   -    running   {\"term\":3} -> ? #9",
-            "  0.001000s S0   -    running   a reply <- ? #9",
-            "  0.002000s S0   -    running   an earlier request <- ? #8",
-            "  0.003000s C?                  return op9 ErrVersion (not executed)");
+    assertGolden("orphaned-events", written(PASSED));
   }
 
   @Test
@@ -112,13 +78,7 @@ class TextLogTest {
       script.appendEntries(0, 1, 7, 11, 1, 0).refuse(1, 7);
     }
     script.appendEntries(0, 1, 7, 10, 2, 0).refuse(1, 7);
-    assertThat(written(Script.failed()).stream().filter(line -> line.contains("refused t7")))
-        .extracting(line -> line.substring(32))
-        .containsExactly(
-            "refused t7 -> S0 #1",
-            "refused t7 (again, 2 times now) -> S0 #2",
-            "refused t7 (again, 3 times now) -> S0 #3",
-            "refused t7 -> S0 #4");
+    assertGolden("repeated-rejections", written(Script.failed()));
   }
 
   @Test
@@ -167,6 +127,10 @@ class TextLogTest {
     assertThat(OneLine.of("abcde", 4)).isEqualTo("abc…");
     assertThat(OneLine.cut("a😀b", 2, 1_048_576)).isEqualTo("a… (1,048,576 bytes)");
     assertThat(OneLine.of("\ud83d", 10)).isEqualTo("\\ud83d");
+  }
+
+  private static void assertGolden(String name, List<String> lines) {
+    GoldenFile.assertMatches("text-log/" + name, String.join("\n", lines));
   }
 
   private List<String> written(RunSummary summary) throws IOException {

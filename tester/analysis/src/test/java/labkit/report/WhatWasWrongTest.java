@@ -7,19 +7,23 @@ import static org.assertj.core.api.Assertions.tuple;
 
 import java.util.List;
 import java.util.Optional;
+import labkit.GoldenFile;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.EventListener;
 import labkit.events.EventLog;
+import labkit.events.Harm;
 import labkit.events.MessageJson;
 import labkit.events.RecordedEvent;
 import labkit.events.Violation;
+import labkit.events.ViolationKind;
 import labkit.monitors.MonitorRunner;
 import labkit.report.PageData.MarkKind;
 import labkit.timeline.FirstDifference;
 import labkit.timeline.Script;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The page opens at the cause, as far as that is known, and not where it was felt. */
@@ -56,13 +60,14 @@ class WhatWasWrongTest {
   void thePageOpensAtTheEventThatWasWrongFirstNotAtTheFailure() {
     twoVotes().at(28.9).fail("there is more than one leader");
     PageData page = build();
-    assertThat(page.verdict().sentence()).startsWith("first wrong: 2.").contains("S1 votes twice");
+    String headline = ViolationKind.VOTED_TWICE.headline("S1", 3);
+    assertThat(page.verdict().sentence()).startsWith("first wrong: 2.").contains(headline);
     assertThat(page.focus().wrongMicros()).isBetween(2_000_000L, 2_100_000L);
     assertThat(page.focus().fromMicros()).isBetween(1_700_000L, 2_000_000L);
     assertThat(page.focus().toMicros()).isLessThan(2_500_000);
     assertThat(page.marks().stream().filter(mark -> mark.kind() == MarkKind.ERROR))
         .extracting(PageData.Mark::server, PageData.Mark::text)
-        .containsExactly(tuple(1, "S1 votes twice in term 3"));
+        .containsExactly(tuple(1, headline));
     assertThat(page.focus().messages()).as("both votes").containsExactly(0, 1);
   }
 
@@ -111,15 +116,13 @@ class WhatWasWrongTest {
   }
 
   @Test
+  @Tag("golden")
   void aStartTellsWhatTheServerHadBeforeAndAfter() {
     script.start(2).appendEntries(0, 1, 3, 0, 2, 0).accept(1, 3).add(new Event.Crashed(1));
     script.add(new Event.Started(1)).requestVote(1, 0, 4, 5);
-    assertThat(build().marks().stream().filter(mark -> mark.kind() == MarkKind.START))
-        .last()
-        .extracting(PageData.Mark::text, PageData.Mark::more)
-        .containsExactly(
-            "started: has 5 entries, had 2",
-            "went down with: term 3, entries up to 2, applied 0\ncame back with: term 4, entries up to 5");
+    PageData.Mark start =
+        build().marks().stream().filter(mark -> mark.kind() == MarkKind.START).toList().getLast();
+    GoldenFile.assertMatches("restart-mark", start.text() + "\n" + start.more());
   }
 
   @Test
@@ -129,6 +132,7 @@ class WhatWasWrongTest {
       script.at(1 + i / 100.0).appendEntries(0, 1 + i % 2, 1, 0, 1, 0);
     }
     script.at(5).fail("too many RPCs (9) for 1 entries");
+    script.recording().log().shows(Harm.MESSAGES);
     PageData page = build();
     assertThat(page.focus().fromMicros()).isZero();
     assertThat(page.focus().toMicros()).isEqualTo(5_000_000);
@@ -136,7 +140,9 @@ class WhatWasWrongTest {
     assertThat(page.checks().getLast().text())
         .startsWith("too many RPCs (9) for 1 entries: appendEntries 9: S0->S1 5, S0->S2 4");
     assertThat(page.verdict().found().getFirst().details())
-        .contains("most in 0.1 s: 9 from 1.0 s on: appendEntries 9: S0->S1 5, S0->S2 4");
+        .last()
+        .asString()
+        .contains("1.0 s", "appendEntries 9: S0->S1 5, S0->S2 4");
   }
 
   @Test
@@ -178,8 +184,8 @@ class WhatWasWrongTest {
     FirstDifference difference =
         FirstDifference.of(script.timeline(), passing.timeline()).orElseThrow();
     assertThat(difference.atMicros()).isEqualTo(3000);
-    assertThat(difference.here()).contains("#1 lost: the reply");
-    assertThat(difference.there()).isEqualTo("0.005000s #1 is answered: OK");
+    assertThat(difference.here()).contains("#1 lost:");
+    assertThat(difference.there()).startsWith("0.005000s #1 ").endsWith("OK");
     PageData page = SampleRuns.beside(script, passing);
     PageData.Beside beside = Optional.ofNullable(page.beside()).orElseThrow();
     assertThat(beside.run().operations().getFirst().answer()).isEqualTo("OK");

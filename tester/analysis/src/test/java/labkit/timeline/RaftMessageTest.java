@@ -90,13 +90,13 @@ class RaftMessageTest {
       textBlock =
           """
           Raft.appendEntries   | {"term":7,"success":true}     | ok t7
-          Raft.appendEntries   | {"term":8,"success":false}    | refused t8
+          Raft.appendEntries   | {"term":8,"success":false}    | rejected t8
           Raft.appendEntries   | {"Success":true}              | ok
           Raft.appendEntries   | {"result":"fine"}             | {"result":"fine"}
           Raft.requestVote     | {"term":7,"voteGranted":true} | vote granted t7
-          Raft.requestVote     | {"term":8,"vote_granted":false} | vote refused t8
+          Raft.requestVote     | {"term":8,"vote_granted":false} | vote denied t8
           Raft.installSnapshot | {"term":7}                    | ok t7
-          Raft.installSnapshot | {"term":8}                    | refused t8
+          Raft.installSnapshot | {"term":8}                    | rejected t8
           Raft.preVote         | {"ok":true}                   | {"ok":true}
           KvServer.get         | {"value":"abc","version":4,"err":"OK"} | OK "abc" version 4
           KvServer.get         | {"value":"","version":0,"err":"ErrWrongLeader"} | ErrWrongLeader

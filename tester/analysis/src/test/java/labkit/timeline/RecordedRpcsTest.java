@@ -2,8 +2,10 @@ package labkit.timeline;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import labkit.GoldenFile;
 import labkit.events.Event;
 import labkit.events.RecordedEvent;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** The events of one RPC find each other. */
@@ -25,15 +27,18 @@ class RecordedRpcsTest {
   }
 
   @Test
+  @Tag("golden")
   void whatBecameOfARequestIsSaid() {
-    assertThat(only(script.appendEntries(0, 1, 7, 0, 0, 0)).outcome())
-        .isEqualTo("still on its way");
-    assertThat(only(script.deliver(1)).outcome()).isEqualTo("no answer yet");
-    assertThat(only(script.accept(1, 7)).outcome()).isEqualTo("ok t7, still on its way");
-    assertThat(only(script.lose(0, Event.Loss.REPLY_LOST)).outcome())
-        .isEqualTo("lost: the reply (ok t7)");
     Script other = new Script().appendEntries(0, 1, 7, 0, 0, 0).lose(0, Event.Loss.UNREACHABLE);
-    assertThat(only(other).outcome()).isEqualTo("lost: not reachable");
+    GoldenFile.assertMatches(
+        "rpc-outcomes",
+        String.join(
+            "\n",
+            "sent: " + only(script.appendEntries(0, 1, 7, 0, 0, 0)).outcome(),
+            "delivered: " + only(script.deliver(1)).outcome(),
+            "replied: " + only(script.accept(1, 7)).outcome(),
+            "reply lost: " + only(script.lose(0, Event.Loss.REPLY_LOST)).outcome(),
+            "unreachable: " + only(other).outcome()));
   }
 
   @Test

@@ -41,17 +41,17 @@ final class ChainProof {
     step(proof, existed, evidence);
     int skipped = Math.max(0, refused.size() - MAX_REFUSED);
     if (skipped > 0) {
-      proof.lines.add("  and so on, as %d more refused Puts show;".formatted(skipped));
+      proof.lines.add("  ... and so on through %d more rejected Puts;".formatted(skipped));
     }
     for (KeyOperation put : refused.subList(skipped, refused.size())) {
       String so =
-          "so version %d existed by %s, or this Put would have found version %d"
+          "so version %d existed by %s; otherwise this Put would have found version %d"
               .formatted(put.version() + 1, proof.end(put), put.version());
       step(proof, so, put);
     }
     deny(proof, chain.denied());
     if (effect != null) {
-      proof.lines.add("a Get found what that Put would have created:");
+      proof.lines.add("a Get later saw the value that this Put would have written:");
       proof.lines.add(proof.line(effect));
     }
     return proof;
@@ -81,11 +81,11 @@ final class ChainProof {
 
   private static String sentence(List<KeyOperation> refused) {
     if (refused.size() > 1) {
-      return "each line follows from the lines above it, but the last line contradicts them:";
+      return "each step follows from the ones above it, but the last one contradicts them:";
     }
     KeyOperation put = refused.getFirst();
-    return ("a Put with version %d was answered %s, though the key had version %d during the whole"
-            + " call, if the other answers are right:")
+    return ("a Put with version %d returned %s, but the other replies imply that the key"
+            + " was at version %d throughout the call:")
         .formatted(put.version(), put.answer(), put.version());
   }
 
@@ -100,7 +100,7 @@ final class ChainProof {
     KeyOperation denial = denial(version);
     if (denial == null) {
       proof.lines.add(
-          "  but version %d never existed: no Put can have created it".formatted(version.number));
+          "  but version %d never existed: no Put could have created it".formatted(version.number));
     } else {
       String when = denial.equals(version.firstPut) ? ", when the first Put for it was called" : "";
       String but =

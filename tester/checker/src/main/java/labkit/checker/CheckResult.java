@@ -6,7 +6,7 @@ import java.util.List;
 public sealed interface CheckResult {
 
   /** How the line of an explanation begins that tells the usual cause of such a history. */
-  String OFTEN = "often the cause: ";
+  String OFTEN = "common cause: ";
 
   /**
    * The history is linearizable.

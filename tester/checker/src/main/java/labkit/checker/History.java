@@ -82,7 +82,7 @@ public final class History<I, O> {
         Operation<I, O> called = operations.get(id);
         if (!called.isPending()) {
           throw new IllegalStateException(
-              "operation %d of client %d has returned already, with %s"
+              "operation %d of client %d has already returned %s"
                   .formatted(id, called.client(), called.output().orElseThrow()));
         }
         operations.set(

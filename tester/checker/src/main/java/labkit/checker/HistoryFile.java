@@ -166,7 +166,7 @@ public final class HistoryFile {
     for (Line line : lines) {
       long seq = line.need("seq", line.seq);
       if (seq == before) {
-        throw line.problem("another line has seq " + seq + ", too");
+        throw line.problem("duplicate seq " + seq);
       }
       before = seq;
       int op = line.need("op", line.op);
@@ -195,7 +195,7 @@ public final class HistoryFile {
         }
       }
     } catch (CharacterCodingException _) {
-      throw new IOException("this is no " + charset + " text");
+      throw new IOException("the file is not valid " + charset);
     }
     return lines;
   }
@@ -227,7 +227,7 @@ public final class HistoryFile {
     }
     String problem =
         FieldTypes.firstMismatch(GSON, text, Line.class)
-            .orElse("this is no event: " + OperationText.cut(text.strip()));
+            .orElse("not a valid event: " + OperationText.cut(text.strip()));
     throw new IOException("line " + number + ": " + problem);
   }
 
@@ -238,8 +238,8 @@ public final class HistoryFile {
     }
     if (line.format > FORMAT) {
       throw new IOException(
-          ("the history has format %d, but this version of the kit knows no format above %d:"
-                  + " check it with the version that wrote it")
+          ("the history uses format %d, but this kit supports only formats up to %d;"
+                  + " check it with the version of the kit that wrote it")
               .formatted(line.format, FORMAT));
     }
     return true;
@@ -253,7 +253,7 @@ public final class HistoryFile {
     return switch (line.need("ev", line.ev)) {
       case "call" -> {
         if (before.isPresent()) {
-          throw line.problem("operation " + op + " was called before");
+          throw line.problem("operation " + op + " has already been called");
         }
         int client = line.need("client", line.client);
         yield new Operation<>(op, client, input(line), seq, seconds, Optional.empty());
@@ -261,7 +261,7 @@ public final class HistoryFile {
       case "return" -> {
         var called = before.filter(Operation::isPending);
         if (called.isEmpty()) {
-          throw line.problem("operation " + op + " returns, but no call of it is pending");
+          throw line.problem("operation " + op + " returns without a pending call");
         }
         KvOutput output = output(line, called.get().input());
         yield called.get().with(Optional.of(new Operation.Return<>(output, seq, seconds)));

@@ -84,7 +84,7 @@ final class KeyExplainer {
     long before = whole.stream().filter(operation -> operation.end() < moment).count();
     if (before > 0) {
       lines.add(
-          "the history before %s is linearizable (answers: %d)"
+          "the history before %s is linearizable (completed operations: %d)"
               .formatted(proof.end(culprit), before));
     }
     String often = circumstances.map(proof.kind::often).orElseGet(proof.kind::often);

@@ -119,9 +119,9 @@ record KeyOperation(
     long proven = provenVersion();
     return switch (kind) {
       case GET_FOUND -> "a Get had returned version " + proven;
-      case PUT_STORED -> "a Put had been acknowledged as creating version " + proven;
+      case PUT_STORED -> "a successful Put had created version " + proven;
       case PUT_REFUSED, PUT_MAYBE ->
-          "a Put had been answered " + answer() + ", so version " + proven + " existed";
+          "a Put had returned " + answer() + ", so version " + proven + " existed";
       case GET_NO_KEY, PUT_NO_KEY, PUT_PENDING, GET_PENDING, IMPOSSIBLE ->
           "version " + proven + " existed";
     };
@@ -137,14 +137,13 @@ record KeyOperation(
     KvOutput output = operation.output().orElseThrow();
     if (operation.input() instanceof Get) {
       return output instanceof Found
-          ? "a key that exists has a version of 1 or more"
-          : "no Get may be answered like this";
+          ? "an existing key always has version 1 or higher"
+          : "a Get can never return this";
     }
     return switch (output) {
-      case NoKey _ ->
-          "a Put with version 0 creates a missing key and is otherwise answered ErrVersion";
-      case Stored _ -> "no key ever has a version below 0";
-      case Found _, WrongVersion _, Maybe _ -> "no Put may be answered like this";
+      case NoKey _ -> "a Put with version 0 either creates the key or returns ErrVersion";
+      case Stored _ -> "a key's version is never negative";
+      case Found _, WrongVersion _, Maybe _ -> "a Put can never return this";
     };
   }
 

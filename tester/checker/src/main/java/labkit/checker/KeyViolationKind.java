@@ -10,34 +10,38 @@ enum KeyViolationKind {
   IMPOSSIBLE_ANSWER("impossible answer", ""),
   TWO_VALUES(
       "two values for one version",
-      "replicas that applied different operations, or the same ones in another order"),
+      "replicas applied different operations, or the same operations in a different order"),
   WRONG_VALUE(
       "wrong value",
-      "replicas that applied different operations, or the same ones in another order"),
+      "replicas applied different operations, or the same operations in a different order"),
   LOST_UPDATE(
-      "lost update", "an entry that was acknowledged before a majority had it, or deleted later"),
+      "lost update", "an entry was acknowledged before a majority had it, or was deleted later"),
   VALUE_FROM_NOWHERE("value from nowhere", ""),
   VERSION_FROM_NOWHERE("version from nowhere", ""),
-  EXECUTED_TWICE("executed twice?", "a version that is not compared when the entry is applied"),
+  EXECUTED_TWICE("executed twice?", "the version is not checked when the entry is applied"),
   FAILED_PUT_TOOK_EFFECT(
       "failed Put took effect?",
-      "a clerk that returns ErrVersion, not ErrMaybe, for a Put that it has sent again"),
-  STALE_READ("stale read", "a server that answers a Get from its own state, not through the log"),
+      "the clerk returns ErrVersion instead of ErrMaybe for a retried Put"),
+  STALE_READ(
+      "stale read", "a server serves a Get from its local state instead of going through the log"),
   STALE_READ_OR_SPURIOUS_ERR_VERSION("stale read, or spurious ErrVersion", ""),
   STALE_READ_OR_SPURIOUS_ERR_MAYBE(
-      "stale read, or spurious ErrMaybe", "a clerk that returns ErrMaybe when no answer came"),
+      "stale read, or spurious ErrMaybe",
+      "the clerk returns ErrMaybe when it receives no reply, instead of retrying"),
   VERSION_WENT_BACKWARDS(
       "version went backwards",
-      "a server that answers a Get from its own state, not through the log"),
+      "a server serves a Get from its local state instead of going through the log"),
   READ_FROM_THE_FUTURE("read from the future", ""),
-  WRITES_OUT_OF_ORDER("writes out of order", "an answer that went to the wrong caller"),
+  WRITES_OUT_OF_ORDER("writes out of order", "a reply was delivered to the wrong caller"),
   NO_KEY_AFTER_CREATION(
-      "ErrNoKey after creation", "a snapshot or a restart that forgets keys, or a stale read"),
+      "ErrNoKey after creation", "a snapshot or a restart loses keys, or a read is stale"),
   ERR_VERSION_WITHOUT_KEY("ErrVersion without the key", ""),
   SPURIOUS_ERR_VERSION(
-      "spurious ErrVersion", "a Put that was sent again after it had been executed"),
-  SPURIOUS_ERR_MAYBE("spurious ErrMaybe", "a clerk that returns ErrMaybe when no answer came"),
-  CONTRADICTION("answers that exclude each other", "");
+      "spurious ErrVersion", "a Put was retried after it had already been executed"),
+  SPURIOUS_ERR_MAYBE(
+      "spurious ErrMaybe",
+      "the clerk returns ErrMaybe when it receives no reply, instead of retrying"),
+  CONTRADICTION("contradictory replies", "");
 
   private final String label;
   private final String often;
@@ -75,9 +79,9 @@ enum KeyViolationKind {
 
   private String withoutLosses() {
     return this == LOST_UPDATE
-        ? "an operation that was answered before it was executed, or with another one's answer"
+        ? "a server replies before executing the operation, or with another operation's" + " result"
         : STALE_READ.often;
   }
 
-  private static final String FORGETFUL = "a snapshot or a restart that forgets what was put";
+  private static final String FORGETFUL = "a snapshot or a restart loses earlier Puts";
 }

@@ -47,7 +47,7 @@ public final class KvChecker {
    */
   public CheckResult check(List<Operation<KvInput, KvOutput>> history) {
     if (history.stream().mapToInt(Operation::id).distinct().count() < history.size()) {
-      throw new IllegalArgumentException("two operations of the history have the same id");
+      throw new IllegalArgumentException("two operations in the history have the same id");
     }
     Map<String, List<KeyOperation>> keys = new LinkedHashMap<>();
     history.stream()

@@ -22,7 +22,7 @@ record MissingCreator(Version version, VersionFacts facts) {
     Suspicion suspicion = failedPut(evidence).orElse(new Suspicion(tooEarly(evidence), "", null));
     Proof proof = new Proof(suspicion.kind, evidence, late, seen, suspicion.operation);
     String why =
-        "but no Put that can have created %s was called before %s"
+        "but no Put that could have created %s was called before %s"
             .formatted(versionAndValue(), proof.call(late));
     return say(proof, evidence, why, suspicion);
   }
@@ -37,7 +37,7 @@ record MissingCreator(Version version, VersionFacts facts) {
             .or(() -> calledLater(evidence, whole))
             .orElseGet(() -> fromNowhere(evidence));
     Proof proof = new Proof(suspicion.kind, evidence, suspicion.operation);
-    return say(proof, evidence, "but no Put can have created " + versionAndValue(), suspicion);
+    return say(proof, evidence, "but no Put could have created " + versionAndValue(), suspicion);
   }
 
   private String versionAndValue() {
@@ -57,7 +57,7 @@ record MissingCreator(Version version, VersionFacts facts) {
 
   /** A refused Put that may have created the version all the same. */
   private Optional<Suspicion> failedPut(KeyOperation evidence) {
-    String words = "a Put that would have created it was answered ";
+    String words = "a Put that would have created it returned ";
     return putsIn(facts.operations())
         .filter(_ -> evidence.kind() == Kind.GET_FOUND || evidence.kind() == Kind.PUT_STORED)
         .filter(put -> put.kind() == Kind.PUT_REFUSED || put.kind() == Kind.PUT_NO_KEY)
@@ -69,7 +69,7 @@ record MissingCreator(Version version, VersionFacts facts) {
 
   /** A Get that shows that the refused Put, which the proof uses, was executed. */
   private static Optional<Suspicion> foundLater(KeyOperation evidence, List<KeyOperation> whole) {
-    String words = "a Get found what that Put would have created";
+    String words = "a Get later saw the value that this Put would have written";
     return evidence
         .effectIn(whole)
         .filter(_ -> evidence.kind() == Kind.PUT_REFUSED)
@@ -86,7 +86,7 @@ record MissingCreator(Version version, VersionFacts facts) {
         .map(put ->
             new Suspicion(
                 KeyViolationKind.EXECUTED_TWICE,
-                "a Put with version %d has that value: perhaps it was executed twice"
+                "a Put with version %d wrote that value, so it may have been executed twice"
                     .formatted(put.version()),
                 put));
   }
@@ -95,7 +95,8 @@ record MissingCreator(Version version, VersionFacts facts) {
     return putsIn(whole)
         .filter(put -> put.call() > evidence.end() && version.hasValueOf(put))
         .findFirst()
-        .map(put -> new Suspicion(tooEarly(evidence), "a Put for it was called only later", put));
+        .map(put ->
+            new Suspicion(tooEarly(evidence), "the matching Put was not called until later", put));
   }
 
   private Suspicion fromNowhere(KeyOperation evidence) {
@@ -108,7 +109,7 @@ record MissingCreator(Version version, VersionFacts facts) {
     }
     String words =
         putsIn(facts.operations()).findAny().isPresent()
-            ? "the Puts with version %d were refused or have another value"
+            ? "every Put with version %d was rejected or wrote a different value"
             : "no Put with version %d had been called";
     return new Suspicion(kind, words.formatted(version.number - 1), null);
   }

@@ -31,14 +31,14 @@ public record Operation<I, O>(
    */
   public record Return<O>(O output, long stamp, double seconds) {
     public Return {
-      requireSomething(output, "an answer");
+      requireSomething(output, "the output");
       requireMoment(stamp, seconds);
     }
   }
 
   /** Checks that nothing is null, and that the operation did not return before its call. */
   public Operation {
-    requireSomething(input, "what was asked for");
+    requireSomething(input, "the input");
     requireMoment(call, callSeconds);
     if (returned.isPresent() && returned.get().stamp() < call) {
       throw new IllegalArgumentException(
@@ -69,17 +69,16 @@ public record Operation<I, O>(
 
   private static void requireSomething(@Nullable Object part, String name) {
     if (part == null) {
-      throw new IllegalArgumentException(name + " is null; an operation without it is none");
+      throw new IllegalArgumentException(name + " of an operation must not be null");
     }
   }
 
   private static void requireMoment(long stamp, double seconds) {
     if (stamp == NEVER || stamp == Long.MIN_VALUE) {
-      throw new IllegalArgumentException(
-          "a stamp is " + stamp + "; no call or return is so early or so late");
+      throw new IllegalArgumentException("stamp " + stamp + " is out of range");
     }
     if (!Double.isFinite(seconds)) {
-      throw new IllegalArgumentException("a time is " + seconds + "; it must be finite");
+      throw new IllegalArgumentException("a time must be finite, not " + seconds);
     }
   }
 }

@@ -27,7 +27,7 @@ public final class OverlappingCalls {
     HistoryFormatter wording = HistoryFormatter.about(List.of(first.running, first.called));
     String more = overlaps.size() == 1 ? "" : " (and %d more)".formatted(overlaps.size() - 1);
     return Optional.of(
-        "client %d called operation %d at %s while its operation %d was running%s"
+        "client %d called operation %d at %s while its operation %d was still pending%s"
             .formatted(
                 first.called.client(),
                 first.called.id(),

@@ -68,12 +68,11 @@ final class PairProof {
     proof.lines.add(
         "%s, but at %s %s".formatted(found(proof, reader), proof.end(evidence), evidence.proof()));
     if (instead != null) {
-      proof.lines.add(
-          "another Put with version %d was acknowledged too".formatted(evidence.version()));
+      proof.lines.add("another Put with version %d also succeeded".formatted(evidence.version()));
     } else if (again != null) {
-      proof.lines.add("version %d was not lost: a later Get shows that".formatted(version));
+      proof.lines.add("version %d was not lost, because a later Get saw it".formatted(version));
     } else if (!laterGets.isEmpty()) {
-      proof.lines.add("no later Get found version %d: perhaps it was lost".formatted(version));
+      proof.lines.add("no later Get saw version %d, so it may have been lost".formatted(version));
     }
     return proof.withOperations();
   }
@@ -96,7 +95,7 @@ final class PairProof {
     return switch (reader.kind()) {
       case GET_FOUND -> "a Get called at %s returned version %d".formatted(call, reader.version());
       case GET_NO_KEY -> "a Get called at %s returned ErrNoKey".formatted(call);
-      default -> "a Put called at %s was answered ErrNoKey".formatted(call);
+      default -> "a Put called at %s returned ErrNoKey".formatted(call);
     };
   }
 }

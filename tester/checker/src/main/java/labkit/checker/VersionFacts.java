@@ -137,7 +137,7 @@ final class VersionFacts {
     }
     if (version.storedBy != null) {
       String why =
-          "two Puts with version %d were both acknowledged, but only one can replace a version"
+          "two Puts with version %d both succeeded, but only one Put can succeed per version"
               .formatted(put.version());
       return Proof.of(KeyViolationKind.LOST_UPDATE, why, version.storedBy, put);
     }
@@ -152,7 +152,8 @@ final class VersionFacts {
       return null;
     }
     String why =
-        "a Get returned version %d with another value than the Put had that created it"
+        ("a Get returned version %d with a different value from the Put that created"
+                + " that version")
             .formatted(version.number);
     return Proof.of(KeyViolationKind.WRONG_VALUE, why, version.storedBy, version.seenBy);
   }

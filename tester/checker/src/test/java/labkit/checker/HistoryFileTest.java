@@ -1,6 +1,7 @@
 package labkit.checker;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatIOException;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.io.IOException;
@@ -9,6 +10,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
+import labkit.GoldenFile;
 import labkit.checker.KvInput.Get;
 import labkit.checker.KvInput.Put;
 import labkit.checker.KvOutput.Found;
@@ -16,12 +18,14 @@ import labkit.checker.KvOutput.Maybe;
 import labkit.checker.KvOutput.NoKey;
 import labkit.checker.KvOutput.Stored;
 import labkit.checker.KvOutput.WrongVersion;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /** A history goes to a file and comes back as it was; a file that is none is refused. */
+@Tag("golden")
 class HistoryFileTest {
 
   private static final String CALL =
@@ -58,61 +62,69 @@ class HistoryFileTest {
         .containsExactly(new Operation<>(7, 3, new Get("k"), 1, 0.5, Optional.of(answer)));
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = '|',
-      quoteCharacter = '`',
-      textBlock =
-          """
-          rubbish | this is no event: rubbish
-          null | this is no event: null
-          [] | this is no event: []
-          {"seq":2,"t":0.6,"ev":"ret | this is no event: {"seq":2,"t":0.6,"ev":"ret
-          {"seq":2}{"seq":3} | this is no event: {"seq":2}{"seq":3}
-          {"seq":2,"t":NaN} | this is no event: {"seq":2,"t":NaN}
-          {"seq":2,"t":1e999} | "t" must be a finite number, not 1e999
-          {"seq":2,"t":"n/a"} | "t" must be a finite number, not "n/a"
-          {"seq":2,"t":"NaN"} | "t" must be a finite number, not "NaN"
-          {"seq":true} | "seq" must be a 64-bit integer, not true
-          {"seq":2,"client":"c1"} | "client" must be a 32-bit integer, not "c1"
-          {"seq":2,"val":["a"]} | "val" must be a string, not ["a"]
-          {"format":"one"} | "format" must be a 32-bit integer, not "one"
-          {"seq":2,"op":null} | "op" must not be null
-          {"seq":2,"op":4294967303} | "op" must be a 32-bit integer, not 4294967303
-          {"seq":2.5} | "seq" must be a 64-bit integer, not 2.5
-          {} | "seq" is missing
-          {"seq":2} | "op" is missing
-          {"seq":2,"op":8} | "t" is missing
-          {"seq":2,"op":8,"t":1} | "ev" is missing
-          {"seq":2,"op":8,"t":1,"ev":"crash"} | "ev" must be call or return
-          {"seq":2,"op":8,"t":1,"ev":"call"} | "client" is missing
-          {"seq":2,"op":8,"t":1,"ev":"call","client":1} | "key" is missing
-          {"seq":2,"op":8,"t":1,"ev":"call","client":1,"key":"k"} | "f" is missing
-          {"seq":2,"op":8,"t":1,"ev":"call","client":1,"key":"k","f":"cas"} | "f" must be get or put
-          {"seq":2,"op":8,"t":1,"ev":"call","client":1,"key":"k","f":"put","ver":0} | "val" is missing
-          {"seq":2,"op":8,"t":1,"ev":"call","client":1,"key":"k","f":"put","val":"a"} | "ver" is missing
-          {"seq":2,"op":7,"t":1,"ev":"call","client":1,"key":"k","f":"get"} | operation 7 was called before
-          {"seq":1,"op":8,"t":1,"ev":"call","client":1,"key":"k","f":"get"} | another line has seq 1, too
-          {"seq":2,"op":8,"t":1,"ev":"return","err":"ErrNoKey"} | operation 8 returns, but no call of it is pending
-          {"seq":0,"op":7,"t":1,"ev":"return","err":"ErrNoKey"} | operation 7 returns, but no call of it is pending
-          {"seq":9223372036854775807,"op":7,"t":1,"ev":"return","err":"ErrNoKey"} | a stamp is 9223372036854775807; no call or return is so early or so late
-          {"seq":2,"op":7,"t":1,"ev":"return"} | "err" is missing
-          {"seq":2,"op":7,"t":1,"ev":"return","err":"Oops"} | "err" must be OK, ErrNoKey, ErrVersion or ErrMaybe
-          {"seq":2,"op":7,"t":1,"ev":"return","err":"ErrMaybe"} | a get cannot return ErrMaybe
-          {"seq":2,"op":7,"t":1,"ev":"return","err":"OK"} | "val" is missing
-          {"seq":2,"op":7,"t":1,"ev":"return","err":"OK","val":"a"} | "ver" is missing
-          """)
-  void namesTheLineThatIsWrong(String secondLine, String problem) throws IOException {
-    Path file = file(CALL, secondLine);
-
-    assertThatThrownBy(() -> HistoryFile.read(file)).hasMessage("line 2: " + problem);
+  @Test
+  void namesTheLineThatIsWrong() throws IOException {
+    String secondLines =
+        """
+        rubbish
+        null
+        []
+        {"seq":2,"t":0.6,"ev":"ret
+        {"seq":2}{"seq":3}
+        {"seq":2,"t":NaN}
+        {"seq":2,"t":1e999}
+        {"seq":2,"t":"n/a"}
+        {"seq":2,"t":"NaN"}
+        {"seq":true}
+        {"seq":2,"client":"c1"}
+        {"seq":2,"val":["a"]}
+        {"format":"one"}
+        {"seq":2,"op":null}
+        {"seq":2,"op":4294967303}
+        {"seq":2.5}
+        {}
+        {"seq":2}
+        {"seq":2,"op":8}
+        {"seq":2,"op":8,"t":1}
+        {"seq":2,"op":8,"t":1,"ev":"crash"}
+        {"seq":2,"op":8,"t":1,"ev":"call"}
+        {"seq":2,"op":8,"t":1,"ev":"call","client":1}
+        {"seq":2,"op":8,"t":1,"ev":"call","client":1,"key":"k"}
+        {"seq":2,"op":8,"t":1,"ev":"call","client":1,"key":"k","f":"cas"}
+        {"seq":2,"op":8,"t":1,"ev":"call","client":1,"key":"k","f":"put","ver":0}
+        {"seq":2,"op":8,"t":1,"ev":"call","client":1,"key":"k","f":"put","val":"a"}
+        {"seq":2,"op":7,"t":1,"ev":"call","client":1,"key":"k","f":"get"}
+        {"seq":1,"op":8,"t":1,"ev":"call","client":1,"key":"k","f":"get"}
+        {"seq":2,"op":8,"t":1,"ev":"return","err":"ErrNoKey"}
+        {"seq":0,"op":7,"t":1,"ev":"return","err":"ErrNoKey"}
+        {"seq":9223372036854775807,"op":7,"t":1,"ev":"return","err":"ErrNoKey"}
+        {"seq":2,"op":7,"t":1,"ev":"return"}
+        {"seq":2,"op":7,"t":1,"ev":"return","err":"Oops"}
+        {"seq":2,"op":7,"t":1,"ev":"return","err":"ErrMaybe"}
+        {"seq":2,"op":7,"t":1,"ev":"return","err":"OK"}
+        {"seq":2,"op":7,"t":1,"ev":"return","err":"OK","val":"a"}
+        """;
+    StringBuilder errors = new StringBuilder();
+    for (String line : secondLines.lines().toList()) {
+      Path file = file(CALL, line);
+      String error =
+          assertThatIOException()
+              .isThrownBy(() -> HistoryFile.read(file))
+              .withMessageStartingWith("line 2: ")
+              .actual()
+              .getMessage();
+      errors.append(line).append("\n    ").append(error).append('\n');
+    }
+    GoldenFile.assertMatches("history-file-errors", errors.toString());
   }
 
   @Test
   void refusesWhatIsNoText() throws IOException {
     Path file = Files.write(folder.resolve("binary"), new byte[] {(byte) 0xff, (byte) 0xfd, 1});
 
-    assertThatThrownBy(() -> HistoryFile.read(file)).hasMessage("this is no UTF-8 text");
+    assertThatThrownBy(() -> HistoryFile.read(file))
+        .isInstanceOf(IOException.class)
+        .hasMessageContaining("UTF-8");
   }
 
   @ParameterizedTest
@@ -136,7 +148,8 @@ class HistoryFileTest {
 
     Files.write(file, (mark + CALL + "\r\nrubbish").getBytes(charset));
     assertThatThrownBy(() -> HistoryFile.read(file))
-        .hasMessage("line 2: this is no event: rubbish");
+        .hasMessageStartingWith("line 2: ")
+        .hasMessageEndingWith("rubbish");
   }
 
   @Test
@@ -146,9 +159,8 @@ class HistoryFileTest {
     for (String first : List.of("{\"format\":2}", "{ \"format\": 2, \"keys\": [] }")) {
       Path file = file(first, "what nobody knows yet");
       assertThatThrownBy(() -> HistoryFile.read(file))
-          .hasMessage(
-              "the history has format 2, but this version of the kit knows no format above 1:"
-                  + " check it with the version that wrote it");
+          .isInstanceOf(IOException.class)
+          .hasMessageContaining("format 2");
     }
   }
 

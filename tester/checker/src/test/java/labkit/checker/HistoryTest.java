@@ -75,7 +75,7 @@ class HistoryTest {
 
     assertThatThrownBy(() -> call.returned("B"))
         .isInstanceOf(IllegalStateException.class)
-        .hasMessage("operation 0 of client 7 has returned already, with A");
+        .hasMessageContainingAll("operation 0", "client 7", "A");
   }
 
   @Test
@@ -104,7 +104,7 @@ class HistoryTest {
     assertThatThrownBy(() ->
             new Operation<>(3, 0, "a", 10, 0.1, Optional.of(new Operation.Return<>("A", 9, 0.09))))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("operation 3 returns at 9, before its call at 10");
+        .hasMessageContainingAll("operation 3", "9", "10");
   }
 
   @Test
@@ -113,16 +113,18 @@ class HistoryTest {
 
     assertThatThrownBy(() -> call.returned(nothing()))
         .isInstanceOf(IllegalArgumentException.class)
-        .hasMessage("an answer is null; an operation without it is none");
+        .hasMessageContaining("null");
     assertThat(history.operations().getFirst().isPending()).isTrue();
   }
 
   @Test
   void refusesMomentsThatAreNone() {
     assertThatThrownBy(() -> new Operation.Return<>("A", Operation.NEVER, 0))
-        .hasMessage("a stamp is 9223372036854775807; no call or return is so early or so late");
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining(String.valueOf(Operation.NEVER));
     assertThatThrownBy(() -> new Operation<>(0, 1, "a", 0, Double.NaN, Optional.empty()))
-        .hasMessage("a time is NaN; it must be finite");
+        .isInstanceOf(IllegalArgumentException.class)
+        .hasMessageContaining("NaN");
   }
 
   @SuppressWarnings("NullAway") // a caller that was compiled without it

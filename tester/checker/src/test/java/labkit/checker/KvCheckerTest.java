@@ -13,10 +13,12 @@ import java.util.SplittableRandom;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import labkit.GoldenFile;
 import labkit.checker.KvInput.Get;
 import labkit.checker.KvInput.Put;
 import labkit.checker.KvOutput.NoKey;
 import labkit.checker.KvOutput.Stored;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -25,6 +27,7 @@ import org.junit.jupiter.params.provider.CsvSource;
  * Verdicts on histories by hand. {@link DifferentialTest} compares the checker with the definition;
  * the histories of releases show each explanation in full.
  */
+@Tag("golden")
 class KvCheckerTest {
 
   private final KvChecker checker = new KvChecker();
@@ -52,42 +55,42 @@ class KvCheckerTest {
       delimiter = '|',
       textBlock =
           """
-          ErrNoKey after creation    | 3 0- put b 0; 2 2-3 put c 2 ErrVersion; 1 4-5 put a 3 ErrNoKey
-          ErrVersion without the key | 1 0-2 put a 0 ErrVersion; 2 5-9 put b 0 OK
-          answers that exclude each other | 1 0-1 put a 0 OK; 2 2-3 put b 1 ErrMaybe; 1 5-6 put c 1 OK
-          answers that exclude each other | 1 0-3 put a 0 OK; 4 0- put x 1; 2 6-9 put b 1 ErrMaybe; 3 10-11 put c 2 ErrVersion
-          executed twice?            | 1 0-2 put a 0 OK; 1 3-9 put b 1 ErrMaybe; 2 10-12 get b 3
-          failed Put took effect?    | 1 0-2 put a 0 OK; 2 3-9 put b 1 ErrVersion; 1 10-12 get b 2
-          failed Put took effect?    | 1 0-2 put a 0 OK; 2 3-9 put b 1 ErrVersion; 1 5-7 get b 2
-          failed Put took effect?    | 1 0-1 put a 0 OK; 1 2-3 put b 1 OK; 2 5-6 put c 2 ErrVersion; 1 10-12 get c 3
-          impossible answer          | 1 0-1 get OK
-          impossible answer          | 1 0-1 get ErrMaybe
-          impossible answer          | 1 0-1 get a 0
-          impossible answer          | 1 0-1 put a 0 ErrNoKey
-          impossible answer          | 1 0-1 put a -1 OK
-          impossible answer          | 1 0-1 put a 0 a 1
-          lost update                | 1 0-2 put a 0 OK; 1 3-6 put b 1 OK; 2 4-8 put c 1 OK
-          read from the future       | 1 0-2 put a 0 OK; 2 3-4 get b 2; 1 6-8 put b 1 OK
-          read from the future       | 1 0-2 put a 0 OK; 3 0- put b 1; 4 8-11 put b 1 ErrVersion; 2 5-7 get b 2; 1 10-12 put b 1 OK
-          spurious ErrMaybe          | 1 0-1 put a 0 ErrMaybe; 2 5-6 put b 0 OK
-          spurious ErrVersion        | 1 0-2 put a 0 OK; 2 3-9 put b 1 ErrVersion
-          spurious ErrVersion        | 1 0-1 put a 0 OK; 1 2-3 put b 1 OK; 2 5-6 put c 2 ErrVersion
-          stale read                 | 1 0-1 put a 0 OK; 1 2-3 put b 1 OK; 2 4-6 get a 1
-          stale read, or spurious ErrMaybe   | 1 0-2 put a 0 OK; 2 5-6 put b 1 ErrMaybe; 1 10-11 get a 1
-          stale read, or spurious ErrVersion | 1 0-1 put a 0 OK; 1 2-3 put b 1 OK; 3 2- put x 2; 2 4-5 put c 2 ErrVersion; 2 6-7 get b 2
-          two values for one version | 1 0- put a 0; 2 1-2 get a 1; 2 3-4 get b 1
-          value from nowhere         | 1 0-2 put a 0 OK; 2 3-4 get z 2
-          value from nowhere         | 1 0-2 put a 0 OK; 3 0- put y 1; 2 3-6 put z 1 ErrVersion; 1 5-7 get b 2
-          value from nowhere         | 1 0-2 put a 0 OK; 2 3-4 put b 0 ErrVersion; 1 5-7 get b 2
-          value from nowhere         | 3 0-1 get a 1; 9 0- get
-          version from nowhere       | 1 0-1 get a max
-          version went backwards     | 1 0-2 put a 0 OK; 1 3-20 put b 1 OK; 2 4-6 get b 2; 3 7-9 get a 1
-          writes out of order        | 1 0-1 put a max OK
-          writes out of order        | 3 0- put x 0; 2 2-3 put b 1 OK; 1 5-8 put a 0 OK; 4 1-7 get a 1
-          wrong value                | 1 0-2 put a 0 OK; 2 3-4 get b 1
+          NO_KEY_AFTER_CREATION   | 3 0- put b 0; 2 2-3 put c 2 ErrVersion; 1 4-5 put a 3 ErrNoKey
+          ERR_VERSION_WITHOUT_KEY | 1 0-2 put a 0 ErrVersion; 2 5-9 put b 0 OK
+          CONTRADICTION           | 1 0-1 put a 0 OK; 2 2-3 put b 1 ErrMaybe; 1 5-6 put c 1 OK
+          CONTRADICTION           | 1 0-3 put a 0 OK; 4 0- put x 1; 2 6-9 put b 1 ErrMaybe; 3 10-11 put c 2 ErrVersion
+          EXECUTED_TWICE          | 1 0-2 put a 0 OK; 1 3-9 put b 1 ErrMaybe; 2 10-12 get b 3
+          FAILED_PUT_TOOK_EFFECT  | 1 0-2 put a 0 OK; 2 3-9 put b 1 ErrVersion; 1 10-12 get b 2
+          FAILED_PUT_TOOK_EFFECT  | 1 0-2 put a 0 OK; 2 3-9 put b 1 ErrVersion; 1 5-7 get b 2
+          FAILED_PUT_TOOK_EFFECT  | 1 0-1 put a 0 OK; 1 2-3 put b 1 OK; 2 5-6 put c 2 ErrVersion; 1 10-12 get c 3
+          IMPOSSIBLE_ANSWER       | 1 0-1 get OK
+          IMPOSSIBLE_ANSWER       | 1 0-1 get ErrMaybe
+          IMPOSSIBLE_ANSWER       | 1 0-1 get a 0
+          IMPOSSIBLE_ANSWER       | 1 0-1 put a 0 ErrNoKey
+          IMPOSSIBLE_ANSWER       | 1 0-1 put a -1 OK
+          IMPOSSIBLE_ANSWER       | 1 0-1 put a 0 a 1
+          LOST_UPDATE             | 1 0-2 put a 0 OK; 1 3-6 put b 1 OK; 2 4-8 put c 1 OK
+          READ_FROM_THE_FUTURE    | 1 0-2 put a 0 OK; 2 3-4 get b 2; 1 6-8 put b 1 OK
+          READ_FROM_THE_FUTURE    | 1 0-2 put a 0 OK; 3 0- put b 1; 4 8-11 put b 1 ErrVersion; 2 5-7 get b 2; 1 10-12 put b 1 OK
+          SPURIOUS_ERR_MAYBE      | 1 0-1 put a 0 ErrMaybe; 2 5-6 put b 0 OK
+          SPURIOUS_ERR_VERSION    | 1 0-2 put a 0 OK; 2 3-9 put b 1 ErrVersion
+          SPURIOUS_ERR_VERSION    | 1 0-1 put a 0 OK; 1 2-3 put b 1 OK; 2 5-6 put c 2 ErrVersion
+          STALE_READ              | 1 0-1 put a 0 OK; 1 2-3 put b 1 OK; 2 4-6 get a 1
+          STALE_READ_OR_SPURIOUS_ERR_MAYBE | 1 0-2 put a 0 OK; 2 5-6 put b 1 ErrMaybe; 1 10-11 get a 1
+          STALE_READ_OR_SPURIOUS_ERR_VERSION | 1 0-1 put a 0 OK; 1 2-3 put b 1 OK; 3 2- put x 2; 2 4-5 put c 2 ErrVersion; 2 6-7 get b 2
+          TWO_VALUES              | 1 0- put a 0; 2 1-2 get a 1; 2 3-4 get b 1
+          VALUE_FROM_NOWHERE      | 1 0-2 put a 0 OK; 2 3-4 get z 2
+          VALUE_FROM_NOWHERE      | 1 0-2 put a 0 OK; 3 0- put y 1; 2 3-6 put z 1 ErrVersion; 1 5-7 get b 2
+          VALUE_FROM_NOWHERE      | 1 0-2 put a 0 OK; 2 3-4 put b 0 ErrVersion; 1 5-7 get b 2
+          VALUE_FROM_NOWHERE      | 3 0-1 get a 1; 9 0- get
+          VERSION_FROM_NOWHERE    | 1 0-1 get a max
+          VERSION_WENT_BACKWARDS  | 1 0-2 put a 0 OK; 1 3-20 put b 1 OK; 2 4-6 get b 2; 3 7-9 get a 1
+          WRITES_OUT_OF_ORDER     | 1 0-1 put a max OK
+          WRITES_OUT_OF_ORDER     | 3 0- put x 0; 2 2-3 put b 1 OK; 1 5-8 put a 0 OK; 4 1-7 get a 1
+          WRONG_VALUE             | 1 0-2 put a 0 OK; 2 3-4 get b 1
           """)
-  void namesTheFault(String fault, String history) {
-    assertThat(illegal(history).form()).isEqualTo(fault);
+  void namesTheFault(KeyViolationKind fault, String history) {
+    assertThat(illegal(history).form()).isEqualTo(fault.label());
   }
 
   @Test
@@ -105,11 +108,14 @@ class KvCheckerTest {
 
   @Test
   void namesACauseThatFitsTheRun() {
-    assertThat(causeOfALostUpdate(Set.of())).contains("answered before it was executed");
-    assertThat(causeOfALostUpdate(Set.of(RunCondition.LOST_MESSAGES)))
-        .contains("acknowledged before a majority had it");
-    assertThat(causeOfALostUpdate(Set.of(RunCondition.CRASHES, RunCondition.SNAPSHOTS_READ)))
-        .contains("a snapshot or a restart that forgets", "acknowledged before a majority had it");
+    GoldenFile.assertMatches(
+        "causes-of-a-lost-update",
+        String.join(
+            "\n",
+            "no faults: " + causeOfALostUpdate(Set.of()),
+            "lost messages: " + causeOfALostUpdate(Set.of(RunCondition.LOST_MESSAGES)),
+            "crashes and snapshots: "
+                + causeOfALostUpdate(Set.of(RunCondition.CRASHES, RunCondition.SNAPSHOTS_READ))));
   }
 
   private static String causeOfALostUpdate(Set<RunCondition> conditions) {
@@ -126,9 +132,8 @@ class KvCheckerTest {
 
     CheckResult.Illegal verdict = illegal("1 0-1 put a 0 OK; " + refused + "8 1000-1001 get x 20");
 
-    assertThat(verdict.explanation())
-        .hasSize(10)
-        .contains("  and so on, as 16 more refused Puts show;");
+    assertThat(verdict.explanation()).hasSize(10);
+    GoldenFile.assertMatches("long-chain", String.join("\n", verdict.explanation()));
     assertThat(verdict.operations()).hasSize(22);
   }
 

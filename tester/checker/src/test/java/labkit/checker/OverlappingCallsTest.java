@@ -3,9 +3,12 @@ package labkit.checker;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.atomic.AtomicLong;
+import labkit.GoldenFile;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** A client that does two things at once is noticed; one that does not is left alone. */
+@Tag("golden")
 class OverlappingCallsTest {
 
   private final AtomicLong clock = new AtomicLong();
@@ -30,9 +33,8 @@ class OverlappingCallsTest {
     slow.returned("");
     history.call(1, "d");
 
-    assertThat(OverlappingCalls.warning(history.operations()))
-        .contains(
-            "client 1 called operation 1 at 0.100 s while its operation 0 was running (and 1 more)");
+    GoldenFile.assertMatches(
+        "overlapping-calls", OverlappingCalls.warning(history.operations()).orElseThrow());
   }
 
   @Test
@@ -41,6 +43,8 @@ class OverlappingCallsTest {
     history.call(1, "b").returned("");
 
     assertThat(OverlappingCalls.warning(history.operations()))
-        .contains("client 1 called operation 1 at 0.100 s while its operation 0 was running");
+        .get()
+        .asString()
+        .contains("client 1", "operation 1", "0.100 s", "operation 0");
   }
 }

@@ -32,6 +32,10 @@ final class BestExplanation {
     shown = harm;
   }
 
+  boolean isShown(Harm harm) {
+    return shown == harm;
+  }
+
   void namesThreads() {
     areThreadsNamed = true;
   }

@@ -18,6 +18,10 @@ import org.jspecify.annotations.Nullable;
 public record CodePosition(String thread, List<String> lines) {
 
   private static final int MOST_LINES = 3;
+  private static final String IN_THREAD = ", in ";
+
+  /** The name of the threads that run RPC handlers. */
+  private static final String HANDLER = "handler";
 
   private static final StackWalker STACK = StackWalker.getInstance();
 
@@ -40,7 +44,12 @@ public record CodePosition(String thread, List<String> lines) {
   public static String ofThrown(Thread thread, Throwable thrown) {
     List<String> lines = linesOf(thrown);
     String what = thrown.toString().lines().findFirst().orElse("").replaceFirst("^[a-z.]+\\.", "");
-    return lines.isEmpty() ? what : what + ", in " + new CodePosition(thread.getName(), lines);
+    return lines.isEmpty() ? what : what + IN_THREAD + new CodePosition(thread.getName(), lines);
+  }
+
+  /** Whether {@link #ofThrown} wrote this text for an RPC handler's thread. */
+  public static boolean isThrownByHandler(String thrown) {
+    return thrown.contains(IN_THREAD + HANDLER);
   }
 
   /** The innermost line of the student's code where it was thrown; empty if there is none. */

@@ -27,7 +27,7 @@ public final class DroppedEvents {
             .map(gap ->
                 String.format(
                     Locale.ROOT,
-                    "of S%d before %.3f s",
+                    "S%d before %.3f s",
                     gap.lane(),
                     gap.keptFromNanos() / NANOS_PER_SECOND))
             .collect(Collectors.joining(", "));
@@ -44,19 +44,19 @@ public final class DroppedEvents {
   private static String note(EventLog.Gap gap, boolean hasPinned) {
     return String.format(
         Locale.ROOT,
-        "%s before %.3f s were not kept%s (%,d %s)",
+        "%s before %.3f s were dropped%s (%,d %s)",
         whose(gap.lane()),
         gap.keptFromNanos() / NANOS_PER_SECOND,
-        hasPinned ? ", except around what was wrong first" : "",
+        hasPinned ? ", except around the first violation" : "",
         gap.dropped(),
         gap.dropped() == 1 ? "event" : "events");
   }
 
   private static String whose(int lane) {
     return switch (lane) {
-      case EventLog.TEST -> "operations of clients and steps of the test";
-      case EventLog.CLIENTS_MESSAGES -> "messages of clients";
-      default -> "messages and other events of S" + lane;
+      case EventLog.TEST -> "client operations and test steps";
+      case EventLog.CLIENTS_MESSAGES -> "client messages";
+      default -> "S" + lane + "'s messages and other events";
     };
   }
 }

@@ -89,6 +89,11 @@ public final class EventLog {
     best.shows(harm);
   }
 
+  /** Whether the failure is known to show this harm. */
+  public boolean isShowing(Harm harm) {
+    return best.isShown(harm);
+  }
+
   /** The failure says which threads keep the others waiting. */
   public void namesThreads() {
     best.namesThreads();

@@ -77,10 +77,8 @@ public final class MessageRate {
             .map(Map.Entry::getKey);
     return String.format(
         Locale.ROOT,
-        "S%d has sent %,d messages within a second, far more than it needs; most are %s to"
-            + " S%d: it must wait before it sends the next one",
-        from,
-        sender.all,
+        "%s: most are %s to S%d; it must pause between sends",
+        ViolationKind.MESSAGE_FLOOD.headline(from, sender.all),
         most.map(Kind::method).orElse("of any kind"),
         most.map(Kind::to).orElse(from));
   }

@@ -28,6 +28,8 @@ public final class OperationText {
   public static final long NO_VERSION = Long.MAX_VALUE - 1;
 
   private static final String VERSION = "version ";
+  private static final String MAP = "map ";
+  private static final String REDUCE = "reduce ";
   private static final String MORE = "...";
   private static final int SHOWN_CHARACTERS = 40;
 
@@ -70,6 +72,25 @@ public final class OperationText {
     return quoted(value) + ", " + VERSION + version;
   }
 
+  /** The Put that leads a Get of this key to return this answer; empty if it has no version. */
+  public static Optional<String> putThatCreates(String key, String answer) {
+    int end = answer.lastIndexOf(", " + VERSION);
+    return end < 0
+        ? Optional.empty()
+        : Optional.of(
+            "Put(%s, %s, %s%d)"
+                .formatted(quoted(key), answer.substring(0, end), VERSION, versionIn(answer) - 1));
+  }
+
+  /** Whether two Puts write the same value to the same key, whatever their versions. */
+  public static boolean isSameWrite(String put, String other) {
+    return withoutVersion(put).equals(withoutVersion(other));
+  }
+
+  private static String withoutVersion(String put) {
+    return put.substring(0, put.lastIndexOf(','));
+  }
+
   public static boolean isGet(String call) {
     return call.startsWith("Get(");
   }
@@ -87,6 +108,17 @@ public final class OperationText {
     } catch (NumberFormatException _) {
       return NO_VERSION;
     }
+  }
+
+  // ---- MapReduce
+
+  /** The input file of a call to the application's map; empty for other calls. */
+  public static Optional<String> asMap(String call) {
+    return call.startsWith(MAP) ? Optional.of(call.substring(MAP.length())) : Optional.empty();
+  }
+
+  public static boolean isReduce(String call) {
+    return call.startsWith(REDUCE);
   }
 
   // ---- Locks

@@ -9,9 +9,11 @@ import java.util.Locale;
  * @param nanos when it was found, from the start of the test
  * @param sinceNanos when it began: earlier if it took a while to be sure
  * @param property the class that checks the property
+ * @param kind identifies the violation independently of its wording
  * @param headline the violation in a few words: {@code term 4 has two leaders}
  * @param evidence how the violation is known; empty if the headline says it all
  * @param servers the servers involved
+ * @param shard the Lab 5 shard involved, or {@link #NO_SHARD}
  * @param harm what it can lead to
  * @param untilNanos when it was over; {@link #STILL} if it lasts
  */
@@ -20,14 +22,19 @@ public record Violation(
     long sinceNanos,
     Certainty certainty,
     String property,
+    ViolationKind kind,
     String headline,
     String evidence,
     List<Integer> servers,
+    int shard,
     Harm harm,
     long untilNanos) {
 
   /** {@link #untilNanos} of a violation that is not over. */
   public static final long STILL = Long.MAX_VALUE;
+
+  /** {@link #shard} of a violation that is not about one shard. */
+  public static final int NO_SHARD = -1;
 
   public enum Certainty {
     /** No correct run does this. */
@@ -54,7 +61,7 @@ public record Violation(
     servers = List.copyOf(servers);
   }
 
-  /** One that lasts, with the harm that is usual for its certainty. */
+  /** An ongoing violation with a custom headline and the usual harm for its certainty. */
   public Violation(
       long nanos,
       long sinceNanos,
@@ -68,9 +75,11 @@ public record Violation(
         sinceNanos,
         certainty,
         property,
+        ViolationKind.CUSTOM,
         headline,
         evidence,
         servers,
+        NO_SHARD,
         certainty.usualHarm(),
         STILL);
   }
@@ -78,7 +87,17 @@ public record Violation(
   /** The same, with the harm that it has done and the time when it was over. */
   public Violation until(Harm done, long overNanos) {
     return new Violation(
-        nanos, sinceNanos, certainty, property, headline, evidence, servers, done, overNanos);
+        nanos,
+        sinceNanos,
+        certainty,
+        property,
+        kind,
+        headline,
+        evidence,
+        servers,
+        shard,
+        done,
+        overNanos);
   }
 
   /** Whether it is the same violation, perhaps at another time of the run. */

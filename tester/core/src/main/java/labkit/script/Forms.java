@@ -66,7 +66,7 @@ public record Forms(String lab, List<Syntax> all) {
   Action action(List<String> words, int servers, int groups) throws ScriptException {
     for (String word : words) {
       if (word.startsWith("\"")) { // a later format may give them a meaning
-        throw new ScriptException("a word has no quotes, and no blanks in it: " + word);
+        throw new ScriptException("arguments cannot be quoted or contain spaces: " + word);
       }
     }
     for (Syntax syntax : all) {
@@ -76,16 +76,18 @@ public record Forms(String lab, List<Syntax> all) {
     }
     for (Syntax syntax : Syntax.ALL) {
       if (syntax.fits(words)) {
-        throw new ScriptException("a script for %s has no '%s'".formatted(lab, syntax.form()));
+        throw new ScriptException(
+            "scripts for %s do not support '%s'".formatted(lab, syntax.form()));
       }
     }
     String verb = words.getFirst();
     List<Syntax> similar = all.stream().filter(it -> it.verb().equals(verb)).toList();
     if (!similar.isEmpty()) {
       throw new ScriptException(
-          "'%s' is not understood; write %s".formatted(String.join(" ", words), examples(similar)));
+          "cannot parse '%s'; expected something like %s"
+              .formatted(String.join(" ", words), examples(similar)));
     }
-    throw new ScriptException("there is no '%s'; %s".formatted(verb, advice(verb)));
+    throw new ScriptException("unknown command '%s'; %s".formatted(verb, advice(verb)));
   }
 
   private static String examples(Collection<Syntax> some) {
@@ -99,9 +101,9 @@ public record Forms(String lab, List<Syntax> all) {
     return Stream.concat(all.stream().map(Syntax::verb), Stream.of(LineReader.AWAIT))
         .filter(known -> distance.applyAsInt(known) <= 2)
         .min(Comparator.comparingInt(distance))
-        .map("do you mean '%s'?"::formatted)
+        .map("did you mean '%s'?"::formatted)
         .orElseGet(() ->
-            "a line begins with "
+            "a line must start with one of: "
                 + all.stream().map(Syntax::verb).distinct().collect(Collectors.joining(", ")));
   }
 }

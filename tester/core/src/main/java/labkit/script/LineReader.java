@@ -52,7 +52,7 @@ record LineReader(Forms forms, int servers, int groups) {
     if (mayFail) {
       words.removeFirst();
       if (words.isEmpty() || words.getFirst().equals(EXPECT)) {
-        throw new ScriptException("write an action after 'try', such as 'try submit S0 x'");
+        throw new ScriptException("'try' must be followed by an action, as in 'try submit S0 x'");
       }
     }
     Role role =
@@ -68,7 +68,7 @@ record LineReader(Forms forms, int servers, int groups) {
     }
     Action action = role == Role.AWAIT ? awaited(words) : forms.action(words, servers, groups);
     if (action instanceof ExpectAgreement && !timeout.isZero()) {
-      throw new ScriptException("write just 'expect agreement'; it has its own time limit");
+      throw new ScriptException("write 'expect agreement' on its own; it already has a time limit");
     }
     return new Line(number, text, action, mayFail, role, timeout);
   }

@@ -48,7 +48,7 @@ final class LineValues {
   int count() throws ScriptException {
     String word = word();
     if (!COUNT.matcher(word).matches() || Integer.parseInt(word) == 0) {
-      throw new ScriptException("'%s' is not a number from 1 on".formatted(word));
+      throw new ScriptException("'%s' is not a positive integer".formatted(word));
     }
     return Integer.parseInt(word);
   }
@@ -56,7 +56,7 @@ final class LineValues {
   long version() throws ScriptException {
     String word = word();
     if (!VERSION.matcher(word).matches()) {
-      throw new ScriptException("'%s' is not a version, which is a number".formatted(word));
+      throw new ScriptException("'%s' is not a valid version number".formatted(word));
     }
     return Long.parseLong(word);
   }
@@ -65,7 +65,7 @@ final class LineValues {
     String word = word();
     Matcher client = CLIENT.matcher(word);
     if (!client.matches()) {
-      throw new ScriptException("'%s' is no client: they are C0 to C9".formatted(word));
+      throw new ScriptException("'%s' is not a client; use C0 to C9".formatted(word));
     }
     return Integer.parseInt(client.group(1));
   }
@@ -73,7 +73,8 @@ final class LineValues {
   Duration seconds() throws ScriptException {
     String word = word();
     if (!SECONDS.matcher(word).matches()) {
-      throw new ScriptException("'%s' is not a number of seconds such as 0.3".formatted(word));
+      throw new ScriptException(
+          "'%s' is not a valid number of seconds, such as 0.3".formatted(word));
     }
     return Duration.ofNanos(new BigDecimal(word).multiply(NANOS_PER_SECOND).longValue());
   }
@@ -83,7 +84,7 @@ final class LineValues {
     Duration time = seconds();
     if (time.isZero() || time.compareTo(LONGEST_LATENCY) > 0) {
       throw new ScriptException(
-          "a message takes up to %s s, and not no time"
+          "latency must be greater than 0 and at most %s s"
               .formatted(LONGEST_LATENCY.toMillis() / 1000.0));
     }
     return time;
@@ -97,12 +98,12 @@ final class LineValues {
     Matcher server = SERVER.matcher(word);
     if (!server.matches() || !isServer(Integer.parseInt(server.group(1)))) {
       throw new ScriptException(
-          "'%s' is no server: %s"
+          "'%s' is not a server; %s"
               .formatted(
                   word,
                   groups > 0
-                      ? "they are S100 to S102 in group 1, S200 to S202 in group 2, and so on"
-                      : servers == 1 ? "there is only S0" : "they are S0 to S" + (servers - 1)));
+                      ? "use S100 to S102 for group 1, S200 to S202 for group 2, and so on"
+                      : servers == 1 ? "the only server is S0" : "use S0 to S" + (servers - 1)));
     }
     return Integer.parseInt(server.group(1));
   }
@@ -118,12 +119,12 @@ final class LineValues {
     Matcher group = GROUP.matcher(word);
     if (!group.matches() || Integer.parseInt(group.group(1)) > groups) {
       throw new ScriptException(
-          "'%s' is no group: %s"
+          "'%s' is not a group; %s"
               .formatted(
                   word,
                   groups == 0
-                      ? "a line such as 'groups 2' makes them"
-                      : "they are G1 to G" + groups));
+                      ? "create groups first, with a line such as 'groups 2'"
+                      : "use G1 to G" + groups));
     }
     return Integer.parseInt(group.group(1));
   }
@@ -154,14 +155,15 @@ final class LineValues {
     int end = first + (first == 0 ? servers : REPLICAS);
     for (int server = first; server < end; server++) {
       if (!named.contains(server)) {
-        throw new ScriptException("S%d is on no side; name all servers".formatted(server));
+        throw new ScriptException(
+            "S%d is missing from the partition; list every server".formatted(server));
       }
     }
     if (named.size() > end - first) {
-      throw new ScriptException("a partition divides the servers of one group");
+      throw new ScriptException("a partition must list servers from a single group");
     }
     if (sides.size() < 2 || sides.stream().anyMatch(List::isEmpty)) {
-      throw new ScriptException("a partition has two sides or more, with a | between them");
+      throw new ScriptException("a partition needs at least two sides, separated by |");
     }
     return sides;
   }
@@ -169,7 +171,7 @@ final class LineValues {
   private static void requireOnce(List<Integer> some) throws ScriptException {
     for (int i = 0; i < some.size(); i++) {
       if (some.subList(0, i).contains(some.get(i))) {
-        throw new ScriptException("S%d is there twice".formatted(some.get(i)));
+        throw new ScriptException("S%d is listed twice".formatted(some.get(i)));
       }
     }
   }

@@ -101,7 +101,7 @@ public record Script(String name, int servers, List<Line> lines) {
           lines.add(line);
         }
         if (lines.size() > MOST_LINES) {
-          throw new ScriptException("a script has at most %d lines".formatted(MOST_LINES));
+          throw new ScriptException("a script can have at most %d lines".formatted(MOST_LINES));
         }
       } catch (ScriptException e) {
         String problem =
@@ -113,18 +113,18 @@ public record Script(String name, int servers, List<Line> lines) {
       isFirst = false;
     }
     if (lines.isEmpty()) {
-      throw new ScriptException(file.name() + " has no line that does anything");
+      throw new ScriptException(file.name() + " contains no commands");
     }
     return new Script(file.name(), servers, lines);
   }
 
   private static void checkFormat(List<String> words, boolean isFirst) throws ScriptException {
     if (!isFirst || words.size() != 2 || !words.get(1).matches("[1-9][0-9]{0,5}")) {
-      throw new ScriptException("the first line can be 'format 1', and no other one");
+      throw new ScriptException("'format' is allowed only on the first line, as in 'format 1'");
     }
     if (Integer.parseInt(words.get(1)) > FORMAT) {
       throw new ScriptException(
-          "this script has format %s, and this kit reads format %d: you need a newer kit"
+          "this script uses format %s, but this kit supports only format %d; upgrade the kit"
               .formatted(words.get(1), FORMAT));
     }
   }
@@ -132,17 +132,17 @@ public record Script(String name, int servers, List<Line> lines) {
   private static void checkPlace(Action action, Collection<Line> before) throws ScriptException {
     if (action instanceof Setting) {
       if (before.stream().anyMatch(line -> !(line.action instanceof Setting))) {
-        throw new ScriptException("this line belongs to the beginning, before all that is done");
+        throw new ScriptException("this setting must come before the script's first action");
       }
       if (before.stream().anyMatch(line -> line.action.getClass() == action.getClass())) {
-        throw new ScriptException("a line above says this already");
+        throw new ScriptException("this setting already appears on an earlier line");
       }
     }
   }
 
   private static int atMost(int most, int count, String of) throws ScriptException {
     if (count > most) {
-      throw new ScriptException("there are at most %d %s".formatted(most, of));
+      throw new ScriptException("a script can have at most %d %s".formatted(most, of));
     }
     return count;
   }
@@ -150,7 +150,7 @@ public record Script(String name, int servers, List<Line> lines) {
   private static Duration checked(Duration waits) throws ScriptException {
     if (waits.compareTo(LONGEST) > 0) {
       throw new ScriptException(
-          "a script waits for %d s at most, all together".formatted(LONGEST.toSeconds()));
+          "a script can wait for at most %d s in total".formatted(LONGEST.toSeconds()));
     }
     return waits;
   }

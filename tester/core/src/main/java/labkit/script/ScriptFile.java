@@ -62,8 +62,10 @@ public record ScriptFile(String name, String text) {
             .map(script -> Strings.CS.removeEnd(nameOf(script), ENDING))
             .collect(Collectors.joining(", "));
     throw new ScriptException(
-        "There is no script %s%s"
-            .formatted(typed, names.isEmpty() ? "" : "; %s has %s".formatted(bundled, names)));
+        "cannot find script %s%s"
+            .formatted(
+                typed,
+                names.isEmpty() ? "" : "; the scripts in %s are %s".formatted(bundled, names)));
   }
 
   /** Whether a file in a folder counts as a script. */
@@ -83,7 +85,7 @@ public record ScriptFile(String name, String text) {
     List<Path> documents = filesIn(folder, DOCUMENT_NAME);
     if (!documents.isEmpty()) {
       throw new ScriptException(
-          "%s is not plain text; save it as a text file whose name ends with %s"
+          "%s is not plain text; save it as a text file with the extension %s"
               .formatted(documents.getFirst(), ENDING));
     }
     List<ScriptFile> all = new ArrayList<>();
@@ -99,7 +101,7 @@ public record ScriptFile(String name, String text) {
     }
     if (all.isEmpty()) {
       throw new ScriptException(
-          "%s has no scripts, whose names end with %s".formatted(folder, ENDING));
+          "%s contains no scripts (files with the extension %s)".formatted(folder, ENDING));
     }
     return all;
   }
@@ -131,7 +133,7 @@ public record ScriptFile(String name, String text) {
       }
       if (Files.size(file) > MAX_BYTES) {
         throw new ScriptException(
-            "%s has more than %d bytes: it is no script".formatted(file, MAX_BYTES));
+            "%s is too large to be a script (more than %d bytes)".formatted(file, MAX_BYTES));
       }
       return new ScriptFile(nameOf(file), SourceText.of(Files.readAllBytes(file)).text());
     } catch (IOException e) {
@@ -200,6 +202,6 @@ public record ScriptFile(String name, String text) {
   }
 
   private static ScriptException unreadable(Path file, IOException e) {
-    return new ScriptException("%s cannot be read: %s".formatted(file, e));
+    return new ScriptException("cannot read %s: %s".formatted(file, e));
   }
 }

@@ -29,8 +29,8 @@ class MessageRateTest {
     assertThat(complaints)
         .singleElement()
         .asString()
-        .startsWith("S0 has sent 5,001 messages within a second")
-        .contains("Raft.appendEntries to S1");
+        .startsWith(ViolationKind.MESSAGE_FLOOD.headline(0, 5_001))
+        .contains("Raft.appendEntries", "S1");
   }
 
   @Test

@@ -4,20 +4,26 @@ import static java.nio.charset.StandardCharsets.UTF_16BE;
 import static java.nio.charset.StandardCharsets.UTF_16LE;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatExceptionOfType;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.charset.Charset;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import labkit.GoldenFile;
 import labkit.script.Action.Elect;
 import labkit.script.Action.Partition;
 import labkit.script.Action.Submit;
 import labkit.script.Action.Wait;
 import labkit.script.Script.Role;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -25,6 +31,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
+@Tag("golden")
 class ScriptReadingTest {
 
   private static final String TEXT = "# Für S1\r\nelect S1 \t # it leads\r\n\r\nsubmit S1 größer";
@@ -67,57 +74,59 @@ class ScriptReadingTest {
                 4, "submit S1 größer", new Submit(1, "größer"), false, Role.ACTION, Duration.ZERO));
   }
 
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = ';',
-      textBlock =
-          """
-          jump S1                ; there is no 'jump'
-          Elect S1               ; there is no 'Elect'; do you mean 'elect'?
-          elect S3               ; 'S3' is no server: they are S0 to S2
-          elect                  ; 'elect' is not understood; write 'elect S2'
-          elect S1 S2            ; 'elect S1 S2' is not understood; write 'elect S2'
-          crash S1 S1            ; S1 is there twice
-          wait -1                ; '-1' is not a number of seconds such as 0.3
-          wait 61                ; a script waits for 60 s at most, all together
-          partition S0 | S1      ; S2 is on no side; name all servers
-          partition S0 S1 S2     ; a partition has two sides or more, with a | between them
-          submit S0 "a b"        ; a word has no quotes, and no blanks in it: "a
-          try expect S1 leads    ; write an action after 'try', such as 'try submit S0 x'
-          await                  ; 'await' is not understood
-          await agreement        ; write just 'expect agreement'
-          await S0 leads within 61 ; 'within' allows at most 60 s
-          expect S0 leads within x ; 'x' is not a number of seconds
-          format 2               ; this script has format 2, and this kit reads format 1
-          servers 10             ; there are at most 9 servers
-          join C0 G2             ; 'G2' is no group: a line such as 'groups 2' makes them
-          """)
-  void saysInOneLineWhatIsWrong(String line, String problem) {
-    assertThatThrownBy(() -> parse("# first\n" + line.strip()))
-        .isInstanceOf(ScriptException.class)
-        .message()
-        .startsWith("a.play:2: " + problem.strip())
-        .hasLineCount(1);
+  @Test
+  void saysInOneLineWhatIsWrong() {
+    String lines =
+        """
+        jump S1
+        Elect S1
+        elect S3
+        elect
+        elect S1 S2
+        crash S1 S1
+        wait -1
+        wait 61
+        partition S0 | S1
+        partition S0 S1 S2
+        submit S0 "a b"
+        try expect S1 leads
+        await
+        await agreement
+        await S0 leads within 61
+        expect S0 leads within x
+        format 2
+        servers 10
+        join C0 G2
+        """;
+    StringBuilder errors = new StringBuilder();
+    for (String line : lines.lines().toList()) {
+      String error = errorOf(() -> parse("# first\n" + line));
+      assertThat(error).startsWith("a.play:2: ").hasLineCount(1);
+      errors.append(line).append("\n    ").append(error).append('\n');
+    }
+    GoldenFile.assertMatches("script-errors/lines", errors.toString());
+  }
+
+  private static String errorOf(ThrowingCallable reading) {
+    return String.valueOf(
+        assertThatExceptionOfType(ScriptException.class).isThrownBy(reading).actual().getMessage());
   }
 
   /** One server and its clients, as in Lab 2. */
-  @ParameterizedTest
-  @CsvSource(
-      delimiter = ';',
-      textBlock =
-          """
-          expect agreement                  ; a script for kvsrv has no 'expect agreement'
-          lose put from C0 to S1            ; 'S1' is no server: there is only S0
-          lose put                          ; write 'lose put from C0 to S0' or 'lose reply to put
-          jump                              ; a line begins with wait, latency, network, lose, delay
-          """)
-  void aLabKnowsOnlyItsOwnLines(String line, String problem) {
+  @Test
+  void aLabKnowsOnlyItsOwnLines() {
     Forms forms =
         Forms.of(
             "kvsrv",
             action -> action instanceof Action.OfNetwork || action instanceof Action.OfClients);
-    assertThatThrownBy(() -> Script.parse(new ScriptFile("a.play", line.strip()), forms))
-        .hasMessageContaining(problem.strip());
+    String errors =
+        Stream.of("expect agreement", "lose put from C0 to S1", "lose put", "jump")
+            .map(line ->
+                line
+                    + "\n    "
+                    + errorOf(() -> Script.parse(new ScriptFile("a.play", line), forms)))
+            .collect(Collectors.joining("\n"));
+    GoldenFile.assertMatches("script-errors/other-lab", errors);
   }
 
   @ParameterizedTest
@@ -168,7 +177,8 @@ class ScriptReadingTest {
 
     Files.writeString(folder.resolve("d.play.rtf"), "{\\rtf1 heal}");
     assertThatThrownBy(() -> ScriptFile.find(folder, "raft"))
-        .hasMessageContaining("d.play.rtf is not plain text");
+        .isInstanceOf(ScriptException.class)
+        .hasMessageContaining("d.play.rtf");
   }
 
   @Test
@@ -177,7 +187,8 @@ class ScriptReadingTest {
     assertThat(ScriptFile.find(Path.of("scripts/raft/minority"), "raft")).hasSize(1);
     for (String path : List.of("no/such/minority.play", "./minority", "/minority.play")) {
       assertThatThrownBy(() -> ScriptFile.find(Path.of(path), "raft"))
-          .hasMessageStartingWith("There is no script " + path);
+          .isInstanceOf(ScriptException.class)
+          .hasMessageContaining(path);
     }
   }
 
@@ -192,27 +203,33 @@ class ScriptReadingTest {
 
   @Test
   void settingsComeFirstAndOnce() {
-    assertThatThrownBy(() -> parse("heal\nservers 5")).hasMessageContaining("a.play:2: this line");
-    assertThatThrownBy(() -> parse("servers 5\nservers 3")).hasMessageContaining("a line above");
-    assertThatThrownBy(() -> parse("heal\nformat 1")).hasMessageContaining("a.play:2: the first");
+    String errors =
+        Stream.of("heal\nservers 5", "servers 5\nservers 3", "heal\nformat 1")
+            .map(text -> errorOf(() -> parse(text)))
+            .collect(Collectors.joining("\n"));
+    assertThat(errors.lines()).allMatch(error -> error.startsWith("a.play:2: "));
+    GoldenFile.assertMatches("script-errors/settings", errors);
   }
 
   @Test
   void refusesWhatIsNoScript() throws IOException {
     Path large = Files.writeString(folder.resolve("large"), "x".repeat(200_000));
-    assertThatThrownBy(() -> ScriptFile.of(large)).hasMessageContaining("it is no script");
-    assertThatThrownBy(
-            () -> ScriptFile.find(Files.createDirectory(folder.resolve("empty")), "raft"))
-        .hasMessageContaining("has no scripts");
-    assertThatThrownBy(() -> parse("\u001B[2J" + "x".repeat(9_000)))
-        .message()
-        .startsWith("a.play:1: there is no '?[2Jxxx")
+    Path empty = Files.createDirectory(folder.resolve("empty"));
+    String errors =
+        String.join(
+            "\n",
+            errorOf(() -> ScriptFile.of(large)),
+            errorOf(() -> ScriptFile.find(empty, "raft")),
+            errorOf(() -> parse("heal\n".repeat(2001))),
+            errorOf(() -> parse("# nothing")));
+    GoldenFile.assertMatches("script-errors/files", errors.replace(folder + File.separator, ""));
+
+    assertThat(errorOf(() -> parse("\u001B[2J" + "x".repeat(9_000))))
+        .startsWith("a.play:1: ")
+        .contains("'?[2Jxxx")
         .hasSizeLessThan(450);
-    assertThatThrownBy(() -> parse("heal\n".repeat(2001))).hasMessageContaining("2000 lines");
-    assertThatThrownBy(() -> parse("# nothing")).hasMessageContaining("no line that does anything");
-    assertThatThrownBy(() -> ScriptFile.find(Path.of("no-such"), "raft"))
-        .hasMessageContaining("There is no script no-such; scripts/raft has")
-        .hasMessageContaining("figure-8");
+    assertThat(errorOf(() -> ScriptFile.find(Path.of("no-such"), "raft")))
+        .contains("no-such", "scripts/raft", "figure-8");
   }
 
   /** The manual has each line that a script can have, with this example. */

@@ -23,6 +23,11 @@ class AllMonitorsTest {
           "SingleServerPuts",
           "RequestNumbers");
 
+  @Test
+  void eachBreachNamesKindsThatExist() {
+    assertThat(Breach.all()).noneMatch(breach -> breach.isReportedBy("PASS"));
+  }
+
   /** {@link BreachTest} lets them fail, which takes minutes. */
   @Test
   void eachRuleHasASolutionThatBreaksIt() {

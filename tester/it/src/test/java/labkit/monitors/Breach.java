@@ -6,14 +6,17 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Set;
 import java.util.stream.Collectors;
+import labkit.events.Headlines;
+import labkit.events.ViolationKind;
 import mistakes.Catalogue;
 import mistakes.Change;
 
 /**
  * A mistake, the rule that it breaks first, and the tests that find it.
  *
- * @param says what is said of it, a regular expression
+ * @param says the expected prefix, then the acceptable kinds of violation
  */
 record Breach(
     String rule,
@@ -47,6 +50,14 @@ record Breach(
             : parts.stream().skip(1).map(Breach::change).toList();
     return new Breach(
         words[0], words[1], words[2], words[3], Integer.parseInt(words[4]), lines.get(1), changes);
+  }
+
+  /** Whether a printed line reports one of the expected violations. */
+  boolean isReportedBy(String line) {
+    int end = says.indexOf(": ") + 2;
+    Set<ViolationKind> kinds = Headlines.kindsNamed(says.substring(end));
+    return line.contains(says.substring(0, end))
+        && Headlines.kindIn(line).filter(kinds::contains).isPresent();
   }
 
   private static Change change(String text) {

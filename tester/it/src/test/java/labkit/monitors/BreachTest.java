@@ -12,6 +12,8 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.Future;
 import java.util.stream.Collectors;
+import labkit.events.Headlines;
+import labkit.events.ViolationKind;
 import mistakes.Catalogue;
 import mistakes.EditedReference;
 import org.junit.jupiter.api.AfterAll;
@@ -59,7 +61,7 @@ class BreachTest {
   void isSaidFirst(Breach breach) throws InterruptedException, ExecutionException {
     Future<List<String>> hunt = Objects.requireNonNull(hunts.get(breach));
 
-    assertThat(String.join("\n", hunt.get())).containsPattern(breach.says());
+    assertThat(hunt.get()).as(breach.says()).anyMatch(breach::isReportedBy);
   }
 
   /** Nobody crashes: no check can notice what was not saved. */
@@ -72,10 +74,11 @@ class BreachTest {
     assertThat(String.join("\n", failed))
         .containsPattern(
             """
-            seed 1: first wrong: S\\d acknowledges entries that it has not saved
-             +the test would have passed, but the monitors are strict: S\\d ack.*
+            seed 1: first wrong: %1$s
+             +.*strict.*: %1$s
              +replay: make SIM=1 SEED=1 RUN="-monitors strict -run '.TestBasicAgree3B.'" raft1\
-            """);
+            """
+                .formatted(Headlines.regex(ViolationKind.ENTRIES_NOT_PERSISTED)));
   }
 
   /** Torture in which servers crash, and old messages come. */

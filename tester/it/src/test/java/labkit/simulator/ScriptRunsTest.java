@@ -94,7 +94,8 @@ class ScriptRunsTest {
   void aFailureNamesTheLineAndWhatWasFound() throws ScriptException {
     ScriptRun run = run(VOTE + "expect S0 leads\nwait 1");
     assertThat(run.failure().orElseThrow().reason())
-        .isEqualTo("a.play:7: expect S0 leads: S1 leads term 2");
+        .startsWith("a.play:7: expect S0 leads: ")
+        .contains("S1", "term 2");
     assertThat(run.lines()).hasSize(7);
   }
 
@@ -126,7 +127,8 @@ class ScriptRunsTest {
   void aMissedDeadlineFailsEvenIfUnreachableSituationsAreSkipped() throws ScriptException {
     ScriptRun run = run("skip if unreachable\nelect S0\nexpect S1 leads within 0.5");
     assertThat(run.failure().orElseThrow().reason())
-        .isEqualTo("a.play:3: expect S1 leads within 0.5: S0 leads term 1 after 0.5 s");
+        .startsWith("a.play:3: expect S1 leads within 0.5: ")
+        .contains("S0", "term 1");
   }
 
   @ParameterizedTest
@@ -139,7 +141,7 @@ class ScriptRunsTest {
     ScriptRun skipped = run("skip if unreachable\n" + script);
     assertThat(skipped.failure()).isEmpty();
     assertThat(skipped.recording().log().whyItDoesNotApply().orElseThrow())
-        .startsWith("could not set up a.play:4: " + line);
+        .contains("a.play:4: " + line);
   }
 
   @Test

@@ -103,7 +103,7 @@ public final class Agent {
       RaceDetector.tryOut();
       return Optional.empty();
     } catch (RuntimeException | LinkageError e) {
-      return Optional.of("this JVM does not fit: " + e.getMessage());
+      return Optional.of("this JVM is not supported: " + e.getMessage());
     }
   }
 

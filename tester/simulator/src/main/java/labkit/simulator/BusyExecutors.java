@@ -65,8 +65,8 @@ final class BusyExecutors {
     List<String> places = UserCode.innermostIn(first.stackTrace(), MOST_PLACES);
     String callers = String.join(", ", places.subList(1, places.size()));
     String at = places.getFirst() + (callers.isEmpty() ? "" : ", called at " + callers);
-    String others = tasks == 1 ? "a task waits" : tasks + " tasks wait";
-    String text = " waits at %s, while %s to run on it".formatted(at, others);
+    String others = tasks == 1 ? "1 task is" : tasks + " tasks are";
+    String text = " is blocked at %s, while %s queued on its executor".formatted(at, others);
     return Stream.of(
         FindingCollector.finding(Event.Warning.EXECUTOR_IN_DEMAND, first.inSentence(), text));
   }

@@ -6,6 +6,6 @@ public final class DeadlockException extends RuntimeException {
   private static final long serialVersionUID = 1;
 
   DeadlockException() {
-    super("deadlock: no thread can go on, and none waits for a time to come");
+    super("deadlock: every thread is blocked, and no timeout is pending");
   }
 }

@@ -40,7 +40,8 @@ public enum Fault {
     return Arrays.stream(values())
         .filter(fault -> fault.label().equals(label))
         .findFirst()
-        .orElseThrow(() -> new IllegalArgumentException("no fault '" + label + "': " + labels()));
+        .orElseThrow(() ->
+            new IllegalArgumentException("unknown fault '" + label + "'; choose from " + labels()));
   }
 
   private static String labels() {

@@ -11,6 +11,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
 import labkit.UserCode;
+import labkit.events.Counted;
 import labkit.events.Event;
 import labkit.events.ThreadSentence;
 import labkit.simulator.WaitGraph.Wait;
@@ -56,7 +57,8 @@ final class FindingCollector {
   void rpcBegins(SimulatedThread thread) {
     if (holdsUsersLock(thread)) {
       lockHeld(
-          "an RPC at %s: others wait for it as long as the call takes".formatted(thread.place()));
+          "an RPC at %s, which blocks other threads until the call returns"
+              .formatted(thread.place()));
     }
   }
 
@@ -64,7 +66,8 @@ final class FindingCollector {
   void sendBegins(SimulatedThread thread) {
     if (holdsUsersLock(thread)) {
       lockHeld(
-          "a send to the ApplyChannel at %s: others wait for it until the service has taken the message"
+          ("a send to the ApplyChannel at %s, which blocks other threads until the"
+                  + " service receives the message")
               .formatted(thread.place()));
     }
   }
@@ -81,7 +84,8 @@ final class FindingCollector {
         && woken.isWaitingForResult()
         && holdsUsersLock(woken)) {
       lockHeld(
-          "an RPC at %s, which waits for %s to make it: others wait for it as long as the call takes"
+          ("an RPC at %s that %s makes on the holder's behalf, which blocks other"
+                  + " threads until the call returns")
               .formatted(woken.place(), thread));
     }
   }
@@ -103,8 +107,7 @@ final class FindingCollector {
               Event.Warning.BUSY_LOOP,
               "busy loop: ",
               thread.inSentence(),
-              " at %s goes round and round: it neither sleeps nor waits for a signal"
-                  .formatted(thread.place())));
+              " at %s spins without sleeping or waiting on a condition".formatted(thread.place())));
     }
   }
 
@@ -197,7 +200,7 @@ final class FindingCollector {
         sender.inSentence(),
         sender.at() + " waits for ",
         receiver.inSentence(),
-        " to receive what it sends, which waits%s%s".formatted(call, receiver.at()));
+        " to receive a message, but the receiver is blocked%s%s".formatted(call, receiver.at()));
   }
 
   private static Event.Warned lockInDemand(
@@ -205,10 +208,10 @@ final class FindingCollector {
     return finding(
         Event.Warning.LOCK_IN_DEMAND,
         holder.inSentence(),
-        "%s holds a lock for which %d wait: %s"
+        "%s holds a lock that is blocking %s: %s"
             .formatted(
-                holder.thread().isAlive() ? holder.at() : " has ended, and still",
-                waiting.size(),
+                holder.thread().isAlive() ? holder.at() : " has exited but still",
+                Counted.of(waiting.size(), "thread", "threads"),
                 WaitGraph.names(waiting)));
   }
 

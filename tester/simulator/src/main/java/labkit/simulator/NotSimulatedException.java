@@ -16,6 +16,6 @@ public final class NotSimulatedException extends UnsupportedOperationException {
             + UserCode.innermostIn(new Throwable().getStackTrace())
                 .map(place -> " at " + place)
                 .orElse("")
-            + "; run in real time");
+            + "; remove it, or run the test in real time");
   }
 }

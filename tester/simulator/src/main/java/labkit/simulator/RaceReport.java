@@ -51,8 +51,9 @@ public record RaceReport(
     lines.addAll(lines(culprit, width));
     lines.addAll(lines(other, width));
     boolean isCollection = !race.owner().isEmpty() && race.index() < 0;
-    String harm = isCollection ? "find it half changed" : "see an old value for as long as it runs";
-    lines.add("  Nothing orders the two. In real time one may " + harm + ".");
+    String harm = isCollection ? "see it partly updated" : "keep seeing a stale value indefinitely";
+    lines.add(
+        "  Neither access happens-before the other. In real time, a thread may " + harm + ".");
     lines.add("  " + diagnosis.cure);
     race.first().stack().ifPresent(first -> lines.add(times(race, first.nanos())));
 
@@ -85,22 +86,26 @@ public record RaceReport(
     if (first.isPresent() && second.isPresent() && !first.equals(second)) {
       return new Diagnosis(
           "is shared by S%d and S%d".formatted(first.getAsInt(), second.getAsInt()),
-          "Servers do not share memory, they only send messages: make it an instance field.");
+          "Servers must communicate only by RPC, not through shared memory. Make it an"
+              + " instance field.");
     }
     if (!culprit.locks().isEmpty()) {
       return new Diagnosis(
-          "is guarded by two different locks", "Hold the same lock at both places.");
+          "is guarded by two different locks", "Hold the same lock in both places.");
     }
     if (!other.locks().isEmpty()) {
       String lock = other.locks().getLast();
       return new Diagnosis(
           "is " + (reads(culprit) ? "read" : "written") + " without the lock that guards it",
-          "Hold %s at %s, too.".formatted(lock, placeToLock(culprit, lock)));
+          "Hold %s at %s as well.".formatted(lock, placeToLock(culprit, lock)));
     }
     String or =
-        race.owner().isEmpty() ? ", or make the field volatile if it depends on no other" : "";
+        race.owner().isEmpty()
+            ? ", or make the field volatile if no invariant ties it to other fields"
+            : "";
     return new Diagnosis(
-        "is used by two threads with no lock", "Hold one lock at both places" + or + ".");
+        "is accessed by two threads without a lock",
+        "Hold the same lock in both places" + or + ".");
   }
 
   /** Where to take a lock: at the access if the lock belongs to its class, else at the caller. */
@@ -114,7 +119,7 @@ public record RaceReport(
     long secondNanos = race.second().stack().map(Stack::nanos).orElse(0L);
     return String.format(
         Locale.ROOT,
-        "  (The one at %s came first, %.3f ms earlier, at %.6f s.)",
+        "  (The access at %s came first, %.3f ms earlier, at %.6f s.)",
         site(race.first()).place(),
         (secondNanos - firstNanos) / 1e6,
         firstNanos / 1e9);

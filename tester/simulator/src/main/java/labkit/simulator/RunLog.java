@@ -98,14 +98,14 @@ final class RunLog {
             .event(events)
             .map(event -> describe(event, earlier.names.getOrDefault(event.what, "")))
             .orElse("the run had ended");
-    return "event %,d: first %s; then %s".formatted(events, before, now);
+    return "event %,d: in the first run, %s; in the second, %s".formatted(events, before, now);
   }
 
   private static String describe(Event event, String thread) {
     double seconds = (event.nanos - Timers.START_NANOS) / 1e9;
     return event.what >= 0
-        ? "%s went on at %.6f s".formatted(thread, seconds)
-        : "other bytes were sent or saved at %.6f s (hash %x)"
+        ? "%s resumed at %.6f s".formatted(thread, seconds)
+        : "different bytes were sent or persisted at %.6f s (hash %x)"
             .formatted(seconds, (int) ~event.what);
   }
 

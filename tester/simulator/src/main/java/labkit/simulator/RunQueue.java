@@ -90,7 +90,7 @@ final class RunQueue {
   /** A thread is about to enter the queue for the first time. */
   void started(SimulatedThread thread) {
     if (threads.size() >= MOST_THREADS) {
-      throw new OutOfMemoryError("no more threads: %,d are busy".formatted(MOST_THREADS));
+      throw new OutOfMemoryError("too many threads: %,d are busy".formatted(MOST_THREADS));
     }
     drawTurn(thread);
     if (parameters.policy() == SchedulingPolicy.PRIORITIES) {

@@ -105,7 +105,7 @@ final class Scheduler {
   SimulatedThread running() {
     SimulatedThread now = running;
     if (now == null) {
-      throw new IllegalStateException("no thread of the simulation runs");
+      throw new IllegalStateException("no simulated thread is running");
     }
     return now;
   }

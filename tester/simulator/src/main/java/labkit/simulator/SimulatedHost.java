@@ -84,7 +84,7 @@ public final class SimulatedHost extends Chooser {
     me.host = this;
     if (crashed) {
       SimulatedThread.yieldNow();
-      throw new IllegalStateException("a thread of a crashed host goes on");
+      throw new IllegalStateException("a thread is still running on a crashed host");
     }
     RaceDetector.joins(published);
   }

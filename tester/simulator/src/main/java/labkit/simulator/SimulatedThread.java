@@ -235,7 +235,7 @@ final class SimulatedThread extends RunQueue.Queued implements Executor, Actor, 
 
   /** Where it is in the user's code. */
   String place() {
-    return UserCode.innermostIn(stackTrace()).orElse("its beginning");
+    return UserCode.innermostIn(stackTrace()).orElse("its entry point");
   }
 
   @Override

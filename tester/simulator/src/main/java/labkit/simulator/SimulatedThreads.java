@@ -36,7 +36,7 @@ final class SimulatedThreads {
     if (all.size() >= sweepAt) {
       forgetEnded();
       if (all.size() >= MOST) {
-        throw new OutOfMemoryError("no more threads: %,d have not ended".formatted(MOST));
+        throw new OutOfMemoryError("too many threads: %,d are still alive".formatted(MOST));
       }
       sweepAt = Math.min(MOST, FIRST_SWEEP + 2 * all.size());
     }

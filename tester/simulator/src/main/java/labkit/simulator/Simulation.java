@@ -106,7 +106,8 @@ public final class Simulation {
     }
     if (!isAvailable()) {
       throw new IllegalStateException(
-          "this JVM cannot simulate: start it with @build/sim.args in the project's folder");
+          "this JVM is not set up for simulation; start it from the project directory"
+              + " with @build/sim.args");
     }
     ClassLoader loader = ClassLoader.getSystemClassLoader();
     ClassRewriter.checkKitMethods(loader);
@@ -115,7 +116,7 @@ public final class Simulation {
         simulate(
             0, SimulationOptions.DEFAULT, state, RunLog.hashing(), List.of(), state::initialize);
     if (outcome.failure != null) {
-      throw new IllegalStateException("a class cannot be initialized", outcome.failure);
+      throw new IllegalStateException("failed to initialize a class", outcome.failure);
     }
     statics = state;
   }
@@ -329,7 +330,7 @@ public final class Simulation {
   static Scheduler running() {
     Scheduler scheduler = current;
     if (scheduler == null) {
-      throw new IllegalStateException("no simulation runs");
+      throw new IllegalStateException("no simulation is running");
     }
     return scheduler;
   }

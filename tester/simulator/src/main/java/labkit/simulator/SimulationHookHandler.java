@@ -237,7 +237,7 @@ final class SimulationHookHandler extends HookHandler {
   @Override
   public void pinned() {
     if (!isForLockOfRealThread()) {
-      throw new NotSimulatedException("waiting in a static initializer or in native code");
+      throw new NotSimulatedException("blocking in a static initializer or in native code");
     }
   }
 

@@ -34,7 +34,7 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
     LOCK("a lock"),
     MONITOR("a monitor"),
     REPLY("the reply to an RPC"),
-    RECEIVER("somebody to receive what it sends"),
+    RECEIVER("another thread to receive its message"),
     OTHER("a signal");
 
     public final String text;
@@ -63,8 +63,8 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
       return switch (what) {
         case LOCK, MONITOR ->
             ThreadSentence.of(thread, waits + what.text + " that ", other, " holds");
-        case RECEIVER -> ThreadSentence.of(thread, waits, other, " to receive what it sends");
-        case REPLY, OTHER -> ThreadSentence.of(thread, waits + "the reply of ", other);
+        case RECEIVER -> ThreadSentence.of(thread, waits, other, " to receive its message");
+        case REPLY, OTHER -> ThreadSentence.of(thread, waits + "a reply from ", other);
       };
     }
   }
@@ -98,7 +98,7 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
         ThreadSentence.of(
             "deadlock: ",
             first.inSentence(),
-            first.at() + " waits for a thread that, in the end, waits for it"),
+            first.at() + " is part of a cycle of threads that wait for each other"),
         details);
   }
 

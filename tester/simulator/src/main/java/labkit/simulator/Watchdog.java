@@ -119,12 +119,12 @@ public final class Watchdog {
     StackTraceElement[] stack = hanging.thread().getStackTrace();
     IllegalStateException hang =
         new IllegalStateException(
-            "%s does not come back: it has %s in real time, at %s"
+            "%s is stuck: it has %s of real time, at %s"
                 .formatted(
                     hanging,
                     isLooping()
-                        ? "run for %d s".formatted(patience.toSeconds())
-                        : "been blocked for %d s%s".formatted(blocked.toSeconds(), in(stack)),
+                        ? "been running for %d s".formatted(patience.toSeconds())
+                        : "been blocked%s for %d s".formatted(in(stack), blocked.toSeconds()),
                     hanging.place()));
     hang.setStackTrace(stack);
     return hang;

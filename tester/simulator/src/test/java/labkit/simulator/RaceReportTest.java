@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalInt;
+import labkit.GoldenFile;
 import labkit.simulator.hooks.Access;
 import labkit.simulator.hooks.Access.Kind;
 import labkit.simulator.hooks.AccessContext;
@@ -21,6 +22,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /** A report says where to take which lock. */
 @Tag("simulated")
+@Tag("golden")
 class RaceReportTest {
 
   /** An access in a class, which Ticker.java:53 has called. */
@@ -46,18 +48,19 @@ class RaceReportTest {
 
   @Test
   void aHelperIsCalledWithTheLock() {
-    assertThat(report(access(WRITE, 1, "Log", 119, "Raft.lock"), access(READ, 1, "Log", 48)))
-        .startsWith(
-            "data race: Log.entries (an ArrayList) of S1 is read without the lock that guards it")
-        .contains("    called from Ticker.java:53 tick")
-        .endsWith("  Hold Raft.lock at Ticker.java:53, too.");
+    List<String> lines =
+        report(access(WRITE, 1, "Log", 119, "Raft.lock"), access(READ, 1, "Log", 48));
+    assertThat(lines.getLast()).contains("Raft.lock", "Ticker.java:53");
+    GoldenFile.assertMatches("races/missing-lock", String.join("\n", lines));
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"Rsm.lock", "the monitor of Rsm.recent", "the monitor of an Rsm"})
   void whoeverHasTheLockTakesIt(String lock) {
     assertThat(report(access(WRITE, 1, "Rsm", 145, lock), access(READ, 1, "Rsm", 90)))
-        .endsWith("  Hold " + lock + " at Rsm.java:90, too.");
+        .last()
+        .asString()
+        .contains(lock, "Rsm.java:90");
   }
 
   @Test
@@ -66,14 +69,12 @@ class RaceReportTest {
         report(
             access(WRITE, 1, "Raft", 1, "Raft.lock"),
             access(WRITE, 1, "Raft", 2, "the monitor of a Raft"));
-    assertThat(lines.getFirst()).endsWith("is guarded by two different locks");
-    assertThat(lines.getLast()).isEqualTo("  Hold the same lock at both places.");
+    GoldenFile.assertMatches("races/two-locks", String.join("\n", lines));
   }
 
   @Test
   void serversShareNothing() {
     List<String> lines = report(access(WRITE, 1, "Log", 1), access(READ, 2, "Log", 2));
-    assertThat(lines.getFirst()).endsWith("is shared by S1 and S2");
-    assertThat(lines.getLast()).contains("make it an instance field");
+    GoldenFile.assertMatches("races/shared-by-servers", String.join("\n", lines));
   }
 }

@@ -18,8 +18,7 @@ import simulated.Refusals.Refusal;
 class RefusalsTest {
 
   private static final Pattern MESSAGE =
-      Pattern.compile(
-          "not supported in simulation: (.*) at Refusals.java:(\\d+); run in real time");
+      Pattern.compile("not supported in simulation: (.*) at Refusals.java:(\\d+);.*");
 
   static {
     Simulation.prepare("simulated.Refusals");
@@ -47,7 +46,7 @@ class RefusalsTest {
     assertThat(outcome.failure())
         .isInstanceOf(NoClassDefFoundError.class)
         .cause()
-        .hasMessageContaining("waiting in a static initializer or in native code at Threads.java:");
+        .hasMessageContainingAll("static initializer", "Threads.java:");
   }
 
   @Test

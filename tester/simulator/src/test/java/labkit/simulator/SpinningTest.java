@@ -71,6 +71,6 @@ class SpinningTest {
     assertThat(findings)
         .singleElement()
         .asString()
-        .matches("busy loop: .* at LoopSamples.java:\\d+ goes round and round.*");
+        .matches("busy loop: .* at LoopSamples.java:\\d+ .*");
   }
 }

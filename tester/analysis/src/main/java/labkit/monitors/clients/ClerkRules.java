@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import labkit.events.Counted;
 import labkit.events.Event;
 import labkit.events.OperationText;
+import labkit.events.ViolationKind;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
@@ -88,8 +89,7 @@ public final class ClerkRules {
         case DONE -> {
           stored.merge(call.called.key(), OperationText.versionIn(put) + 1, Math::max);
           if (!isExecuted && operations.knowsPuts()) {
-            wrong(Evidence.of("a Put that was never executed returned OK"))
-                .because("%s", shown(call));
+            wrong(Evidence.of(ViolationKind.UNEXECUTED_PUT_RETURNED_OK)).because("%s", shown(call));
           }
         }
         case REFUSED -> {
@@ -99,8 +99,7 @@ public final class ClerkRules {
         }
         case MAYBE -> {
           if (sent == 1 && !facts.areRequestsPassedOn) {
-            wrong(Evidence.of("a Put that was sent only once returned ErrMaybe"))
-                .because("%s", shown(call));
+            wrong(Evidence.of(ViolationKind.ERR_MAYBE_WITHOUT_RETRY)).because("%s", shown(call));
           }
         }
       }
@@ -117,14 +116,14 @@ public final class ClerkRules {
       if (sent > 1) {
         due =
             numbers.isNumbering(client)
-                ? ": the servers must recognize a repeated request, also with a new leader or after a"
-                    + " snapshot, or the clerk must return ErrMaybe"
+                ? ", so either the clerk must return ErrMaybe or the servers must deduplicate"
+                    + " retries, even across leader changes and snapshots"
                 : ", so the clerk must return ErrMaybe";
       }
       Evidence evidence =
           numbers
               .changedAnswer(client)
-              .orElse(Evidence.of("a Put that was executed returned %s", answer));
+              .orElse(Evidence.of(ViolationKind.EXECUTED_PUT_RETURNED_ERROR, answer));
       wrong(evidence).because("%s%s", found, due);
     }
 
@@ -137,7 +136,8 @@ public final class ClerkRules {
           };
       if (version < call.storedBefore) {
         String found =
-            "%s returned %s; before it was called, a Put had returned that made version %d"
+            ("%s returned %s, but a Put that created version %d had returned before the"
+                    + " Get was called")
                 .formatted(shown(call), returned.what(), call.storedBefore);
         // If the server's answer is not what the log gives, that says more than the clerk's answer.
         operations
@@ -150,31 +150,22 @@ public final class ClerkRules {
 
     /** Whether a Put can have made what a Get returned: else it is not only old. */
     private boolean wasMade(Call call, Event.Returned returned) {
-      String found = returned.what();
-      int end = found.lastIndexOf(", version ");
-      if (end < 0) {
-        return true;
-      }
-      String put =
-          "Put(%s, %s, version %d)"
-              .formatted(
-                  OperationText.quoted(call.called.key()),
-                  found.substring(0, end),
-                  OperationText.versionIn(found) - 1);
-      return times.containsKey(put);
+      return OperationText.putThatCreates(call.called.key(), returned.what())
+          .map(times::containsKey)
+          .orElse(true);
     }
 
-    private String wrongRead(Call call, Event.Returned returned) {
+    private ViolationKind wrongRead(Call call, Event.Returned returned) {
       if (!wasMade(call, returned)) {
-        return "a Get returned a wrong version";
+        return ViolationKind.GET_RETURNED_WRONG_VERSION;
       }
       return operations.hasPuts && !operations.hasGets
-          ? "a Get that was not in the log returned a stale value"
-          : "a Get returned a stale value";
+          ? ViolationKind.STALE_READ_BYPASSED_LOG
+          : ViolationKind.STALE_READ;
     }
 
     private static String shown(Call call) {
-      return "%s of client %d".formatted(call.called.what(), call.called.client());
+      return "%s by client %d".formatted(call.called.what(), call.called.client());
     }
   }
 
@@ -260,23 +251,18 @@ public final class ClerkRules {
       }
       List<String> due = due(call);
       if (!answer.startsWith(call.kind)) { // IncRep for an Inc
-        wrong(
-                headline(
-                    server, "a submit to S%d returns the answer of another operation", server.id))
+        wrong(headline(server, ViolationKind.SUBMIT_RETURNED_OTHER_RESULT, server.id))
             .because("submit(%s) returned %s", call.kind, answer);
       } else if (due.isEmpty()) {
-        wrong(
-                headline(
-                    server, "a submit to %s returns before %1$s has applied its operation", server))
+        wrong(headline(server, ViolationKind.SUBMIT_RETURNED_EARLY, server))
             .because(
-                "submit(%s) returned %s; the server has applied no %s since the call",
+                "submit(%s) returned %s, but the server has applied no %s since the call",
                 call.kind, answer, call.kind);
       } else if (!due.contains(answer)) {
         List<String> shown = due.subList(0, Math.min(due.size(), MOST_SHOWN));
-        wrong(headline(server, "a submit to S%d returns a wrong result", server.id))
+        wrong(headline(server, ViolationKind.SUBMIT_RETURNED_WRONG_RESULT, server.id))
             .because(
-                "submit(%s) returned %s; the operations that the server has applied since the call"
-                    + " give %s",
+                "submit(%s) returned %s, but the operations applied since the call produce %s",
                 call.kind, answer, String.join(", ", shown));
       }
     }

@@ -3,6 +3,7 @@ package labkit.monitors.clients;
 import java.util.List;
 import labkit.events.Event;
 import labkit.events.OperationText;
+import labkit.events.ViolationKind;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.Monitor;
 import labkit.timeline.ShardStep;
@@ -59,10 +60,8 @@ final class ControllerRules {
     private void recovers(Move move) {
       if (!configs.hasReached(move.num) && !unread.areThere()) { // the groups may know the change
         early = null;
-        suspicious(
-                Evidence.of(
-                    "a controller moves shards before it has stored configuration %d", move.num))
-            .because("it has stopped, and no other controller can complete the change")
+        suspicious(Evidence.of(ViolationKind.MOVED_BEFORE_STORING_CONFIG, move.num))
+            .because("that controller has stopped, so no other controller can complete the change")
             .at(move.server)
             .since(move.nanos)
             .lastsWhile(() -> !configs.hasReached(move.num));
@@ -95,12 +94,10 @@ final class ControllerRules {
       if (step.kind() == ShardStep.Kind.INSTALL
           && !groups.isEmpty()
           && !groups.contains(step.group())) {
-        wrong(
-                Evidence.of(
-                    "a controller moves shards for a configuration %d that is not the stored one",
-                    step.num()))
+        wrong(Evidence.of(ViolationKind.MOVED_FOR_UNSTORED_CONFIG, step.num()))
             .because(
-                "it asks group %d to install shard %d, which the stored one gives to group %d",
+                "it asks group %d to install shard %d, but the stored configuration assigns"
+                    + " that shard to group %d",
                 step.group(), step.shard(), groups.getFirst())
             .at(server);
       }

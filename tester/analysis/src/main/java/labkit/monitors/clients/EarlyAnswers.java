@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import labkit.events.Event;
 import labkit.events.OperationText;
+import labkit.events.ViolationKind;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.Monitor;
@@ -94,13 +95,11 @@ public final class EarlyAnswers extends Monitor {
     if (!isOfLateReply && (call.isAnswered || call.sends == 0)) {
       return;
     }
-    String headline =
-        isOfLateReply
-            ? "a clerk takes a late reply to an earlier request for that to its %s"
-            : "a %s returned before any server had answered it";
-    String how = call.isAnswered ? "though it was sent only once" : "without an answer";
-    wrong(Evidence.of(headline, OperationText.isPut(call.called.what()) ? "Put" : "Get"))
+    ViolationKind kind =
+        isOfLateReply ? ViolationKind.LATE_REPLY_MISTAKEN : ViolationKind.RETURNED_WITHOUT_REPLY;
+    String how = call.isAnswered ? "although it was sent only once" : "without a reply";
+    wrong(Evidence.of(kind, OperationText.isPut(call.called.what()) ? "Put" : "Get"))
         .because(
-            "%s of client %d returned %s %s", call.called.what(), client, returned.what(), how);
+            "%s by client %d returned %s %s", call.called.what(), client, returned.what(), how);
   }
 }

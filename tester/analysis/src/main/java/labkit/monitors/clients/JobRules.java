@@ -6,6 +6,8 @@ import java.util.List;
 import java.util.Map;
 import labkit.events.Caller;
 import labkit.events.Event;
+import labkit.events.OperationText;
+import labkit.events.ViolationKind;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.ServerFacts;
 
@@ -19,8 +21,6 @@ import labkit.monitors.facts.ServerFacts;
  */
 public final class JobRules extends Monitor {
 
-  private static final String MAP = "map ";
-  private static final String REDUCE = "reduce ";
   private static final long NEVER = Long.MAX_VALUE;
 
   /** A worker has 10 s for a task. What it reports this early counts, however slow messages are. */
@@ -63,14 +63,15 @@ public final class JobRules extends Monitor {
 
   @Override
   public void event(Event event) {
-    if (event instanceof Event.Called called && called.what().startsWith(MAP)) {
-      maps(called.client(), called.operation(), called.what().substring(MAP.length()));
+    if (event instanceof Event.Called called) {
+      OperationText.asMap(called.what())
+          .ifPresent(file -> maps(called.client(), called.operation(), file));
     }
     if (maps.isEmpty()) {
       return; // as in all other labs
     }
     switch (event) {
-      case Event.Called called when called.what().startsWith(REDUCE) ->
+      case Event.Called called when OperationText.isReduce(called.what()) ->
           reduces(facts.peer(called.client()), called.what());
       case Event.Returned(int operation, Event.Answer answer, String _) ->
           maps.stream()
@@ -119,11 +120,12 @@ public final class JobRules extends Monitor {
         .ifPresent(map ->
             wrong(
                     facts.peer(worker),
-                    "maps %s again, though %s has done that and then called %s",
+                    ViolationKind.COMPLETED_MAP_REASSIGNED,
                     file,
                     map.worker == worker ? "it" : "S" + map.worker,
                     map.method)
-                .because("that was answered at %.1f s", map.answeredNanos / 1e9));
+                .because(
+                    "the coordinator replied to that call at %.1f s", map.answeredNanos / 1e9));
     maps.add(new MapCall(file, worker, operation, facts.nanos()));
   }
 
@@ -144,9 +146,9 @@ public final class JobRules extends Monitor {
                 .noneMatch(other -> other.file.equals(map.file) && mayBeReported(other, given)))
         .findFirst()
         .ifPresent(map ->
-            wrong(worker, "gets a reduce task before the map of %s is reported", map.file)
+            wrong(worker, ViolationKind.REDUCE_BEFORE_MAPS_DONE, map.file)
                 .because(
-                    "S%d had sent no request after that map when S%d got the task with %s",
+                    "S%d had sent no RPC since that map when S%d received the task that runs %s",
                     map.worker, worker.id, what));
   }
 }

@@ -6,6 +6,7 @@ import java.util.Objects;
 import java.util.Optional;
 import labkit.events.Event;
 import labkit.events.OperationText;
+import labkit.events.ViolationKind;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KvOperation;
@@ -71,11 +72,7 @@ public final class LockRules extends Monitor {
 
     /** Whether another client has written the same, apart from the version. */
     private boolean isSameAs(Put put, int other) {
-      return client != other && withoutVersion(what).equals(withoutVersion(put.what));
-    }
-
-    private static String withoutVersion(String put) {
-      return put.substring(0, put.lastIndexOf(','));
+      return client != other && OperationText.isSameWrite(what, put.what);
     }
   }
 
@@ -185,8 +182,8 @@ public final class LockRules extends Monitor {
         .filter(other -> other.isSameAs(last, number))
         .findFirst()
         .map(other ->
-            Evidence.of("clients %d and %d write the same value into a lock", other.client, number))
-        .orElse(Evidence.of("client %d takes a lock though its Put was not executed", number))
+            Evidence.of(ViolationKind.LOCK_HOLDERS_INDISTINGUISHABLE, other.client, number))
+        .orElse(Evidence.of(ViolationKind.LOCK_ACQUIRED_AFTER_FAILED_PUT, number))
         .because(
             "%s returned %s%s",
             last.what, last.answer == Event.Answer.MAYBE ? "ErrMaybe" : "an error", who);
@@ -196,22 +193,25 @@ public final class LockRules extends Monitor {
     Freed guilty = freed.get(client.lock);
     Put last = client.last;
     if (guilty != null) {
-      return Evidence.of("client %d gives back the lock of client %d", guilty.client, other)
-          .because("%s; then client %d got it, too", guilty.what, number)
+      return Evidence.of(ViolationKind.LOCK_RELEASED_BY_OTHER_CLIENT, guilty.client, other)
+          .because("after %s, client %d acquired the lock as well", guilty.what, number)
           .since(guilty.nanos);
     }
     if (last == null) {
-      return Evidence.of("client %d takes a lock without a Put", number)
-          .because("client %d has it, and the store cannot tell them apart", other);
+      return Evidence.of(ViolationKind.LOCK_ACQUIRED_WITHOUT_PUT, number)
+          .because(
+              "client %d holds the lock, and the stored value does not distinguish the two"
+                  + " clients",
+              other);
     }
     if (!last.isExecuted) {
-      return withoutPut(last, number, "; client %d has the lock".formatted(other));
+      return withoutPut(last, number, "; client %d holds the lock".formatted(other));
     }
-    String headline =
+    ViolationKind kind =
         client.hasReadOf == other
-            ? "client %d has read that client %d has the lock, and takes it"
-            : "client %d takes a lock that client %d has";
-    return Evidence.of(headline, number, other).because("%s was executed", last.what);
+            ? ViolationKind.LOCK_ACQUIRED_THOUGH_SEEN_HELD
+            : ViolationKind.LOCK_ACQUIRED_WHILE_HELD;
+    return Evidence.of(kind, number, other).because("%s was executed", last.what);
   }
 
   private void executed(int number, KvOperation put) {

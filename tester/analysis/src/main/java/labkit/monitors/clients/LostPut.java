@@ -1,6 +1,7 @@
 package labkit.monitors.clients;
 
 import java.util.Optional;
+import labkit.events.ViolationKind;
 import labkit.monitors.clients.ShardFacts.Done;
 import labkit.monitors.clients.ShardFacts.Moment;
 import labkit.monitors.clients.ShardFacts.Stored;
@@ -32,7 +33,7 @@ record LostPut(
     int group = request.group();
     String key = newest.put().key();
     if (!unread.areThere() && shard.freezeBefore(group, request.deliveredAt()).isPresent()) {
-      return at.shows("group %d answers a Get after it has frozen the shard", group);
+      return at.shows(ViolationKind.FROZEN_SHARD_READ, group, number);
     }
     Optional<Done> install = shard.installOf(key, value, version, newest.event());
     Optional<Evidence> ofInstall = install.flatMap(this::ofInstall);
@@ -41,16 +42,13 @@ record LostPut(
     }
     Optional<String> repeated = unread.repeatedSince(group, newest.event(), key);
     if (repeated.isPresent()) {
-      return at.shows(
-          "group %d goes back to an old version of shard %d after %s has come again",
-          group, number, repeated.get());
+      return at.shows(ViolationKind.SHARD_REVERTED_BY_DUPLICATE, group, number, repeated.get());
     }
     if (newest.group() != group && unread.areThere() && install.isEmpty()) {
-      return at.shows(
-              "group %d serves shard %d without a Put that group %d has executed",
-              group, number, newest.group())
+      return at.shows(ViolationKind.SHARD_SERVED_WITHOUT_PUT, group, number, newest.group())
           .because(
-              "; was it executed after the data were copied, or is the shard still group %d's?",
+              "; check whether the Put ran after the data was copied, or whether group %d"
+                  + " still owns the shard",
               newest.group());
     }
     boolean isSameValue = value.filter(newest.put().value()::equals).isPresent();
@@ -58,19 +56,26 @@ record LostPut(
       return inMove(install);
     }
     // The Put need not be lost: the group may find it again, as a leader does that has restarted.
-    String what =
-        isSameValue
-            ? "group %d counts the versions of shard %d anew%s"
-            : "group %d goes back to an old version of shard %d%s";
-    return restart
-        .orElse(at)
-        .shows(what, group, number, restart.isPresent() ? " after a restart" : "");
+    if (restart.isPresent()) {
+      return restart
+          .get()
+          .shows(
+              isSameValue
+                  ? ViolationKind.SHARD_VERSIONS_RESET_BY_RESTART
+                  : ViolationKind.SHARD_REVERTED_BY_RESTART,
+              group,
+              number);
+    }
+    return at.shows(
+        isSameValue ? ViolationKind.SHARD_VERSIONS_RESET : ViolationKind.SHARD_REVERTED,
+        group,
+        number);
   }
 
   /** What is wrong with the install that has brought the old version; empty if nothing is. */
   private Optional<Evidence> ofInstall(Done install) {
     if (shard.isOld(install)) {
-      return Optional.of(of(install, "group %d installs shard %d for an old configuration"));
+      return Optional.of(of(install, ViolationKind.STALE_INSTALL));
     }
     if (!shard.isRepeated(install)) {
       return Optional.empty();
@@ -78,28 +83,25 @@ record LostPut(
     return Optional.of(
         shard
             .emptyFreeze(install)
-            .map(empty ->
-                of(empty, "group %d gives shard %d away again after it has deleted the data"))
-            .orElse(of(install, "group %d installs shard %d twice, and loses newer values")));
+            .map(empty -> of(empty, ViolationKind.SHARD_HANDED_OVER_AFTER_DELETE))
+            .orElse(of(install, ViolationKind.INSTALL_NOT_IDEMPOTENT)));
   }
 
-  private Evidence of(Done done, String ofGroupAndShard) {
-    return done.at().shows(ofGroupAndShard, done.step().group(), shard.number);
+  private Evidence of(Done done, ViolationKind kind) {
+    return done.at().shows(kind, done.step().group(), shard.number);
   }
 
   private Evidence inMove(Optional<Done> install) {
     if (install.filter(arrival -> shard.isAfterFreeze(newest, arrival)).isPresent()) {
-      return at.shows("group %d executes a Put after it has frozen the shard", newest.group());
+      return at.shows(ViolationKind.FROZEN_SHARD_WRITTEN, newest.group(), shard.number);
     }
     return install
         .map(Done::at)
         .orElse(at)
-        .shows(
-            "shard %d loses a Put on its way from group %d to group %d",
-            shard.number, newest.group(), request.group())
+        .shows(ViolationKind.PUT_LOST_IN_MOVE, shard.number, newest.group(), request.group())
         .because(
             install.isPresent()
-                ? "; the move was without it: was it executed after the freeze?"
+                ? "; the moved data lacked that Put, so check whether it ran after the freeze"
                 : "");
   }
 }

@@ -1,6 +1,7 @@
 package labkit.monitors.clients;
 
 import java.util.Optional;
+import labkit.events.ViolationKind;
 import labkit.monitors.clients.ShardFacts.Done;
 import labkit.monitors.clients.ShardFacts.Moment;
 import labkit.monitors.facts.Evidence;
@@ -12,7 +13,8 @@ import labkit.timeline.ShardStep;
 final class MoveFaults {
 
   /** What a student should look at if the controller asks the wrong group. */
-  static final String OLD_CONFIGURATION = "has it read an old configuration as the current one?";
+  static final String OLD_CONFIGURATION =
+      "check whether the controller mistook a stale configuration for the current one";
 
   private MoveFaults() {}
 
@@ -26,22 +28,24 @@ final class MoveFaults {
         .lastMoveBefore(step.num())
         .flatMap(last -> otherOwner(shard, last))
         .map(headline ->
-            install
-                .at()
-                .shows(headline)
-                .because("so group %d gets old data; %s", step.group(), OLD_CONFIGURATION))
+            headline
+                .at(install.at().server())
+                .since(install.at().nanos())
+                .because(
+                    "as a result, group %d receives stale data; %s",
+                    step.group(), OLD_CONFIGURATION))
         .or(() -> ofTwoChanges(shard, install));
   }
 
   /** Whether a controller asks another group for the shard than the one that has it. */
-  static Optional<String> otherOwner(ShardFacts shard, ShardStep last) {
+  static Optional<Evidence> otherOwner(ShardFacts shard, ShardStep last) {
     return last.kind() != ShardStep.Kind.INSTALL
         ? Optional.empty()
         : shard
             .wrongOwner(last)
             .map(other ->
-                "a controller moves shard %d from group %d, though group %d has it"
-                    .formatted(last.shard(), other, last.group()));
+                Evidence.of(
+                    ViolationKind.MOVED_FROM_WRONG_GROUP, last.shard(), other, last.group()));
   }
 
   private static Optional<Evidence> ofTwoChanges(ShardFacts shard, Done install) {
@@ -53,9 +57,13 @@ final class MoveFaults {
         .findFirst()
         .map(other ->
             at.shows(
-                    "configuration %d gives shard %d to groups %d and %d",
-                    step.num(), step.shard(), other.group(), step.group())
-                .because("two controllers have begun different changes with this number"));
+                    ViolationKind.SHARD_ASSIGNED_TWICE,
+                    step.num(),
+                    step.shard(),
+                    other.group(),
+                    step.group())
+                .because(
+                    "two controllers started different changes with the same configuration number"));
   }
 
   /** A group deletes a shard only after another group has it. */
@@ -68,8 +76,7 @@ final class MoveFaults {
     }
     return Optional.of(
         done.at()
-            .shows(
-                "group %d deletes shard %d before another group has it", step.group(), step.shard())
+            .shows(ViolationKind.DELETED_BEFORE_INSTALL, step.group(), step.shard())
             .because("no group has confirmed an install for configuration %d", step.num()));
   }
 
@@ -84,10 +91,13 @@ final class MoveFaults {
         .map(last -> {
           boolean isRestarted = restart.filter(it -> it.event() > last.at().event()).isPresent();
           return at.shows(
-                  "group %d has forgotten%s that it has shard %d",
-                  step.group(), isRestarted ? " over a restart" : "", step.shard())
+                  isRestarted
+                      ? ViolationKind.OWNERSHIP_LOST_IN_RESTART
+                      : ViolationKind.OWNERSHIP_FORGOTTEN,
+                  step.group(),
+                  step.shard())
               .because(
-                  "it has installed the shard for configuration %d, and says Moved to %d",
+                  "it installed the shard for configuration %d but replies Moved for configuration %d",
                   last.step().num(), step.num());
         });
   }
@@ -99,8 +109,15 @@ final class MoveFaults {
         .map(old ->
             old.at()
                 .shows(
-                    "group %d %ss shard %d for an old configuration",
-                    group, old.step().kind().label(), old.step().shard())
-                .because("it had installed the shard later, and answers ErrWrongGroup now"));
+                    switch (old.step().kind()) {
+                      case FREEZE -> ViolationKind.STALE_FREEZE;
+                      case INSTALL -> ViolationKind.STALE_INSTALL;
+                      case DELETE -> ViolationKind.STALE_DELETE;
+                    },
+                    group,
+                    old.step().shard())
+                .because(
+                    "it had installed the shard for a later configuration, yet now replies"
+                        + " ErrWrongGroup"));
   }
 }

@@ -5,6 +5,7 @@ import java.util.Map;
 import labkit.events.Event;
 import labkit.events.Harm;
 import labkit.events.ServerId;
+import labkit.events.ViolationKind;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.Monitor;
@@ -127,14 +128,14 @@ final class MovedData extends Monitor {
       data.isDeleteSent = true; // say it once
       suspicious(
               Evidence.of(
-                  "nobody tells group %d to delete shard %d, which group %d has",
-                  place.group, place.shard, data.newGroup))
+                  ViolationKind.SHARD_NEVER_DELETED, place.group, place.shard, data.newGroup))
           .because(
               configs.isPublished(data.num)
-                  ? "configuration %d is published: no controller will do it later"
+                  ? "configuration %d is already published, so no controller will do it later"
                   : "",
               data.num)
           .at(ServerId.of(place.group, 0))
+          .inShard(place.shard)
           .harms(Harm.SPACE)
           .since(data.movedNanos);
     }
@@ -152,12 +153,9 @@ final class MovedData extends Monitor {
     snapshots.put(server, saved.snapshotBytes());
     // Half of the deleted data may have been replaced by new ones.
     if (rest != null && saved.snapshotBytes() > (before + rest.bytes) / 2) {
-      suspicious(
-              Evidence.of(
-                  "group %d has deleted shards, and still has their data",
-                  ServerId.groupOf(server)))
+      suspicious(Evidence.of(ViolationKind.DELETED_SHARD_RETAINED, ServerId.groupOf(server)))
           .because(
-              "the snapshot of S%d had %d bytes before, and has %d now",
+              "S%d's snapshot was %d bytes before the delete and is %d bytes now",
               server, before, saved.snapshotBytes())
           .at(server)
           .harms(Harm.SPACE);

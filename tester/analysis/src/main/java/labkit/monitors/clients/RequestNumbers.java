@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import labkit.events.Event;
 import labkit.events.Harm;
+import labkit.events.ViolationKind;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.Monitor;
@@ -101,8 +102,8 @@ public final class RequestNumbers extends Monitor {
       Integer other = clients.putIfAbsent(numbers, client);
       if (other != null && !isSameReported) {
         isSameReported = true;
-        suspicious(Evidence.of("clients %d and %d have the same number", other, client))
-            .because("both have begun with a request of %s", numbers)
+        suspicious(Evidence.of(ViolationKind.DUPLICATE_CLIENT_ID, other, client))
+            .because("the first request from each had %s", numbers)
             .harms(Harm.DATA);
       }
     });
@@ -119,10 +120,14 @@ public final class RequestNumbers extends Monitor {
     }
     String before = answers.putIfAbsent(request.client, error);
     if (before != null && !before.equals(error)) {
-      String headline = "answers a repeated request with %s, whose answer was %s";
+
       Evidence evidence =
-          suspicious(facts.peer(request.server), headline, error, before)
-              .because("client %d has sent it again: %s", request.client, awaited.numbers)
+          suspicious(
+                  facts.peer(request.server),
+                  ViolationKind.RETRY_GOT_DIFFERENT_REPLY,
+                  error,
+                  before)
+              .because("client %d retried the request with %s", request.client, awaited.numbers)
               .harms(Harm.DATA);
       changed.put(request.client, evidence);
     }

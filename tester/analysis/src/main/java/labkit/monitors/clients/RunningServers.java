@@ -76,9 +76,9 @@ final class RunningServers {
       return "does not exist";
     }
     if (gone.contains(ServerId.groupOf(server))) {
-      return "has left for good";
+      return "has left permanently";
     }
-    return running.contains(server) ? "cannot be reached" : "is down";
+    return running.contains(server) ? "is unreachable" : "is down";
   }
 
   /** The first server of a group that runs; empty if none does. */

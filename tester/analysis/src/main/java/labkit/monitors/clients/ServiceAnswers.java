@@ -11,6 +11,7 @@ import java.util.Set;
 import labkit.events.Event;
 import labkit.events.Harm;
 import labkit.events.OperationText;
+import labkit.events.ViolationKind;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KvModelState;
@@ -158,19 +159,19 @@ public final class ServiceAnswers extends Monitor {
       if (isRefused) {
         operations.isRefused(operation);
       }
-      String how =
+      Evidence evidence =
           lacksSnapshot
-              ? "as if it had read no snapshot"
-              : otherwise(said, due.getFirst()) + source(request, said, places);
+              ? about(
+                  facts.peer(request.server), ViolationKind.SNAPSHOT_NOT_RESTORED, name(operation))
+              : diagnose(request, said, due.getFirst(), places);
       report(
           request,
           lacksSnapshot
               || (operation.isPut() && !said.equals(KvModelState.ERR_VERSION))
               || (isRefused && !facts.isDuplicating && tries.getOrDefault(operation, 0) == 1),
-          about(facts.peer(request.server), "answers a %s %s", name(operation), how)
-              .because(
-                  "it answered %s with %s; the log gives %s",
-                  operation.shown(), said, String.join(", or ", due)));
+          evidence.because(
+              "it replied to %s with %s, but replaying the log gives %s",
+              operation.shown(), said, String.join(", or ", due)));
     } else if (due.contains(said) && !said.equals(KvModelState.ERR_VERSION)) {
       rightSinceSnapshot.getOrDefault(request.server, new HashSet<>()).add(operation.key());
     }
@@ -184,8 +185,8 @@ public final class ServiceAnswers extends Monitor {
     report(
         request,
         operation.isPut() && said.equals(KvModelState.OK),
-        about(facts.peer(request.server), "answers a %s that it has not applied", name(operation))
-            .because("it answered %s with %s", operation.shown(), said));
+        about(facts.peer(request.server), ViolationKind.REPLIED_BEFORE_APPLYING, name(operation))
+            .because("it replied to %s with %s", operation.shown(), said));
   }
 
   /**
@@ -213,30 +214,32 @@ public final class ServiceAnswers extends Monitor {
     }
   }
 
-  /** What is wrong about an answer, without the values, which may be long. */
-  private static String otherwise(String said, String due) {
-    boolean hasFound = KvModelState.isFound(said);
-    if (hasFound && KvModelState.isFound(due)) {
-      boolean isVersion = OperationText.versionIn(said) != OperationText.versionIn(due);
-      return "with another %s than the log gives".formatted(isVersion ? "version" : "value");
-    }
-    return "with %s instead of %s"
-        .formatted(hasFound ? "a value" : said, KvModelState.isFound(due) ? "a value" : due);
-  }
-
-  /** Where the server probably has its wrong answer from. */
-  private String source(Asked request, String said, List<Applied> places) {
+  /** Says how a reply is wrong, without quoting values, and where it probably came from. */
+  private Evidence diagnose(Asked request, String said, String due, List<Applied> places) {
+    ServerFacts server = facts.peer(request.server);
+    String name = name(request.operation);
+    String difference = difference(said, due);
     Set<String> right = rightSinceSnapshot.get(request.server);
     if (right == null || right.contains(request.operation.key())) {
-      return "";
+      return about(server, ViolationKind.WRONG_REPLY, name, difference);
     }
     int end = snapshotEnds.getOrDefault(request.server, 0);
     boolean lacksLast =
         end > 0
             && places.stream().anyMatch(at -> operations.resultWithout(end, at.index).equals(said));
     return lacksLast
-        ? ", as if its snapshot up to %d lacked the operation of entry %d".formatted(end, end)
-        : ", after it has read a snapshot";
+        ? about(server, ViolationKind.SNAPSHOT_LACKS_LAST_OPERATION, name, difference, end)
+        : about(server, ViolationKind.WRONG_REPLY_AFTER_SNAPSHOT, name, difference);
+  }
+
+  private static String difference(String said, String due) {
+    boolean hasFound = KvModelState.isFound(said);
+    if (hasFound && KvModelState.isFound(due)) {
+      boolean isVersion = OperationText.versionIn(said) != OperationText.versionIn(due);
+      return isVersion ? "the wrong version" : "the wrong value";
+    }
+    return "%s instead of %s"
+        .formatted(hasFound ? "a value" : said, KvModelState.isFound(due) ? "a value" : due);
   }
 
   private static String name(KvOperation operation) {

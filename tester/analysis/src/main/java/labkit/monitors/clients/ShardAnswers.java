@@ -7,6 +7,7 @@ import java.util.Set;
 import labkit.events.Event;
 import labkit.events.Harm;
 import labkit.events.ServerId;
+import labkit.events.ViolationKind;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KvModelState;
@@ -73,16 +74,16 @@ final class ShardAnswers extends Monitor {
     boolean isRefused = returned.answer() == Event.Answer.REFUSED;
     if (isRefused && by != null && !doubtful.contains(call.what())) {
       int group = ServerId.groupOf(by.server);
-      wrong(Evidence.of("a Put that group %d executed returned %s", group, returned.what()))
+      wrong(Evidence.of(ViolationKind.PUT_EXECUTED_BY_GROUP_RETURNED_ERROR, group, returned.what()))
           .because(
-              "%s; the answer of group %d did not reach the clerk, which must return ErrMaybe",
+              "%s; group %d's reply never reached the clerk, so the clerk must return ErrMaybe",
               call.what(), group)
           .at(by.server)
           .since(by.nanos);
     } else if (returned.what().equals(KvModelState.ERR_NO_KEY)
         && !toldNoKey.contains(call.client())) {
-      suspicious(Evidence.of("a clerk returned ErrNoKey, and no group has said so"))
-          .because("%s of client %d", call.what(), call.client())
+      suspicious(Evidence.of(ViolationKind.ERR_NO_KEY_INVENTED))
+          .because("%s by client %d", call.what(), call.client())
           .harms(Harm.DATA);
     }
   }

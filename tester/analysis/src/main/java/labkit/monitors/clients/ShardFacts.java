@@ -8,6 +8,7 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import labkit.events.Event;
+import labkit.events.ViolationKind;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KvOperation;
 import labkit.timeline.ShardStep;
@@ -22,8 +23,8 @@ final class ShardFacts {
   record Moment(int server, long event, long nanos) {
 
     /** Evidence of what went wrong then and there. */
-    Evidence shows(String format, Object... values) {
-      return Evidence.of(format, values).at(server).since(nanos);
+    Evidence shows(ViolationKind kind, Object... values) {
+      return Evidence.of(kind, values).at(server).since(nanos);
     }
   }
 

@@ -8,6 +8,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import labkit.events.Event;
 import labkit.events.ServerId;
+import labkit.events.ViolationKind;
 import labkit.monitors.clients.ShardFacts.Done;
 import labkit.monitors.clients.ShardFacts.Moment;
 import labkit.monitors.clients.ShardFacts.Stored;
@@ -74,7 +75,7 @@ final class ShardMoves extends Monitor {
         .filter(_ -> !unread.areThere())
         .filter(shard -> !key.isEmpty() && shard.refusedNanos != ShardFacts.NEVER)
         .filter(shard -> facts.nanos() - shard.refusedNanos > LONG_REFUSAL)
-        .map(shard -> UnservedShard.headline(shard, shard.refusedBy, configs));
+        .map(shard -> UnservedShard.diagnose(shard, shard.refusedBy, configs).headline());
   }
 
   /** The group that has the shard of a key, as far as its moves and its answers tell. */
@@ -140,7 +141,7 @@ final class ShardMoves extends Monitor {
   /** Reports what was wrong with a shard first. What follows is a consequence. */
   private void report(ShardFacts shard, Evidence evidence) {
     if (reported.add(shard.number)) {
-      wrong(evidence);
+      wrong(evidence).inShard(shard.number);
     }
   }
 
@@ -169,12 +170,13 @@ final class ShardMoves extends Monitor {
   private void checkOld(ShardFacts shard, Done refused) {
     ShardStep step = refused.step();
     if (shard.newestAsked.getOrDefault(step.group(), 0) == step.num() && !unread.areThere()) {
-      String what = step.kind().label() + " shard " + step.shard();
-      suspicious(
-              Evidence.of(
-                  "group %d refuses to %s%s",
-                  step.group(), what, shard.isRepeated(refused) ? " again" : ""))
-          .because("it says Old to configuration %d, and has seen no newer one", step.num())
+      ViolationKind kind =
+          shard.isRepeated(refused)
+              ? ViolationKind.RETRIED_STEP_REJECTED
+              : ViolationKind.STEP_REJECTED;
+      suspicious(Evidence.of(kind, step.group(), step.kind().label(), step.shard()))
+          .inShard(shard.number)
+          .because("it replies Old for configuration %d but has seen no newer one", step.num())
           .at(refused.at().server());
     }
   }
@@ -221,6 +223,7 @@ final class ShardMoves extends Monitor {
               ? UnservedShard.ofAnswers(shard.number, request.server)
               : UnservedShard.of(shard, request.server, configs);
       suspicious(why)
+          .inShard(shard.number)
           .since(shard.refusedNanos)
           .lastsWhile(() -> shard.refusedNanos != ShardFacts.NEVER);
     }
@@ -233,9 +236,9 @@ final class ShardMoves extends Monitor {
       report(
           shard,
           now(request.server)
-              .shows("group %d executes a Put after it has frozen the shard", request.group())
+              .shows(ViolationKind.FROZEN_SHARD_WRITTEN, request.group(), shard.number)
               .because(
-                  "it answered %s with OK; shard %d was frozen for configuration %d",
+                  "it replied OK to %s, but shard %d was frozen for configuration %d",
                   put.shown(), shard.number, freeze.get().step().num()));
     }
   }
@@ -254,12 +257,13 @@ final class ShardMoves extends Monitor {
     if (!hasMoved) {
       String how =
           unread.areThere()
-              ? "group %d answered %s; no controller has asked it since group %d served the shard"
-              : "group %d answered %s, and group %d has never frozen the shard";
+              ? "group %d served %s, but no controller has contacted it since group %d served"
+                  + " the shard"
+              : "group %d served %s, but group %d never froze the shard";
       report(
           shard,
           now(request.server)
-              .shows("groups %d and %d both serve shard %d", before, group, shard.number)
+              .shows(ViolationKind.SHARD_SERVED_TWICE, before, group, shard.number)
               .because(how, group, operation.shown(), before));
     }
   }
@@ -287,7 +291,7 @@ final class ShardMoves extends Monitor {
     report(
         shard,
         cause.because(
-            "%s at group %d found version %d; group %d had executed %s%s",
+            "%s at group %d found version %d, but group %d had executed %s%s",
             operation.shown(),
             group,
             version,

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import labkit.events.Event;
+import labkit.events.ViolationKind;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KvOperation;
@@ -92,14 +93,9 @@ public final class SingleServerPuts extends Monitor {
       long put = puts.iterator().next();
       Evidence evidence =
           puts.size() > 1
-              ? about(server, "answers a Get with version %d, which no Put has made", version)
-              : about(
-                  server,
-                  "executes a Put with version %d, after which the key has version %d, not %d",
-                  put,
-                  version,
-                  put + 1);
-      wrong(evidence).because("it answered %s with version %d", get.shown(), version);
+              ? about(server, ViolationKind.VERSION_NEVER_WRITTEN, version)
+              : about(server, ViolationKind.VERSION_NOT_INCREMENTED, put, version, put + 1);
+      wrong(evidence).because("it replied to %s with version %d", get.shown(), version);
     }
   }
 
@@ -112,9 +108,10 @@ public final class SingleServerPuts extends Monitor {
       boolean isAtOnce = since >= 0 && since < other.answeredAt;
       wrong(
               server,
-              "executes two Puts with the same version%s",
-              isAtOnce ? " at the same time" : "")
-          .because("it answered OK to %s, and to %s", other.put.shown(), put.shown());
+              isAtOnce
+                  ? ViolationKind.CONCURRENT_PUTS_SAME_VERSION
+                  : ViolationKind.TWO_PUTS_SAME_VERSION)
+          .because("it replied OK to both %s and %s", other.put.shown(), put.shown());
     }
   }
 }

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.regex.Pattern;
 import labkit.events.Event;
 import labkit.events.OperationText;
+import labkit.events.ViolationKind;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KvOperation;
@@ -155,10 +156,7 @@ final class StoredConfigs extends Monitor {
           before != null && newest.values().stream().allMatch(it -> it.oldest >= before.num);
       newest.put(put.key(), valueOf(put.value(), version));
       if (before != null && wasPublished && config.num < before.num) {
-        wrong(
-                Evidence.of(
-                    "a controller replaces configuration %d by the older configuration %d",
-                    before.num, config.num))
+        wrong(Evidence.of(ViolationKind.CONFIG_ROLLED_BACK, before.num, config.num))
             .because("the key is %s", OperationText.quoted(put.key()))
             .at(0);
       }

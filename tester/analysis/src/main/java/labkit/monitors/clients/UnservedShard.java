@@ -2,6 +2,7 @@ package labkit.monitors.clients;
 
 import java.util.Optional;
 import labkit.events.ServerId;
+import labkit.events.ViolationKind;
 import labkit.monitors.clients.ShardFacts.Done;
 import labkit.monitors.facts.Evidence;
 import labkit.timeline.ShardStep;
@@ -9,13 +10,10 @@ import labkit.timeline.ShardStep;
 /** Explains why clients get no answer for the keys of a shard. */
 final class UnservedShard {
 
-  /** A headline with these words says already who refuses the shard. */
-  private static final String FROZEN = " has frozen";
-
   private UnservedShard() {}
 
   /** What was done wrong, as far as the store of the configurations tells it. */
-  static String headline(ShardFacts shard, int asked, StoredConfigs configs) {
+  static Evidence diagnose(ShardFacts shard, int asked, StoredConfigs configs) {
     return ofControllers(shard, configs).orElseGet(() -> whoRefuses(shard, asked));
   }
 
@@ -26,26 +24,31 @@ final class UnservedShard {
     int asked = ServerId.groupOf(server);
     Optional<ShardStep> last = shard.lastMove().map(Done::step);
     boolean isOfOtherOwner = last.flatMap(move -> MoveFaults.otherOwner(shard, move)).isPresent();
-    Optional<String> fault = ofControllers(shard, configs);
-    String refusal = whoRefuses(shard, asked);
-    return Evidence.of(fault.orElse(refusal))
+    Optional<Evidence> fault = ofControllers(shard, configs);
+    Evidence refusal = whoRefuses(shard, asked);
+    // The headline about a missing install already names the group that refuses the shard.
+    boolean addsRefusal =
+        fault.filter(it -> it.kind() != ViolationKind.INSTALL_NEVER_REQUESTED).isPresent();
+    return fault
+        .orElse(refusal)
         .because(
-            "%s%sfor 10 s no client has got an answer for its keys",
-            isOfOtherOwner ? MoveFaults.OLD_CONFIGURATION + " " : "",
-            fault.filter(text -> !text.contains(FROZEN)).isPresent() ? refusal + "; " : "")
+            "%sno client has had a reply for the shard's keys for 10 s%s",
+            addsRefusal ? refusal.headline() + "; " : "",
+            isOfOtherOwner ? "; " + MoveFaults.OLD_CONFIGURATION : "")
         .at(shard.lastMove().map(move -> move.at().server()).orElse(server));
   }
 
   /** The same if nobody knows how the shard has moved. */
   static Evidence ofAnswers(int number, int server) {
-    return Evidence.of("no group that clients ask serves shard %d", number)
+    return Evidence.of(ViolationKind.SHARD_UNSERVED, number)
         .because(
-            "for 10 s no client has got an answer for its keys; group %d said ErrWrongGroup last",
+            "no client has had a reply for the shard's keys for 10 s; the last"
+                + " ErrWrongGroup came from group %d",
             ServerId.groupOf(server))
         .at(server);
   }
 
-  private static Optional<String> ofControllers(ShardFacts shard, StoredConfigs configs) {
+  private static Optional<Evidence> ofControllers(ShardFacts shard, StoredConfigs configs) {
     Optional<ShardStep> last = shard.lastMove().map(Done::step);
     return last.flatMap(move -> MoveFaults.otherOwner(shard, move))
         .or(() -> shard.firstFreeze().flatMap(freeze -> ofFrozen(freeze, shard, configs)))
@@ -60,7 +63,7 @@ final class UnservedShard {
   }
 
   /** Why a shard stays frozen: later changes may have frozen it again. */
-  private static Optional<String> ofFrozen(Done first, ShardFacts shard, StoredConfigs configs) {
+  private static Optional<Evidence> ofFrozen(Done first, ShardFacts shard, StoredConfigs configs) {
     ShardStep freeze = first.step();
     int num = freeze.num();
     if (!configs.isPublished(num)) {
@@ -71,18 +74,16 @@ final class UnservedShard {
             && configs.publishedNanos(num) > first.at().nanos();
     return Optional.of(
         isLeftOut
-            ? "no controller asks a group to install shard %d, which group %d%s"
-                .formatted(freeze.shard(), freeze.group(), FROZEN)
+            ? Evidence.of(ViolationKind.INSTALL_NEVER_REQUESTED, freeze.shard(), freeze.group())
             : published(num, freeze.shard()));
   }
 
-  private static String unfinished(int num) {
-    return "no controller completes configuration %d".formatted(num);
+  private static Evidence unfinished(int num) {
+    return Evidence.of(ViolationKind.CHANGE_NEVER_COMPLETED, num);
   }
 
-  private static String published(int num, int shard) {
-    return "a controller publishes configuration %d before shard %d has moved"
-        .formatted(num, shard);
+  private static Evidence published(int num, int shard) {
+    return Evidence.of(ViolationKind.PUBLISHED_BEFORE_MOVE, num, shard);
   }
 
   private static boolean hasMoved(ShardStep last, StoredConfigs.Config config) {
@@ -92,23 +93,22 @@ final class UnservedShard {
   }
 
   /** Which group is asked, and which has the shard. */
-  private static String whoRefuses(ShardFacts shard, int asked) {
+  private static Evidence whoRefuses(ShardFacts shard, int asked) {
     Optional<ShardStep> last = shard.lastMove().map(Done::step);
     int number = shard.number;
     if (last.isEmpty()) {
-      return "group %d refuses shard %d, which has never moved".formatted(asked, number);
+      return Evidence.of(ViolationKind.UNMOVED_SHARD_REFUSED, asked, number);
     }
     int group = last.get().group();
     if (last.get().kind() == ShardStep.Kind.FREEZE) {
-      return "no group serves shard %d, which group %d has frozen".formatted(number, group);
+      return Evidence.of(ViolationKind.SHARD_STAYS_FROZEN, number, group);
     }
     if (group == asked && shard.isRefusedByIdle) {
       // What was in its log before is committed only with a new operation (5.4.2 of the paper).
-      return "group %d refuses shard %d outside the log: it has executed nothing since its restart"
-          .formatted(group, number);
+      return Evidence.of(ViolationKind.SHARD_REFUSED_OUTSIDE_LOG, group, number);
     }
     return group == asked
-        ? "group %d has said OK to install shard %d, and does not serve it".formatted(group, number)
-        : "clerks ask group %d for shard %d, which group %d has".formatted(asked, number, group);
+        ? Evidence.of(ViolationKind.INSTALLED_SHARD_REFUSED, group, number)
+        : Evidence.of(ViolationKind.CLERKS_ASK_WRONG_GROUP, asked, number, group);
   }
 }

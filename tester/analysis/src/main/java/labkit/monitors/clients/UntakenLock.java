@@ -3,6 +3,7 @@ package labkit.monitors.clients;
 import java.util.Optional;
 import labkit.events.Event;
 import labkit.events.OperationText;
+import labkit.events.ViolationKind;
 import labkit.monitors.clients.LockRules.Client;
 import labkit.monitors.clients.LockRules.Put;
 import labkit.monitors.clients.LockRules.Written;
@@ -24,8 +25,8 @@ final class UntakenLock {
     if (!last.lock().equals(client.lock)) {
       return last.client() == number
           ? evidence(
-              "client %d waits for one lock at the key of another".formatted(number),
-              "it asks for lock %s at a key where it has put lock %s: %s"
+              Evidence.of(ViolationKind.LOCKS_SHARE_KEY, number),
+              "it wants lock %s, but uses the key where it stored lock %s: %s"
                   .formatted(client.lock, last.lock(), last.what()))
           : Optional.empty();
     }
@@ -34,13 +35,13 @@ final class UntakenLock {
     }
     if (!writer.isAcquiring || last.calledNanos() < writer.sinceNanos) {
       return evidence(
-          "client %d has not given its lock back".formatted(last.client()),
-          "its release() has %s; the last Put was that of its acquire(): %s"
+          Evidence.of(ViolationKind.LOCK_NOT_RELEASED, last.client()),
+          "its release() %s; the last Put that took effect came from its acquire(): %s"
               .formatted(answered(writer.ofRelease), last.what()));
     }
     return last.client() == number
         ? evidence(
-            "client %d waits for a lock that it has taken".formatted(number),
+            Evidence.of(ViolationKind.WAITS_FOR_OWN_LOCK, number),
             "%s was executed; %s".formatted(last.what(), doubt(client)))
         : Optional.empty();
   }
@@ -51,20 +52,21 @@ final class UntakenLock {
     Put put = client.last;
     if (put == null) {
       return evidence(
-          "client %d does not see that its lock is free".formatted(number),
-          "client %d has given it back with %s, and client %d has sent no Put since it waits"
+          Evidence.of(ViolationKind.FREE_LOCK_UNNOTICED, number),
+          ("client %d released it with %s, but client %d has sent no Put since it began"
+                  + " waiting")
               .formatted(last.client(), last.what(), number));
     }
     return put.answer == Event.Answer.REFUSED && OperationText.versionIn(put.what) != version
         ? evidence(
-            "client %d asks for a free lock with a wrong version".formatted(number),
-            "%s was refused: the key has version %d since %s of release()"
+            Evidence.of(ViolationKind.FREE_LOCK_WRONG_VERSION, number),
+            "%s was rejected; the key has been at version %d since release() sent %s"
                 .formatted(put.what, version, last.what()))
         : Optional.empty();
   }
 
-  private static Optional<Evidence> evidence(String headline, String details) {
-    return Optional.of(Evidence.of("%s", headline).because("%s", details));
+  private static Optional<Evidence> evidence(Evidence headline, String details) {
+    return Optional.of(headline.because("%s", details));
   }
 
   private static String answered(@Nullable Put ofRelease) {
@@ -72,13 +74,13 @@ final class UntakenLock {
       return "sent no Put";
     }
     return ofRelease.answer == null
-        ? "got no answer to " + ofRelease.what
+        ? "got no reply to " + ofRelease.what
         : "sent " + ofRelease.what + ", which changed nothing";
   }
 
   private static String doubt(Client client) {
     return client.last != null && client.last.answer == Event.Answer.MAYBE
-        ? "it returned ErrMaybe, which is no failure"
-        : "the client does not know it";
+        ? "it returned ErrMaybe, which does not mean that it failed"
+        : "the client has not noticed";
   }
 }

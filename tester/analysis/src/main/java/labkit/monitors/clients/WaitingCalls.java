@@ -97,14 +97,14 @@ public final class WaitingCalls {
   private String sentence(Call call, int others) {
     return String.format(
         Locale.ROOT,
-        "client %d does not come back from %s for %d s%s: %s",
+        "client %d has been blocked in %s for %d s%s: %s",
         call.client,
         OneLine.of(call.what, CALL_CHARACTERS),
         (nanos - call.nanos) / NANOS_PER_SECOND,
         switch (others) {
           case 0 -> "";
-          case 1 -> ", nor does another one";
-          default -> ", nor do " + others + " others";
+          case 1 -> " (1 other client is also blocked)";
+          default -> " (" + others + " other clients are also blocked)";
         },
         shards.whyUnserved(call.key).orElseGet(() -> cause(call)));
   }
@@ -114,7 +114,8 @@ public final class WaitingCalls {
     if (direct.isPresent()) {
       int server = direct.get();
       return "S%d %s"
-          .formatted(server, servers.isLeader(server, nanos) ? "leads now" : "does not lead");
+          .formatted(
+              server, servers.isLeader(server, nanos) ? "is currently leader" : "is not leader");
     }
     List<ClientExchange> all =
         asked.getOrDefault(call.client, Map.of()).values().stream()
@@ -128,25 +129,25 @@ public final class WaitingCalls {
                     && nanos - request.sentNanos > LONG_NANOS)
             .findFirst();
     if (open.isPresent()) {
-      return "%s has not answered its %s since %s"
+      return "%s has not replied to the %s it sent at %s"
           .formatted(leads(open.get().server), open.get().sent.method(), at(open.get().sentNanos));
     }
     List<ClientExchange> recent =
         all.stream().filter(request -> nanos - request.sentNanos < SILENCE_NANOS).toList();
     if (all.isEmpty()) {
-      return "it has sent no request" + though(call);
+      return "it has not sent a request" + though(call);
     }
     if (recent.isEmpty()) {
-      return "it asks no server any more%s%s".formatted(since(all), though(call));
+      return "it has sent no requests%s%s".formatted(since(all), though(call));
     }
     boolean isOnlyStore = recent.stream().allMatch(request -> request.group() == 0);
     if (isOnlyStore && servers.areSeveralGroups()) {
       List<ClientExchange> ofGroups = all.stream().filter(request -> request.group() != 0).toList();
-      return "it reads the configuration, and asks no group%s%s%s"
-          .formatted(ofGroups.isEmpty() ? "" : " any more", since(ofGroups), though(call));
+      return "it keeps reading the configuration but has contacted no group%s%s"
+          .formatted(since(ofGroups), though(call));
     }
     return OperationText.isInitConfig(call.what) && !isOnlyStore
-        ? "it asks a group, though it only has to store the configuration"
+        ? "it contacts a group, although it only needs to store the configuration"
         : answers(recent);
   }
 
@@ -163,7 +164,7 @@ public final class WaitingCalls {
   }
 
   private String leads(int server) {
-    return "S%d%s".formatted(server, servers.isLeader(server, nanos) ? ", which leads," : "");
+    return "S%d%s".formatted(server, servers.isLeader(server, nanos) ? ", the leader," : "");
   }
 
   /** Who could answer the call. */
@@ -171,12 +172,12 @@ public final class WaitingCalls {
     List<Integer> led = servers.ledGroups(nanos);
     if (!led.isEmpty()) {
       int group = shards.groupOf(call.key).filter(led::contains).orElse(led.getFirst());
-      return ", though group %d has a leader".formatted(group);
+      return ", although group %d has a leader".formatted(group);
     }
     return servers
         .leaderOf(0, nanos)
-        .map(leader -> ", though S%d leads".formatted(leader))
-        .or(() -> servers.firstOf(0).map(", though S%d runs"::formatted))
+        .map(leader -> ", although S%d is leader".formatted(leader))
+        .or(() -> servers.firstOf(0).map(", although S%d is running"::formatted))
         .orElse("");
   }
 
@@ -195,12 +196,12 @@ public final class WaitingCalls {
     List<String> answers = group.stream().map(this::answer).distinct().toList();
     if (group.size() > 1 && answers.size() == 1) {
       int number = group.getFirst().group();
-      return "each server%s %s"
-          .formatted(number > 0 ? " of group " + number : " that it asks", answers.getFirst());
+      return "every server%s %s"
+          .formatted(number > 0 ? " in group " + number : " it contacts", answers.getFirst());
     }
     return group.stream()
         .map(request ->
-            (request.server < 0 ? "a server that it asks" : "S" + request.server)
+            (request.server < 0 ? "a server it contacts" : "S" + request.server)
                 + " "
                 + answer(request))
         .collect(Collectors.joining(", "));
@@ -214,12 +215,12 @@ public final class WaitingCalls {
       return servers.whyUnreachable(request.server);
     }
     if (!request.isAnswered() || request.loss().isPresent()) {
-      return "has not answered its last request";
+      return "has not replied to the latest request";
     }
     MessageFields reply = MessageFields.of(request.reply().kept());
     String said = reply.text("err").orElseGet(() -> ShardStep.outcome(reply));
     return said.isEmpty() || said.equals("OK")
-        ? "answers, and it asks again"
-        : "answers " + said + " to " + request.sent.method();
+        ? "replies, but the client keeps retrying"
+        : "replies " + said + " to " + request.sent.method();
   }
 }

@@ -78,7 +78,7 @@ public final class FactsFromMessages {
   private void comparesOwn(RaftExchange rpc, ServerFacts receiver) {
     boolean isKnown = !facts.areOthersSent;
     if (isKnown && rpc.termBefore == rpc.term && receiver.lacksOwn(rpc.term, rpc.before)) {
-      rpc.mustRefuse = "the leader has never sent it entry %d".formatted(rpc.before);
+      rpc.mustRefuse = "the leader never sent it entry %d".formatted(rpc.before);
     }
     if (rpc.entries() > 0
         && rpc.termAt(rpc.end()) == rpc.term

@@ -72,9 +72,11 @@ final class FoundViolations {
           since,
           certainty,
           property,
+          evidence.kind,
           evidence.headline,
           evidence.details,
           evidence.servers,
+          evidence.shard,
           harm,
           untilNanos);
     }

@@ -1,7 +1,10 @@
 package labkit.monitors.facts;
 
+import java.util.Arrays;
+import java.util.stream.Stream;
 import labkit.events.Event;
 import labkit.events.Violation.Certainty;
+import labkit.events.ViolationKind;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,8 +62,9 @@ public abstract class Monitor {
   }
 
   /** The same with a headline that begins with the server: see {@link #about}. */
-  protected final Evidence wrong(ServerFacts server, String format, @Nullable Object... values) {
-    return wrong(about(server, format, values));
+  protected final Evidence wrong(
+      ServerFacts server, ViolationKind kind, @Nullable Object... values) {
+    return wrong(about(server, kind, values));
   }
 
   /** Reports in the same way what a correct run hardly ever does. */
@@ -69,18 +73,20 @@ public abstract class Monitor {
   }
 
   protected final Evidence suspicious(
-      ServerFacts server, String format, @Nullable Object... values) {
-    return suspicious(about(server, format, values));
+      ServerFacts server, ViolationKind kind, @Nullable Object... values) {
+    return suspicious(about(server, kind, values));
   }
 
-  /** Evidence about one server. The headline begins with its name: {@code S2 votes twice}. */
-  protected static Evidence about(ServerFacts server, String format, @Nullable Object... values) {
-    return headline(server, server + " " + format, values);
+  /** Evidence about one server. The server is the first value of the headline. */
+  protected static Evidence about(
+      ServerFacts server, ViolationKind kind, @Nullable Object... values) {
+    return headline(
+        server, kind, Stream.concat(Stream.of(server), Arrays.stream(values)).toArray());
   }
 
-  /** Evidence about one server, with the whole headline. */
+  /** Evidence about one server, with all the values of the headline. */
   protected static Evidence headline(
-      ServerFacts server, String format, @Nullable Object... values) {
-    return Evidence.of(format, values).at(server.id);
+      ServerFacts server, ViolationKind kind, @Nullable Object... values) {
+    return Evidence.of(kind, values).at(server.id);
   }
 }

@@ -13,7 +13,7 @@ function startPanes(run) {
   for (const id of ['beside', 'difference']) element(id).hidden = !beside;
   if (!beside) return;
   element('difference').textContent = oneLine(
-    `A run that is almost the same ${beside.label}. First difference: here ${beside.here}; there ${beside.there}`,
+    `A nearly identical run ${beside.label}. First difference: in this run, ${beside.here}; in that run, ${beside.there}`,
   );
 }
 

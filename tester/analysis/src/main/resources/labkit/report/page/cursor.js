@@ -54,7 +54,7 @@ function stateOf(lane) {
   const role = begunAt(lane.phases, cursorMicros);
   const { commit = '', applied = '' } = begunAt(lane.progress, cursorMicros) ?? {};
   const { vote = '', log = '', match = '', snapshot } = begunAt(lane.known, cursorMicros) ?? {};
-  const covered = snapshot ? 'snapshot to ' + snapshot : '';
+  const covered = snapshot ? 'snapshot through ' + snapshot : '';
   return {
     commit,
     applied,

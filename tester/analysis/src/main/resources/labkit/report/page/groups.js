@@ -51,7 +51,7 @@ function groupPhases(servers) {
 
 function groupText({ leader, term, running, size }) {
   if (running === 0) return 'down';
-  const some = running < size ? `, ${running} of ${size} run` : '';
+  const some = running < size ? `, ${running} of ${size} running` : '';
   return (leader === null ? 'no leader' : `S${leader} leads t${term}`) + some;
 }
 

@@ -123,27 +123,27 @@ const TYPES = {
   role: {
     ...phaseType('server'),
     facts: (one) => [
-      ['Term', phaseOf(one).term > 0 ? String(phaseOf(one).term) : 'not known'],
+      ['Term', phaseOf(one).term > 0 ? String(phaseOf(one).term) : 'unknown'],
       ...timeFacts(spanOf(one)),
       ['After', heardBefore(one.server, phaseOf(one).atMicros)],
     ],
   },
   shard: {
     ...phaseType('shard'),
-    texts: ({ index, server }) => [['Steps of moves', stepsIn(laneOf('shard', server), index)]],
+    texts: ({ index, server }) => [['Migration steps', stepsIn(laneOf('shard', server), index)]],
   },
   group: {
     ...phaseType('group'),
     facts: (one) => [
       ...timeFacts(spanOf(one)),
-      ['Servers', 'click the name of the group at the left to see them'],
+      ['Servers', 'click the group name on the left to show them'],
     ],
   },
 };
 
 /** What the title does not say: the end of a long text, and what else is known. */
 const inFull = ({ text, more }) => [
-  ['In full', text === beginning(text, 300) ? '' : text],
+  ['Full text', text === beginning(text, 300) ? '' : text],
   ['More', more ?? ''],
 ];
 
@@ -157,7 +157,7 @@ function heardBefore(server, micros) {
   const hear = (i, atMicros, other, text) => {
     const isEarlier = atMicros >= 0 && atMicros <= micros && atMicros >= micros - LATEST_MICROS;
     if (isEarlier && (best === null || atMicros >= best.atMicros))
-      best = { atMicros, text: `${text} of ${partyName(parties[other[i]])}` };
+      best = { atMicros, text: `${text} from ${partyName(parties[other[i]])}` };
   };
   for (let i = 0; i < from.length; i++) {
     const isServer = (party) =>
@@ -245,7 +245,7 @@ function tip(one) {
 
 function indicesAt({ progress }, micros) {
   const step = begunAt(progress, micros);
-  return step ? `committed ${step.commit}, applied ${step.applied} then` : '';
+  return step ? `committed ${step.commit}, applied ${step.applied} at that time` : '';
 }
 
 // ---- What is under the pointer

@@ -65,7 +65,7 @@ function drawEnds(operation, left, right, y1, y2) {
 function operationLine({ what, answer, result }) {
   const [asked, got] = [beginning(what, 300), beginning(answer, 300)];
   if (asked === '') return '';
-  if (result === 'PENDING') return asked + ' → no answer';
+  if (result === 'PENDING') return asked + ' → no reply';
   if (got === '') return asked;
   return asked + ' → ' + got;
 }
@@ -123,7 +123,7 @@ function drawWaiting() {
   const text =
     inView.length === 1
       ? operationLine(data.operations[first])
-      : `${inView.length} operations wait, since ${at(fromMicros, 1000)}`;
+      : `${inView.length} operations pending since ${at(fromMicros, 1000)}`;
   const box = operationBox(shownFirst);
   const frame = { ...box, x1: inPlot(box.x1), x2: inPlot(box.x1) + 1 };
   const one = item('operation', first);
@@ -205,7 +205,7 @@ function writeRole(phase, x, y, room) {
 const inTerm = ({ term }) => (term > 0 ? ' t' + term : '');
 
 const roleText = (phase) =>
-  ROLES[phase.role].name + inTerm(phase) + (phase.isCutOff ? ', cut off' : '');
+  ROLES[phase.role].name + inTerm(phase) + (phase.isCutOff ? ', isolated' : '');
 
 /** Writes the indices wherever there is room before they change again. */
 function drawProgress(lane) {

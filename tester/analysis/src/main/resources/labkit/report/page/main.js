@@ -119,16 +119,17 @@ function placeInLane(one) {
 function sayThinned() {
   const { every, lost, marks, marksLeftOut, bars } = drawn;
   const said = [];
-  if (bars > 0) said.push(`${bars.toLocaleString('en')} messages are grey bars`);
+  if (bars > 0) said.push(`${bars.toLocaleString('en')} messages are shown as gray bars`);
   if (every > 1) {
     said.push(
-      `1 of ${every} arrows is drawn` + (lost > 0 ? `, crosses for all ${lost} lost ones` : ''),
+      `1 in ${every} arrows is drawn` +
+        (lost > 0 ? `, plus crosses for all ${lost} lost messages` : ''),
     );
   }
   if (marksLeftOut > 0) said.push(`${marks} of ${marks + marksLeftOut} marks are drawn`);
   element('thinned').textContent =
     said.length > 0
-      ? said.join('; ') + ': zoom in for the rest' + (bars > 0 ? ', or tick “all arrows”' : '')
+      ? said.join('; ') + '; zoom in to see the rest' + (bars > 0 ? ', or check “all arrows”' : '')
       : '';
 }
 
@@ -154,7 +155,7 @@ function fitCanvas() {
 
 async function start() {
   if (typeof DecompressionStream === 'undefined') {
-    throw new Error('This browser is too old for this page: it has no DecompressionStream.');
+    throw new Error('This browser lacks DecompressionStream. Open the timeline in a newer one.');
   }
   takeRun(await readData());
   timings.parsedMillis = performance.now();
@@ -188,7 +189,7 @@ const firstFrame = () =>
 function sayProblem(problem) {
   element('problem').hidden = false;
   element('problem').textContent =
-    `The picture of the run cannot be shown here.\n${problem}\nThe log of the run has the same events, as text.`;
+    `The timeline cannot be displayed.\n${problem}\nThe run's text log contains the same events.`;
 }
 
 /** For tests, and for a page that has this one as a frame. */

@@ -54,7 +54,7 @@ function movesNow(lane) {
 function phaseText({ serving, frozen }) {
   const several = (groups) => (groups.length > 1 ? 'groups ' : 'group ') + groups.join(' and ');
   if (serving.length > 0) return several(serving);
-  return frozen.length > 0 ? `frozen at ${several(frozen)}` : 'nobody';
+  return frozen.length > 0 ? `frozen at ${several(frozen)}` : 'no group';
 }
 
 function drawShard(lane) {

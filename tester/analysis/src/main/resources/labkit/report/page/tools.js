@@ -25,7 +25,7 @@ function fillHead() {
   element('explanation').open = verdict.result === 'FAILED';
   element('lanes').setAttribute(
     'aria-label',
-    `The run in time. ${verdict.result}: ${verdict.sentence} Press n for the next error, ? for the keys.`,
+    `Timeline. ${verdict.result}: ${verdict.sentence} Press n for the next error, or ? for keyboard shortcuts.`,
   );
   element('copy').onclick = copy;
   fillScript(run.asScript);
@@ -54,7 +54,7 @@ async function copy() {
     element('copy').textContent = 'Copied';
   } catch {
     getSelection().selectAllChildren(element('replay'));
-    element('copy').textContent = 'Selected: copy it with Ctrl+C';
+    element('copy').textContent = 'Selected; press Ctrl+C to copy';
   }
 }
 
@@ -81,7 +81,7 @@ function fillKinds() {
   add('replies', true, (on) => (shown.replies = on), symbol('line dashed', 'faint'));
   add('lost', true, (on) => (shown.lost = on), symbol('', 'cut', '✕'));
   add('all arrows', false, (on) => (shown.allArrows = on)).title =
-    'However many there are: otherwise, of very many messages only those that matter most are arrows';
+    'Draw every message as an arrow, even when there are too many to read';
   element('kinds').hidden = from.length === 0;
 }
 
@@ -91,7 +91,7 @@ function fillMarks() {
     const { sign, name, colour } = MARKS[kind];
     const change = (on) => (shown.marks[kind] = on);
     const label = chip('marks', name, shown.marks[kind], change, symbol('', colour, sign));
-    label.title = `${count} in the run`;
+    label.title = `${count} in this run`;
   }
   element('marks').hidden = counts.length === 0;
 }

@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.concurrent.atomic.AtomicBoolean;
 import labkit.events.Harm;
 import labkit.events.Violation;
+import labkit.events.ViolationKind;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -27,7 +28,7 @@ class FoundViolationsTest {
   }
 
   private Evidence about(int server) {
-    return Monitor.about(facts.peer(server), "is late");
+    return Monitor.about(facts.peer(server), ViolationKind.NO_ELECTION);
   }
 
   private Violation only() {

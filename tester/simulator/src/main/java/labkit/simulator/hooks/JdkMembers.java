@@ -22,7 +22,7 @@ final class JdkMembers {
     } catch (InvocationTargetException e) {
       throw new IllegalStateException(e);
     } catch (ReflectiveOperationException e) {
-      throw new IllegalStateException("this JDK cannot be simulated: JDK 25 is known to work", e);
+      throw new IllegalStateException("the simulator does not support this JDK; use JDK 25", e);
     }
   }
 
@@ -56,7 +56,7 @@ final class JdkMembers {
     try {
       return field.get(object);
     } catch (IllegalAccessException e) {
-      throw new IllegalStateException("it has been made accessible", e);
+      throw new IllegalStateException("a JDK member is unexpectedly inaccessible", e);
     }
   }
 
@@ -64,7 +64,7 @@ final class JdkMembers {
     try {
       field.set(object, value);
     } catch (IllegalAccessException e) {
-      throw new IllegalStateException("it has been made accessible", e);
+      throw new IllegalStateException("a JDK member is unexpectedly inaccessible", e);
     }
   }
 }

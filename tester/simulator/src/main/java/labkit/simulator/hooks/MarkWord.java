@@ -38,7 +38,7 @@ final class MarkWord {
     int hash = System.identityHashCode(trial);
     long bit = get(trial) ^ before;
     if (hash != 1 || Long.bitCount(bit) != 1) {
-      throw new IllegalStateException("this JDK keeps identity hashes where nobody knows");
+      throw new IllegalStateException("cannot find where this JDK stores identity hash codes");
     }
     return Long.numberOfTrailingZeros(bit);
   }

@@ -82,7 +82,7 @@ public final class RaceDetector {
         Class.forName(called.getName(), true, loader);
       }
     } catch (ClassNotFoundException e) {
-      throw new IllegalStateException("it is here", e);
+      throw new IllegalStateException("cannot load one of the race detector's classes", e);
     }
     ObjectNames.prepare();
     TrackedCollections.isSynchronizedWrapper(List.of());
@@ -94,7 +94,8 @@ public final class RaceDetector {
     return release >= FIRST_JDK && release <= LAST_JDK
         ? Optional.empty()
         : Optional.of(
-            "JDK %d cannot look for races: install JDK %d and type make JAVA_HOME=/folder/of/that/jdk ..."
+            ("race detection does not work on JDK %d; install JDK %d and run make"
+                    + " JAVA_HOME=/path/to/that/jdk ...")
                 .formatted(release, FIRST_JDK));
   }
 
@@ -113,7 +114,7 @@ public final class RaceDetector {
     System.gc(); // objects move
     for (int i = 0; i < objects.length; i++) {
       if (trial.find(objects[i]) != entries[i] || objects[i].hashCode() != i + 2) {
-        throw new IllegalStateException("objects cannot be numbered");
+        throw new IllegalStateException("the race detector cannot assign ids to objects");
       }
     }
     trial.forget();

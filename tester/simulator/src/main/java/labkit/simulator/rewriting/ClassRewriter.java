@@ -65,7 +65,7 @@ public final class ClassRewriter implements ClassTransform {
     String name = model.thisClass().asInternalName().replace('/', '.');
     String why = Objects.requireNonNull(tooLarge).getMessage();
     throw new IllegalArgumentException(
-        "a method of " + name + " becomes too large: " + why, tooLarge);
+        "a method of " + name + " is too large to instrument: " + why, tooLarge);
   }
 
   /**
@@ -77,7 +77,7 @@ public final class ClassRewriter implements ClassTransform {
           .flatMap(model -> model.methods().stream())
           .noneMatch(method -> is(known, method))) {
         throw new IllegalStateException(
-            "there is no %s.%s%s any more, which the simulator counts on"
+            "the simulator depends on %s.%s%s, which does not exist"
                 .formatted(known.owner, known.method, known.descriptor));
       }
     }

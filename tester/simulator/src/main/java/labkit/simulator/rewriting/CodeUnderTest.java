@@ -69,7 +69,7 @@ public final class CodeUnderTest {
     try {
       return Path.of(new URI(place));
     } catch (URISyntaxException e) {
-      throw new IllegalStateException("the JVM has made it", e);
+      throw new IllegalStateException("the JVM reported an invalid class location", e);
     }
   }
 

@@ -23,7 +23,7 @@ public record FailedInitializer(String className, Throwable thrown) {
 
   /** One line with the class, the exception and where it was thrown. */
   public String describe() {
-    return "the static initialization of %s failed%s: %s"
+    return "static initialization of %s failed%s: %s"
         .formatted(
             className,
             UserCode.innermostIn(thrown.getStackTrace()).map(place -> " at " + place).orElse(""),

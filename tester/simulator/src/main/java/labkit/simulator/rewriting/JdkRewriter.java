@@ -71,7 +71,7 @@ public final class JdkRewriter {
         Class.forName(name.replace('/', '.'), false, null);
       }
     } catch (ClassNotFoundException e) {
-      throw new IllegalStateException("this JDK cannot be simulated: JDK 25 is known to work", e);
+      throw new IllegalStateException("the simulator does not support this JDK; use JDK 25", e);
     }
   }
 

@@ -149,7 +149,7 @@ public final class StaticState {
       field.setAccessible(true);
       field.set(to, field.get(from));
     } catch (IllegalAccessException | InaccessibleObjectException e) {
-      Hooks.refuse("a constant with a " + to.getClass().getName());
+      Hooks.refuse("a constant that holds a " + to.getClass().getName());
     }
   }
 

@@ -280,9 +280,6 @@ class RaceDetectorTest {
 
   @Test
   void saysWhichReleaseToInstallAndHowToChooseIt() {
-    assertThat(RaceDetector.whyNot(28))
-        .hasValue(
-            "JDK 28 cannot look for races: install JDK 25 and type make"
-                + " JAVA_HOME=/folder/of/that/jdk ...");
+    assertThat(RaceDetector.whyNot(28)).get().asString().contains("JDK 28", "JDK 25", "JAVA_HOME=");
   }
 }

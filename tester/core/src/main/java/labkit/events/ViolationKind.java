@@ -1,0 +1,307 @@
+package labkit.events;
+
+import java.util.Locale;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Every kind of violation that the monitors report, with the wording of its headline. Code, tests
+ * and the mutant catalog refer to a violation by its constant, so to reword a headline, edit it
+ * here and run {@code make golden}.
+ *
+ * <p>A headline says what happened, in the paper's terms. It should contain only values that are
+ * numbers, server names or short words, because a sweep groups failures by headline. Longer values
+ * and advice belong in the {@linkplain Violation#evidence evidence}. Whether a violation is certain
+ * or only suspected is up to the monitor that reports it.
+ */
+public enum ViolationKind {
+  // ---- Elections
+
+  VOTED_TWICE("%s votes twice in term %d"),
+  VOTED_TWICE_ACROSS_RESTART("%s votes twice in term %d, once before and once after a restart"),
+  ELECTED_WITH_STALE_VOTE("%s becomes leader of term %d by counting a stale vote from term %d"),
+  ELECTED_WITH_EARLIER_VOTES("%s acts as leader of term %d using its votes from term %d"),
+  ELECTED_WITHOUT_MAJORITY("%s becomes leader of term %d without a majority of votes"),
+  CLAIMED_LEADERSHIP("%s claims to be leader of term %d without having been elected"),
+  TWO_LEADERS("term %d has two leaders, which violates Election Safety"),
+  VOTED_AFTER_SNAPSHOT_TRUNCATION(
+      "%s votes for S%d in term %d as if it had discarded the entries after the"
+          + " snapshot through index %d"),
+  VOTED_AFTER_LOSING_LOG(
+      "%s votes for S%d in term %d as if a restart had lost entries that it had acknowledged"),
+  VOTED_FOR_STALE_LOG("%s votes for S%d in term %d, although S%2$d's log is less up to date"),
+  VOTED_AFTER_TRUNCATION(
+      "%s votes for S%d in term %d as if an AppendEntries ending at index %d had"
+          + " truncated its log"),
+  VOTED_WITH_DELETED_ENTRY(
+      "%s votes for S%d in term %d as if it still had its old entry %d, which a leader"
+          + " told it to delete"),
+  VOTED_AGAINST_ACKNOWLEDGED_LOG(
+      "%s votes for S%d in term %d, although S%2$d lacks entries that %1$s has acknowledged"),
+  VOTE_DENIED_WITHOUT_REASON("%s denies its vote, although it has not voted in that term"),
+  LEADER_STARTED_ELECTION("%s starts an election while it is still leader of term %d"),
+  LEADER_DID_NOT_STEP_DOWN(
+      "%s does not step down as leader of term %d, although S%d is in a later term"),
+  ASKED_ONE_VOTER("%s has sent RequestVote only to %s"),
+  SKIPPED_VOTERS("%s does not send RequestVote to every peer"),
+  WON_WITHOUT_LEADING("%s wins a majority of votes in term %d but does not become leader"),
+  SILENT_CANDIDATE("%s starts elections without sending RequestVote"),
+  ELECTION_WITHOUT_NEW_TERM(
+      "%s starts one election after another in term %d without incrementing currentTerm"),
+  SIMULTANEOUS_ELECTIONS("candidates keep starting elections at the same time"),
+  ENDLESS_ELECTIONS("elections keep failing to produce a leader"),
+  ELECTION_RIGHT_AFTER_RESTART("%s starts an election immediately after restarting"),
+  ELECTIONS_WITHOUT_PAUSE("%s does not wait for its election timeout between elections"),
+  ELECTION_RIGHT_AFTER_HEARTBEAT("servers start elections right after receiving heartbeats"),
+  NO_ELECTION("%s does not start an election"),
+
+  // ---- Heartbeats and log replication
+
+  COMMIT_NOT_ANNOUNCED("%s does not tell its followers that entry %d is committed"),
+  COMMIT_OVERDUE("%s does not commit entry %d, although it is replicated on a majority"),
+  SILENT_LEADER("%s is leader but sends no heartbeats"),
+  SILENT_LEADER_AWAITS_REPLY(
+      "%s is leader but sends no heartbeats while it waits for a reply from S%d"),
+  SILENT_LEADER_CAUSES_ELECTION(
+      "%s is leader but sends no heartbeats for so long that S%d starts an election"),
+  NEGLECTED_FOLLOWER_STARTS_ELECTION(
+      "%s is leader but sends S%d no heartbeats for so long that S%2$d starts an election"),
+  FOLLOWER_NEGLECTED_FOR_REPLY(
+      "%s is leader but sends S%d no heartbeats while it waits for a reply from S%d"),
+  TOO_MANY_HEARTBEATS("%s sends S%d far more than ten heartbeats per second"),
+  MESSAGE_FLOOD("S%d sent %,d messages in one second, far more than it needs"),
+  CLAIMED_UNSENT_ENTRIES("%s claims to have entries that no leader has sent it"),
+  LOG_MATCHING("%s accepts entries that do not match its log, which violates Log Matching"),
+  KEPT_CONFLICTING_ENTRY(
+      "%s has kept its entry %d from term %d, which conflicts with a later leader's"),
+  ENTRY_LOST_TO_SNAPSHOT(
+      "%s has lost entry %d, although the snapshot it received ends at index %d"),
+  ENTRY_LOST_IN_RESTART("%s has lost acknowledged entry %d across a restart"),
+  ENTRY_LOST_TO_TRUNCATION(
+      "%s has lost entry %d, although the AppendEntries ending at index %d did not"
+          + " conflict with it"),
+  ENTRY_LOST("%s has lost entry %d, which it had acknowledged"),
+  LEADER_OVERWROTE_LOG(
+      "%s overwrites its own log as leader of term %d, which violates Leader Append-Only"),
+  LEADER_CHANGED_COMMAND("%s, leader of term %d, sends two different commands for index %d"),
+  LEADER_REUSED_INDEX("S%d, leader of term %d, assigns index %d to two commands"),
+  COMMITTED_ENTRY_LOST_IN_CRASH("%s has lost entry %d in a crash after committing it as leader"),
+  LEADER_COMPLETENESS(
+      "%s is leader of term %d without committed entry %d, which violates Leader Completeness"),
+  PREV_LOG_TERM_FORGOTTEN(
+      "S%d has lost the term of entry %d, so S%d keeps rejecting its AppendEntries"),
+  WRONG_LAST_INCLUDED_TERM(
+      "S%d sent S%d a snapshot through index %d with lastIncludedTerm %d, but that"
+          + " entry is from term %d"),
+  REJECTS_AT_SNAPSHOT_END(
+      "S%d keeps rejecting AppendEntries with prevLogIndex %d, although its snapshot"
+          + " ends at that index"),
+  REJECTS_AT_APPLIED_ENTRY(
+      "S%d keeps rejecting AppendEntries with prevLogIndex %d, although it has applied entry %d"),
+  NO_LOG_BACKTRACKING(
+      "S%d keeps sending S%d AppendEntries with prevLogIndex %d instead of backing up nextIndex"),
+  SLOW_LOG_BACKTRACKING("%s backs up nextIndex for S%d by only one entry per heartbeat"),
+  SNAPSHOT_RESENT(
+      "%s keeps sending %s the snapshot through index %d, although %2$s has acknowledged it"),
+  SLOW_REPLICATION("%s sends new entries %d ms after the client's request arrives"),
+  SLOW_APPLIER("%s applies entries %d ms after they are replicated on a majority"),
+  FOLLOWER_LEFT_BEHIND("S%d never sends S%d the entries after index %d"),
+  STALLED_AFTER_TRUNCATION(
+      "%s is stuck at entry %d, as if an AppendEntries ending there had truncated its log"),
+  COMMITTED_NOT_APPLIED("%s does not apply entry %d, although it knows the entry is committed"),
+
+  // ---- Committing and applying
+
+  COMMITTED_TOO_EARLY("%s, leader of term %d, commits entry %d too early"),
+  COMMITTED_OLD_TERM_ENTRY(
+      "%s commits entry %d from term %d by counting replicas, although its current term is %d"),
+  COMMITTED_WITH_STALE_REPLY(
+      "%s, leader of term %d, counts a stale reply from term %d toward committing entry %d"),
+  COMMITTED_BEFORE_SENDING(
+      "%s, leader of term %d, commits entry %d before sending it to a majority"),
+  APPLIED_UNCOMMITTED("%s applies entry %d before it is committed"),
+  SKIPPED_FIRST_ENTRIES("%s starts applying at entry %d, skipping earlier entries"),
+  APPLIED_OUT_OF_ORDER("%s applies entry %d out of order, right after entry %d"),
+  SNAPSHOT_ROLLED_BACK_SERVICE(
+      "a stale snapshot rolls S%d's service back from index %d to index %d"),
+  REAPPLIED_DIFFERENT_COMMAND(
+      "%s applies two different commands at index %d, which violates State Machine Safety"),
+  APPLIED_REPLACED_ENTRY("S%d applies its old entry %d, which a leader has overwritten"),
+  STATE_MACHINE_SAFETY(
+      "%s and %s apply different commands at index %d, which violates State Machine Safety"),
+
+  // ---- Persistence and snapshots
+
+  TERM_DECREASED("%s lowers currentTerm from %d to %d"),
+  LATER_TERM_IGNORED("%s does not update currentTerm after seeing the later term %d"),
+  TERM_LOST_IN_RESTART("%s has lost its currentTerm across a restart"),
+  CAMPAIGN_NOT_PERSISTED("%s requests votes in term %d before persisting that term"),
+  VOTE_NOT_PERSISTED("%s grants a vote in term %d without persisting it"),
+  ENTRIES_NOT_PERSISTED("%s acknowledges entries without persisting them"),
+  TERM_NOT_PERSISTED("%s replies with term %d without persisting that term"),
+  PERSISTED_VOTE_ERASED("%s erases its persisted vote for term %d"),
+  SNAPSHOT_ERASED("%s persists its Raft state without its snapshot"),
+  SNAPSHOT_NOT_ATOMIC(
+      "%s persists its trimmed log before the snapshot that covers the discarded entries"),
+  PARTIAL_SNAPSHOT_SENT("%s sends only part of its snapshot"),
+  LAST_INCLUDED_INDEX_TOO_HIGH(
+      "%s sends its snapshot with lastIncludedIndex %d, although the snapshot ends at index %d"),
+  LAST_INCLUDED_INDEX_TOO_LOW(
+      "%s took a snapshot through index %d but sends it with lastIncludedIndex %d"),
+  STARTED_WITHOUT_SNAPSHOT("%s starts applying at entry %d, although it has no snapshot"),
+  EMPTY_SNAPSHOT("%s's snapshot through index %d is empty"),
+
+  // ---- Exceptions, restarts and blocked handlers
+
+  READ_COMPACTED_ENTRY("%s looks up entries that its snapshot through index %d has replaced"),
+  READ_COMPACTED_ENTRY_UNPERSISTED(
+      "%s looks up entries covered by the snapshot through index %d, which it"
+          + " installed but did not persist"),
+  READ_COMPACTED_ENTRY_AFTER_INSTALL(
+      "%s looks up entries covered by the snapshot through index %d, which it has just installed"),
+  READ_COMPACTED_ENTRY_AFTER_RESTART(
+      "after a restart, %s looks up entries that its snapshot through index %d has replaced"),
+  READ_COMPACTED_ENTRY_FOR_FOLLOWER(
+      "%s looks up entries for a lagging follower, but its snapshot through index %d"
+          + " has replaced them"),
+  COMMIT_INDEX_BEYOND_LOG(
+      "%s looks up entry %d, which the leader has committed, although its own log ends"
+          + " at index %d"),
+  LOG_SHORTER_THAN_ACKNOWLEDGED(
+      "%s has acknowledged entries through index %d, but its log is shorter than that"),
+  COMMIT_INDEX_DECREASED(
+      "%s has applied entry %d, but lets an AppendEntries move commitIndex back below it"),
+  INSTALLED_SNAPSHOT_LOST("%s crashes and loses the snapshot through index %d that S%d sent it"),
+  LOG_GREW_IN_RESTART("%s crashed with %s but restarted with %d"),
+  REAPPLIED_SNAPSHOTTED_ENTRY(
+      "%s has a snapshot through index %d but applies entry %d again after a restart"),
+  HANDLER_BLOCKED("%s does not reply to its peers' RPCs"),
+  PERIODIC_TASK_DIED("a periodic task on %s has stopped because it threw %s"),
+
+  // ---- MapReduce
+
+  COMPLETED_MAP_REASSIGNED(
+      "%s maps %s again, although %s already finished that task and then called %s"),
+  REDUCE_BEFORE_MAPS_DONE(
+      "%s is assigned a reduce task before the map task for %s has been reported done"),
+
+  // ---- Locks
+
+  LOCK_HOLDERS_INDISTINGUISHABLE(
+      "clients %d and %d write the same value to a lock, so neither can tell who holds it"),
+  LOCK_ACQUIRED_AFTER_FAILED_PUT("client %d acquires a lock, although its Put was not executed"),
+  LOCK_RELEASED_BY_OTHER_CLIENT("client %d releases a lock that client %d holds"),
+  LOCK_ACQUIRED_WITHOUT_PUT("client %d acquires a lock without a Put"),
+  LOCK_ACQUIRED_THOUGH_SEEN_HELD(
+      "client %d reads that client %d holds the lock but acquires it anyway"),
+  LOCK_ACQUIRED_WHILE_HELD("client %d acquires a lock that client %d holds"),
+  LOCKS_SHARE_KEY("client %d waits for a lock that shares its key with another lock"),
+  LOCK_NOT_RELEASED("client %d has not released its lock"),
+  WAITS_FOR_OWN_LOCK("client %d waits for a lock that it already holds"),
+  FREE_LOCK_UNNOTICED("client %d does not notice that the lock is free"),
+  FREE_LOCK_WRONG_VERSION("client %d tries to acquire a free lock with the wrong version"),
+
+  // ---- Services and their clerks
+
+  NO_REPLY_FROM_FOLLOWER(
+      "%s does not reply to %s, although it was not leader when the request arrived"),
+  NO_REPLY_AFTER_STEPPING_DOWN(
+      "%s does not reply to %s, although the term in which it received the request has ended"),
+  OPERATION_NOT_APPENDED("%s is leader but does not append the operation from %s to its log"),
+  NO_REPLY_AFTER_APPLYING(
+      "%s does not reply to %s, although its service has received the whole log"),
+  NO_REPLY_WITH_NOTHING_TO_APPLY(
+      "%s does not reply to %s, although it has no entries left to apply"),
+  LEADER_DENIES_LEADING("%s is leader but tells %s that it is not"),
+  UNEXECUTED_PUT_RETURNED_OK("a Put that was never executed returned OK"),
+  ERR_MAYBE_WITHOUT_RETRY("a Put returned ErrMaybe, although it was sent only once"),
+  EXECUTED_PUT_RETURNED_ERROR("a Put that was executed returned %s"),
+  GET_RETURNED_WRONG_VERSION("a Get returned the wrong version"),
+  STALE_READ_BYPASSED_LOG("a Get that did not go through the log returned a stale value"),
+  STALE_READ("a Get returned a stale value"),
+  SUBMIT_RETURNED_OTHER_RESULT("a submit to S%d returns another operation's result"),
+  SUBMIT_RETURNED_EARLY("a submit to %s returns before %1$s has applied the operation"),
+  SUBMIT_RETURNED_WRONG_RESULT("a submit to S%d returns the wrong result"),
+  LATE_REPLY_MISTAKEN(
+      "a clerk mistakes a late reply to an earlier request for the reply to its %s"),
+  RETURNED_WITHOUT_REPLY("a %s returned before any server had replied"),
+  DUPLICATE_CLIENT_ID("clients %d and %d use the same client ID"),
+  RETRY_GOT_DIFFERENT_REPLY("%s replies %s to a retry, although the original request got %s"),
+  SNAPSHOT_NOT_RESTORED("%s replies to a %s as if it had not restored its snapshot"),
+  REPLIED_BEFORE_APPLYING("%s replies to a %s that it has not applied"),
+  WRONG_REPLY("%s replies to a %s with %s"),
+  SNAPSHOT_LACKS_LAST_OPERATION(
+      "%s replies to a %s with %s, as if its snapshot through index %d lacked that last entry"),
+  WRONG_REPLY_AFTER_SNAPSHOT("%s replies to a %s with %s after restoring a snapshot"),
+  VERSION_NEVER_WRITTEN("%s replies to a Get with version %d, which no Put created for that value"),
+  VERSION_NOT_INCREMENTED(
+      "%s executes a Put with version %d and leaves the key at version %d instead of %d"),
+  CONCURRENT_PUTS_SAME_VERSION("%s executes two concurrent Puts with the same version"),
+  TWO_PUTS_SAME_VERSION("%s executes two Puts with the same version"),
+
+  // ---- Shards
+
+  MOVED_BEFORE_STORING_CONFIG("a controller moves shards before storing configuration %d"),
+  MOVED_FOR_UNSTORED_CONFIG(
+      "a controller moves shards for a configuration %d that differs from the stored one"),
+  CONFIG_ROLLED_BACK("a controller overwrites configuration %d with the older configuration %d"),
+  FROZEN_SHARD_READ("group %d serves a Get after freezing shard %d"),
+  SHARD_REVERTED_BY_DUPLICATE(
+      "group %d reverts shard %d to an old version after a duplicate %s arrives"),
+  SHARD_SERVED_WITHOUT_PUT("group %d serves shard %d without a Put that group %d executed"),
+  SHARD_VERSIONS_RESET_BY_RESTART("group %d resets the key versions in shard %d after a restart"),
+  SHARD_REVERTED_BY_RESTART("group %d reverts shard %d to an old version after a restart"),
+  SHARD_VERSIONS_RESET("group %d resets the key versions in shard %d"),
+  SHARD_REVERTED("group %d reverts shard %d to an old version"),
+  STALE_INSTALL("group %d installs shard %d for a stale configuration"),
+  SHARD_HANDED_OVER_AFTER_DELETE("group %d hands over shard %d again after deleting its data"),
+  INSTALL_NOT_IDEMPOTENT("group %d installs shard %d twice, overwriting newer values"),
+  FROZEN_SHARD_WRITTEN("group %d executes a Put after freezing shard %d"),
+  PUT_LOST_IN_MOVE("shard %d loses a Put while moving from group %d to group %d"),
+  MOVED_FROM_WRONG_GROUP("a controller moves shard %d from group %d, although group %d owns it"),
+  SHARD_ASSIGNED_TWICE("configuration %d assigns shard %d to both group %d and group %d"),
+  DELETED_BEFORE_INSTALL("group %d deletes shard %d before another group has installed it"),
+  OWNERSHIP_LOST_IN_RESTART("group %d has forgotten across a restart that it owns shard %d"),
+  OWNERSHIP_FORGOTTEN("group %d has forgotten that it owns shard %d"),
+  STALE_FREEZE("group %d freezes shard %d for a stale configuration"),
+  STALE_DELETE("group %d deletes shard %d for a stale configuration"),
+  SHARD_NEVER_DELETED(
+      "no controller tells group %d to delete shard %d, which has moved to group %d"),
+  DELETED_SHARD_RETAINED("group %d still stores the data of shards it has deleted"),
+  PUT_EXECUTED_BY_GROUP_RETURNED_ERROR("a Put that group %d executed returned %s"),
+  ERR_NO_KEY_INVENTED("a clerk returned ErrNoKey, although no group gave that reply"),
+  RETRIED_STEP_REJECTED(
+      "group %d rejects a retried request to %s shard %d, although each step must be idempotent"),
+  STEP_REJECTED("group %d refuses to %s shard %d"),
+  SHARD_SERVED_TWICE("groups %d and %d both serve shard %d"),
+  SHARD_UNSERVED("none of the groups that clients contact serves shard %d"),
+  INSTALL_NEVER_REQUESTED(
+      "no controller asks a group to install shard %d, which group %d has frozen"),
+  CHANGE_NEVER_COMPLETED("no controller completes the change to configuration %d"),
+  PUBLISHED_BEFORE_MOVE("a controller publishes configuration %d before shard %d has moved"),
+  UNMOVED_SHARD_REFUSED("group %d refuses to serve shard %d, which has never moved"),
+  SHARD_STAYS_FROZEN("no group serves shard %d, which group %d has frozen"),
+  SHARD_REFUSED_OUTSIDE_LOG(
+      "group %d rejects requests for shard %d outside the log, having applied nothing"
+          + " since its restart"),
+  INSTALLED_SHARD_REFUSED("group %d acknowledged installing shard %d but does not serve it"),
+  CLERKS_ASK_WRONG_GROUP("clerks ask group %d for shard %d, which belongs to group %d"),
+
+  /** An invariant that a lab's own test checks and describes. */
+  CUSTOM("%s");
+
+  private final String format;
+
+  ViolationKind(String format) {
+    this.format = format;
+  }
+
+  /** The headline as a format string. */
+  public String format() {
+    return format;
+  }
+
+  /** The headline with these values filled in. */
+  public String headline(@Nullable Object... values) {
+    return String.format(Locale.ROOT, format, values);
+  }
+}
