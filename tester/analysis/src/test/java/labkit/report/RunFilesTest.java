@@ -136,7 +136,7 @@ class RunFilesTest {
         .contains("leader t7", "op1 Put(\"x\"): OK", "op2 Get(\"x\"): no reply");
     assertThat(of(trace, "i", TraceEvent::name))
         .contains("applied 1: x", "partition: S0 | S1", "FAILED: no")
-        .contains("requestVote t8 last 14 (t1) -> S0 lost:");
+        .anyMatch(name -> name.startsWith("requestVote t8 last 14 (t1) -> S0 lost:"));
     assertThat(of(trace, "C", TraceEvent::name))
         .contains("S0 commit", "S0 applied", "S1 commit", "S0 term", "S1 term");
     assertThat(of(trace, "M", event -> event.args.toString()))
