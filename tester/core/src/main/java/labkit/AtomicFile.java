@@ -3,8 +3,10 @@ package labkit;
 import java.io.BufferedOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
+import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
+import java.nio.file.OpenOption;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
@@ -31,13 +33,29 @@ public final class AtomicFile {
 
   /** The file gets the permissions of any new file. Its folder must exist. */
   public static void write(Path file, Contents contents) throws IOException {
+    replace(file, contents, StandardOpenOption.CREATE_NEW);
+  }
+
+  /** Writes a string as UTF-8, so that even a power loss leaves the old contents or the new. */
+  public static void writeDurably(Path file, String text) throws IOException {
+    replace(
+        file,
+        out -> out.write(text.getBytes(StandardCharsets.UTF_8)),
+        StandardOpenOption.CREATE_NEW,
+        StandardOpenOption.SYNC);
+    // The new name is part of the folder, which must reach the disk too.
+    try (FileChannel folder = FileChannel.open(file.toAbsolutePath().getParent())) {
+      folder.force(true);
+    }
+  }
+
+  private static void replace(Path file, Contents contents, OpenOption... options)
+      throws IOException {
     // Files.createTempFile would make the file readable by its owner only.
     Path temporary =
         file.resolveSibling(".%x.tmp".formatted(ThreadLocalRandom.current().nextLong()));
     try {
-      try (OutputStream out =
-          new BufferedOutputStream(
-              Files.newOutputStream(temporary, StandardOpenOption.CREATE_NEW))) {
+      try (OutputStream out = new BufferedOutputStream(Files.newOutputStream(temporary, options))) {
         contents.writeTo(out);
       }
       Files.move(temporary, file, StandardCopyOption.ATOMIC_MOVE);

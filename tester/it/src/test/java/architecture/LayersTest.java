@@ -99,7 +99,7 @@ class LayersTest {
       labkit.solution..    labkit javax.tools javax.lang.model.. com.sun.source..
       labkit.command       Libraries labkit labkit.simulator.rewriting labkit.report labkit.script labkit.processes labkit.runner.. labkit.solution..
       labkit.handout..     Libraries labkit labkit.command labkit.solution
-      labkit.grader..      Libraries labkit labkit.simulator.rewriting labkit.events labkit.processes labkit.runner.. labkit.solution..
+      labkit.grader..      Libraries labkit labkit.simulator.rewriting labkit.events labkit.processes labkit.runner.. labkit.solution.. labkit.handout
       runner               labkit.runner
       """;
 

@@ -155,7 +155,7 @@ class HandoutTest {
         .vscode/launch.json .vscode/settings.json .vscode/tasks.json
         build/allowed build/jdk build/jvm.args build/kit-files build/lab build/lab-tests build/labs
         build/sim.args build/usage
-        docs/command-line.md docs/debugging.md docs/faq.md docs/getting-started.md
+        docs/command-line.md docs/concepts.md docs/debugging.md docs/faq.md docs/getting-started.md
         docs/lab3.md docs/lab4.md
         docs/mistakes.md docs/rpc.md docs/scripts.md docs/simulation.md docs/submission-rules.md
         lib/kit.jar lib/kit-sources.jar lib/hooks.jar

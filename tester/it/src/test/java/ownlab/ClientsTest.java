@@ -128,7 +128,7 @@ class ClientsTest {
         });
     assertThat(outcome.message())
         .startsWith("history is not linearizable: ")
-        .contains("nobody put this", "the whole history: make check HISTORY=");
+        .contains("nobody put this", "make check HISTORY=");
   }
 
   private static void found(ClientHistory history, int client, String value, long version) {

@@ -69,7 +69,7 @@ class SolutionsTest {
   @MethodSource({"solutions", "rafts"})
   void areNotRefusedByAGrader(String solution) throws Exception {
     assertThat(TypedCommand.run("make " + solution + " check-submission"))
-        .satisfies(said -> assertThat(said.text()).contains("check-submission: nothing is refused"))
+        .satisfies(said -> assertThat(said.text()).contains("check-submission: accepted"))
         .satisfies(said -> assertThat(said.status()).isZero());
   }
 
@@ -116,7 +116,7 @@ class SolutionsTest {
             "make SOLUTION=%s RUN='-run ^(TestBasicAgree3B|TestBasic4[AB])$' all"
                 .formatted(Release.named(BEFORE_LAB_2).file("java")));
     assertThat(said.text())
-        .contains("note: kvsrv1 is not run", "\nok  \tkvraft")
+        .contains("note: skipping kvsrv1", "\nok  \tkvraft")
         .doesNotContain("FAIL");
     assertThat(said.status()).isZero();
   }

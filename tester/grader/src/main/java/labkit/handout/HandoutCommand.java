@@ -50,7 +50,7 @@ public final class HandoutCommand {
       """
       LICENSE lab
       build/allowed build/jdk build/jvm.args build/kit-files build/lab build/usage
-      docs/command-line.md docs/debugging.md docs/faq.md docs/getting-started.md docs/mistakes.md
+      docs/command-line.md docs/concepts.md docs/debugging.md docs/faq.md docs/getting-started.md docs/mistakes.md
       docs/rpc.md docs/scripts.md docs/simulation.md
       """;
 

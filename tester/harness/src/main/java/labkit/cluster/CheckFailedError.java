@@ -10,15 +10,26 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed class CheckFailedError extends AssertionError permits DeadlockError {
 
-  private final boolean isUnsafe;
-
-  public CheckFailedError(String message) {
-    this(message, false);
+  /** Tells failures that a slow machine can cause from all others. */
+  public enum Cause {
+    /** A test that measures speed found the solution too slow. */
+    TOO_SLOW,
+    /** The test did not finish within its time limit. */
+    OUT_OF_TIME,
+    OTHER
   }
 
-  private CheckFailedError(String message, boolean isUnsafe) {
+  private final boolean isUnsafe;
+  private final Cause failureCause;
+
+  public CheckFailedError(String message) {
+    this(message, false, Cause.OTHER);
+  }
+
+  private CheckFailedError(String message, boolean isUnsafe, Cause failureCause) {
     super(message);
     this.isUnsafe = isUnsafe;
+    this.failureCause = failureCause;
   }
 
   /** Creates a failed check with another thread's stack trace. */
@@ -27,8 +38,19 @@ public sealed class CheckFailedError extends AssertionError permits DeadlockErro
     setStackTrace(frames);
   }
 
+  /** The failure of a test that did not finish in time, with the stack trace of its body. */
+  static CheckFailedError outOfTime(String message, StackTraceElement[] frames) {
+    CheckFailedError check = new CheckFailedError(message, false, Cause.OUT_OF_TIME);
+    check.setStackTrace(frames);
+    return check;
+  }
+
+  public Cause failureCause() {
+    return failureCause;
+  }
+
   CheckFailedError withMessage(String other) {
-    CheckFailedError same = new CheckFailedError(other, isUnsafe);
+    CheckFailedError same = new CheckFailedError(other, isUnsafe, failureCause);
     same.setStackTrace(getStackTrace());
     return same;
   }
@@ -73,7 +95,7 @@ public sealed class CheckFailedError extends AssertionError permits DeadlockErro
 
   /** Like {@link #fatal}, for a safety violation. See {@link #isUnsafe}. */
   public static CheckFailedError unsafe(String format, @Nullable Object... args) {
-    throw failTest(new CheckFailedError(String.format(format, args), true));
+    throw failTest(new CheckFailedError(String.format(format, args), true, Cause.OTHER));
   }
 
   /**
@@ -82,7 +104,8 @@ public sealed class CheckFailedError extends AssertionError permits DeadlockErro
    */
   public static CheckFailedError tooMuch(Harm of, String format, @Nullable Object... args) {
     TestRun.current().events().shows(of);
-    throw fatal(format, args);
+    Cause cause = of == Harm.TIME ? Cause.TOO_SLOW : Cause.OTHER;
+    throw failTest(new CheckFailedError(String.format(format, args), false, cause));
   }
 
   private static CheckFailedError failTest(CheckFailedError check) {

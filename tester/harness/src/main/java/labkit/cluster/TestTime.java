@@ -181,7 +181,7 @@ final class TestTime {
     Stream.concat(
             ServerThreads.describeWaiting(test).stream(), test.otherProcesses().describe().stream())
         .forEach(line -> lines.add("  " + line));
-    return new CheckFailedError(String.join("\n", lines), frames);
+    return CheckFailedError.outOfTime(String.join("\n", lines), frames);
   }
 
   /** Prints which exceptions the solution may have hidden; a sweep counts these lines. */

@@ -13,13 +13,11 @@ import com.google.gson.stream.JsonToken;
 import com.google.gson.stream.JsonWriter;
 import java.io.IOException;
 import java.io.StringReader;
-import java.nio.channels.FileChannel;
 import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalDouble;
@@ -92,16 +90,8 @@ public final class JsonFile {
 
   /** Replaces a file atomically, and returns once the file and its name are on the disk. */
   public static void writeText(Path file, String text) throws IOException {
-    Path folder = Files.createDirectories(file.toAbsolutePath().getParent());
-    AtomicFile.write(file, text);
-    flush(file);
-    flush(folder);
-  }
-
-  private static void flush(Path path) throws IOException {
-    try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
-      channel.force(true);
-    }
+    Files.createDirectories(file.toAbsolutePath().getParent());
+    AtomicFile.writeDurably(file, text);
   }
 
   // ---- Reading

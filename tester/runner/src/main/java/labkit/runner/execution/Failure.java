@@ -3,6 +3,7 @@ package labkit.runner.execution;
 import java.util.ArrayList;
 import java.util.List;
 import labkit.checker.CheckResult;
+import labkit.cluster.CheckFailedError.Cause;
 import labkit.events.Violation;
 import org.apache.commons.lang3.StringUtils;
 
@@ -36,15 +37,6 @@ public record Failure(
     Kind(String prefix) {
       this.prefix = prefix;
     }
-  }
-
-  /** Tells failures that a slow machine can cause from all others. */
-  public enum Cause {
-    /** A test that measures speed found the solution too slow. */
-    TOO_SLOW,
-    /** The test did not finish within its time limit. */
-    OUT_OF_TIME,
-    OTHER
   }
 
   private static final int LONGEST_SUMMARY = 160;

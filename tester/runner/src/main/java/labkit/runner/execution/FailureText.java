@@ -10,7 +10,6 @@ import labkit.RemoteThrowable;
 import labkit.UserCode;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.DeadlockError;
-import labkit.cluster.TestRun;
 import labkit.cluster.environment.DataRaces;
 import labkit.runner.execution.Failure.Kind;
 import org.apache.commons.lang3.StringUtils;
@@ -61,16 +60,7 @@ public final class FailureText {
         placeAndCaller(check),
         lines(kind.prefix, message(check), places, check),
         "",
-        causeOf(check));
-  }
-
-  /** Both phrases are the course's own, so they never change. */
-  private static Failure.Cause causeOf(CheckFailedError check) {
-    String reason = firstLine(message(check));
-    if (reason.startsWith(TestRun.OUT_OF_TIME)) {
-      return Failure.Cause.OUT_OF_TIME;
-    }
-    return reason.contains("too slowly") ? Failure.Cause.TOO_SLOW : Failure.Cause.OTHER;
+        check.failureCause());
   }
 
   private static Failure ofAssertion(AssertionError failed) {

@@ -4,6 +4,7 @@ import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.List;
+import labkit.cluster.CheckFailedError.Cause;
 import labkit.events.Event;
 import labkit.events.EventLog;
 import labkit.events.RecordedEvent;
@@ -47,7 +48,7 @@ final class BusyProcessors {
     return ownNanos >= MUCH_OF_ONE * nanos || loadOfAll >= MOST_OF_ALL;
   }
 
-  static boolean isTooSlow(Failure.Cause cause, List<RecordedEvent> events) {
+  static boolean isTooSlow(Cause cause, List<RecordedEvent> events) {
     return switch (cause) {
       case TOO_SLOW -> true;
       case OUT_OF_TIME ->

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import labkit.cluster.CheckFailedError;
-import labkit.cluster.TestRun;
 import org.junit.jupiter.api.Test;
 
 /** A failure takes one screen, however much there is to say. */
@@ -99,15 +98,9 @@ class FailureTextTest {
   }
 
   @Test
-  void classifiesFailuresThatASlowMachineCanCause() {
-    assertThat(causeOf("Operations completed too slowly 50ms/op"))
-        .isEqualTo(Failure.Cause.TOO_SLOW);
-    assertThat(causeOf(TestRun.OUT_OF_TIME + "120 seconds")).isEqualTo(Failure.Cause.OUT_OF_TIME);
-    assertThat(causeOf("expected one leader, got none")).isEqualTo(Failure.Cause.OTHER);
-  }
-
-  private static Failure.Cause causeOf(String check) {
-    return FailureText.of(new CheckFailedError(check)).cause();
+  void takesTheCauseFromTheCheckAndNotFromItsMessage() {
+    assertThat(FailureText.of(new CheckFailedError("too slowly")).cause())
+        .isEqualTo(CheckFailedError.Cause.OTHER);
   }
 
   private static AssertionError failure(String message) {

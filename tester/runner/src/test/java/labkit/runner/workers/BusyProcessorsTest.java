@@ -4,9 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.time.Duration;
 import java.util.List;
+import labkit.cluster.CheckFailedError.Cause;
 import labkit.events.Event;
 import labkit.events.RecordedEvent;
-import labkit.runner.execution.Failure.Cause;
 import org.junit.jupiter.api.Test;
 
 /** Code that computes for too long is told from code that waits, which a simulation shows. */
