@@ -11,6 +11,7 @@ import java.util.EnumMap;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.IntStream;
 import labkit.cluster.RunSettings;
@@ -81,10 +82,10 @@ public final class EventsBenchmark {
             .add(allTests(WARM_UP_SEEDS + 1 + i, way));
       }
     }
-    List<Double> without = seconds.get(Traces.NONE);
-    List<Double> watched = seconds.get(Traces.WATCHED);
-    List<Double> sketched = seconds.get(Traces.SKETCHED);
-    List<Double> kept = seconds.get(Traces.KEPT);
+    List<Double> without = Objects.requireNonNull(seconds.get(Traces.NONE));
+    List<Double> watched = Objects.requireNonNull(seconds.get(Traces.WATCHED));
+    List<Double> sketched = Objects.requireNonNull(seconds.get(Traces.SKETCHED));
+    List<Double> kept = Objects.requireNonNull(seconds.get(Traces.KEPT));
     out.printf(
         Locale.ROOT,
         "| %s | %.2f | %.2f | %.2f | %.2f | %.2f | %.2f | %.2f |%n",

@@ -156,7 +156,7 @@ final class OperationBenchmark {
       PutArgs put = new PutArgs("k", "1000", 1000);
       return microseconds(() -> {
         for (int i = 0; i < BLOCK; i++) {
-          end.call("Relay.pass", put, PutReply.class).orElseThrow();
+          var _ = end.call("Relay.pass", put, PutReply.class).orElseThrow();
         }
       });
     }

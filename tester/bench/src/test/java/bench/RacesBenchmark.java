@@ -35,7 +35,7 @@ public final class RacesBenchmark {
   private record Measured(double seconds, long switches, long hash) {
 
     static Measured read(Path file) throws IOException {
-      String[] parts = Files.readString(file).split(" ");
+      String[] parts = Files.readString(file).split(" ", -1);
       return new Measured(
           Double.parseDouble(parts[0]), Long.parseLong(parts[1]), Long.parseLong(parts[2]));
     }

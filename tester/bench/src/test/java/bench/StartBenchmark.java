@@ -63,7 +63,7 @@ public final class StartBenchmark {
   }
 
   private void measure(int round) throws IOException, InterruptedException {
-    Path place = PLACE.resolve(round + "-" + Math.abs(zip.hashCode()));
+    Path place = PLACE.resolve(round + "-" + Integer.toHexString(zip.hashCode()));
     delete(place);
     Files.createDirectories(place);
     folder = place;

@@ -176,6 +176,7 @@ public final class Refusals {
     return "halted";
   }
 
+  @SuppressWarnings("restricted")
   private static Object loadLibrary() {
     System.loadLibrary("raft");
     return "loaded";

@@ -13,6 +13,7 @@ final class ClickBenchmark {
   private static final int CLICKS = 15;
 
   /** Clicks once; returns the whole time, and that until the answer of the program was there. */
+  @SuppressWarnings("InlineFormatString") // too long to read at the call
   private static final String CLICK =
       """
       (async () => {

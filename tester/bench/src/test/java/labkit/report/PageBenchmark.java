@@ -19,6 +19,7 @@ public final class PageBenchmark {
   private static final int OPENINGS = 5;
   private static final int ZOOMS = 20;
 
+  @SuppressWarnings("InlineFormatString") // too long to read at the call
   private static final String ON_SCREEN =
       "new Promise(done => { const begin = performance.now(); page.zoom(%s);"
           + " requestAnimationFrame(() => requestAnimationFrame("

@@ -146,7 +146,7 @@ public final class RacyObjects {
   private static final class Counter {
     private Integer count = 1000;
 
-    @SuppressWarnings("SynchronizeOnNonFinalField")
+    @SuppressWarnings({"SynchronizeOnNonFinalField", "identity"})
     void increment() {
       synchronized (count) {
         count++;
