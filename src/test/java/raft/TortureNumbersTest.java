@@ -5,9 +5,9 @@ import static labkit.cluster.Expect.expect;
 
 import java.time.Duration;
 import java.util.Optional;
-import labkit.cluster.CalmPeriod;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.LabTest;
+import labkit.cluster.environment.CalmPeriod;
 import labkit.cluster.raft.HighTerms;
 import labkit.cluster.raft.RaftCluster;
 import labkit.cluster.raft.RaftCluster.Started;

@@ -46,7 +46,7 @@ class CatalogueTest {
     assertThat(ROW.matcher(document).results().map(MatchResult::group))
         .hasSizeGreaterThan(10)
         .allSatisfy(name -> assertThat(EditedSolution.named(name, all)).isNotNull());
-    String number = all.size() + " known mistakes";
+    String number = all.size() + " mutants";
     assertThat(Path.of("docs", "internals", "mistakes.md")).content().contains(number);
     assertThat(Path.of("README.md")).content().contains(number);
   }

@@ -127,7 +127,7 @@ class PageControlsTest extends BrowserTest {
     assertThat(textOf("hits")).isEqualTo("1 of 1");
     assertThat(text("page.selected.type")).isEqualTo("mark");
     assertThat((from() + to()) / 2).isCloseTo(2_470_000, within(1.0));
-    assertThat(textOf("facts")).contains("Afterthe reply vote granted t8 of S");
+    assertThat(textOf("facts")).contains("vote granted t8", "S4", "2.462000 s");
   }
 
   @Test

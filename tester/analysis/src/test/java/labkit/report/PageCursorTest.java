@@ -119,7 +119,7 @@ class PageCursorTest extends BrowserTest {
     Script passing = run().at(0.25).call(0, "Put(\"k\")").at(0.295).done("OK");
     Script failing = run().at(0.25).call(0, "Put(\"k\")").at(2).fail("wrong");
     open(SampleRuns.beside(failing, passing));
-    assertThat(textOf("difference")).contains("First difference: here ", "C0 return op1 OK");
+    assertThat(textOf("difference")).contains("S0 requestVote t2", "C0 return op1 OK");
     press("b");
     assertThat(number("page.panes.length")).isEqualTo(2);
     assertThat(text("page.panes[0].labels")).contains("≠ ");

@@ -5,6 +5,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.function.Predicate;
+import labkit.FileTree;
 import labkit.runner.TypedCommand;
 import mistakes.WrongSolution;
 
@@ -14,6 +15,7 @@ final class ManualPictures {
   private static final Path MANUAL = Path.of("docs", "pictures");
   private static final Path PAGES = Path.of("target", "pictures");
   private static final String PLAY = "play";
+  private static final String CLASS_REPORT = "class-report";
   private static final int WIDTH = 1366;
   private static final int HEIGHT = 768;
 
@@ -50,6 +52,10 @@ final class ManualPictures {
           save(browser, picture.name);
         }
       }
+      if (isAsked.test(CLASS_REPORT)) {
+        browser.open(classReport(), WIDTH, HEIGHT);
+        save(browser, CLASS_REPORT);
+      }
       if (isAsked.test(PLAY)) {
         play(browser);
       }
@@ -64,6 +70,34 @@ final class ManualPictures {
       browser.await("document.querySelectorAll('#servers tr').length === 5");
       save(browser, PLAY);
     }
+  }
+
+  /** Grades a small class that consists of the reference solution and some mutants. */
+  private static Path classReport() throws IOException, InterruptedException {
+    Path folder = PAGES.resolve(CLASS_REPORT);
+    FileTree.delete(folder);
+    WrongSolution.writeReference(folder.resolve("class/student-1"));
+    int student = 2;
+    for (String mutant :
+        List.of("vote-for-shorter-log", "vote-for-shorter-log", "vote-for-life", "local-get")) {
+      WrongSolution.write(mutant, folder.resolve("class/student-" + student++));
+    }
+    Files.writeString(
+        folder.resolve("plan.json"),
+        """
+        {"name": "labs-3-and-4", "isolation": "none", "audit": "none", "seeds": 3, "parts": [
+          {"name": "3A", "tests": [{"name": "TestReElection3A", "points": 5}]},
+          {"name": "3B", "tests": [{"name": "TestBackup3B", "points": 5}]},
+          {"name": "4B", "tests": [{"name": "TestOnePartition4B", "points": 5}]}]}
+        """);
+    TypedCommand.Printed printed =
+        TypedCommand.run(
+            "build/grade run --submissions %1$s/class --plan %1$s/plan.json --out %1$s/marks"
+                .formatted(folder));
+    if (printed.status() != 0) {
+      throw new IOException("grading failed: " + printed.text());
+    }
+    return folder.resolve("marks/report.html");
   }
 
   private static Path solution(String mistake) throws IOException {

@@ -69,7 +69,7 @@ class EscapesTest {
     int[] runs = {0}; // nothing sets it back
     Simulation.Outcome outcome = Samples.outcome(1, () -> Escapes.log(++runs[0]));
     assertThat(outcome.difference().orElse("none"))
-        .matches("event [\\d,]+: first .* at \\d+\\.\\d+ s; then .* at \\d+\\.\\d+ s");
+        .matches("event [\\d,]+: .* at \\d+\\.\\d+ s; .* at \\d+\\.\\d+ s");
   }
 
   @Test

@@ -2,8 +2,8 @@ package labkit.cluster.clients;
 
 import java.time.Duration;
 import java.util.function.BooleanSupplier;
-import labkit.cluster.CalmPeriod;
 import labkit.cluster.Cluster;
+import labkit.cluster.environment.CalmPeriod;
 
 /** Waits for a condition that a test needs, when the time it takes depends on the solution. */
 public final class Await {

@@ -2,7 +2,7 @@ package labkit.cluster.raft;
 
 import java.time.Duration;
 import java.util.Optional;
-import labkit.cluster.CalmPeriod;
+import labkit.cluster.environment.CalmPeriod;
 import labkit.cluster.raft.RaftCluster.Started;
 
 /**

@@ -8,10 +8,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Random;
-import labkit.cluster.CalmPeriod;
 import labkit.cluster.CheckFailedError;
 import labkit.cluster.ServerGroup;
 import labkit.cluster.TestRun;
+import labkit.cluster.environment.CalmPeriod;
 import raft.RaftState;
 
 /**

@@ -67,7 +67,7 @@ class UnwrittenPartsTest {
       Files.copy(SKELETON.resolve(file), sources.resolve(file));
     }
     edit("raft/Raft.java", "return new RaftState(0, false);", "return new RaftState(term, leads);");
-    edit("raft/Raft.java", "// Your code here (3D). Section 7.", "// TODO\n\n");
+    edit("raft/Raft.java", "// Your code here (3D). See §7.", "// TODO\n\n");
     assertThat(new UnwrittenParts().in(sources)).containsExactly("3B", "3C", "3D", "4A");
 
     // In a method of their own, and broken otherwise.

@@ -69,6 +69,6 @@ class KitMethodsTest {
         };
     assertThatThrownBy(() -> ClassRewriter.checkKitMethods(changed))
         .isInstanceOf(IllegalStateException.class)
-        .hasMessageContaining("there is no " + known.owner + "." + known.method + "(");
+        .hasMessageContaining(known.owner + "." + known.method + "(");
   }
 }

@@ -1,4 +1,4 @@
-package labkit.cluster;
+package labkit.cluster.environment;
 
 import labkit.simulator.Simulation;
 
