@@ -85,7 +85,7 @@ class ContractKvTest {
           .run()
           .warn(
               ("during %d s with no leader, a clerk sent %d requests to %d servers (>"
-                      + " %d); pause after every server has replied ErrWrongLeader")
+                      + " %d); pause once all the servers have replied ErrWrongLeader")
                   .formatted(WITHOUT_LEADER.toSeconds(), requests, SERVERS, MOST_REQUESTS));
     }
     kv.servers().connectAll();

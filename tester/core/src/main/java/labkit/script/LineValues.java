@@ -74,7 +74,7 @@ final class LineValues {
     String word = word();
     if (!SECONDS.matcher(word).matches()) {
       throw new ScriptException(
-          "'%s' is not a valid number of seconds, such as 0.3".formatted(word));
+          "expected a number of seconds, such as 0.3, but got '%s'".formatted(word));
     }
     return Duration.ofNanos(new BigDecimal(word).multiply(NANOS_PER_SECOND).longValue());
   }

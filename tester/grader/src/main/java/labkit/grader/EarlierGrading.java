@@ -35,7 +35,7 @@ record EarlierGrading(OutFolder out, List<String> others) {
     if (others.isEmpty()) {
       if (!out.hasPlan(named, testList)) {
         System.err.println(
-            "%s has changed since the last grading run and replaces %s"
+            "%s has changed since the last grading run; replacing %s"
                 .formatted(file, out.planFile()));
       }
       return named;

@@ -29,11 +29,11 @@ record PartCalculation(double earned, double most, double floor, double of, doub
         "The tests that count in this part earned %s of %s points."
             .formatted(text(earned), text(most)));
     if (floor > 0) {
-      String without = "A solution that skips %s would earn %s".formatted(part, text(floor));
+      String without = "Even a solution that skips %s would earn %s".formatted(part, text(floor));
       words.add(
           earned <= floor
               ? without + ", and only points above that count."
-              : "%s, so that much is subtracted, leaving %s of %s."
+              : "%s, so that much is subtracted from both numbers, leaving %s of %s."
                   .formatted(without, text(earned - floor), text(most - floor)));
     }
     if (earned <= floor) {

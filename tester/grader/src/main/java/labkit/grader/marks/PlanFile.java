@@ -172,7 +172,7 @@ public final class PlanFile {
       for (String needed : part.needs()) {
         require(
             before.contains(needed),
-            "part %s needs %s, but no earlier part has that name",
+            "part %s depends on %s, but a part can depend only on parts listed before it",
             part.name(),
             needed);
       }
