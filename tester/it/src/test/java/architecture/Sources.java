@@ -22,6 +22,8 @@ final class Sources {
   static final List<Path> TESTER = testerRoots();
   static final List<Path> TESTS = List.of(Lab.TESTS);
 
+  private static final List<Path> OWN_TESTS = List.of(Path.of("tester/it/src/test/java"));
+
   private Sources() {}
 
   private static List<Path> testerRoots() {
@@ -50,7 +52,10 @@ final class Sources {
   }
 
   static boolean isOfProject(JavaClass javaClass) {
-    return isIn(MAIN, javaClass) || isIn(TESTER, javaClass) || isIn(TESTS, javaClass);
+    return isIn(MAIN, javaClass)
+        || isIn(TESTER, javaClass)
+        || isIn(TESTS, javaClass)
+        || isIn(OWN_TESTS, javaClass);
   }
 
   /** Whether its source is a file of src/main/java that students write. */
