@@ -4,9 +4,10 @@ import com.tngtech.archunit.ArchConfiguration;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.Location;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.net.MalformedURLException;
+import java.net.URL;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -43,8 +44,16 @@ final class Sources {
     // The names of JDK and library classes are enough, and reading them would take seconds.
     ArchConfiguration.get().setResolveMissingDependenciesFromClassPath(false);
     return new ClassFileImporter()
-        .importLocations(
-            KitJar.classPath().stream().filter(Sources::isModule).map(Location::of).toList());
+        .importUrls(
+            KitJar.classPath().stream().filter(Sources::isModule).map(Sources::url).toList());
+  }
+
+  private static URL url(Path classPathEntry) {
+    try {
+      return classPathEntry.toUri().toURL();
+    } catch (MalformedURLException e) {
+      throw new UncheckedIOException(e);
+    }
   }
 
   static boolean isIn(List<Path> roots, JavaClass javaClass) {
