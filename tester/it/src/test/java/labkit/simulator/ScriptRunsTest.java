@@ -18,6 +18,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Runs scripts on the reference solution as a program does that shows their runs. */
+@Tag("long")
 @Tag("simulated")
 class ScriptRunsTest {
 
