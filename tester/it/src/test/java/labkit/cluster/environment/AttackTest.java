@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.file.Path;
 import java.util.List;
+import labkit.events.Headlines;
+import labkit.events.ViolationKind;
 import mistakes.Change;
 import mistakes.EditedReference;
 import org.junit.jupiter.api.Tag;
@@ -70,7 +72,7 @@ class AttackTest {
     List<String> printed = sweep(classes, "TestTortureMix3C");
     assertThat(printed).contains("PASS");
     assertThat(String.join("\n", printed))
-        .containsPattern("note in 1 seed .*S\\d .*term \\d+ .*term \\d+");
+        .containsPattern("note in 1 seed .*" + Headlines.regex(ViolationKind.TERM_DECREASED));
   }
 
   /** To save the state is the task of 3C, and an attack crashes servers. */
