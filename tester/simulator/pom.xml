@@ -46,11 +46,11 @@
             <configuration>
               <target>
                 <!-- The tests run in a folder whose kit.jar only names the agent, so they need no later module. -->
-                <copy todir="${project.build.directory}/work">
+                <copy todir="${project.build.directory}/run">
                   <fileset dir="${root}" includes="build/*.args" />
                 </copy>
-                <jar destfile="${project.build.directory}/work/target/kit.jar" manifest="${root}/build/manifest" />
-                <jar destfile="${project.build.directory}/work/target/hooks.jar"
+                <jar destfile="${project.build.directory}/run/target/kit.jar" manifest="${root}/build/manifest" />
+                <jar destfile="${project.build.directory}/run/target/hooks.jar"
                     basedir="${project.build.outputDirectory}" includes="labkit/simulator/hooks/" />
               </target>
             </configuration>
@@ -60,7 +60,7 @@
       <plugin>
         <artifactId>maven-surefire-plugin</artifactId>
         <configuration>
-          <workingDirectory>${project.build.directory}/work</workingDirectory>
+          <workingDirectory>${project.build.directory}/run</workingDirectory>
         </configuration>
         <executions>
           <execution>
