@@ -181,7 +181,7 @@ class ScriptsTest {
         TypedCommand.run("make SOLUTION=src/skeleton/java SCRIPT=minority raft1");
     assertThat(said.status()).isNotZero();
     assertThat(said.text())
-        .contains("minority.play:4: elect S0", "--- FAIL")
+        .contains("minority.play:6: elect S0", "--- FAIL")
         .doesNotContain("SKIP");
   }
 
