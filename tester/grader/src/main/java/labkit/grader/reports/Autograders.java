@@ -22,16 +22,16 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 
 /**
- * Writes the folder to upload to a hosted autograder: scripts, the plan, the key, and the compiled
- * kit, which needs only a JDK there.
+ * Packages the grader for a hosted autograder. The folder holds the host's scripts, the plan, the
+ * key and the compiled kit, so the host needs only a JDK.
  */
 public final class Autograders {
 
   /**
-   * What the compiled grader reads: lists and flags, the tests, the solution and the skeleton, and
-   * the Java release.
+   * What the grader reads at run time: the list of labs, JVM flags, tests, reference solution,
+   * skeleton and Java version.
    */
-  private static final List<String> READ = List.of("build", "src", "pom.xml", "LICENSE");
+  private static final List<String> RUNTIME_FILES = List.of("build", "src", "pom.xml", "LICENSE");
 
   private static final String KIT = "kit";
   private static final String PLAN = "plan.json";
@@ -39,19 +39,19 @@ public final class Autograders {
   private static final String INFO = "info.json";
   private static final String QUESTION = "question.html";
 
-  /** Everything in an export for PrairieLearn. */
-  private static final Set<String> OF_PRAIRIELEARN =
+  /** The top-level entries of a PrairieLearn export. */
+  private static final Set<String> PRAIRIELEARN_FILES =
       Set.of("Dockerfile", "grade.sh", QUESTION, INFO, KIT, PLAN, KEY);
 
-  private static final int EXECUTABLE = 0755;
-  private static final int PRIVATE = 0600;
+  private static final int MODE_EXECUTABLE = 0755;
+  private static final int MODE_PRIVATE = 0600;
 
   private Autograders() {}
 
   public enum Host {
     /** The scripts are at the root of the uploaded zip. */
     GRADESCOPE("setup.sh", "run_autograder"),
-    /** A question, and the image that grades it. */
+    /** A question, and the Docker image that grades it. */
     PRAIRIELEARN("Dockerfile", "grade.sh", QUESTION);
 
     private final List<String> files;
@@ -70,25 +70,25 @@ public final class Autograders {
   /**
    * Writes the folder for a host.
    *
-   * @param libraries those of the kit
-   * @param packages those that students hand in
-   * @param to a missing or empty folder, or an earlier export for PrairieLearn. The question in it
-   *     is kept as it is: with another UUID, the submissions that were made to it would be lost.
+   * @param libraries the jars that the kit depends on
+   * @param packages the packages that students submit
+   * @param to a missing or empty folder, or an earlier PrairieLearn export. That export's question
+   *     is left unchanged, because a new UUID would orphan its existing submissions.
    */
   public static void write(
       Host host,
       List<Path> libraries,
-      String name,
+      String planName,
       Set<String> packages,
       Path plan,
       Path key,
       Path to)
       throws IOException {
-    boolean isAgain = host == Host.PRAIRIELEARN && Files.exists(to.resolve(INFO));
-    requireNothingElse(to, isAgain ? OF_PRAIRIELEARN : Set.of());
+    boolean isReexport = host == Host.PRAIRIELEARN && Files.exists(to.resolve(INFO));
+    requireOnly(to, isReexport ? PRAIRIELEARN_FILES : Set.of());
     Files.createDirectories(to);
     for (String file : host.files) {
-      if (isAgain && file.equals(QUESTION) && Files.exists(to.resolve(file))) {
+      if (isReexport && file.equals(QUESTION) && Files.exists(to.resolve(file))) {
         continue;
       }
       try (InputStream from = Autograders.class.getResourceAsStream(host + "/" + file)) {
@@ -98,7 +98,7 @@ public final class Autograders {
             StandardCopyOption.REPLACE_EXISTING);
       }
       if (file.equals(QUESTION)) {
-        name(packages, to.resolve(file));
+        fillInPackages(packages, to.resolve(file));
       } else if (!file.equals("Dockerfile")) {
         Files.setPosixFilePermissions(
             to.resolve(file), PosixFilePermissions.fromString("rwxr-xr-x"));
@@ -108,15 +108,15 @@ public final class Autograders {
     Files.copy(plan, to.resolve(PLAN), StandardCopyOption.REPLACE_EXISTING);
     Files.copy(key, to.resolve(KEY), StandardCopyOption.REPLACE_EXISTING);
     Files.setPosixFilePermissions(to.resolve(KEY), PosixFilePermissions.fromString("rw-------"));
-    if (host == Host.PRAIRIELEARN && !isAgain) {
-      Files.writeString(to.resolve(INFO), question(name));
+    if (host == Host.PRAIRIELEARN && !isReexport) {
+      Files.writeString(to.resolve(INFO), questionInfo(planName));
     }
   }
 
   private static void writeKit(List<Path> libraries, Path to) throws IOException {
     FileTree.delete(to);
-    for (String part : READ) {
-      copy(Path.of(part), to.resolve(part));
+    for (String path : RUNTIME_FILES) {
+      copy(Path.of(path), to.resolve(path));
     }
     for (Path library : libraries) {
       copy(library, to.resolve("lib").resolve(library.getFileName()));
@@ -131,13 +131,13 @@ public final class Autograders {
     }
   }
 
-  private static void name(Set<String> packages, Path question) throws IOException {
+  private static void fillInPackages(Set<String> packages, Path question) throws IOException {
     String names =
         packages.stream().map("<code>%s</code>"::formatted).collect(Collectors.joining(", "));
     Files.writeString(question, Files.readString(question).replace("PACKAGES", names));
   }
 
-  private static void requireNothingElse(Path folder, Set<String> allowed) throws IOException {
+  private static void requireOnly(Path folder, Set<String> allowed) throws IOException {
     if (Files.exists(folder)) {
       try (Stream<Path> entries = Files.list(folder)) {
         if (!entries.allMatch(entry -> allowed.contains(entry.getFileName().toString()))) {
@@ -147,7 +147,7 @@ public final class Autograders {
     }
   }
 
-  /** Copies all files in a folder, links as links. */
+  /** Copies a file or a folder tree without following symbolic links. */
   private static void copy(Path from, Path to) throws IOException {
     try (Stream<Path> files = Files.walk(from)) {
       for (Path file :
@@ -160,10 +160,10 @@ public final class Autograders {
   }
 
   /**
-   * {@code info.json} of a new question. Its UUID depends on nothing but the plan's name, so it
-   * stays the same if points, seeds or floors change.
+   * The {@code info.json} for a new question. Its UUID depends only on the plan's name, so it stays
+   * the same when points, seeds or floors change.
    */
-  private static String question(String name) {
+  private static String questionInfo(String planName) {
     return """
     {
       "uuid": "%s",
@@ -179,10 +179,10 @@ public final class Autograders {
       }
     }
     """
-        .formatted(UUID.nameUUIDFromBytes(name.getBytes(StandardCharsets.UTF_8)));
+        .formatted(UUID.nameUUIDFromBytes(planName.getBytes(StandardCharsets.UTF_8)));
   }
 
-  /** Zips such a folder with file permissions, always in the same order. */
+  /** Zips an exported folder with file permissions, in a deterministic order. */
   public static void zip(Path folder, Path zip) throws IOException {
     try (ZipArchiveOutputStream out = new ZipArchiveOutputStream(zip);
         Stream<Path> files = Files.walk(folder)) {
@@ -190,7 +190,7 @@ public final class Autograders {
         ZipArchiveEntry entry =
             new ZipArchiveEntry(folder.relativize(file).toString().replace('\\', '/'));
         boolean isKey = file.getFileName().toString().endsWith(".key");
-        entry.setUnixMode(isKey ? PRIVATE : Files.isExecutable(file) ? EXECUTABLE : 0644);
+        entry.setUnixMode(isKey ? MODE_PRIVATE : Files.isExecutable(file) ? MODE_EXECUTABLE : 0644);
         out.putArchiveEntry(entry);
         Files.copy(file, out);
         out.closeArchiveEntry();

@@ -24,57 +24,59 @@ import labkit.grader.marks.TestResult;
 import labkit.runner.UsageException;
 
 /**
- * What the submissions of a class have not written yet. Failures of its tests, and of tests of
- * later parts, say nothing about mistakes.
+ * Knows which parts each submission in a class has not implemented. A test that fails because its
+ * own part or a prerequisite is missing is no evidence of a bug.
  */
 public final class ClassCode {
 
-  /** What the parts of a lab need of earlier labs. */
-  private static final Map<String, List<String>> NEEDED =
+  /** For each lab, the parts of earlier labs that it builds on. */
+  private static final Map<String, List<String>> PREREQUISITES =
       Map.of(
           "4", List.of("3A", "3B", "3C", "3D"),
           "5", List.of("2A", "3A", "3B", "4A"));
 
-  /** What each service on a Raft needs of it. */
-  private static final List<String> AGREEMENT = List.of("3A", "3B");
+  /** The parts that any service built on Raft needs. */
+  private static final List<String> RAFT_BASICS = List.of("3A", "3B");
 
   private final TestList testList = TestList.read();
 
-  /** The parts of the course's labs, in their order. */
-  private final List<String> ofCourse =
+  /** The parts of the standard labs, in order. */
+  private final List<String> standardParts =
       testList.parts().stream().map(Part::name).filter(name -> name.matches("\\d[A-Z]")).toList();
 
-  private final Map<String, SortedSet<String>> unwritten = new HashMap<>();
-  private final Map<String, SortedSet<String>> notHandedIn = new HashMap<>();
+  /** By submission id. Includes the parts that were not submitted. */
+  private final Map<String, SortedSet<String>> unimplementedById = new HashMap<>();
 
-  /** The plan of the class, which says on which Raft its tests ran; empty if there is none. */
+  private final Map<String, SortedSet<String>> notSubmittedById = new HashMap<>();
+
+  /** Determines which Raft each test ran on; empty if the plan cannot be read. */
   private final Optional<Plan> plan;
 
   public ClassCode(ClassResults all) throws IOException {
-    plan = plan(all.out().resolve(PlanFile.NAME));
-    UnwrittenParts parts = new UnwrittenParts();
+    plan = readPlan(all.out().resolve(PlanFile.NAME));
+    UnimplementedParts finder = new UnimplementedParts();
     for (SubmissionResult result : all.results()) {
       if (!result.tests().stream().allMatch(TestResult::hasPassed)) {
         Path sources = all.folder(result).resolve("src");
-        SortedSet<String> missing = parts.notHandedIn(sources);
-        notHandedIn.put(result.id(), missing);
-        SortedSet<String> its = parts.in(sources);
-        its.removeIf(part -> works(result, part));
-        its.addAll(missing);
-        unwritten.put(result.id(), its);
+        SortedSet<String> missing = finder.notSubmitted(sources);
+        notSubmittedById.put(result.id(), missing);
+        SortedSet<String> parts = finder.unchangedIn(sources);
+        parts.removeIf(part -> isProvenByTests(result, part));
+        parts.addAll(missing);
+        unimplementedById.put(result.id(), parts);
       }
     }
   }
 
-  /** Whether the tests show that a part is written, though not in the skeleton's methods. */
-  private boolean works(SubmissionResult result, String part) {
+  /** Whether the tests prove that a part is implemented, even if outside the skeleton's methods. */
+  private boolean isProvenByTests(SubmissionResult result, String part) {
     List<TestResult> tests =
-        result.tests().stream().filter(test -> part(test).equals(part)).toList();
+        result.tests().stream().filter(test -> labPart(test).equals(part)).toList();
     return tests.stream().allMatch(TestResult::hasPassed)
         && tests.stream().anyMatch(test -> !TestList.passesWithoutItsPart(test.name()));
   }
 
-  private Optional<Plan> plan(Path file) throws IOException {
+  private Optional<Plan> readPlan(Path file) throws IOException {
     try {
       return Optional.of(PlanFile.read(file, testList));
     } catch (UsageException _) {
@@ -82,86 +84,95 @@ public final class ClassCode {
     }
   }
 
-  /** Whether a test also ran on the kit's Raft, where it needs nothing of Lab 3. */
+  /** Whether a test also ran on the kit's Raft, where it does not depend on the student's Lab 3. */
   private boolean isOnGivenRaft(TestResult test) {
     return plan.isPresent()
         && testList.has(test.name())
         && plan.get().rafts(testList.lab(test.name())).contains(RaftChoice.GIVEN);
   }
 
-  /** The part of the labs, which the plan may name differently. */
-  private String part(TestResult test) {
+  /** The lab part that a test belongs to. The plan may group it under another name. */
+  private String labPart(TestResult test) {
     return testList.has(test.name()) ? testList.part(test.name()).name() : test.part();
   }
 
-  /** The parts of the plan's tests that the submission has not written. */
-  private SortedSet<String> unwritten(SubmissionResult result) {
-    SortedSet<String> parts = new TreeSet<>(unwritten.getOrDefault(result.id(), new TreeSet<>()));
-    parts.retainAll(result.tests().stream().map(this::part).toList());
+  /** The unimplemented parts, limited to those that the plan tests. */
+  private SortedSet<String> unimplemented(SubmissionResult result) {
+    SortedSet<String> parts =
+        new TreeSet<>(unimplementedById.getOrDefault(result.id(), new TreeSet<>()));
+    parts.retainAll(result.tests().stream().map(this::labPart).toList());
     return parts;
   }
 
-  /** Whether a test fails because the code for it, or for a part below it, is not written. */
+  /** Whether the test's own part is unimplemented, as opposed to one of its prerequisites. */
+  boolean isInUnimplementedPart(SubmissionResult result, TestResult test) {
+    return unimplemented(result).contains(labPart(test));
+  }
+
+  /** Whether the test needs a part that the submission has not implemented. */
   public boolean isUnwritten(SubmissionResult result, TestResult test) {
-    Set<String> parts = unwritten.getOrDefault(result.id(), new TreeSet<>());
-    Set<String> below = upTo(test);
-    if (Set.of("4A", "4B").contains(part(test))) {
-      below.remove("3D");
+    Set<String> parts = unimplementedById.getOrDefault(result.id(), new TreeSet<>());
+    Set<String> needed = partsNeededBy(test);
+    if (Set.of("4A", "4B").contains(labPart(test))) {
+      needed.remove("3D");
       if (!TestList.isAfter(test.name(), "3C")) {
-        below.remove("3C"); // only tests that restart servers need persistence
+        needed.remove("3C"); // only tests that restart servers need persistence
       }
     }
     if (TestList.passesWithoutItsPart(test.name())
-        && !notHandedIn.getOrDefault(result.id(), new TreeSet<>()).contains(part(test))) {
-      below.remove(part(test));
+        && !notSubmittedById.getOrDefault(result.id(), new TreeSet<>()).contains(labPart(test))) {
+      needed.remove(labPart(test));
     }
     if (isOnGivenRaft(test)) {
-      below.removeIf(part -> part.startsWith("3"));
+      needed.removeIf(part -> part.startsWith("3"));
     }
-    return parts.stream().anyMatch(below::contains);
+    return parts.stream().anyMatch(needed::contains);
   }
 
-  /** The part of a test, and those before it on which it builds. */
-  private Set<String> upTo(TestResult test) {
-    String part = part(test);
+  /** The test's own part and all the parts that it builds on. */
+  private Set<String> partsNeededBy(TestResult test) {
+    String part = labPart(test);
     Set<String> parts = new HashSet<>(Set.of(part));
-    if (ofCourse.contains(part)) {
+    if (standardParts.contains(part)) {
       String lab = part.substring(0, 1);
-      ofCourse.subList(0, ofCourse.indexOf(part)).stream()
+      standardParts.subList(0, standardParts.indexOf(part)).stream()
           .filter(other -> other.startsWith(lab))
           .forEach(parts::add);
-      parts.addAll(NEEDED.getOrDefault(lab, List.of()));
+      parts.addAll(PREREQUISITES.getOrDefault(lab, List.of()));
     } else if (!testList.has(test.name())
         || testList.lab(test.name()).packages().contains("raft")) {
-      parts.addAll(AGREEMENT);
+      parts.addAll(RAFT_BASICS);
     }
     return parts;
   }
 
-  /** The parts that a submission has not written, for people: {@code 3A to 3C, 4B}. */
-  String unwrittenParts(SubmissionResult result) {
-    SortedSet<String> parts = unwritten(result);
+  /** The unimplemented parts as ranges, such as {@code 3A to 3C, 4B}; empty if there are none. */
+  String unimplementedRanges(SubmissionResult result) {
+    SortedSet<String> parts = unimplemented(result);
     List<String> ranges = new ArrayList<>();
     int first = 0;
-    for (int i = 0; i < ofCourse.size(); i++) {
-      if (!parts.contains(ofCourse.get(i))) {
+    for (int i = 0; i < standardParts.size(); i++) {
+      if (!parts.contains(standardParts.get(i))) {
         first = i + 1;
-      } else if (i + 1 == ofCourse.size() || !parts.contains(ofCourse.get(i + 1))) {
-        ranges.add(first == i ? ofCourse.get(i) : ofCourse.get(first) + " to " + ofCourse.get(i));
+      } else if (i + 1 == standardParts.size() || !parts.contains(standardParts.get(i + 1))) {
+        ranges.add(
+            first == i
+                ? standardParts.get(i)
+                : standardParts.get(first) + " to " + standardParts.get(i));
       }
     }
-    parts.stream().filter(part -> !ofCourse.contains(part)).forEach(ranges::add);
+    parts.stream().filter(part -> !standardParts.contains(part)).forEach(ranges::add);
     return String.join(", ", ranges);
   }
 
-  /** A sentence for each part whose tests fail because it or a part below it is not written. */
-  List<String> unwrittenInWords(SubmissionResult result) {
+  /** One sentence for each part whose tests fail because it or a prerequisite is missing. */
+  List<String> explainUnimplemented(SubmissionResult result) {
     SortedMap<String, Integer> failing = new TreeMap<>();
     result.tests().stream()
         .filter(test -> !test.hasPassed() && isUnwritten(result, test))
-        .forEach(test -> failing.merge(part(test), 1, Integer::sum));
-    SortedSet<String> parts = unwritten(result);
-    Set<String> missing = notHandedIn.getOrDefault(result.id(), new TreeSet<>());
+        .forEach(test -> failing.merge(labPart(test), 1, Integer::sum));
+    SortedSet<String> parts = unimplemented(result);
+    Set<String> missing = notSubmittedById.getOrDefault(result.id(), new TreeSet<>());
     List<String> sentences = new ArrayList<>();
     failing.forEach((part, tests) ->
         sentences.add(

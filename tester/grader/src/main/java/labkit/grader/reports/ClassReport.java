@@ -2,17 +2,14 @@ package labkit.grader.reports;
 
 import freemarker.cache.ClassTemplateLoader;
 import freemarker.core.HTMLOutputFormat;
-import freemarker.ext.beans.BeansWrapper;
 import freemarker.template.Configuration;
 import freemarker.template.TemplateException;
 import freemarker.template.TemplateExceptionHandler;
-import freemarker.template.TemplateHashModel;
 import java.io.IOException;
 import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
 import labkit.grader.marks.ClassResults;
@@ -20,22 +17,24 @@ import labkit.grader.marks.PlainText;
 import labkit.grader.marks.SubmissionResult;
 
 /**
- * Writes the page of a class, {@code OUT/report.html}, and the feedback for each student, {@code
- * OUT/ID/feedback/}. The templates show each text of a result through {@link PlainText}, which they
- * know as {@code plain}, or through {@link FeedbackText}, which they know as {@code words}.
+ * Writes the class report, {@code OUT/report.html}, and each student's feedback page, {@code
+ * OUT/ID/feedback/index.html}.
+ *
+ * <p>Each template sees only its view. The view passes all text from a submission through {@link
+ * PlainText}, and the template engine escapes it as HTML.
  */
 public final class ClassReport {
 
   public static final String NAME = "report.html";
 
-  private static final Configuration TEMPLATES = templates();
+  private static final Configuration TEMPLATES = configureTemplates();
 
   private ClassReport() {}
 
-  /** The HTML output format escapes all values. */
-  private static Configuration templates() {
+  private static Configuration configureTemplates() {
     Configuration templates = new Configuration(Configuration.VERSION_2_3_34);
-    templates.setTemplateLoader(new ClassTemplateLoader(ClassReport.class, ""));
+    // The root lies above this package so that templates can include the shared theme.
+    templates.setTemplateLoader(new ClassTemplateLoader(ClassReport.class, "/labkit"));
     templates.setDefaultEncoding(StandardCharsets.UTF_8.name());
     templates.setOutputFormat(HTMLOutputFormat.INSTANCE);
     templates.setAutoEscapingPolicy(Configuration.FORCE_AUTO_ESCAPING_POLICY);
@@ -46,25 +45,24 @@ public final class ClassReport {
     return templates;
   }
 
+  /** Writes all pages for the results stored in {@code out}. */
   public static void write(Path out) throws IOException {
     ClassResults all = ClassResults.read(out);
-    ClassView view = new ClassView(all);
+    ClassCode code = new ClassCode(all);
+    ReplayCommands replays = new ReplayCommands(all);
     for (SubmissionResult result : all.results()) {
-      Path file = all.folder(result).resolve("feedback").resolve("index.html");
-      write(file, "feedback.ftlh", view.feedback(result));
+      render(
+          "feedback.ftlh",
+          new FeedbackView(result, all.about(result), code, replays),
+          all.folder(result).resolve(SubmissionLink.FEEDBACK_PAGE));
     }
-    write(out.resolve(NAME), "report.ftlh", Map.of("it", view));
+    render("report.ftlh", new ClassView(all, code, replays), out.resolve(NAME));
   }
 
-  private static void write(Path file, String template, Map<String, Object> data)
-      throws IOException {
+  private static void render(String template, Object view, Path file) throws IOException {
     StringWriter page = new StringWriter();
     try {
-      TemplateHashModel classes = ((BeansWrapper) TEMPLATES.getObjectWrapper()).getStaticModels();
-      Map<String, Object> names = new HashMap<>(data);
-      names.put("plain", classes.get(PlainText.class.getName()));
-      names.put("words", classes.get(FeedbackText.class.getName()));
-      TEMPLATES.getTemplate(template).process(names, page);
+      TEMPLATES.getTemplate("grader/reports/" + template).process(Map.of("view", view), page);
     } catch (TemplateException e) {
       throw new IllegalStateException("the template " + template + " does not match its data", e);
     }

@@ -1,21 +1,21 @@
 package labkit.grader.reports;
 
-import java.io.IOException;
-import java.net.URLEncoder;
-import java.nio.charset.StandardCharsets;
+import static java.util.stream.Collectors.groupingBy;
+import static java.util.stream.Collectors.joining;
+import static java.util.stream.Collectors.mapping;
+import static java.util.stream.Collectors.toList;
+import static java.util.stream.Collectors.toMap;
+
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
-import java.util.function.ToDoubleFunction;
-import java.util.stream.Collectors;
-import labkit.grader.marks.AboutFile;
+import java.util.stream.Stream;
 import labkit.grader.marks.ClassResults;
-import labkit.grader.marks.IntakeFile;
 import labkit.grader.marks.PlainText;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.SubmissionResult.PartResult;
@@ -23,243 +23,293 @@ import labkit.grader.marks.SubmissionResult.Status;
 import labkit.grader.marks.TestResult;
 import labkit.grader.marks.TestResult.FailureGroup;
 import labkit.grader.reports.FailureCause.Occurrence;
-import org.apache.commons.lang3.Strings;
+import org.jspecify.annotations.Nullable;
 
-/** What the page of a class shows. Its template calls the public methods. */
+/** The contents of the class report, for {@code report.ftlh}. */
 public final class ClassView {
 
-  private static final int MOST_CHARACTERS = 400;
-  private static final int MOST_SENTENCES = 3;
-
-  private static final Comparator<SubmissionResult> BY_POINTS =
-      Comparator.comparingDouble(result -> result.points().orElse(-1));
+  private static final int MAX_MESSAGE_LENGTH = 300;
 
   private final ClassResults all;
   private final ClassCode code;
   private final ReplayCommands replays;
+  private final Map<String, SubmissionLink> linksById;
 
-  ClassView(ClassResults all) throws IOException {
+  ClassView(ClassResults all, ClassCode code, ReplayCommands replays) {
     this.all = all;
-    code = new ClassCode(all);
-    replays = new ReplayCommands(all);
+    this.code = code;
+    this.replays = replays;
+    linksById =
+        all.results().stream()
+            .collect(toMap(SubmissionResult::id, result -> SubmissionLink.to(result, all)));
   }
 
-  /** The data of a student's page. It has nothing about others and no hidden seeds. */
-  Map<String, Object> feedback(SubmissionResult result) {
-    Optional<AboutFile> about = all.about(result);
-    List<TestResult> failed =
-        result.tests().stream()
-            .filter(test -> !test.hasPassed() && !code.isUnwritten(result, test))
-            .toList();
-    List<FailureCause> causes =
-        FailureCause.mistakes(replays.failures(result), code)
-            .sorted(Comparator.comparingInt(cause -> -cause.tests().size()))
-            .toList();
-    return Map.of(
-        "result",
-        result,
-        "name",
-        about.map(AboutFile::label).orElse(result.id()),
-        "kitVersion",
-        kitVersion(result),
-        "unwritten",
-        code.unwrittenInWords(result),
-        "causes",
-        causes,
-        "failed",
-        failed,
-        "notes",
-        about.map(AboutFile::notes).orElse(List.of()));
+  private SubmissionLink link(SubmissionResult result) {
+    return Objects.requireNonNull(linksById.get(result.id()));
   }
 
-  // ---- Submissions
+  // ---- Overview
 
-  /** The name of a submission, and the address of its feedback; empty if it has none. */
-  public record Link(String name, String page) {}
-
-  /** The address is encoded because ids may contain any character. */
-  public Link link(SubmissionResult result) {
-    String folder = URLEncoder.encode(result.id(), StandardCharsets.UTF_8).replace("+", "%20");
-    String name =
-        all.about(result)
-            .map(about -> PlainText.line(about.label(), 100))
-            .orElseGet(() -> PlainText.line(result.id(), 60));
-    return new Link(name, "./" + folder + "/feedback/index.html");
-  }
-
-  public ClassResults all() {
-    return all;
-  }
-
-  /** The plan of the grading; several if the results have different ones. */
+  /** The plan's name and hash, or a list if the results come from several plans. */
   public String plan() {
-    return all.results().stream()
-        .map(result -> result.plan().name() + " (" + result.plan().hash() + ")")
-        .distinct()
-        .collect(Collectors.joining(", "));
+    String plans =
+        all.results().stream()
+            .map(result -> result.plan().name() + " (" + result.plan().hash() + ")")
+            .distinct()
+            .collect(joining(", "));
+    return PlainText.line(plans, MAX_MESSAGE_LENGTH);
   }
 
-  /** The versions of the kits that ran the tests, such as {@code 1.1.0, not recorded}. */
+  /** The versions of the kit that ran the tests, such as {@code 1.1.0, not recorded}. */
   public String kitVersions() {
     return all.results().stream()
-        .map(ClassView::kitVersion)
+        .map(FeedbackText::kitVersion)
         .distinct()
         .sorted()
-        .collect(Collectors.joining(", "));
-  }
-
-  private static String kitVersion(SubmissionResult result) {
-    return Objects.requireNonNullElse(result.kitVersion(), "not recorded");
-  }
-
-  /** All results, the best first. */
-  public List<SubmissionResult> ranked() {
-    return all.results().stream()
-        .sorted(BY_POINTS.reversed().thenComparing(SubmissionResult::id))
-        .toList();
-  }
-
-  /** The results of those that are graded, the worst first. */
-  public List<SubmissionResult> graded() {
-    return all.results().stream()
-        .filter(result -> result.status() == Status.GRADED)
-        .sorted(BY_POINTS)
-        .toList();
-  }
-
-  public double median() {
-    double[] points = graded().stream().mapToDouble(each -> each.points().orElseThrow()).toArray();
-    return points.length == 0
-        ? 0
-        : (points[(points.length - 1) / 2] + points[points.length / 2]) / 2;
-  }
-
-  /** The share of a part's points in tenths, for the shade of its cell. */
-  public int tenths(PartResult part) {
-    return part.of() == 0 ? 10 : (int) Math.floor(10 * part.points() / part.of() + 1e-9);
-  }
-
-  // ---- Who needs help
-
-  /** A submission that needs help; {@code status} is its points, or why it has none. */
-  public record Help(Link link, String status, List<String> why) {
-
-    public Help {
-      why =
-          why.stream()
-              // The status says the same.
-              .map(each -> Strings.CS.removeStart(each, IntakeFile.NOT_COMPILED))
-              .map(each -> PlainText.line(each, MOST_CHARACTERS))
-              .toList();
-    }
+        .collect(joining(", "));
   }
 
   /**
-   * Those without a mark of their own, which often lack little, and those with less than half of
-   * the points, the fewest first.
+   * The headline numbers.
+   *
+   * @param tested the number of submissions that have test results
+   * @param median the median score of the graded submissions; 0 if there are none
    */
-  public List<Help> help() {
-    List<Help> help = new ArrayList<>();
-    for (SubmissionResult result : all.results()) {
-      if (result.status() != Status.GRADED) {
-        List<String> why = result.why().stream().limit(MOST_SENTENCES).toList();
-        help.add(new Help(link(result), FeedbackText.inWords(result.status()), why));
-      }
-    }
-    for (ClassResults.Missing missing : all.missing()) {
-      Link link = new Link(PlainText.line(missing.id(), 60), "");
-      help.add(new Help(link, "no result", List.of(missing.why())));
-    }
-    for (SubmissionResult result : graded()) {
-      if (2 * result.points().orElseThrow() < result.of()) {
-        help.add(new Help(link(result), FeedbackText.mark(result), reasons(result)));
-      }
-    }
-    return help;
+  public record Summary(
+      int submissions, int tested, int graded, int fullCredit, double median, double maxPoints) {}
+
+  public Summary summary() {
+    List<SubmissionResult> results = all.results();
+    List<SubmissionResult> graded =
+        results.stream().filter(result -> result.status() == Status.GRADED).toList();
+    double[] scores = graded.stream().mapToDouble(ClassView::pointsOrMinusOne).sorted().toArray();
+    return new Summary(
+        results.size() + all.missing().size(),
+        (int) results.stream().filter(result -> !result.tests().isEmpty()).count(),
+        graded.size(),
+        (int) graded.stream().filter(result -> pointsOrMinusOne(result) >= result.of()).count(),
+        scores.length == 0 ? 0 : (scores[(scores.length - 1) / 2] + scores[scores.length / 2]) / 2,
+        results.stream().mapToDouble(SubmissionResult::of).max().orElse(0));
   }
 
-  /** What is not written, and the mistake that costs most. */
-  private List<String> reasons(SubmissionResult result) {
-    List<String> reasons = new ArrayList<>();
-    String unwritten = code.unwrittenParts(result);
-    if (!unwritten.isEmpty()) {
-      reasons.add("not implemented: " + unwritten);
-    }
-    result.tests().stream()
-        .filter(test -> !test.failures().isEmpty() && !code.isUnwritten(result, test))
-        .max(Comparator.comparingDouble(test -> test.of() - test.points()))
-        .map(test ->
-            test.name() + ": " + FeedbackText.cause(test.failures().getFirst(), MOST_CHARACTERS))
-        .ifPresent(reasons::add);
-    return reasons;
+  public List<Triage.Group> triage() {
+    return new Triage(all, code).groups();
   }
 
   // ---- Failures
 
-  /** The submissions without some parts, by these parts in words. */
-  public Map<String, List<SubmissionResult>> unwritten() {
+  /** The submissions that lack some parts, grouped by those parts, such as {@code 3C to 3D}. */
+  public Map<String, List<SubmissionLink>> unimplemented() {
     return all.results().stream()
-        .filter(result -> !code.unwrittenParts(result).isEmpty())
-        .collect(Collectors.groupingBy(code::unwrittenParts, TreeMap::new, Collectors.toList()));
+        .filter(result -> !code.unimplementedRanges(result).isEmpty())
+        .collect(
+            groupingBy(code::unimplementedRanges, TreeMap::new, mapping(this::link, toList())));
   }
 
-  /** What the class got wrong. The mistakes of most submissions come first. */
-  public List<FailureCause> mistakes() {
-    return FailureCause.mistakes(all.results().stream().flatMap(replays::failures), code)
+  /**
+   * Failures with a common cause, described by one of them.
+   *
+   * @param violation the first invariant violation; empty if none was detected
+   */
+  public record Bug(
+      String violation,
+      String kind,
+      String reason,
+      List<String> tests,
+      int runs,
+      String replay,
+      List<SubmissionLink> submissions) {}
+
+  /** The bug that the most submissions have comes first. */
+  public List<Bug> bugs() {
+    return FailureCause.bugs(allFailures(), code)
+        .map(this::bug)
         .sorted(
-            Comparator.comparingInt((FailureCause cause) -> cause.submissions().size())
-                .thenComparingInt(FailureCause::runs)
+            Comparator.comparingInt((Bug bug) -> bug.submissions().size())
+                .thenComparingInt(Bug::runs)
                 .reversed())
         .toList();
   }
 
-  /** All failures by their kind. */
-  public List<FailureCause> kinds() {
-    return FailureCause.grouped(
-            all.results().stream().flatMap(replays::failures), FailureGroup::kind)
-        .sorted(Comparator.comparingInt(kind -> -kind.submissions().size()))
+  private Bug bug(FailureCause cause) {
+    Occurrence example = cause.exampleForInstructor();
+    FailureGroup failure = example.failure();
+    return new Bug(
+        FeedbackText.firstViolation(failure, MAX_MESSAGE_LENGTH),
+        FeedbackText.describeKind(failure.kind()),
+        PlainText.line(failure.reason(), MAX_MESSAGE_LENGTH),
+        cause.tests(),
+        cause.runs(),
+        replays.forInstructor(example),
+        cause.submissions().stream().map(this::link).toList());
+  }
+
+  public record FailureKind(String description, int submissions, int runs) {}
+
+  /** The kind that the most submissions have comes first. */
+  public List<FailureKind> failureKinds() {
+    return FailureCause.groupBy(allFailures(), FailureGroup::kind)
+        .map(group ->
+            new FailureKind(
+                FeedbackText.describeKind(group.occurrences().getFirst().failure().kind()),
+                group.submissions().size(),
+                group.runs()))
+        .sorted(Comparator.comparingInt(FailureKind::submissions).reversed())
         .toList();
   }
 
-  public String replay(Occurrence failure) {
-    return replays.forTeacher(failure);
+  private Stream<Occurrence> allFailures() {
+    return all.results().stream().flatMap(replays::failures);
   }
 
   // ---- Tests
 
-  /** The results of each test. */
-  public List<List<TestResult>> tests() {
-    return List.copyOf(
+  /**
+   * How the class did on one test.
+   *
+   * @param submissions the number of submissions to which the test applied
+   * @param failing how many of those did not pass every run
+   * @param neverPassing how many of those passed no run at all
+   * @param passPercent the mean pass rate of those submissions
+   */
+  public record TestRow(
+      String name,
+      String part,
+      int submissions,
+      int failing,
+      int neverPassing,
+      double passPercent) {}
+
+  /** The test that the most submissions fail comes first. Ties go to the lower pass rate. */
+  public List<TestRow> tests() {
+    return all.results().stream()
+        .flatMap(result -> result.tests().stream())
+        .collect(groupingBy(TestResult::name, LinkedHashMap::new, toList()))
+        .values()
+        .stream()
+        .map(ClassView::testRow)
+        .sorted(
+            Comparator.comparingInt(TestRow::failing)
+                .reversed()
+                .thenComparingDouble(TestRow::passPercent))
+        .toList();
+  }
+
+  private static TestRow testRow(List<TestResult> results) {
+    return new TestRow(
+        FeedbackText.name(results.getFirst().name()),
+        FeedbackText.name(results.getFirst().part()),
+        results.size(),
+        (int) results.stream().filter(test -> !test.hasPassed()).count(),
+        (int) results.stream().filter(test -> test.passed() == 0).count(),
+        100 * results.stream().mapToDouble(TestResult::rate).average().orElse(0));
+  }
+
+  // ---- Scores
+
+  /** A column of the score table. */
+  public record PartColumn(String name, double maxPoints) {}
+
+  public List<PartColumn> parts() {
+    Map<String, Double> maxPoints =
         all.results().stream()
-            .flatMap(result -> result.tests().stream())
-            .collect(
-                Collectors.groupingBy(TestResult::name, LinkedHashMap::new, Collectors.toList()))
-            .values());
+            .flatMap(result -> result.parts().stream())
+            .collect(toMap(PartResult::name, PartResult::of, Math::max));
+    return all.parts().stream()
+        .map(name -> new PartColumn(FeedbackText.name(name), maxPoints.getOrDefault(name, 0.0)))
+        .toList();
   }
 
-  /** The share of runs that passed. */
-  public double percent(List<TestResult> same) {
-    return 100 * same.stream().mapToDouble(TestResult::rate).average().orElse(0);
+  /**
+   * One submission's points for one part.
+   *
+   * @param points empty if the part was not tested
+   * @param lostFraction the fraction of the part's points that was lost, from 0 to 1
+   */
+  public record Cell(String points, double lostFraction) {
+    private static final Cell EMPTY = new Cell("", 0);
   }
 
-  /** The cost of all submissions, and the id and the cost of the most expensive one. */
-  public record Costs(
-      int runs, double cpuHours, double minutesEach, String most, double mostMinutes) {}
+  /**
+   * A row of the score table.
+   *
+   * @param points empty if there is no grade
+   * @param status empty for an ordinary grade
+   */
+  public record ScoreRow(SubmissionLink link, String points, String status, List<Cell> cells) {}
 
-  public Costs costs() {
+  /** Submissions without a grade come first, and then the lowest scores. */
+  public List<ScoreRow> scores() {
+    List<String> parts = all.parts();
+    List<ScoreRow> rows = new ArrayList<>();
+    for (ClassResults.Missing missing : all.missing()) {
+      List<Cell> cells = Collections.nCopies(parts.size(), Cell.EMPTY);
+      rows.add(new ScoreRow(SubmissionLink.withoutPage(missing.id()), "", "no result", cells));
+    }
+    all.results().stream()
+        .sorted(Comparator.comparingDouble(ClassView::pointsOrMinusOne))
+        .forEach(result -> rows.add(scoreRow(result, parts)));
+    return rows;
+  }
+
+  private static double pointsOrMinusOne(SubmissionResult result) {
+    return result.points().orElse(-1);
+  }
+
+  private ScoreRow scoreRow(SubmissionResult result, List<String> parts) {
+    String status =
+        switch (result.status()) {
+          case GRADED -> result.isOfEarlierPlan() ? "earlier plan" : "";
+          case REFUSED -> "refused";
+          case NOT_COMPILED -> "does not compile";
+          case REVIEW -> "needs review";
+          case INCOMPLETE -> "incomplete";
+        };
+    return new ScoreRow(
+        link(result),
+        result.points().isPresent() ? FeedbackText.points(result.points().getAsDouble()) : "",
+        status,
+        parts.stream().map(part -> cell(result, part)).toList());
+  }
+
+  private static Cell cell(SubmissionResult result, String partName) {
+    return result.parts().stream()
+        .filter(part -> part.name().equals(partName) && !result.tests().isEmpty())
+        .findFirst()
+        .map(part ->
+            new Cell(
+                FeedbackText.points(part.points()),
+                part.of() == 0 ? 0 : 1 - part.points() / part.of()))
+        .orElse(Cell.EMPTY);
+  }
+
+  // ---- Cost
+
+  /**
+   * What it cost to grade the class.
+   *
+   * @param slowest the submission that took the most CPU time; null if there are no results
+   */
+  public record Cost(
+      int runs,
+      double cpuHours,
+      double meanMinutes,
+      @Nullable SubmissionLink slowest,
+      double slowestMinutes) {}
+
+  public Cost cost() {
     List<SubmissionResult> results = all.results();
-    ToDoubleFunction<SubmissionResult> seconds = result -> result.cost().cpuSeconds();
-    double sum = results.stream().mapToDouble(seconds).sum();
-    int runs = results.stream().mapToInt(result -> result.cost().runs()).sum();
-    return results.stream()
-        .max(Comparator.comparingDouble(seconds))
-        .map(most ->
-            new Costs(
-                runs,
-                sum / 3600,
-                sum / 60 / results.size(),
-                most.id(),
-                seconds.applyAsDouble(most) / 60))
-        .orElse(new Costs(0, 0, 0, "", 0));
+    if (results.isEmpty()) {
+      return new Cost(0, 0, 0, null, 0);
+    }
+    double seconds = results.stream().mapToDouble(result -> result.cost().cpuSeconds()).sum();
+    SubmissionResult slowest =
+        Collections.max(results, Comparator.comparingDouble(result -> result.cost().cpuSeconds()));
+    return new Cost(
+        results.stream().mapToInt(result -> result.cost().runs()).sum(),
+        seconds / 3600,
+        seconds / 60 / results.size(),
+        link(slowest),
+        slowest.cost().cpuSeconds() / 60);
   }
 }

@@ -18,59 +18,59 @@ import labkit.grader.marks.TestResult;
 import org.apache.commons.csv.CSVFormat;
 import org.apache.commons.csv.CSVPrinter;
 
-/** Writes the tables of a class as CSV for spreadsheets and learning platforms. */
+/** Formats a class's results as CSV tables for spreadsheets and gradebooks. */
 final class CsvTables {
 
-  private static final int MOST_CHARACTERS = 500;
-  private static final int MOST_IN_NOTES = 5_000;
+  private static final int MAX_CELL_LENGTH = 500;
+  private static final int MAX_NOTES_LENGTH = 5_000;
 
   /**
-   * Spreadsheets read a text as a formula if it begins with one of these. The last four are the
+   * Spreadsheets treat a cell as a formula if it starts with one of these. The last four are the
    * full-width forms of the first four.
    */
-  private static final String FORMULA = "=+-@\uFF1D\uFF0B\uFF0D\uFF20";
+  private static final String FORMULA_PREFIXES = "=+-@\uFF1D\uFF0B\uFF0D\uFF20";
 
   private CsvTables() {}
 
-  /** A line for each submission, including those without a result. */
+  /** One row per submission, including those without a result. */
   static String grades(ClassResults all) throws IOException {
     List<String> parts = all.parts();
     List<String> header = new ArrayList<>(List.of("id", "status", "points", "of"));
-    parts.forEach(part -> header.add(text(part)));
+    parts.forEach(part -> header.add(cell(part)));
     header.addAll(List.of("audit", "isolation", "why", "submission", "kit", "plan", "key"));
-    List<List<Object>> lines = new ArrayList<>();
-    all.results().forEach(result -> lines.add(grade(result, parts)));
+    List<List<Object>> rows = new ArrayList<>();
+    all.results().forEach(result -> rows.add(gradeRow(result, parts)));
     for (ClassResults.Missing missing : all.missing()) {
-      List<Object> line = new ArrayList<>(Collections.nCopies(header.size(), ""));
-      line.set(0, text(missing.id()));
-      line.set(1, "NO_RESULT");
-      line.set(header.lastIndexOf("why"), text(missing.why()));
-      lines.add(line);
+      List<Object> row = new ArrayList<>(Collections.nCopies(header.size(), ""));
+      row.set(0, cell(missing.id()));
+      row.set(1, "NO_RESULT");
+      row.set(header.lastIndexOf("why"), cell(missing.why()));
+      rows.add(row);
     }
-    return table(header, lines);
+    return table(header, rows);
   }
 
-  private static List<Object> grade(SubmissionResult result, List<String> parts) {
-    List<Object> line = new ArrayList<>();
-    line.addAll(List.of(text(result.id()), result.status(), mark(result), result.of()));
-    parts.forEach(part -> line.add(points(result, part)));
-    line.addAll(
+  private static List<Object> gradeRow(SubmissionResult result, List<String> parts) {
+    List<Object> row = new ArrayList<>();
+    row.addAll(List.of(cell(result.id()), result.status(), totalPoints(result), result.of()));
+    parts.forEach(part -> row.add(partPoints(result, part)));
+    row.addAll(
         List.of(
             result.audit().verdict(),
             result.isolation().name(),
-            text(String.join(" ", result.why())),
-            text(result.submission()),
-            text(result.kit()),
-            text(result.plan().label()),
-            text(result.keyHash())));
-    return line;
+            cell(String.join(" ", result.why())),
+            cell(result.submission()),
+            cell(result.kit()),
+            cell(result.plan().label()),
+            cell(result.keyHash())));
+    return row;
   }
 
-  private static Object mark(SubmissionResult result) {
+  private static Object totalPoints(SubmissionResult result) {
     return result.points().isPresent() ? (Object) result.points().getAsDouble() : "";
   }
 
-  private static Object points(SubmissionResult result, String part) {
+  private static Object partPoints(SubmissionResult result, String part) {
     return result.parts().stream()
         .filter(each -> each.name().equals(part) && result.points().isPresent())
         .findFirst()
@@ -79,63 +79,63 @@ final class CsvTables {
   }
 
   /**
-   * The name of each submission as it was handed in, what the plan allows it alone, and notes.
-   * Empty for results of earlier versions.
+   * One row per submission, with the student's original name, the exceptions that the plan grants,
+   * and any notes. Empty for results from kit versions that did not record these.
    */
   static String submissions(ClassResults all) throws IOException {
-    List<List<Object>> lines = new ArrayList<>();
-    boolean isKnown = false;
+    List<List<Object>> rows = new ArrayList<>();
+    boolean hasDetails = false;
     for (SubmissionResult result : all.results()) {
       Optional<AboutFile> stored = all.about(result);
-      isKnown |= stored.isPresent();
+      hasDetails |= stored.isPresent();
       AboutFile about =
           stored.orElse(new AboutFile(result.id(), result.id(), List.of(), List.of()));
-      String allowed = text(String.join(" ", about.allowed()));
-      String notes = text(String.join("; ", about.notes()), MOST_IN_NOTES);
-      lines.add(List.of(text(result.id()), text(about.name()), result.status(), allowed, notes));
+      String allowed = cell(String.join(" ", about.allowed()));
+      String notes = cell(String.join("; ", about.notes()), MAX_NOTES_LENGTH);
+      rows.add(List.of(cell(result.id()), cell(about.name()), result.status(), allowed, notes));
     }
-    return isKnown ? table(List.of("id", "name", "status", "allowed", "notes"), lines) : "";
+    return hasDetails ? table(List.of("id", "name", "status", "allowed", "notes"), rows) : "";
   }
 
   /**
-   * A line for each student, also of a group, with what a grade book knows them by. Empty if no
-   * learning system has told it.
+   * One row per student, including each member of a group, with the identifiers that a gradebook
+   * uses. Empty unless the submissions came from an LMS export.
    */
   static String students(ClassResults all) throws IOException {
     List<String> header = List.of("id", "name", "number", "email", "status", "points", "of");
-    List<List<Object>> lines = new ArrayList<>();
+    List<List<Object>> rows = new ArrayList<>();
     for (SubmissionResult result : all.results()) {
       for (Student student : StudentsFile.read(all.folder(result)).students()) {
-        lines.add(
+        rows.add(
             List.of(
-                text(result.id()),
-                text(student.name()),
-                text(student.number()),
-                text(student.email()),
+                cell(result.id()),
+                cell(student.name()),
+                cell(student.number()),
+                cell(student.email()),
                 result.status(),
-                mark(result),
+                totalPoints(result),
                 result.of()));
       }
     }
-    return lines.isEmpty() ? "" : table(header, lines);
+    return rows.isEmpty() ? "" : table(header, rows);
   }
 
-  /** A line for each test of each submission. */
+  /** One row per submission and test. */
   static String tests(ClassResults all) throws IOException {
     String header =
         "id,test,part,passed,seeds,rate,low,high,credit,points,of,failures,first_wrong,reason";
-    List<List<Object>> lines = new ArrayList<>();
+    List<List<Object>> rows = new ArrayList<>();
     for (SubmissionResult result : all.results()) {
-      result.tests().forEach(test -> lines.add(test(result, test)));
+      result.tests().forEach(test -> rows.add(testRow(result, test)));
     }
-    return table(List.of(header.split(",")), lines);
+    return table(List.of(header.split(",")), rows);
   }
 
-  private static List<Object> test(SubmissionResult result, TestResult test) {
+  private static List<Object> testRow(SubmissionResult result, TestResult test) {
     return List.of(
-        text(result.id()),
-        text(test.name()),
-        text(test.part()),
+        cell(result.id()),
+        cell(test.name()),
+        cell(test.part()),
         test.passed(),
         test.seeds(),
         test.rate(),
@@ -144,50 +144,50 @@ final class CsvTables {
         test.credit(),
         test.points(),
         test.of(),
-        text(
+        cell(
             test.failures().stream()
                 .map(f -> f.count() + " " + f.kind())
                 .collect(Collectors.joining("; "))),
-        text(test.failures().isEmpty() ? "" : test.failures().getFirst().firstWrong()),
-        text(test.failures().isEmpty() ? "" : test.failures().getFirst().reason()));
+        cell(test.failures().isEmpty() ? "" : test.failures().getFirst().firstWrong()),
+        cell(test.failures().isEmpty() ? "" : test.failures().getFirst().reason()));
   }
 
-  /** A line for each reason why runs of a test did not apply. Empty if all runs applied. */
+  /** One row per submission, test and reason for skipping runs. Empty if all runs applied. */
   static String skipped(ClassResults all) throws IOException {
-    List<List<Object>> lines = new ArrayList<>();
+    List<List<Object>> rows = new ArrayList<>();
     for (SubmissionResult result : all.results()) {
       for (SkippedRuns runs : result.skipped()) {
-        lines.add(
+        rows.add(
             List.of(
-                text(result.id()),
-                text(runs.test()),
-                text(runs.part()),
+                cell(result.id()),
+                cell(runs.test()),
+                cell(runs.part()),
                 runs.count(),
                 runs.run(),
-                text(runs.reason())));
+                cell(runs.reason())));
       }
     }
-    return lines.isEmpty()
+    return rows.isEmpty()
         ? ""
-        : table(List.of("id", "test", "part", "runs", "run", "reason"), lines);
+        : table(List.of("id", "test", "part", "runs", "run", "reason"), rows);
   }
 
-  private static String table(List<String> header, List<List<Object>> lines) throws IOException {
+  private static String table(List<String> header, List<List<Object>> rows) throws IOException {
     StringBuilder table = new StringBuilder();
     try (CSVPrinter out = new CSVPrinter(table, CSVFormat.RFC4180)) {
       out.printRecord(header);
-      out.printRecords(lines);
+      out.printRecords(rows);
     }
     return table.toString();
   }
 
-  private static String text(String text) {
-    return text(text, MOST_CHARACTERS);
+  private static String cell(String text) {
+    return cell(text, MAX_CELL_LENGTH);
   }
 
-  /** Makes any text safe for a spreadsheet: one line, and no formula. */
-  private static String text(String text, int mostCharacters) {
-    String line = PlainText.line(text, mostCharacters);
-    return !line.isEmpty() && FORMULA.indexOf(line.charAt(0)) >= 0 ? "'" + line : line;
+  /** Makes a string safe for a spreadsheet: a single line that cannot be read as a formula. */
+  private static String cell(String text, int maxLength) {
+    String safe = PlainText.line(text, maxLength);
+    return !safe.isEmpty() && FORMULA_PREFIXES.indexOf(safe.charAt(0)) >= 0 ? "'" + safe : safe;
   }
 }

@@ -14,11 +14,11 @@ import java.util.Optional;
 import labkit.grader.marks.ClassResults;
 import labkit.grader.marks.SubmissionResult;
 
-/** Writes results in formats of other programs. */
+/** Exports results in the formats that other programs read. */
 public final class Exports {
 
-  /** JSON for other programs, without null fields. */
-  static final Gson PRETTY = new GsonBuilder().setPrettyPrinting().create();
+  /** Omits null fields. */
+  static final Gson PRETTY_JSON = new GsonBuilder().setPrettyPrinting().create();
 
   private static final String BYTE_ORDER_MARK = "\uFEFF";
 
@@ -34,7 +34,7 @@ public final class Exports {
     AUTOLAB("autolab.txt"),
     JUNIT("junit.xml");
 
-    /** The name of the file in a submission's folder {@code exports}. */
+    /** The file's name in a submission's {@code exports} folder. */
     private final String fileName;
 
     Format(String fileName) {
@@ -49,8 +49,9 @@ public final class Exports {
   }
 
   /**
-   * Writes the tables of a class, or a file for each submission: {@code OUT/ID/exports/FILE}.
-   * Returns a sentence for each submission without a file.
+   * Writes the class's tables, or one file per submission in {@code OUT/ID/exports}.
+   *
+   * @return a note for each submission that could not be exported
    */
   public static List<String> write(Format format, Path out) throws IOException {
     ClassResults all = ClassResults.read(out);
@@ -66,28 +67,28 @@ public final class Exports {
     }
     for (SubmissionResult result : all.results()) {
       Path file = all.folder(result).resolve("exports").resolve(format.fileName);
-      if (!write(format, result, file)) {
+      if (!writeSubmission(format, result, file)) {
         notes.add(result.id() + ": not exported to " + format + ", because it has no grade yet");
       }
     }
     return notes;
   }
 
-  /** Writes a table. An empty one is deleted, so that no outdated rows remain. */
+  /** Writes a table, or deletes its file if the table is empty so that no stale rows remain. */
   private static void writeTable(Format format, Path out, String name, String table)
       throws IOException {
-    // Without the mark, Excel reads a table in the character set of the machine's language.
-    String mark = format == Format.EXCEL ? BYTE_ORDER_MARK : "";
+    // Without a byte order mark, Excel assumes the system's legacy encoding.
+    String prefix = format == Format.EXCEL ? BYTE_ORDER_MARK : "";
     String suffix = format == Format.EXCEL ? "-excel.csv" : ".csv";
     Path file = out.resolve(name + suffix);
     if (table.isEmpty()) {
       Files.deleteIfExists(file);
     } else {
-      Files.writeString(file, mark + table);
+      Files.writeString(file, prefix + table);
     }
   }
 
-  /** Says where {@link #write} has written the files. */
+  /** Tells the user where {@link #write} puts its files. */
   public static String place(Format format, Path out) {
     return switch (format) {
       case CSV -> "%s and tests.csv".formatted(out.resolve("grades.csv"));
@@ -96,28 +97,28 @@ public final class Exports {
     };
   }
 
-  /** Writes the file of one submission. Returns whether there is one. */
-  private static boolean write(Format format, SubmissionResult result, Path file)
+  /** Returns false if the format cannot represent this result, in which case no file remains. */
+  private static boolean writeSubmission(Format format, SubmissionResult result, Path file)
       throws IOException {
     Optional<String> text =
         switch (format) {
           case CSV, EXCEL -> throw new IllegalArgumentException("tables cover the whole class");
-          case GRADESCOPE -> GradescopeOutput.of(result);
-          case PRAIRIELEARN -> Optional.of(PrairieLearnOutput.of(result));
+          case GRADESCOPE -> GradescopeOutput.format(result);
+          case PRAIRIELEARN -> Optional.of(PrairieLearnOutput.format(result));
           case AUTOLAB -> autolab(result);
-          case JUNIT -> Optional.of(JUnitXml.of(result));
+          case JUNIT -> Optional.of(JUnitXml.format(result));
         };
     Files.createDirectories(file.toAbsolutePath().getParent());
     if (text.isPresent()) {
       Files.writeString(file, text.get());
     } else {
-      // A file of an older grading would be mistaken for this one's.
+      // A file from an earlier grading run would be mistaken for the current result.
       Files.deleteIfExists(file);
     }
     return text.isPresent();
   }
 
-  /** Autolab reads scores from the last line. Each part is a problem. Empty if there is no mark. */
+  /** Autolab reads one score per part from the last line. Empty if there is no grade. */
   static Optional<String> autolab(SubmissionResult result) {
     if (result.points().isEmpty()) {
       return Optional.empty();

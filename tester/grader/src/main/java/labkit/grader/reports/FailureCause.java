@@ -1,36 +1,38 @@
 package labkit.grader.reports;
 
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.Function;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import labkit.grader.marks.PlainText;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.TestResult;
 import labkit.grader.marks.TestResult.FailureGroup;
 import labkit.runner.execution.Failure;
 
-/** Failures that have the same cause, of one submission or of a whole class. */
-public record FailureCause(List<Occurrence> occurrences) {
+/** Failures that share a cause, in one submission or across a class. */
+record FailureCause(List<Occurrence> occurrences) {
+
+  private static final Pattern EASY_TO_TYPE = Pattern.compile("[A-Za-z0-9._-]+");
 
   /**
-   * One kind of failure of one test of one submission.
+   * One way in which one submission failed one test.
    *
-   * @param replay the command that its student may know; empty if no public seed shows it
+   * @param replay a replay command that the student may see; empty if no public seed fails this way
    */
-  public record Occurrence(
+  record Occurrence(
       SubmissionResult result, TestResult test, FailureGroup failure, String replay) {}
 
   /**
-   * Groups failures by what was wrong first, or by their reason if that is unknown. Numbers are
-   * ignored. What fails because its code is not written is no mistake, and is left out.
+   * Groups failures by their first violation, or by their message if no violation was detected.
+   * Numbers in the text are ignored. Failures due to unimplemented code are not bugs, so they are
+   * left out.
    */
-  static Stream<FailureCause> mistakes(Stream<Occurrence> failures, ClassCode code) {
-    return grouped(
+  static Stream<FailureCause> bugs(Stream<Occurrence> failures, ClassCode code) {
+    return groupBy(
         failures.filter(each -> !code.isUnwritten(each.result, each.test)),
         failure ->
             failure.firstWrong().isBlank()
@@ -38,42 +40,47 @@ public record FailureCause(List<Occurrence> occurrences) {
                 : "first: " + Failure.likeness(failure.firstWrong()));
   }
 
-  static Stream<FailureCause> grouped(
-      Stream<Occurrence> failures, Function<FailureGroup, String> cause) {
-    Map<String, List<Occurrence>> groups = new LinkedHashMap<>();
-    failures.forEach(each ->
-        groups.computeIfAbsent(cause.apply(each.failure), _ -> new ArrayList<>()).add(each));
-    return groups.values().stream().map(FailureCause::new);
+  /** Preserves the order of the failures, both within and between groups. */
+  static Stream<FailureCause> groupBy(
+      Stream<Occurrence> failures, Function<FailureGroup, String> key) {
+    return failures
+        .collect(
+            Collectors.groupingBy(
+                each -> key.apply(each.failure), LinkedHashMap::new, Collectors.toList()))
+        .values()
+        .stream()
+        .map(FailureCause::new);
   }
 
-  public List<SubmissionResult> submissions() {
+  List<SubmissionResult> submissions() {
     return occurrences.stream().map(Occurrence::result).distinct().toList();
   }
 
-  public List<String> tests() {
+  List<String> tests() {
     return occurrences.stream()
-        .map(each -> PlainText.line(each.test.name(), 80))
+        .map(each -> each.test.name())
         .distinct()
+        .map(FeedbackText::name)
         .toList();
   }
 
-  public int runs() {
+  int runs() {
     return occurrences.stream().mapToInt(each -> each.failure.count()).sum();
   }
 
-  /** Preferably one that the student can repeat. */
-  public Occurrence exampleForStudent() {
+  /** Prefers a failure that the student can replay. */
+  Occurrence exampleForStudent() {
     return occurrences.stream()
         .filter(each -> !each.replay.isEmpty())
         .findFirst()
         .orElse(occurrences.getFirst());
   }
 
-  /** Preferably of a submission whose id is easy to type, and that fails often. */
-  public Occurrence exampleForTeacher() {
+  /** Prefers a submission whose id is easy to type, and then the one that fails most often. */
+  Occurrence exampleForInstructor() {
     return Collections.max(
         occurrences,
-        Comparator.comparing((Occurrence each) -> each.result.id().matches("[A-Za-z0-9._-]+"))
+        Comparator.comparing((Occurrence each) -> EASY_TO_TYPE.matcher(each.result.id()).matches())
             .thenComparingInt(each -> each.failure.count()));
   }
 }

@@ -3,32 +3,36 @@ package labkit.grader.reports;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Objects;
+import java.util.Optional;
 import labkit.events.Violation.Certainty;
+import labkit.grader.marks.AboutFile;
+import labkit.grader.marks.IntakeFile;
 import labkit.grader.marks.PlainText;
 import labkit.grader.marks.SkippedRuns;
 import labkit.grader.marks.SubmissionResult;
-import labkit.grader.marks.SubmissionResult.Status;
+import labkit.grader.marks.SubmissionResult.PartResult;
 import labkit.grader.marks.TestResult;
 import labkit.grader.marks.TestResult.FailureGroup;
 import org.apache.commons.lang3.Strings;
 
-/** Describes a result in words. The templates of the pages call the public methods. */
-public final class FeedbackText {
+/** Describes results in words, for the pages and for the text fields of exports. */
+final class FeedbackText {
 
-  /** The most kinds of failures shown for one test. */
-  private static final int MOST_KINDS = 10;
+  private static final int MAX_FAILURES_PER_TEST = 10;
+  private static final int MAX_NAME_LENGTH = 80;
 
-  /** Enough for a sentence about each test of a part. */
-  public static final int MAX_PART_REASON = 10_000;
+  /** Long enough for a sentence about every test in a part. */
+  private static final int MAX_EXPLANATION_LENGTH = 10_000;
 
   private FeedbackText() {}
 
-  /** The status of a submission, with a line for each reason. */
+  /** A submission's status, followed by one line for each reason or explanation. */
   static String status(SubmissionResult result) {
     List<String> lines = new ArrayList<>();
     lines.add(
         switch (result.status()) {
-          case GRADED -> "Graded: " + points(result.points().orElseThrow(), result.of());
+          case GRADED -> "Graded: " + score(result) + " points";
           case REFUSED -> "Refused: the submission was not run and earns no points.";
           case NOT_COMPILED -> "The submission does not compile and earns no points.";
           case REVIEW -> "No grade yet: the course staff must review this submission.";
@@ -37,102 +41,123 @@ public final class FeedbackText {
     result.why().forEach(why -> lines.add(PlainText.line(why, 2000)));
     result.parts().stream()
         .filter(part -> !part.why().isBlank())
-        .forEach(
-            part -> lines.add(part.name() + ": " + PlainText.line(part.why(), MAX_PART_REASON)));
+        .forEach(part -> lines.add(part.name() + ": " + explanation(part)));
     result.skipped().stream()
         .filter(runs -> result.tests().stream().anyMatch(test -> test.name().equals(runs.test())))
-        .forEach(runs -> lines.add(skipped(runs)));
+        .forEach(runs -> lines.add(describeSkipped(runs)));
     return String.join("\n", lines);
   }
 
-  private static String skipped(SkippedRuns runs) {
+  private static String describeSkipped(SkippedRuns runs) {
     return "%s: %d %s not apply, which costs no points: %s"
         .formatted(
-            PlainText.line(runs.test(), 80),
+            name(runs.test()),
             runs.count(),
             runs.count() == 1 ? "run did" : "runs did",
             PlainText.line(runs.reason(), 400));
   }
 
-  public static String inWords(Status status) {
-    return switch (status) {
-      case GRADED -> "graded";
-      case REFUSED -> "refused";
-      case NOT_COMPILED -> "does not compile";
-      case REVIEW -> "needs review";
-      case INCOMPLETE -> "incomplete";
-    };
+  /** The reasons for a submission's status, for a page that states the status itself. */
+  static List<String> statusReasons(SubmissionResult result, int maxLength) {
+    return result.why().stream()
+        .map(reason -> Strings.CS.removeStart(reason, IntakeFile.NOT_COMPILED))
+        .map(reason -> PlainText.line(reason, maxLength))
+        .toList();
   }
 
-  public static String mark(SubmissionResult result) {
-    return result.points().isPresent()
-        ? PlainText.number(result.points().getAsDouble(), 1)
-            + " of "
-            + PlainText.number(result.of(), 1)
-        : "no grade yet";
+  /** How a part's score was calculated; empty if it needs no explanation. */
+  static String explanation(PartResult part) {
+    return PlainText.line(part.why(), MAX_EXPLANATION_LENGTH);
   }
 
-  private static String points(double points, double of) {
-    return PlainText.number(points, 2) + " of " + PlainText.number(of, 2) + " points";
+  /** Such as {@code 30.24 of 34}. The submission must have a grade. */
+  static String score(SubmissionResult result) {
+    return score(result.points().orElseThrow(), result.of());
   }
 
-  /** The result of a test in one line. */
+  static String score(double points, double maxPoints) {
+    return points(points) + " of " + points(maxPoints);
+  }
+
+  static String points(double points) {
+    return PlainText.number(points, 2);
+  }
+
+  /** Such as {@code 1 run} or {@code 2 runs}. */
+  static String count(int count, String noun) {
+    return count + " " + noun + (count == 1 ? "" : "s");
+  }
+
+  /** Makes the name of a student, part or test safe to display. */
+  static String name(String name) {
+    return PlainText.line(name, MAX_NAME_LENGTH);
+  }
+
+  /**
+   * The student's name and id. They are shortened separately, so a long name cannot hide the id.
+   */
+  static String label(SubmissionResult result, Optional<AboutFile> about) {
+    return about
+        .filter(file -> !file.name().equals(result.id()))
+        .map(file -> name(file.name()) + " (" + name(result.id()) + ")")
+        .orElseGet(() -> name(result.id()));
+  }
+
+  static String kitVersion(SubmissionResult result) {
+    return name(Objects.requireNonNullElse(result.kitVersion(), "not recorded"));
+  }
+
+  /** A test's result in one line. */
   static String outcome(TestResult test) {
     String passed = test.passed() + " of " + test.seeds() + " seeds passed";
     return test.notRun() == 0 ? passed : passed + ", " + test.notRun() + " not run";
   }
 
   /**
-   * The result of a test and its kinds of failures, with texts up to a length; 0 for the result
-   * alone.
+   * A test's result, followed by the ways in which it failed.
+   *
+   * @param maxLength the limit for each failure message; 0 omits the failures
    */
-  static String test(TestResult test, int mostCharacters) {
+  static String details(TestResult test, int maxLength) {
     List<String> lines = new ArrayList<>();
-    lines.add(outcome(test) + ": " + points(test.points(), test.of()));
-    if (mostCharacters > 0) {
+    lines.add(outcome(test) + ": " + score(test.points(), test.of()) + " points");
+    if (maxLength > 0) {
       test.failures().stream()
-          .limit(MOST_KINDS)
-          .forEach(failure -> lines.add(failure(failure, mostCharacters)));
-      if (test.failures().size() > MOST_KINDS) {
-        lines.add("and " + (test.failures().size() - MOST_KINDS) + " more kinds of failure");
+          .limit(MAX_FAILURES_PER_TEST)
+          .forEach(failure -> lines.add(describeFailure(failure, maxLength)));
+      if (test.failures().size() > MAX_FAILURES_PER_TEST) {
+        lines.add(
+            "and " + (test.failures().size() - MAX_FAILURES_PER_TEST) + " more kinds of failure");
       }
     }
     return String.join("\n", lines);
   }
 
-  private static String failure(FailureGroup failure, int mostCharacters) {
+  private static String describeFailure(FailureGroup failure, int maxLength) {
     String first =
         failure.firstWrong().isBlank()
             ? failure.kind()
-            : Certainty.SURE.words + firstWrong(failure, mostCharacters);
-    return "%d %s: %s\n  %s"
+            : Certainty.SURE.words + firstViolation(failure, maxLength);
+    return "%s: %s\n  %s"
         .formatted(
-            failure.count(),
-            failure.count() == 1 ? "run" : "runs",
-            first,
-            PlainText.line(failure.reason(), mostCharacters));
+            count(failure.count(), "run"), first, PlainText.line(failure.reason(), maxLength));
   }
 
-  /** What was wrong first, without the words that begin such a line below a failure. */
-  public static String firstWrong(FailureGroup failure, int mostCharacters) {
+  /** The first violation without its {@code first wrong:} prefix; empty if none was detected. */
+  static String firstViolation(FailureGroup failure, int maxLength) {
     return PlainText.line(
-        Strings.CS.removeStart(failure.firstWrong(), Certainty.SURE.words), mostCharacters);
+        Strings.CS.removeStart(failure.firstWrong(), Certainty.SURE.words), maxLength);
   }
 
-  /** What was wrong first, or the reason if that is unknown. */
-  public static String cause(FailureGroup failure, int mostCharacters) {
+  /** The first violation, or the failure message if no violation was detected. */
+  static String cause(FailureGroup failure, int maxLength) {
     return failure.firstWrong().isBlank()
-        ? PlainText.line(failure.reason(), mostCharacters)
-        : firstWrong(failure, mostCharacters);
+        ? PlainText.line(failure.reason(), maxLength)
+        : firstViolation(failure, maxLength);
   }
 
-  /** The reason with its line ends. */
-  public static String reason(FailureGroup failure, int mostCharacters) {
-    return PlainText.of(failure.reason().strip(), mostCharacters);
-  }
-
-  /** Describes a kind of failure for people who do not know the kit. */
-  public static String kind(String kind) {
+  /** Describes a kind of failure for a reader who does not know the kit. */
+  static String describeKind(String kind) {
     return switch (kind) {
       case "FATAL" -> "a check in the test failed";
       case "STANDSTILL" -> "the run stopped making progress";
@@ -144,7 +169,7 @@ public final class FeedbackText {
       case "NOT_DETERMINISTIC" -> "the same seed produced different runs";
       case "NOTHING_HAPPENED" -> "the solution sent too few RPCs";
       case "SKIPPED" -> "the test was skipped";
-      default -> PlainText.line(kind.toLowerCase(Locale.ROOT).replace('_', ' '), 80);
+      default -> name(kind.toLowerCase(Locale.ROOT).replace('_', ' '));
     };
   }
 }

@@ -12,7 +12,7 @@ import labkit.grader.marks.TestResult;
 /** Writes {@code /autograder/results/results.json} for Gradescope. */
 final class GradescopeOutput {
 
-  private static final int MOST_CHARACTERS = 2000;
+  private static final int MAX_MESSAGE_LENGTH = 2000;
 
   private GradescopeOutput() {}
 
@@ -35,8 +35,8 @@ final class GradescopeOutput {
       @SerializedName("output_format") String outputFormat,
       String visibility) {}
 
-  /** The file; empty if there is no mark, which Gradescope requires. */
-  static Optional<String> of(SubmissionResult result) {
+  /** Empty if there is no grade, because Gradescope requires a score. */
+  static Optional<String> format(SubmissionResult result) {
     if (result.points().isEmpty()) {
       return Optional.empty();
     }
@@ -49,7 +49,7 @@ final class GradescopeOutput {
             "hidden",
             extraData(result),
             tests(result));
-    return Optional.of(Exports.PRETTY.toJson(results) + "\n");
+    return Optional.of(Exports.PRETTY_JSON.toJson(results) + "\n");
   }
 
   private static List<Test> tests(SubmissionResult result) {
@@ -62,14 +62,14 @@ final class GradescopeOutput {
               test.points(),
               test.of(),
               test.hasPassed() ? "passed" : "failed",
-              FeedbackText.test(test, MOST_CHARACTERS),
+              FeedbackText.details(test, MAX_MESSAGE_LENGTH),
               "text",
               "visible"));
     }
     return tests;
   }
 
-  /** Data that Gradescope stores, to find out later how a mark was made. */
+  /** Gradescope stores this with the score, so that a grade can be traced later. */
   private static Map<String, String> extraData(SubmissionResult result) {
     Map<String, String> data = new LinkedHashMap<>();
     data.put("submission", result.submission());

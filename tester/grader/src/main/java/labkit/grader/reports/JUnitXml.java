@@ -10,12 +10,12 @@ import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.TestResult;
 
 /**
- * Writes the tests of a submission as a JUnit report with one suite. A test case is a test with all
- * its seeds.
+ * Formats a submission's result as a JUnit report with one suite. Each test case covers all runs of
+ * one test.
  */
 final class JUnitXml {
 
-  private static final int MOST_CHARACTERS = 2000;
+  private static final int MAX_MESSAGE_LENGTH = 2000;
 
   private final XMLStreamWriter out;
 
@@ -23,7 +23,7 @@ final class JUnitXml {
     this.out = out;
   }
 
-  static String of(SubmissionResult result) {
+  static String format(SubmissionResult result) {
     StringWriter text = new StringWriter();
     try {
       XMLStreamWriter out = XMLOutputFactory.newFactory().createXMLStreamWriter(text);
@@ -36,7 +36,8 @@ final class JUnitXml {
   }
 
   private void write(SubmissionResult result) throws XMLStreamException {
-    // All tests may have passed although there is no mark.
+    // An extra test case reports the status, since a submission can pass every test yet have no
+    // grade.
     boolean hasStatusCase =
         result.tests().isEmpty() || result.status() != SubmissionResult.Status.GRADED;
     long passed = result.tests().stream().filter(TestResult::hasPassed).count();
@@ -45,30 +46,31 @@ final class JUnitXml {
     out.writeStartDocument("UTF-8", "1.0");
     out.writeStartElement("testsuites");
     out.writeStartElement("testsuite");
-    attribute("name", result.id());
-    attribute("tests", result.tests().size() + (hasStatusCase ? 1 : 0));
-    attribute("failures", failed);
-    attribute("errors", undecided + (hasStatusCase && !isFine(result) ? 1 : 0));
-    attribute("skipped", 0);
-    attribute("time", seconds(result.cost().cpuSeconds()));
+    writeAttribute("name", result.id());
+    writeAttribute("tests", result.tests().size() + (hasStatusCase ? 1 : 0));
+    writeAttribute("failures", failed);
+    writeAttribute("errors", undecided + (hasStatusCase && !hasNothingToGrade(result) ? 1 : 0));
+    writeAttribute("skipped", 0);
+    writeAttribute("time", seconds(result.cost().cpuSeconds()));
     for (TestResult test : result.tests()) {
       boolean hasFailed = test.failed() > 0;
-      String outcome = FeedbackText.outcome(test); // also tells how many runs are undecided
-      begin(test.part(), test.name());
+      String outcome = FeedbackText.outcome(test); // includes the number of runs not made
+      startTestCase(test.part(), test.name());
       if (!test.hasPassed()) {
-        problem(
+        writeProblem(
             hasFailed ? "failure" : "error",
             hasFailed ? test.failures().getFirst().kind() : "undecided",
             outcome,
-            FeedbackText.test(test, MOST_CHARACTERS));
+            FeedbackText.details(test, MAX_MESSAGE_LENGTH));
       }
       out.writeEndElement();
     }
     if (hasStatusCase) {
-      begin("submission", result.status().name());
-      if (!isFine(result)) {
+      startTestCase("submission", result.status().name());
+      if (!hasNothingToGrade(result)) {
         String status = FeedbackText.status(result);
-        problem("error", result.status().name(), status.lines().findFirst().orElse(""), status);
+        writeProblem(
+            "error", result.status().name(), status.lines().findFirst().orElse(""), status);
       }
       out.writeEndElement();
     }
@@ -77,28 +79,28 @@ final class JUnitXml {
     out.writeEndDocument();
   }
 
-  private void begin(String group, String name) throws XMLStreamException {
+  private void startTestCase(String group, String name) throws XMLStreamException {
     out.writeStartElement("testcase");
-    attribute("classname", group);
-    attribute("name", name);
-    attribute("time", seconds(0));
+    writeAttribute("classname", group);
+    writeAttribute("name", name);
+    writeAttribute("time", seconds(0));
   }
 
-  private static boolean isFine(SubmissionResult result) {
+  private static boolean hasNothingToGrade(SubmissionResult result) {
     return result.status() == SubmissionResult.Status.GRADED && result.of() == 0;
   }
 
-  private void problem(String element, String type, String message, String text)
+  private void writeProblem(String element, String type, String message, String text)
       throws XMLStreamException {
     out.writeStartElement(element);
-    attribute("type", type);
-    attribute("message", message);
+    writeAttribute("type", type);
+    writeAttribute("message", message);
     out.writeCharacters(PlainText.of(text, Integer.MAX_VALUE));
     out.writeEndElement();
   }
 
-  private void attribute(String name, Object value) throws XMLStreamException {
-    out.writeAttribute(name, PlainText.line(value.toString(), MOST_CHARACTERS));
+  private void writeAttribute(String name, Object value) throws XMLStreamException {
+    out.writeAttribute(name, PlainText.line(value.toString(), MAX_MESSAGE_LENGTH));
   }
 
   private static String seconds(double seconds) {

@@ -11,9 +11,9 @@ import labkit.grader.marks.SubmissionResult;
 final class PrairieLearnOutput {
 
   /** PrairieLearn refuses larger files. */
-  static final int MOST_BYTES = 1_000_000;
+  private static final int MAX_FILE_BYTES = 1_000_000;
 
-  private static final int SHORT_STATUS = 10_000;
+  private static final int MAX_FALLBACK_STATUS_LENGTH = 10_000;
 
   private PrairieLearnOutput() {}
 
@@ -32,22 +32,23 @@ final class PrairieLearnOutput {
       String message,
       String output) {}
 
-  /** The file. Without a mark it is not gradable, so that the student loses no attempt. */
-  static String of(SubmissionResult result) {
+  /** A result without a grade is reported as not gradable, so the student loses no attempt. */
+  static String format(SubmissionResult result) {
     String status = FeedbackText.status(result);
-    // Shortens the texts until the file is small enough. The points are kept.
+    // Shorten the messages until the file fits. The score is always kept.
     return IntStream.of(2000, 500, 100, 0)
-        .mapToObj(mostCharacters -> text(result, status, tests(result, mostCharacters)))
+        .mapToObj(maxLength -> toJson(result, status, tests(result, maxLength)))
         .filter(PrairieLearnOutput::fits)
         .findFirst()
-        .orElseGet(() -> text(result, PlainText.of(status, SHORT_STATUS), List.of()));
+        .orElseGet(
+            () -> toJson(result, PlainText.of(status, MAX_FALLBACK_STATUS_LENGTH), List.of()));
   }
 
   private static boolean fits(String text) {
-    return text.getBytes(StandardCharsets.UTF_8).length <= MOST_BYTES;
+    return text.getBytes(StandardCharsets.UTF_8).length <= MAX_FILE_BYTES;
   }
 
-  private static List<Test> tests(SubmissionResult result, int mostCharacters) {
+  private static List<Test> tests(SubmissionResult result, int maxLength) {
     return result.tests().stream()
         .map(test ->
             new Test(
@@ -55,21 +56,21 @@ final class PrairieLearnOutput {
                 test.of(),
                 test.points(),
                 FeedbackText.outcome(test),
-                FeedbackText.test(test, mostCharacters)))
+                FeedbackText.details(test, maxLength)))
         .toList();
   }
 
-  private static String text(SubmissionResult result, String status, List<Test> tests) {
-    boolean hasMark = result.points().isPresent();
+  private static String toJson(SubmissionResult result, String status, List<Test> tests) {
+    boolean hasGrade = result.points().isPresent();
     double score = result.of() == 0 ? 0 : result.points().orElse(0) / result.of();
-    return Exports.PRETTY.toJson(
+    return Exports.PRETTY_JSON.toJson(
             new Results(
-                hasMark,
+                hasGrade,
                 score,
                 status,
                 status,
-                hasMark ? List.of() : List.of(status),
-                hasMark ? tests : List.of()))
+                hasGrade ? List.of() : List.of(status),
+                hasGrade ? tests : List.of()))
         + "\n";
   }
 }

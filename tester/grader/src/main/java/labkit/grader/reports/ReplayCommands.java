@@ -20,53 +20,57 @@ import labkit.grader.marks.TestResult;
 import labkit.grader.marks.TestResult.FailureGroup;
 import labkit.grader.reports.FailureCause.Occurrence;
 
-/** Finds the commands that repeat failures. */
+/** Supplies the commands that replay failures. */
 final class ReplayCommands {
 
-  private static final int MOST_CHARACTERS = 500;
-  private static final String GIVEN_RAFT = " RAFT=src/main/java";
+  private static final int MAX_COMMAND_LENGTH = 500;
+  private static final String USE_KIT_RAFT = " RAFT=src/main/java";
 
   private final ClassResults all;
   private final TestList testList = TestList.read();
-  private final Map<String, ReplaysFile> known = new HashMap<>();
+  private final Map<String, ReplaysFile> replaysById = new HashMap<>();
 
   ReplayCommands(ClassResults all) throws IOException {
     this.all = all;
     for (SubmissionResult result : all.results()) {
-      known.put(result.id(), ReplaysFile.read(all.folder(result), result));
+      replaysById.put(result.id(), ReplaysFile.read(all.folder(result), result));
     }
   }
 
-  /** All failures of a submission, each with the command that its student may know. */
+  /** A submission's failures in plan order, each with the command that the student may see. */
   Stream<Occurrence> failures(SubmissionResult result) {
-    ReplaysFile replays = known.getOrDefault(result.id(), ReplaysFile.NONE);
+    ReplaysFile replays = replaysById.getOrDefault(result.id(), ReplaysFile.NONE);
     List<Occurrence> failures = new ArrayList<>();
     for (TestResult test : result.tests()) {
       for (FailureGroup failure : test.failures()) {
         String line = replays.of(test.name(), failure).map(Replay::line).orElse("");
-        failures.add(new Occurrence(result, test, failure, PlainText.line(line, MOST_CHARACTERS)));
+        failures.add(
+            new Occurrence(result, test, failure, PlainText.line(line, MAX_COMMAND_LENGTH)));
       }
     }
     return failures.stream();
   }
 
-  /** The command for teachers: the public one if there is one, else one that needs the key. */
-  String forTeacher(Occurrence it) {
-    if (it.replay().isEmpty()) {
+  /** Uses the public seed if there is one. Otherwise, the command needs the plan's secret key. */
+  String forInstructor(Occurrence occurrence) {
+    if (occurrence.replay().isEmpty()) {
       return "build/grade replay %s %s %s %d --key KEY"
           .formatted(
-              quoted(all.out().toString()),
-              quoted(it.result().id()),
-              quoted(it.test().name()),
-              it.failure().run());
+              shellQuote(all.out().toString()),
+              shellQuote(occurrence.result().id()),
+              shellQuote(occurrence.test().name()),
+              occurrence.failure().run());
     }
-    Path sources = all.folder(it.result()).resolve("src");
-    String files = quoted(sources.toString()) + (lacksRaft(sources, it.test()) ? GIVEN_RAFT : "");
-    return it.replay()
-        .replaceFirst("^make ", Matcher.quoteReplacement("make SOLUTION=" + files + " "));
+    Path sources = all.folder(occurrence.result()).resolve("src");
+    String solution =
+        shellQuote(sources.toString())
+            + (lacksRaft(sources, occurrence.test()) ? USE_KIT_RAFT : "");
+    return occurrence
+        .replay()
+        .replaceFirst("^make ", Matcher.quoteReplacement("make SOLUTION=" + solution + " "));
   }
 
-  /** Whether a test needs a Raft, and the student has handed in none. */
+  /** Whether the test needs a Raft and the student did not submit one. */
   private boolean lacksRaft(Path sources, TestResult test) {
     return Files.isDirectory(sources)
         && Files.notExists(sources.resolve("raft"))
@@ -75,8 +79,8 @@ final class ReplayCommands {
   }
 
   /** Quotes a word for the shell if necessary. */
-  private static String quoted(String word) {
-    String shown = PlainText.line(word, MOST_CHARACTERS);
-    return shown.matches("[A-Za-z0-9_./-]+") ? shown : "'" + shown.replace("'", "'\\''") + "'";
+  private static String shellQuote(String word) {
+    String safe = PlainText.line(word, MAX_COMMAND_LENGTH);
+    return safe.matches("[A-Za-z0-9_./-]+") ? safe : "'" + safe.replace("'", "'\\''") + "'";
   }
 }

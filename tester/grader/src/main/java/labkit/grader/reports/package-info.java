@@ -1,13 +1,13 @@
 /**
- * Presents results: pages for the class and for each student, tables, and files for hosted
- * autograders and JUnit. It only reads result files.
+ * Turns stored results into the class report, the students' feedback pages, CSV tables, and files
+ * for hosted autograders and JUnit. It never runs a test or changes a grade.
  *
- * <p>Read first: {@link labkit.grader.reports.ClassReport}, which writes the pages from two
- * templates and {@link labkit.grader.reports.ClassView}; {@link labkit.grader.reports.Exports},
- * which writes all other files; {@link labkit.grader.reports.Autograders}, which writes the folder
- * to upload to a host.
+ * <p>Start with {@link labkit.grader.reports.ClassReport}, which renders {@link
+ * labkit.grader.reports.FeedbackView} and {@link labkit.grader.reports.ClassView} as HTML. {@link
+ * labkit.grader.reports.Exports} writes the files that other programs read, and {@link
+ * labkit.grader.reports.Autograders} packages the grader for a hosting service.
  *
- * <p>Called by the commands of {@link labkit.grader}.
+ * <p>The commands in {@link labkit.grader} call this package.
  */
 @NullMarked
 package labkit.grader.reports;

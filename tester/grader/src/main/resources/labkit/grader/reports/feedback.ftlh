@@ -1,91 +1,148 @@
-<!DOCTYPE html>
-<html lang="en">
-<head>
-<meta charset="UTF-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
-<title>Feedback</title>
-<style>
-<#include "style.css" parse=false>
-body { max-width: 900px; }
-.cause { margin: 8px 0 14px; padding-left: 12px; border-left: 3px solid var(--wrong); }
-td.name { white-space: nowrap; }
-.first { font-size: 15px; font-weight: 650; }
-</style>
-</head>
-<body>
-<h1>Feedback for <bdi>${plain.line(name, 80)}</bdi></h1>
-<div class="numbers"><span><b>${words.mark(result)}</b><#if result.points.present> points</#if></span><span>${words.inWords(result.status)}</span>
-<#list result.parts as part><span><bdi>${plain.line(part.name, 40)}</bdi>: ${plain.number(part.points, 1)} of ${plain.number(part.of, 1)}</span></#list></div>
-<#list result.why as why><p class="wrong"><bdi>${plain.line(why, 2000)}</bdi></p></#list>
-<#list result.parts as part><#if plain.line(part.why, 2000)?has_content><p><b><bdi>${plain.line(part.name, 40)}</bdi></b>: <bdi>${plain.line(part.why, words.MAX_PART_REASON)}</bdi></p></#if></#list>
+<#import "page.ftlh" as page>
+<#assign status = view.status(), parts = view.parts(), bugs = view.bugs()>
 
-<#if unwritten?size gt 0>
+<#macro bugCard bug>
+<article class="card bug">
+<h3><span class="badge failed"><bdi>${bug.part}</bdi></span> <#if bug.violation?has_content>${bug.suspected?then("Suspected cause", "First violation")}: <bdi>${bug.violation}</bdi><#else><bdi>${bug.kind?cap_first}</bdi></#if></h3>
+<#if bug.violation?has_content>
+<p class="faint">Later in the same run, <bdi>${bug.kind}</bdi>:</p>
+</#if>
+<pre>${bug.reason}</pre>
+<@page.seenIn bug/>
+<#if bug.replay?has_content>
+<p class="label">Reproduce it on your machine:</p>
+<pre class="command">${bug.replay}</pre>
+<#else>
+<p>No public seed is known to reproduce this failure. To look for one, run ${(bug.tests?size == 1)?then("this test", "these tests")} with <code>SEEDS=1-1000</code>.</p>
+</#if>
+</article>
+</#macro>
+
+<#macro statusCard tone heading>
+<section class="card notice ${tone}" id="status">
+<h2>${heading}</h2>
+<p><#nested></p>
+<#if view.statusReasons()?has_content><pre>${view.statusReasons()?join("\n")}</pre></#if>
+</section>
+</#macro>
+
+<@page.frame title="Feedback for ${view.name()}" class="feedback">
+<header>
+<h1>Feedback for <bdi>${view.name()}</bdi></h1>
+<p class="total"><#if view.score()?has_content><b>${view.score()}</b> points<#else><b>No grade yet</b></#if></p>
+</header>
+
+<#switch status>
+<#on "REFUSED">
+<@statusCard "failed" "Your submission breaks the submission rules">It was not run, so it earns no points. Run <code>make check-submission</code> to apply the same rules yourself.</@statusCard>
+<#on "NOT_COMPILED">
+<@statusCard "failed" "Your submission does not compile">It was not run, so it earns no points. Check that you submitted every file that your solution needs.</@statusCard>
+<#on "REVIEW">
+<@statusCard "warning" "The course staff must review your submission">The points below are provisional.</@statusCard>
+<#on "INCOMPLETE">
+<@statusCard "warning" "Grading has not finished">You will get a grade once the course staff have finished grading.</@statusCard>
+<#default>
+<#list view.statusReasons() as reason><p class="card notice warning"><bdi>${reason?cap_first}</bdi></p></#list>
+</#switch>
+
+<#list parts>
+<ul class="tiles" id="parts" aria-label="Score by part">
+<#items as part>
+<li class="card ${part.tone}"><bdi class="label">${part.name}</bdi> <span><b>${part.points}</b> of ${part.maxPoints}</span> <span class="outcome">${part.outcome}</span></li>
+</#items>
+</ul>
+</#list>
+<#list parts?filter(part -> part.surprising && part.explanation?has_content) as part>
+<p class="card notice warning"><b><bdi>${part.name}</bdi></b>: <bdi>${part.explanation}</bdi></p>
+</#list>
+
+<#if bugs?has_content>
+<section id="fix-first">
+<h2>What to fix first</h2>
+<@bugCard bugs?first/>
+</section>
+</#if>
+
+<#if bugs?size gt 1>
+<section id="other-failures">
+<h2>Other failures</h2>
+<p class="faint">One bug can cause several kinds of failure, so rerun the tests after each fix.</p>
+<#list bugs[1..*3] as bug><@bugCard bug/></#list>
+<#if bugs?size gt 4>
+<details class="more"><summary>${page.count(bugs?size - 4, "more failure")}</summary>
+<#list bugs[4..] as bug><@bugCard bug/></#list>
+</details>
+</#if>
+</section>
+</#if>
+
+<#list view.unimplemented()>
+<section id="unimplemented">
 <h2>Not implemented yet</h2>
-<ul>
-<#list unwritten as part><li><bdi>${plain.line(part, 200)}</bdi></li></#list>
+<ul class="card bullets">
+<#items as sentence><li><bdi>${sentence}</bdi></li>
+</#items>
 </ul>
-</#if>
-
-<#if causes?size gt 0>
-<h2>What went wrong</h2>
-<#list causes as cause>
-<#assign example = cause.exampleForStudent, firstWrong = words.firstWrong(example.failure, 2000)>
-<div class="cause">
-<#if firstWrong?has_content>
-<div class="first">First violation: <bdi>${firstWrong}</bdi></div>
-<div>Later in the same run, ${words.kind(example.failure.kind)}:</div>
-<#else>
-<div class="first">${words.kind(example.failure.kind)?cap_first}:</div>
-</#if>
-<pre>${words.reason(example.failure, 2000)}</pre>
-<#assign runs>${cause.runs} run<#if cause.runs != 1>s</#if></#assign>
-<#if cause.tests?size lte 6>
-<div>Seen in <bdi>${cause.tests?join(", ")}</bdi>: ${runs}.</div>
-<#else>
-<details><summary>Seen in ${cause.tests?size} tests: ${runs}</summary><bdi>${cause.tests?join(", ")}</bdi></details>
-</#if>
-<#if example.replay?has_content>
-<div>To reproduce it, run <code>${example.replay}</code></div>
-<#else>
-<div class="faint">No public seed is known to reproduce this failure. To look for one, run these tests with <code>SEEDS=1-1000</code>.</div>
-</#if>
-</div>
+</section>
 </#list>
-</#if>
 
-<#if failed?size gt 0>
-<h2>Failed tests</h2>
-<table>
-<tr><th>test</th><th class="number">runs passed</th><th class="number">points</th></tr>
-<#list failed as test>
-<tr><td><bdi>${plain.line(test.name, 80)}</bdi></td><td class="number">${test.passed} of ${test.seeds}<#if test.notRun gt 0>, ${test.notRun} not run</#if></td><td class="number">${plain.number(test.points, 1)} of ${plain.number(test.of, 1)}</td></tr>
-</#list>
-</table>
-</#if>
-
-<#if result.skipped?size gt 0>
-<h2>Runs that did not apply</h2>
-<p>In these runs the test could not set up the situation it checks. They count as neither passed nor failed.</p>
-<table>
-<tr><th>test</th><th class="number">runs</th><th>reason</th></tr>
-<#list result.skipped as runs>
-<tr><td class="name"><bdi>${plain.line(runs.test, 80)}</bdi></td><td class="number">${runs.count}</td><td><bdi>${plain.line(runs.reason, 400)}</bdi></td></tr>
-</#list>
-</table>
-</#if>
-
-<#assign passed = result.tests?filter(test -> test.hasPassed)>
-<#if passed?size gt 0>
-<h2>Passed tests</h2>
-<p><bdi>${passed?map(test -> plain.line(test.name, 80))?join(", ")}</bdi></p>
-</#if>
-<#if notes?size gt 0>
+<#list view.notes()>
+<section id="notes">
 <h2>Notes on your submission</h2>
-<ul>
-<#list notes as note><li><bdi>${note}</bdi></li></#list>
+<ul class="card bullets">
+<#items as note><li><bdi>${note}</bdi></li>
+</#items>
 </ul>
+</section>
+</#list>
+
+<#assign failed = view.failedTests(), passed = view.passedTests(), skips = view.skips()>
+<#assign explained = parts?filter(part -> !part.surprising && part.explanation?has_content)>
+<#if failed?has_content || passed?has_content || skips?has_content || explained?has_content>
+<h2>Details</h2>
 </#if>
-<p class="faint" id="version">Kit version: <bdi>${plain.line(kitVersion, 40)}</bdi></p>
-</body>
-</html>
+
+<#list failed>
+<details class="card fold" id="failed"<#if failed?size lte 8> open</#if>><summary>${page.count(failed?size, "failed test")}</summary>
+<@page.table "Failed tests">
+<thead><tr><th>Test</th><th>Part</th><th class="number">Runs passed</th><th class="number">Test points</th></tr></thead>
+<#items as test>
+<tr><td><bdi>${test.name}</bdi></td><td><bdi>${test.part}</bdi></td><td class="number">${test.passed} of ${test.runs}<#if test.notRun gt 0>, ${test.notRun} not run</#if></td><td class="number">${test.points}</td></tr>
+</#items>
+</@page.table>
+<#if failed?filter(test -> test.notRun gt 0)?has_content>
+<p class="faint">The grader stops a test that keeps failing. Its remaining runs count as failures.</p>
+</#if>
+</details>
+</#list>
+
+<#list explained>
+<details class="card fold" id="calculation"><summary>How your score was calculated</summary>
+<#items as part><p><b><bdi>${part.name}</bdi></b>: <bdi>${part.explanation}</bdi></p>
+</#items>
+</details>
+</#list>
+
+<#list skips>
+<details class="card fold" id="skipped"><summary>Runs that did not apply</summary>
+<p>In these runs the test could not set up the situation it checks. They count as neither passed nor failed.</p>
+<@page.table "Runs that did not apply">
+<thead><tr><th>Test</th><th class="number">Runs</th><th>Reason</th></tr></thead>
+<#items as skip>
+<tr><td><bdi>${skip.test}</bdi></td><td class="number">${skip.runs}</td><td class="text"><bdi>${skip.reason}</bdi></td></tr>
+</#items>
+</@page.table>
+</details>
+</#list>
+
+<#list passed>
+<details class="card fold" id="passed"><summary>${page.count(passed?size, "passed test")}</summary>
+<ul class="names">
+<#items as test><li><bdi>${test}</bdi></li>
+</#items>
+</ul>
+</details>
+</#list>
+
+<footer class="faint" id="version">Kit version: <bdi>${view.kitVersion()}</bdi></footer>
+</@page.frame>

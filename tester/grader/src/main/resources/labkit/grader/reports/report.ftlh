@@ -1,148 +1,175 @@
-<!DOCTYPE html>
-<html lang="en">
-<head>
-<meta charset="UTF-8">
-<meta name="viewport" content="width=device-width, initial-scale=1">
-<meta http-equiv="Content-Security-Policy" content="default-src 'none'; style-src 'unsafe-inline'">
-<title>Class report</title>
-<style>
-<#include "style.css" parse=false>
-.begin { display: grid; grid-template-columns: minmax(280px, 2fr) 5fr; gap: 0 40px; }
-.begin > section { min-width: 0; }
-ul.help, ol.mistakes { list-style: none; margin: 0; padding: 0; }
-ul.help > li { padding: 6px 0; border-top: 1px solid var(--bar-lost); }
-ol.mistakes > li { display: grid; grid-template-columns: 150px 1fr; gap: 0 18px; padding: 6px 0; border-top: 1px solid var(--bar-lost); }
-.count b { font-size: 20px; font-weight: 650; }
-.count .bar { width: 140px; display: block; margin: 3px 0; }
-.what { font-size: 15px; font-weight: 650; }
-li.minor .what { font-size: 14px; }
-li.minor .count b { font-size: 16px; }
-.columns { display: flex; flex-wrap: wrap; gap: 0 56px; }
-.columns > section { min-width: 0; max-width: 100%; }
-.wide { overflow-x: auto; }
-td.cell { text-align: right; white-space: nowrap; padding: 3px 8px; font-variant-numeric: tabular-nums; }
-td.cell + td:not(.cell) { padding-left: 12px; }
-@media (max-width: 900px) {
-  .begin { grid-template-columns: minmax(0, 1fr); }
-}
-@media (max-width: 560px) {
-  body { padding: 10px 12px 40px; }
-  ol.mistakes > li { grid-template-columns: minmax(0, 1fr); }
-  .count .bar, th.rate, td.rate { display: none; }
-}
-@media print {
-  :root { color-scheme: light; }
-  body { padding: 0; max-width: none; font-size: 10pt; print-color-adjust: exact; -webkit-print-color-adjust: exact; }
-  .begin { display: block; }
-  .wide { overflow: visible; }
-  li, tr, .numbers { break-inside: avoid; }
-  h2 { break-after: avoid; }
-  a { color: inherit; text-decoration: none; }
-  details::details-content { content-visibility: visible; block-size: auto; }
-}
-<#-- The lower the score, the stronger the red. -->
-<#list 0..9 as tenths>
-.part-${tenths} { background: color-mix(in srgb, var(--wrong) ${(10 - tenths) * 4 + 6}%, transparent); }
-</#list>
-</style>
-</head>
-<body>
-<#assign results = it.all().results, submissions = results?size + it.all().missing?size, graded = it.graded()>
-<h1>Class report<#if it.plan()?has_content>: <bdi>${plain.line(it.plan(), 200)}</bdi></#if></h1>
-<div class="numbers">
-<span><b>${submissions}</b> submissions</span>
-<span><b>${graded?size}</b> graded</span>
-<span><b>${graded?filter(result -> result.points.asDouble gte result.of)?size}</b> with full credit</span>
-<span><b>${submissions - graded?size}</b> not graded</span>
-<span>median <b>${it.median()?string("0.#")}</b> of ${(results?map(result -> result.of)?max!0)?string("0.#")} points</span>
-</div>
+<#import "page.ftlh" as page>
+<#assign summary = view.summary()>
 
-<#macro link to><#if to.page?has_content><a href="${to.page}"><bdi>${to.name}</bdi></a><#else><bdi>${to.name}</bdi></#if></#macro>
-<#macro links some><#list some as result><@link it.link(result)/><#sep>, </#list></#macro>
-<div class="begin">
-<section>
-<h2 id="help">Who needs help</h2>
-<#assign help = it.help()>
-<#if help?size == 0><p>Nobody: every submission was graded and earned at least half of the points.</p></#if>
-<ul class="help">
-<#list help as each>
-<li><@link each.link/> <span class="wrong">${each.status}</span><#list each.why as why><div><bdi>${why}</bdi></div></#list></li>
+<#-- For each Triage.Concern: the badge's CSS class, the heading, and what to do. -->
+<#assign concerns = {
+  "NEEDS_REVIEW": ["failed", "Needs review", "Failed the audit. Read the code and decide on a grade."],
+  "NO_RESULT": ["failed", "No result", "Run the grader again."],
+  "INCOMPLETE": ["failed", "Incomplete", "Run the grader again to resume."],
+  "EARLIER_PLAN": ["failed", "Graded with an earlier plan", "Run the grader again to update the grade."],
+  "REFUSED": ["warning", "Refused", "No points, unless the plan allows an exception."],
+  "NOT_COMPILED": ["warning", "Does not compile", "No points. A file may be missing."],
+  "BELOW_HALF": ["warning", "Below half of the points", "May need help."]
+}>
+
+<#macro link to><#if to.href?has_content><a href="${to.href}"><bdi>${to.name}</bdi></a><#else><bdi>${to.name}</bdi></#if></#macro>
+<#macro links all><#list all as each><@link each/><#sep>, </#list></#macro>
+<#macro bar part whole><span class="bar"><i style="width:${(100 * part / whole)?round}%"></i></span></#macro>
+
+<#-- Shows the first few items and folds the rest. The body renders a slice and gets its offset. -->
+<#macro firstFew items visible noun>
+<#nested items[0..*visible], 0>
+<#if items?size gt visible>
+<details class="more"><summary>${page.count(items?size - visible, "more " + noun)}</summary>
+<#nested items[visible..], visible>
+</details>
+</#if>
+</#macro>
+
+<@page.frame title="Class report" class="report">
+<header>
+<h1>Class report <#if view.plan()?has_content><bdi class="faint">${view.plan()}</bdi></#if></h1>
+<nav aria-label="Sections"><a href="#tests">Tests</a> <a href="#submissions">Scores</a> <a href="#cost">Cost</a></nav>
+</header>
+<ul class="card summary">
+<li><b>${summary.submissions}</b> submission<#if summary.submissions != 1>s</#if></li>
+<li><b>${summary.graded}</b> graded</li>
+<li><b>${summary.fullCredit}</b> with full credit</li>
+<li><b>${summary.submissions - summary.graded}</b> not graded</li>
+<#if summary.graded gt 0><li>median <b>${summary.median?string("0.#")}</b> of ${summary.maxPoints} points</li></#if>
+</ul>
+
+<div class="columns narrow-wide">
+<section id="attention">
+<h2>Needs your attention</h2>
+<div class="card">
+<#list view.triage() as group>
+<#assign concern = concerns[group.concern.name()]>
+<div class="concern">
+<h3><span class="badge ${concern[0]}">${concern[1]}: ${group.entries?size}</span></h3>
+<p class="faint">${concern[2]}</p>
+<@firstFew group.entries 3 "submission"; entries>
+<ul>
+<#list entries as entry>
+<li><@link entry.link/><#if entry.score?has_content> <b>${entry.score}</b></#if><#list entry.reasons as reason> <div class="reason"><bdi>${reason}</bdi></div></#list></li>
 </#list>
 </ul>
-</section>
-
-<section>
-<h2 id="mistakes">What the class got wrong</h2>
-<#assign unwritten = it.unwritten(), mistakes = it.mistakes(), shown = 10, ran = results?filter(result -> result.tests?size gt 0)?size>
-<#if unwritten?size gt 0>
-<p id="unwritten">Not implemented yet: <#list unwritten as parts, same>${parts} (<@links same/>)<#sep>, </#list></p>
-</#if>
-<#if mistakes?size == 0><p>No runs failed<#if unwritten?size gt 0> for any other reason</#if>.</p></#if>
-<ol class="mistakes">
-<#list mistakes[0..*shown] as mistake>
-<#assign example = mistake.exampleForTeacher, students = mistake.submissions>
-<li<#if mistake?index gte 3> class="minor"</#if>>
-<div class="count"><b>${students?size}</b> of ${ran} submissions
-<span class="bar"><i style="width:${(100 * students?size / ran)?round}%"></i></span></div>
-<div>
-<div class="what">${mistake?counter}. <bdi>${words.cause(example.failure, 300)}</bdi></div>
-<#if plain.line(example.failure.firstWrong, 300)?has_content><div>resulting failure: <bdi>${plain.line(example.failure.reason, 300)}</bdi></div><#else><div class="faint">${words.kind(example.failure.kind)}; no earlier violation was detected</div></#if>
-<div>in <bdi>${mistake.tests?join(", ")}</bdi>, ${mistake.runs} run<#if mistake.runs != 1>s</#if></div>
-<div class="faint">replay: <code>${it.replay(example)}</code></div>
-<#if students?size lte 12>
-<div>submissions: <@links students/></div>
+</@firstFew>
+</div>
 <#else>
-<details><summary>${students?size} submissions</summary><@links students/></details>
+<p><#if summary.submissions == 0>There are no submissions.<#else>Nothing: every submission was graded and earned at least half of the points.</#if></p>
+</#list>
+</div>
+</section>
+
+<section id="bugs">
+<h2>Most common bugs</h2>
+<#assign bugs = view.bugs(), unimplemented = view.unimplemented(), maxBugs = 50>
+<div class="card">
+<#if bugs?has_content>
+<@firstFew bugs[0..*maxBugs] 5 "bug"; slice, offset>
+<#list slice as bug>
+<article class="common-bug">
+<div><b class="big">${bug.submissions?size}</b> of ${summary.tested} <@bar bug.submissions?size summary.tested/> <span class="faint">submissions</span></div>
+<div>
+<h3>${offset + bug?counter}. <bdi>${bug.violation?has_content?then(bug.violation, bug.reason)}</bdi></h3>
+<p class="faint"><#if bug.violation?has_content>Resulting failure: <bdi>${bug.reason}</bdi><#else>${bug.kind?cap_first}; no earlier violation was detected.</#if></p>
+<@page.seenIn bug/>
+<pre class="command">${bug.replay}</pre>
+<#if bug.submissions?size lte 5>
+<p><@links bug.submissions/></p>
+<#else>
+<details><summary>${bug.submissions?size} submissions</summary><p><@links bug.submissions/></p></details>
 </#if>
 </div>
-</li>
+</article>
 </#list>
-</ol>
-<#if mistakes?size gt shown><p class="faint">and ${mistakes?size - shown} more; see the students' feedback pages and tests.csv</p></#if>
+</@firstFew>
+<#if bugs?size gt maxBugs><p class="faint">For the other ${bugs?size - maxBugs}, see the students' feedback pages and tests.csv.</p></#if>
+<#else>
+<p>No runs failed<#if unimplemented?has_content>, except for parts that are not implemented</#if>.</p>
+</#if>
+</div>
+
+<#list unimplemented>
+<h2>Not implemented yet</h2>
+<div class="card" id="unimplemented">
+<#items as parts, submissions>
+<#if submissions?size lte 5>
+<p><b>${parts}</b>: <@links submissions/></p>
+<#else>
+<details><summary><b>${parts}</b>: ${submissions?size} submissions</summary><p><@links submissions/></p></details>
+</#if>
+</#items>
+</div>
+</#list>
 </section>
 </div>
 
-<h2 id="submissions">Points by part</h2>
-<div class="wide">
-<#assign parts = it.all().parts>
-<#macro cell part><td class="cell<#if it.tenths(part) lt 10> part-${it.tenths(part)}</#if>">${plain.number(part.points, 1)}</td></#macro>
-<#macro cells result><#list parts as name><#list result.parts?filter(part -> part.name == name && result.tests?size gt 0) as part><@cell part/><#break><#else><td class="cell"></td></#list></#list></#macro>
-<table>
-<tr><th>submission</th><th class="number">points</th><#list parts as part><th class="number"><bdi>${plain.line(part, 40)}</bdi></th></#list><th>status</th></tr>
-<#list it.ranked() as result>
-<#assign status = result.isOfEarlierPlan()?then("graded with an earlier plan", words.inWords(result.status))>
-<tr><td><@link it.link(result)/></td><td class="number"><#if result.points.present>${plain.number(result.points.asDouble, 1)}<#else>no grade</#if></td><@cells result/><td<#if status != "graded"> class="wrong"</#if>>${status}</td></tr>
+<#assign tests = view.tests()>
+<#assign failing = tests?filter(test -> test.failing gt 0), passing = tests?filter(test -> test.failing == 0)>
+<section id="tests">
+<h2>Tests, most failed first</h2>
+<div class="card">
+<#if failing?has_content>
+<@firstFew failing 12 "failing test"; slice, offset>
+<@page.table (offset == 0)?then("Failing tests", "More failing tests")>
+<thead><tr><th class="test">Test</th><th>Part</th><th class="number">Submissions that failed</th><th class="number">Failed every run</th><th class="number">Runs passed</th></tr></thead>
+<#list slice as test>
+<#-- The rate is capped, so that a failing test never shows 100%. -->
+<tr><td><bdi>${test.name}</bdi></td><td><bdi>${test.part}</bdi></td><td class="number">${test.failing} of ${test.submissions} <@bar test.failing test.submissions/></td><td class="number">${test.neverPassing}</td><td class="number">${[test.passPercent, 99.9]?min?string("0.0")}%</td></tr>
 </#list>
-</table>
+</@page.table>
+</@firstFew>
+<#else>
+<p>No test failed.</p>
+</#if>
+<#list passing>
+<details class="more" id="passed"><summary>${page.count(passing?size, "test")} that no submission failed</summary>
+<ul class="names">
+<#items as test><li><bdi>${test.name}</bdi></li>
+</#items>
+</ul>
+</details>
+</#list>
 </div>
+</section>
+
+<section id="submissions">
+<h2>Scores, lowest first</h2>
+<div class="card">
+<@page.table "Scores by part">
+<thead><tr><th>Submission</th><th class="number">Total <small>of ${summary.maxPoints}</small></th><#list view.parts() as part><th class="number"><bdi>${part.name}</bdi> <small>of ${part.maxPoints}</small></th></#list></tr></thead>
+<#list view.scores() as row>
+<tr><th scope="row" class="text"><@link row.link/><#if row.status?has_content> <span class="badge warning">${row.status}</span></#if></th><td class="number"><#if row.points?has_content><b>${row.points}</b><#else>no grade</#if></td><#list row.cells as cell><#if cell.lostFraction gt 0><td class="number lost" style="--lost:${cell.lostFraction}"><#else><td class="number"></#if>${cell.points}</td></#list></tr>
+</#list>
+</@page.table>
+</div>
+</section>
 
 <div class="columns">
-<section>
-<h2 id="tests">Pass rate by test</h2>
-<div class="wide">
+<#list view.failureKinds()>
+<section id="kinds">
+<h2>Failures by kind</h2>
+<div class="card">
 <table>
-<tr><th>test</th><th>part</th><th class="rate">runs passed</th><th></th><th class="number">passed all seeds</th><th class="number">passed none</th></tr>
-<#list it.tests() as same>
-<tr><td><bdi>${plain.line(same[0].name, 80)}</bdi></td><td><bdi>${plain.line(same[0].part, 40)}</bdi></td><td class="rate"><span class="bar"><i style="width:${it.percent(same)?string("0.#")}%"></i></span></td><td class="number">${it.percent(same)?string("0.0")}%</td><td class="number">${same?filter(test -> test.hasPassed)?size} of ${same?size}</td><td class="number">${same?filter(test -> test.passed == 0)?size}</td></tr>
-</#list>
+<thead><tr><th>How the run failed</th><th class="number">Submissions</th><th class="number">Runs</th></tr></thead>
+<#items as kind>
+<tr><td class="text"><bdi>${kind.description?cap_first}</bdi></td><td class="number">${kind.submissions}</td><td class="number">${kind.runs?string("#,##0")}</td></tr>
+</#items>
 </table>
 </div>
 </section>
-<section>
-<h2 id="kinds">Failures by kind</h2>
-<table>
-<tr><th>how the run failed</th><th class="number">submissions</th><th class="number">runs</th></tr>
-<#list it.kinds() as kind>
-<tr><td><bdi>${words.kind(kind.occurrences[0].failure.kind)}</bdi></td><td class="number">${kind.submissions?size}</td><td class="number">${kind.runs}</td></tr>
 </#list>
-</table>
-<h2 id="cost">Cost</h2>
-<#assign costs = it.costs()>
-<p>${costs.runs} runs, ${costs.cpuHours?string("0.00")} CPU hours; ${costs.minutesEach?string("0.0")} CPU minutes per submission.</p>
-<#if costs.most?has_content><p class="faint">Most expensive: <bdi>${plain.line(costs.most, 60)}</bdi>, ${costs.mostMinutes?string("0.0")} CPU minutes.</p></#if>
+<section id="cost">
+<h2>Cost</h2>
+<#assign cost = view.cost()>
+<div class="card">
+<p>${page.count(cost.runs, "run")} took ${cost.cpuHours?string("0.00")} CPU hours, or ${cost.meanMinutes?string("0.0")} CPU minutes per submission.</p>
+<#if cost.slowest??><p>The most expensive was <@link cost.slowest/>, at ${cost.slowestMinutes?string("0.0")} CPU minutes.</p></#if>
+</div>
 </section>
 </div>
 
-<#if results?size gt 0><p class="faint" id="version">Kit version: <bdi>${plain.line(it.kitVersions(), 200)}</bdi></p></#if>
-</body>
-</html>
+<#if view.kitVersions()?has_content><footer class="faint" id="version">Kit version: <bdi>${view.kitVersions()}</bdi></footer></#if>
+</@page.frame>

@@ -21,7 +21,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What a failure says depends on the code that was handed in, and on the Raft below it. */
+/** Whether a failure counts as a bug depends on the submitted code and on the Raft it ran on. */
 class ClassCodeTest {
 
   private static final GoldenEntries WORDING = new GoldenEntries("unimplemented-parts");
@@ -32,24 +32,24 @@ class ClassCodeTest {
 
   private SubmissionResult result;
 
-  /** Writes a result with a failure of Lab 4. */
   @BeforeEach
-  void fail() throws IOException {
+  void writeResultWithLab4Failure() throws IOException {
     result = Samples.result("ada", failed("TestRestartReplay4A", "4A"));
     result.write(out.resolve("ada"));
   }
 
-  private void handIn(Path root, String name) throws IOException {
+  private void submit(Path root, String name) throws IOException {
     ReadableFiles.copy(root.resolve(name), out.resolve("ada").resolve("src").resolve(name));
   }
 
-  private List<String> unwritten() throws IOException {
-    return new ClassCode(ClassResults.read(out)).unwrittenInWords(result);
+  private List<String> explanations() throws IOException {
+    return new ClassCode(ClassResults.read(out)).explainUnimplemented(result);
   }
 
   @ParameterizedTest
   @CsvSource({"own, 1", "given, 0", "both, 0"})
-  void onTheKitsRaftAMistakeOfLab4IsOneWithoutLab3(String raft, int sentences) throws IOException {
+  void missingLab3ExplainsALab4FailureOnlyOnTheStudentsRaft(String raft, int sentences)
+      throws IOException {
     Files.writeString(
         out.resolve(PlanFile.NAME),
         """
@@ -57,21 +57,21 @@ class ClassCodeTest {
           {"name": "4A", "tests": [{"name": "TestRestartReplay4A", "points": 2}]}]}
         """
             .formatted(raft));
-    handIn(Path.of("src", "skeleton", "java"), "raft");
-    handIn(SOLUTION, "rsm");
+    submit(Path.of("src", "skeleton", "java"), "raft");
+    submit(SOLUTION, "rsm");
 
-    assertThat(unwritten()).hasSize(sentences);
+    assertThat(explanations()).hasSize(sentences);
   }
 
   @Test
-  void aPartWhoseTestsPassIsWrittenWhereverItsCodeIs() throws IOException {
-    handIn(Path.of("src", "skeleton", "java"), "raft");
+  void treatsAPartAsImplementedIfItsTestsPass() throws IOException {
+    submit(Path.of("src", "skeleton", "java"), "raft");
     result =
         Samples.result(
             "ada", passed("TestInitialElection3A", "3A"), failed("TestBasicAgree3B", "3B"));
     result.write(out.resolve("ada"));
 
-    assertThat(new ClassCode(ClassResults.read(out)).unwrittenParts(result)).isEqualTo("3B");
+    assertThat(new ClassCode(ClassResults.read(out)).unimplementedRanges(result)).isEqualTo("3B");
   }
 
   @ParameterizedTest
@@ -83,8 +83,8 @@ class ClassCodeTest {
   })
   void missingPersistenceExplainsOnlyTestsThatNeedIt(String test, String part, boolean isExplained)
       throws IOException {
-    handIn(Path.of("src", "skeleton", "java"), "raft");
-    handIn(SOLUTION, "rsm");
+    submit(Path.of("src", "skeleton", "java"), "raft");
+    submit(SOLUTION, "rsm");
     TestResult failure = failed(test, part);
     result =
         Samples.result(
@@ -109,8 +109,8 @@ class ClassCodeTest {
 
   @Test
   @Tag("golden")
-  void aPackageThatWasForgottenIsNoMistakeInIt() throws IOException {
-    handIn(SOLUTION, "raft");
-    WORDING.assertMatches("a package is missing", String.join("\n", unwritten()));
+  void reportsAMissingPackageInsteadOfABug() throws IOException {
+    submit(SOLUTION, "raft");
+    WORDING.assertMatches("a package is missing", String.join("\n", explanations()));
   }
 }

@@ -41,7 +41,7 @@ import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import org.xml.sax.SAXException;
 
-/** Exports are valid in the formats of other programs, whatever texts a submission contains. */
+/** Every export is valid in its format, whatever text a submission produces. */
 @Tag("long")
 class ExportsTest {
 
@@ -58,10 +58,10 @@ class ExportsTest {
 
   @ParameterizedTest(name = "{index}")
   @MethodSource("results")
-  void gradescopesFileIsValid(SubmissionResult result) throws IOException {
-    GradescopeOutput.of(result)
-        .ifPresent(text -> assertThat(problems("gradescope.schema.json", text)).isEmpty());
-    assertThat(GradescopeOutput.of(result).isPresent()).isEqualTo(result.points().isPresent());
+  void gradescopeFileMatchesItsSchema(SubmissionResult result) throws IOException {
+    GradescopeOutput.format(result)
+        .ifPresent(text -> assertThat(schemaErrors("gradescope.schema.json", text)).isEmpty());
+    assertThat(GradescopeOutput.format(result).isPresent()).isEqualTo(result.points().isPresent());
   }
 
   @ParameterizedTest
@@ -71,16 +71,18 @@ class ExportsTest {
     "'\"visible\"', '\"seen\"'",
     "'\"max_score\": 5.0', '\"max_score\": \"5\"'"
   })
-  void gradescopesSchemaCanRefuse(String written, String instead) {
-    String text = GradescopeOutput.of(result("ada")).orElseThrow();
-    assertThat(text).contains(written);
-    assertThat(problems("gradescope.schema.json", text.replace(written, instead))).isNotEmpty();
+  void gradescopeSchemaRejectsAnInvalidFile(String original, String replacement) {
+    String text = GradescopeOutput.format(result("ada")).orElseThrow();
+    assertThat(text).contains(original);
+    assertThat(schemaErrors("gradescope.schema.json", text.replace(original, replacement)))
+        .isNotEmpty();
   }
 
   @Test
-  void gradescopeGetsTheMarkAndEachTest() {
+  void gradescopeFileHasTheScoreAndEveryTest() {
     JsonObject file =
-        JsonParser.parseString(GradescopeOutput.of(result("ada")).orElseThrow()).getAsJsonObject();
+        JsonParser.parseString(GradescopeOutput.format(result("ada")).orElseThrow())
+            .getAsJsonObject();
     assertThat(file.get("score").getAsDouble()).isEqualTo(result("ada").points().orElseThrow());
     assertThat(file.getAsJsonArray("tests")).hasSize(8);
     JsonObject rejoin = file.getAsJsonArray("tests").get(3).getAsJsonObject();
@@ -98,9 +100,9 @@ class ExportsTest {
 
   @ParameterizedTest(name = "{index}")
   @MethodSource("results")
-  void prairieLearnsFileIsValid(SubmissionResult result) throws IOException {
-    String text = PrairieLearnOutput.of(result);
-    assertThat(problems("prairielearn.schema.json", text)).isEmpty();
+  void prairieLearnFileMatchesItsSchema(SubmissionResult result) throws IOException {
+    String text = PrairieLearnOutput.format(result);
+    assertThat(schemaErrors("prairielearn.schema.json", text)).isEmpty();
     // PrairieLearn's database rejects this character.
     assertThat(text).doesNotContainPattern("(?<!\\\\)(\\\\\\\\)*\\\\u0000");
     JsonObject file = JsonParser.parseString(text).getAsJsonObject();
@@ -109,18 +111,18 @@ class ExportsTest {
   }
 
   @Test
-  void prairieLearnsSchemaCanRefuse() throws IOException {
-    String text = PrairieLearnOutput.of(result("ada"));
+  void prairieLearnSchemaRejectsAnInvalidFile() throws IOException {
+    String text = PrairieLearnOutput.format(result("ada"));
     String number = "\"score\": " + result("ada").points().orElseThrow() / 40;
     assertThat(text).contains(number);
-    assertThat(problems("prairielearn.schema.json", text.replace(number, "\"score\": 33.1")))
+    assertThat(schemaErrors("prairielearn.schema.json", text.replace(number, "\"score\": 33.1")))
         .isNotEmpty();
-    assertThat(problems("prairielearn.schema.json", text.replace("\"gradable\"", "\"graded\"")))
+    assertThat(schemaErrors("prairielearn.schema.json", text.replace("\"gradable\"", "\"graded\"")))
         .isNotEmpty();
   }
 
   @Test
-  void prairieLearnsFileIsNeverTooLarge() throws IOException {
+  void prairieLearnFileStaysWithinTheSizeLimit() throws IOException {
     List<TestResult> tests = new ArrayList<>();
     for (int i = 0; i < 200; i++) {
       List<FailureGroup> failures = new ArrayList<>();
@@ -129,9 +131,10 @@ class ExportsTest {
       }
       tests.add(new TestResult("Test" + i, "3A", 0, 10, 0, 1, 0, 0, 0.1, failures));
     }
-    String text = PrairieLearnOutput.of(Samples.result("ada", tests.toArray(TestResult[]::new)));
+    String text =
+        PrairieLearnOutput.format(Samples.result("ada", tests.toArray(TestResult[]::new)));
     assertThat(text.getBytes(StandardCharsets.UTF_8)).hasSizeLessThanOrEqualTo(1_000_000);
-    assertThat(problems("prairielearn.schema.json", text)).isEmpty();
+    assertThat(schemaErrors("prairielearn.schema.json", text)).isEmpty();
     assertThat(JsonParser.parseString(text).getAsJsonObject().getAsJsonArray("tests")).hasSize(200);
   }
 
@@ -139,7 +142,7 @@ class ExportsTest {
 
   @ParameterizedTest(name = "{index}")
   @MethodSource("results")
-  void autolabsLastLineHasTheScoresWhateverAFailureSays(SubmissionResult result) {
+  void failureMessagesCannotForgeAutolabScores(SubmissionResult result) {
     Exports.autolab(result)
         .ifPresent(text -> {
           String last = text.lines().toList().getLast();
@@ -159,13 +162,13 @@ class ExportsTest {
 
   @ParameterizedTest(name = "{index}")
   @MethodSource("results")
-  void jUnitsFileIsValid(SubmissionResult result) throws Exception {
-    validateXml(JUnitXml.of(result));
+  void junitFileMatchesItsSchema(SubmissionResult result) throws Exception {
+    validateXml(JUnitXml.format(result));
   }
 
   @Test
-  void jUnitsSchemaCanRefuse() {
-    String text = JUnitXml.of(result("ada"));
+  void junitSchemaRejectsAnInvalidFile() {
+    String text = JUnitXml.format(result("ada"));
     assertThatThrownBy(() ->
             validateXml(text.replace("<failure ", "<failed ").replace("</failure>", "</failed>")))
         .isInstanceOf(SAXException.class);
@@ -174,23 +177,23 @@ class ExportsTest {
   }
 
   @Test
-  void whatWasNotRunOrDecidedIsNoPass() {
-    assertThat(JUnitXml.of(result("refused")))
+  void unfinishedResultsAreNeverExportedAsPassed() {
+    assertThat(JUnitXml.format(result("refused")))
         .contains("errors=\"1\"")
         .contains("<error type=\"REFUSED\"");
-    assertThat(JUnitXml.of(result("review"))).contains("<error type=\"REVIEW\"");
+    assertThat(JUnitXml.format(result("review"))).contains("<error type=\"REVIEW\"");
     TestResult half = new TestResult("TestX", "3A", 40, 100, 0.3, 0.5, 0, 0, 1, List.of());
-    assertThat(JUnitXml.of(Samples.result("ada", half)))
+    assertThat(JUnitXml.format(Samples.result("ada", half)))
         .contains("errors=\"1\"")
         .containsSubsequence("40 of 100", "60");
-    assertThat(GradescopeOutput.of(Samples.result("ada", half)).orElseThrow())
+    assertThat(GradescopeOutput.format(Samples.result("ada", half)).orElseThrow())
         .contains("\"failed\"");
   }
 
   // ---- Tables
 
   @Test
-  void gradesHaveALineForEachSubmissionAndNoFormula() throws IOException {
+  void gradesTableHasOneRowPerSubmissionAndNoFormulas() throws IOException {
     SampleClass.write(out);
     Exports.write(Exports.Format.CSV, out);
     List<CSVRecord> grades = read(out.resolve("grades.csv"));
@@ -230,14 +233,14 @@ class ExportsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"=", "+", "-", "@", "\uFF1D", "\uFF0B", "\uFF0D", "\uFF20", "\t=", " ="})
-  void noTextBecomesAFormula(String sign) throws IOException {
+  void escapesCellsThatLookLikeFormulas(String sign) throws IOException {
     ClassResults missing =
         new ClassResults(out, List.of(), List.of(new ClassResults.Missing(sign + "1+1", "")));
     assertThat(CsvTables.grades(missing)).contains("\n'" + sign.strip() + "1+1,NO_RESULT");
   }
 
   @Test
-  void testsHaveALineForEachTestOfEachSubmission() throws IOException {
+  void testsTableHasOneRowPerSubmissionAndTest() throws IOException {
     SampleClass.write(out);
     Exports.write(Exports.Format.CSV, out);
     List<CSVRecord> tests = read(out.resolve("tests.csv"));
@@ -253,11 +256,11 @@ class ExportsTest {
   // ---- Files
 
   @Test
-  void eachSubmissionGetsItsFileAndWhoHasNoneIsNamed() throws IOException {
+  void exportsEveryGradeAndNamesTheSubmissionsWithoutOne() throws IOException {
     SampleClass.write(out);
     Path stale = out.resolve("review").resolve("exports").resolve("gradescope.json");
     Files.createDirectories(stale.getParent());
-    Files.writeString(stale, "an older grading's");
+    Files.writeString(stale, "from an earlier grading run");
     List<String> notes = Exports.write(Exports.Format.GRADESCOPE, out);
     assertThat(notes)
         .map(note -> note.replaceFirst(":.*", ""))
@@ -270,7 +273,7 @@ class ExportsTest {
     }
   }
 
-  // ---- What these tests need
+  // ---- Helpers
 
   private static SubmissionResult result(String id) {
     return results().filter(each -> each.id().equals(id)).findFirst().orElseThrow();
@@ -283,10 +286,13 @@ class ExportsTest {
     }
   }
 
-  private static final Map<String, Schema> READ = new ConcurrentHashMap<>();
+  private static final Map<String, Schema> SCHEMA_CACHE = new ConcurrentHashMap<>();
 
-  private static List<String> problems(String schema, String json) {
-    return READ.computeIfAbsent(schema, ExportsTest::read).validate(json, InputFormat.JSON).stream()
+  private static List<String> schemaErrors(String schema, String json) {
+    return SCHEMA_CACHE
+        .computeIfAbsent(schema, ExportsTest::read)
+        .validate(json, InputFormat.JSON)
+        .stream()
         .map(Object::toString)
         .toList();
   }

@@ -50,7 +50,7 @@ class ReportWordingTest {
   private String text(Path page) throws IOException {
     return Files.readString(page)
         .replaceFirst("(?s).*<body>", "")
-        .replaceAll("</(?:td|th|span)>", " ")
+        .replaceAll("</(?:td|th|span|pre)>", " ")
         .replaceAll("<[^>]*>", "")
         .replace(out.toString(), "OUT")
         .lines()

@@ -26,25 +26,23 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * The folders for hosted autograders, and what their scripts do if a grading ends in an unusual
- * way. {@link HostedGradingTest} grades with them.
+ * Checks the exports for hosted autograders, and scenario their scripts handle each exit status of
+ * the grader. {@link HostedGradingTest} runs them with the real grader.
  */
 class AutogradersTest {
 
-  /**
-   * A mock grader: records its arguments, ends with the status {@code WITH}, and exports a result.
-   */
-  private static final String GRADE =
+  /** A mock grader: records its arguments, exports a result, and exits with {@code EXIT}. */
+  private static final String MOCK_GRADER =
       """
       #!/bin/sh
       printf '%s\\n' "$@" >>"$CALLS"
       if [ "$1" = export ]; then
         mkdir -p "$3/submission/exports"
-        [ -n "${NO_MARK-}" ] || echo "{\\"by\\":\\"$2\\"}" >"$3/submission/exports/$2.json"
+        [ -n "${NO_GRADE-}" ] || echo "{\\"by\\":\\"$2\\"}" >"$3/submission/exports/$2.json"
         exit 0
       fi
       ls -R "$3" >>"$CALLS"
-      exit "${WITH-0}"
+      exit "${EXIT-0}"
       """;
 
   private static final String RUN_AUTOGRADER = "autograder/run_autograder";
@@ -72,7 +70,7 @@ class AutogradersTest {
     return to;
   }
 
-  /** Runs a script of an export with some more variables, such as {@code WITH=3}. */
+  /** Runs an exported script with extra environment variables, such as {@code EXIT=3}. */
   private String run(String script, String... variables) throws Exception {
     Map<String, String> environment =
         Map.of(
@@ -87,12 +85,12 @@ class AutogradersTest {
     return GradeCommand.shell(environment, command.toArray(String[]::new));
   }
 
-  /** As Gradescope lays it out: /autograder/source, submission and results. */
-  private Path gradescope() throws IOException {
+  /** Creates Gradescope's layout: /autograder/source, submission and results. */
+  private Path setUpGradescope() throws IOException {
     Path autograder = folder.resolve("autograder");
     Path source = write(Autograders.Host.GRADESCOPE, autograder.resolve("source"));
     Files.copy(source.resolve("run_autograder"), folder.resolve(RUN_AUTOGRADER));
-    Files.writeString(source.resolve("kit/build/grade"), GRADE);
+    Files.writeString(source.resolve("kit/build/grade"), MOCK_GRADER);
     Path raft = Files.createDirectories(autograder.resolve("submission/raft"));
     Files.createDirectories(autograder.resolve("results"));
     Files.writeString(raft.resolve("$(touch x) 'Raft.java"), "");
@@ -136,16 +134,16 @@ class AutogradersTest {
   }
 
   @Test
-  void gradescopeGetsAResult() throws Exception {
-    Path autograder = gradescope();
+  void gradescopeScriptWritesAResult() throws Exception {
+    Path autograder = setUpGradescope();
     assertThat(run(RUN_AUTOGRADER)).isEqualTo("status 0");
     assertThat(autograder.resolve("results/results.json")).hasContent("{\"by\":\"gradescope\"}");
-    List<String> said = Files.readAllLines(calls);
-    assertThat(said)
+    List<String> arguments = Files.readAllLines(calls);
+    assertThat(arguments)
         .startsWith("run", "--submissions")
         .contains("--isolation", "uid", "$(touch x) 'Raft.java", "link")
         .contains(autograder.resolve("source/plan.json.key").toString())
-        // It was copied as a link.
+        // The symbolic link was not followed.
         .doesNotContain("passwd");
     try (Stream<Path> left = Files.list(folder)) {
       assertThat(left.map(file -> file.getFileName().toString()))
@@ -154,36 +152,36 @@ class AutogradersTest {
   }
 
   @Test
-  void whatHasNoMarkLeavesNoResultAtGradescope() throws Exception {
-    Path autograder = gradescope();
+  void gradescopeScriptLeavesNoResultWithoutAGrade() throws Exception {
+    Path autograder = setUpGradescope();
     Path results = autograder.resolve("results/results.json");
-    for (String how : List.of("WITH=3", "WITH=2", "NO_MARK=1", "WITH=130")) {
+    for (String scenario : List.of("EXIT=3", "EXIT=2", "NO_GRADE=1", "EXIT=130")) {
       Files.writeString(results, "of an earlier run");
-      assertThat(run(RUN_AUTOGRADER, how)).endsWith("status 1");
+      assertThat(run(RUN_AUTOGRADER, scenario)).endsWith("status 1");
       assertThat(results).doesNotExist();
     }
-    // A submission that is refused has a mark.
-    assertThat(run(RUN_AUTOGRADER, "WITH=1")).isEqualTo("status 0");
+    // A refused submission still has a grade.
+    assertThat(run(RUN_AUTOGRADER, "EXIT=1")).isEqualTo("status 0");
   }
 
   @Test
-  void prairieLearnGetsAResultOfAZipAndOfFiles() throws Exception {
+  void prairieLearnScriptAcceptsAZipOrLooseFiles() throws Exception {
     Path grader = write(Autograders.Host.PRAIRIELEARN, folder.resolve("grader"));
-    Files.writeString(grader.resolve("kit/build/grade"), GRADE);
+    Files.writeString(grader.resolve("kit/build/grade"), MOCK_GRADER);
     Path grade = folder.resolve("grade");
     Files.createDirectories(grade.resolve("student/raft"));
-    assertThat(run("grader/grade.sh", "WITH=3")).isEqualTo("status 0");
+    assertThat(run("grader/grade.sh", "EXIT=3")).isEqualTo("status 0");
     assertThat(grade.resolve("results/results.json")).hasContent("{\"by\":\"prairielearn\"}");
     assertThat(Files.readAllLines(calls)).contains("submission", "raft");
     Files.writeString(grade.resolve("student/submission.zip"), "");
-    assertThat(run("grader/grade.sh", "WITH=3")).isEqualTo("status 0");
+    assertThat(run("grader/grade.sh", "EXIT=3")).isEqualTo("status 0");
     assertThat(Files.readAllLines(calls)).contains("submission.zip");
-    assertThat(run("grader/grade.sh", "WITH=2")).endsWith("status 1");
+    assertThat(run("grader/grade.sh", "EXIT=2")).endsWith("status 1");
     assertThat(grade.resolve("results/results.json")).doesNotExist();
   }
 
   @Test
-  void prairieLearnsQuestionNamesItsGrader() throws IOException {
+  void prairieLearnQuestionNamesItsGrader() throws IOException {
     Path question = write(Autograders.Host.PRAIRIELEARN, folder.resolve("q"));
     JsonObject info =
         JsonParser.parseString(Files.readString(question.resolve("info.json"))).getAsJsonObject();
@@ -195,16 +193,16 @@ class AutogradersTest {
   }
 
   @Test
-  void prairieLearnsQuestionStaysTheSameIfPointsChange() throws IOException {
+  void prairieLearnQuestionKeepsItsUuidWhenThePlanChanges() throws IOException {
     Path one = write(Autograders.Host.PRAIRIELEARN, folder.resolve("one"));
     Files.writeString(folder.resolve("my plan.json"), "{\"name\":\"lab4\", \"seeds\": 7}");
     Path other = write(Autograders.Host.PRAIRIELEARN, folder.resolve("other"));
     assertThat(other.resolve("info.json")).hasSameTextualContentAs(one.resolve("info.json"));
   }
 
-  /** The first exports made the UUID of other things, and a course may have edited its question. */
+  /** Early versions derived the UUID differently, and a course may have edited its question. */
   @Test
-  void prairieLearnsQuestionOfAnEarlierExportIsKept() throws IOException {
+  void reexportKeepsThePrairieLearnQuestion() throws IOException {
     Path to = write(Autograders.Host.PRAIRIELEARN, folder.resolve("q"));
     Files.writeString(to.resolve("info.json"), "{\"uuid\": \"old\", \"title\": \"Ours\"}");
     Files.writeString(to.resolve("question.html"), "ours");
@@ -223,8 +221,8 @@ class AutogradersTest {
 
   /** {@code nproc} counts the processors of the machine, not those that a container may use. */
   @Test
-  void theGraderDecidesHowManyRunsItMakesAtOnce() throws Exception {
-    gradescope();
+  void scriptsLetTheGraderChooseItsParallelism() throws Exception {
+    setUpGradescope();
     run(RUN_AUTOGRADER);
     assertThat(Files.readAllLines(calls)).contains("run").doesNotContain("--jobs");
     Path grader = write(Autograders.Host.PRAIRIELEARN, folder.resolve("grader"));
@@ -232,7 +230,7 @@ class AutogradersTest {
   }
 
   @Test
-  void theZipHasItsScriptsAtItsRootAndOnlyTheKey() throws IOException {
+  void zipHasExecutableScriptsAPrivateKeyAndNoStrayFiles() throws IOException {
     Path zip = folder.resolve("autograder.zip");
     Autograders.zip(write(Autograders.Host.GRADESCOPE, folder.resolve("g")), zip);
     try (ZipFile read = ZipFile.builder().setPath(zip).get()) {
@@ -241,14 +239,14 @@ class AutogradersTest {
       assertThat(read.getEntry("plan.json.key").getUnixMode() & 0777).isEqualTo(0600);
       assertThat(Collections.list(read.getEntries()))
           .extracting(ZipArchiveEntry::getName)
-          .as("no submissions or marks that are in the kit's folder, too")
+          .as("submissions and grades in the kit's folder are left out")
           .allMatch(
               name -> name.matches("[\\w.]+|kit/(build|src)/.*|kit/[\\w.-]+|kit/target/\\w+.jar"));
     }
   }
 
   @Test
-  void aFolderWithSomethingInItIsNotTouched() throws IOException {
+  void refusesToExportIntoANonEmptyFolder() throws IOException {
     Path to = write(Autograders.Host.GRADESCOPE, folder.resolve("g"));
     assertThatIOException()
         .isThrownBy(() -> write(Autograders.Host.GRADESCOPE, to))

@@ -18,7 +18,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The texts of a class's pages. */
+/** The contents of the class report and the feedback pages for a sample class. */
 class ClassReportTest {
 
   @TempDir private Path out;
@@ -29,7 +29,8 @@ class ClassReportTest {
   }
 
   private ClassView view() throws IOException {
-    return new ClassView(ClassResults.read(out));
+    ClassResults all = ClassResults.read(out);
+    return new ClassView(all, new ClassCode(all), new ReplayCommands(all));
   }
 
   /** Writes all pages, and returns one of them. */
@@ -38,42 +39,42 @@ class ClassReportTest {
     return Files.readString(out.resolve(file));
   }
 
-  /** The text of the class's page, with one space in place of tags. */
+  /** The text of the class report, with a space in place of each tag. */
   private String text() throws IOException {
     return page("report.html").replaceAll("(?:<[^>]*>|\\s)+", " ");
   }
 
   @Test
-  void theCommonestMistakesComeFirstWhateverTheirNumbers() throws IOException {
+  void groupsBugsIgnoringNumbersAndListsTheMostCommonFirst() throws IOException {
     assertThat(text())
         .containsSubsequence(
             "9 of 14 submissions 1. S3 votes for S4, whose log is behind its own",
-            "in TestRejoin3B , %d runs".formatted(9 * 40 + 36),
+            "%d runs of TestRejoin3B".formatted(9 * 40 + 36),
             "5 of 14 submissions 2. S1 acts on term 4 before it has saved it",
             "%d runs".formatted(5 * 20 + 10),
             "4 of 14 submissions 3. S1 has forgotten its snapshot up to 15",
             "%d runs".formatted(4 * 9));
     assertThat(page("report.html")).contains("<i style=\"width:64%\">");
-    assertThat(view().mistakes()).hasSize(3);
+    assertThat(view().bugs()).hasSize(3);
   }
 
   @Test
-  void whoNeedsHelpComesFirstWithTheReasons() throws IOException {
-    assertThat(view().help())
-        .map(each -> each.link().name())
-        .containsExactly("incomplete", "not-compiled", "refused", "review", "broken", "waiting");
+  void opensWithTheSubmissionsThatNeedAttention() throws IOException {
+    assertThat(view().triage())
+        .flatMap(Triage.Group::entries)
+        .map(entry -> entry.link().name())
+        .containsExactly("review", "broken", "waiting", "incomplete", "refused", "not-compiled");
     assertThat(page("report.html"))
         .contains("1200 of 2200 runs are missing.")
         .contains("raft/Raft.java:17: &lt;b&gt;java.io.File&lt;/b&gt; must not be used.")
         .contains(out.resolve("broken/result.json") + ": ")
-        .containsSubsequence("id=\"help\"", "id=\"mistakes\"", "id=\"submissions\"");
+        .containsSubsequence(
+            "id=\"attention\"", "id=\"bugs\"", "id=\"tests\"", "id=\"submissions\"");
   }
 
-  /**
-   * Both fail tests of 3B and 3C only, but bob has written those parts, so his failures are bugs.
-   */
+  /** Both fail only in 3B and 3C. Bob has implemented those parts, so his failures are bugs. */
   @Test
-  void whatIsNotWrittenIsOneLine() throws IOException {
+  void reportsUnimplementedPartsSeparatelyFromBugs() throws IOException {
     Path skeleton = Path.of("src", "skeleton", "java", "raft", "Raft.java");
     for (String id : List.of("ada", "bob")) {
       Files.createDirectories(out.resolve(id).resolve("src/raft"));
@@ -89,25 +90,25 @@ class ClassReportTest {
     }
 
     assertThat(text())
-        .contains(": 3B to 3C ( ada ) 8 of")
+        .contains("Not implemented yet 3B to 3C : ada Tests")
         .contains("8 of 14 submissions 1. S3 votes for S4, whose log is behind its own");
   }
 
   @Test
-  void theNumbersOfTheClassAndItsTestsAreRight() throws IOException {
-    // The seventh of thirteen fails one test with 47 seeds, and another with 9.
+  void computesClassAndTestStatistics() throws IOException {
+    // The seventh of the 13 graded submissions fails 47 runs of one test and 9 of another.
     double median = 40 - 5 * (1 - 0.9 * 0.53) - 5 * (1 - 0.9 * 0.91);
-    assertThat(view().median()).isCloseTo(median, within(1e-9));
-    assertThat(view().percent(view().tests().get(3)))
+    assertThat(view().summary().median()).isCloseTo(median, within(1e-9));
+    assertThat(view().tests().getFirst().passPercent())
         .isCloseTo(100 - (9 * 40 + 36) / 14.0, within(1e-9));
     assertThat(text())
         .containsPattern("19 \\D+ 13 \\D+ 4 \\D+ 6 \\D+ 36.5 of 40 ")
-        .contains("TestRejoin3B 3B 71.7% 5 of 14 0 ")
-        .contains(FeedbackText.kind("FATAL") + " 9 542 ");
+        .contains("TestRejoin3B 3B 9 of 14 0 71.7% ")
+        .contains("A check in the test failed 9 542 ");
   }
 
   @Test
-  void nothingThatASubmissionSaysIsMarkup() throws IOException {
+  void escapesAllTextFromSubmissions() throws IOException {
     assertThat(page("bob/feedback/index.html"))
         .contains("&lt;/script&gt;&lt;img src=x onerror=alert(1)&gt;");
     List<Path> pages = pages();
@@ -122,7 +123,7 @@ class ClassReportTest {
   }
 
   @Test
-  void aStudentIsToldOfTheirOwnAndOfNoHiddenSeed() throws IOException {
+  void feedbackRevealsNoOtherStudentAndNoSecretSeed() throws IOException {
     assertThat(page("ada/feedback/index.html"))
         .contains("S0 votes for S1, whose log is behind its own")
         .contains("expected 0, found 9")
@@ -131,49 +132,49 @@ class ClassReportTest {
         .doesNotContain("bob", "build/grade", "ab12", "ke7");
   }
 
-  /** Stores the command of a public seed for a test of hal. Returns it without its first word. */
+  /** Stores a public replay command for one of Hal's tests, and returns the arguments to make. */
   private String storeReplay(String test, String lab) throws IOException {
-    String rest = " SIM=1 SEED=7 RUN=\"-run '^%s$'\" %s".formatted(test, lab);
-    Replay replay = new Replay(test, 17, ReplaysFile.Seed.PUBLIC, "make" + rest);
+    String arguments = " SIM=1 SEED=7 RUN=\"-run '^%s$'\" %s".formatted(test, lab);
+    Replay replay = new Replay(test, 17, ReplaysFile.Seed.PUBLIC, "make" + arguments);
     String files = SubmissionResult.read(out.resolve("hal")).submission();
     new ReplaysFile(files, List.of(replay)).write(out.resolve("hal"));
-    return rest;
+    return arguments;
   }
 
-  /** The teacher's command for the first failure of a submission. */
-  private String teachersReplay(String id) throws IOException {
+  /** The instructor's replay command for a submission's first failure. */
+  private String instructorReplay(String id) throws IOException {
     ReplayCommands replays = new ReplayCommands(ClassResults.read(out));
     SubmissionResult result = SubmissionResult.read(out.resolve(id));
-    return replays.forTeacher(replays.failures(result).findFirst().orElseThrow());
+    return replays.forInstructor(replays.failures(result).findFirst().orElseThrow());
   }
 
   @Test
-  void aReplayLineOfAPublicSeedIsShownToStudentAndTeacher() throws IOException {
-    String rest = storeReplay("TestRejoin3B", "raft1");
+  void showsAPublicSeedToStudentAndInstructor() throws IOException {
+    String arguments = storeReplay("TestRejoin3B", "raft1");
     assertThat(page("hal/feedback/index.html"))
         .contains("make SIM=1 SEED=7 RUN=&quot;-run &#39;^TestRejoin3B$&#39;&quot; raft1");
-    assertThat(teachersReplay("hal"))
-        .as("a teacher runs the student's files")
-        .isEqualTo("make SOLUTION=" + out.resolve("hal/src") + rest);
+    assertThat(instructorReplay("hal"))
+        .as("the instructor runs the student's files")
+        .isEqualTo("make SOLUTION=" + out.resolve("hal/src") + arguments);
   }
 
   @Test
-  void aTeacherRunsLab4OnTheKitsRaftIfTheStudentHasNone() throws IOException {
+  void instructorReplayUsesTheKitsRaftIfTheStudentHasNone() throws IOException {
     Path result = out.resolve("hal/result.json");
     Files.writeString(result, Files.readString(result).replace("TestRejoin3B", "TestBasic4A"));
     Files.createDirectories(out.resolve("hal/src/rsm"));
-    String rest = storeReplay("TestBasic4A", "rsm1");
+    String arguments = storeReplay("TestBasic4A", "rsm1");
     String solution = "make SOLUTION=" + out.resolve("hal/src");
-    assertThat(teachersReplay("hal")).isEqualTo(solution + " RAFT=src/main/java" + rest);
+    assertThat(instructorReplay("hal")).isEqualTo(solution + " RAFT=src/main/java" + arguments);
 
     Files.createDirectory(out.resolve("hal/src/raft"));
-    assertThat(teachersReplay("hal")).isEqualTo(solution + rest);
+    assertThat(instructorReplay("hal")).isEqualTo(solution + arguments);
   }
 
   @Test
-  void aTeachersReplayLineIsOneCommandWhateverTheIdIs() throws Exception {
+  void instructorReplayQuotesTheIdForTheShell() throws Exception {
     String line =
-        teachersReplay(SampleClass.QUOTES_ID).replaceFirst("^build/grade", "printf '%s|'");
+        instructorReplay(SampleClass.QUOTES_ID).replaceFirst("^build/grade", "printf '%s|'");
     assertThat(GradeCommand.shell(Map.of(), "sh", "-c", line))
         .isEqualTo(
             "replay|%s|%s|TestRejoin3B|17|--key|KEY|status 0"
@@ -181,21 +182,21 @@ class ClassReportTest {
   }
 
   @Test
-  void aSampleHasANameThatCanBeTyped() throws IOException {
-    ClassView view = view();
-    assertThat(view.mistakes())
-        .extracting(mistake -> view.replay(mistake.exampleForTeacher()))
+  void picksAnExampleWhoseIdIsEasyToType() throws IOException {
+    assertThat(view().bugs())
+        .extracting(ClassView.Bug::replay)
         .allMatch(line -> line.matches("[\\w/ .-]+ (ivy|bob|gus) Test\\w+ 17 --key KEY"));
   }
 
   @Test
-  void anEmptyClassHasAPage() throws IOException {
+  void writesAReportForAnEmptyClass() throws IOException {
     Path empty = out.resolve("perfect-0").resolve("src");
     Files.createDirectories(empty);
     ClassReport.write(empty);
     assertThat(Files.readString(empty.resolve("report.html")))
-        .contains("id=\"mistakes\"")
-        .doesNotContain("<li");
+        .contains("id=\"bugs\"")
+        .contains("There are no submissions.")
+        .doesNotContain("<article", "median");
   }
 
   private List<Path> pages() throws IOException {

@@ -25,9 +25,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Exports are built and grade as on their hosts, but in folders here: the same files at the same
- * places, and the same commands in a new environment. A JDK is the only thing that is there
- * already.
+ * Builds each export and grades with it the way its host would: the same file layout and commands,
+ * in a clean environment that has only a JDK.
  */
 @Tag("long")
 class HostedGradingTest {
@@ -67,7 +66,7 @@ class HostedGradingTest {
     return export;
   }
 
-  /** Runs a command as hosts do: with nothing of this environment. */
+  /** Runs a command in a clean environment, as a host does. */
   private void run(Map<String, String> environment, String command) throws Exception {
     Path output = folder.resolve("output");
     ProcessBuilder builder =
@@ -84,7 +83,7 @@ class HostedGradingTest {
     assertThat(status).as(Files.readString(output)).isZero();
   }
 
-  /** The points that a host reads for a submission with these files. */
+  /** Returns the score that the host would read for these sources. */
   private interface Grader {
     double points(Path sources) throws Exception;
   }
@@ -99,24 +98,24 @@ class HostedGradingTest {
   }
 
   @Test
-  void gradescope() throws Exception {
+  void gradesOnGradescope() throws Exception {
     export("gradescope");
-    Path here = folder.resolve("autograder");
-    unzip(folder.resolve("export.zip"), here.resolve("source"));
-    Files.copy(here.resolve("source/run_autograder"), here.resolve("run_autograder"));
-    Files.createDirectory(here.resolve("results"));
-    Map<String, String> environment = Map.of("AUTOGRADER", here.toString());
-    run(environment, here + "/source/setup.sh");
+    Path autograder = folder.resolve("autograder");
+    unzip(folder.resolve("export.zip"), autograder.resolve("source"));
+    Files.copy(autograder.resolve("source/run_autograder"), autograder.resolve("run_autograder"));
+    Files.createDirectory(autograder.resolve("results"));
+    Map<String, String> environment = Map.of("AUTOGRADER", autograder.toString());
+    run(environment, autograder + "/source/setup.sh");
     assertGrades(sources -> {
-      FileTree.delete(here.resolve("submission"));
-      ReadableFiles.copy(sources, here.resolve("submission"));
-      run(environment, here + "/run_autograder");
-      return json(here.resolve("results/results.json")).get("score").getAsDouble();
+      FileTree.delete(autograder.resolve("submission"));
+      ReadableFiles.copy(sources, autograder.resolve("submission"));
+      run(environment, autograder + "/run_autograder");
+      return json(autograder.resolve("results/results.json")).get("score").getAsDouble();
     });
   }
 
   @Test
-  void prairieLearn() throws Exception {
+  void gradesOnPrairieLearn() throws Exception {
     Path export = export("prairielearn");
     Path grader = folder.resolve("grader");
     for (String line : Files.readAllLines(export.resolve("Dockerfile"))) {

@@ -9,73 +9,75 @@ import mistakes.WrongSolution;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What students have not written is known from their files, whatever the tests report. */
-class UnwrittenPartsTest {
+/** Unimplemented parts are detected from the source files alone, without test results. */
+class UnimplementedPartsTest {
 
   private static final Path SKELETON = Path.of("src", "skeleton", "java");
 
   @TempDir private Path sources;
 
-  private void edit(String file, String text, String instead) throws IOException {
+  private void edit(String file, String text, String replacement) throws IOException {
     Path path = sources.resolve(file);
     assertThat(path).content().contains(text);
-    Files.writeString(path, Files.readString(path).replace(text, instead));
+    Files.writeString(path, Files.readString(path).replace(text, replacement));
   }
 
   @Test
-  void theSkeletonHasNoPart() throws IOException {
-    assertThat(new UnwrittenParts().in(SKELETON))
+  void findsEveryPartInTheSkeleton() throws IOException {
+    assertThat(new UnimplementedParts().unchangedIn(SKELETON))
         .containsExactly("2A", "2B", "3A", "3B", "3C", "3D", "4A", "4B", "4C", "5A", "5B");
   }
 
   @Test
-  void aSolutionHasAllParts() throws IOException {
+  void findsNothingInACompleteSolution() throws IOException {
     WrongSolution.writeReference(sources);
-    assertThat(new UnwrittenParts().in(sources)).isEmpty();
-    assertThat(new UnwrittenParts().in(sources.resolve("none"))).isEmpty();
+    assertThat(new UnimplementedParts().unchangedIn(sources)).isEmpty();
+    assertThat(new UnimplementedParts().unchangedIn(sources.resolve("none"))).isEmpty();
     for (String style : new String[] {"monitors", "executors"}) {
-      assertThat(new UnwrittenParts().in(Path.of("src", "test", "fixtures", style))).isEmpty();
+      assertThat(new UnimplementedParts().unchangedIn(Path.of("src", "test", "fixtures", style)))
+          .isEmpty();
     }
   }
 
   @Test
-  void ofLab2TheServerAndTheClerkAreOnePartAndTheLockIsAnother() throws IOException {
+  void treatsLab2LockAsASeparatePart() throws IOException {
     for (String file :
         new String[] {"kvsrv/Clerk.java", "kvsrv/KvServer.java", "kvsrv/Lock.java"}) {
       Files.createDirectories(sources.resolve(file).getParent());
       Files.copy(SKELETON.resolve(file), sources.resolve(file));
     }
-    assertThat(new UnwrittenParts().in(sources)).containsExactly("2A", "2B");
+    assertThat(new UnimplementedParts().unchangedIn(sources)).containsExactly("2A", "2B");
     edit("kvsrv/Clerk.java", "return Err.ErrNoKey;", "return Err.OK;");
-    assertThat(new UnwrittenParts().in(sources)).containsExactly("2B");
+    assertThat(new UnimplementedParts().unchangedIn(sources)).containsExactly("2B");
   }
 
   @Test
-  void aPackageThatIsNotThereWasNotHandedIn() throws IOException {
-    assertThat(new UnwrittenParts().notHandedIn(SKELETON)).isEmpty();
-    assertThat(new UnwrittenParts().notHandedIn(sources.resolve("none"))).isEmpty();
+  void reportsAMissingPackageAsNotSubmitted() throws IOException {
+    assertThat(new UnimplementedParts().notSubmitted(SKELETON)).isEmpty();
+    assertThat(new UnimplementedParts().notSubmitted(sources.resolve("none"))).isEmpty();
     for (String name : new String[] {"kvsrv", "raft", "shardkv"}) {
       Files.createDirectory(sources.resolve(name));
     }
-    assertThat(new UnwrittenParts().notHandedIn(sources)).containsExactly("4A", "4B", "4C");
+    assertThat(new UnimplementedParts().notSubmitted(sources)).containsExactly("4A", "4B", "4C");
   }
 
   @Test
-  void commentsAndSpacesAreNoCode() throws IOException {
+  void ignoresChangesToCommentsAndWhitespace() throws IOException {
     for (String file : new String[] {"raft/Raft.java", "rsm/Rsm.java"}) {
       Files.createDirectories(sources.resolve(file).getParent());
       Files.copy(SKELETON.resolve(file), sources.resolve(file));
     }
     edit("raft/Raft.java", "return new RaftState(0, false);", "return new RaftState(term, leads);");
     edit("raft/Raft.java", "// Your code here (3D). See §7.", "// TODO\n\n");
-    assertThat(new UnwrittenParts().in(sources)).containsExactly("3B", "3C", "3D", "4A");
+    assertThat(new UnimplementedParts().unchangedIn(sources))
+        .containsExactly("3B", "3C", "3D", "4A");
 
-    // In a method of their own, and broken otherwise.
+    // Persistence lives in a new method, and start() has a syntax error.
     edit(
         "raft/Raft.java",
         "private void persist() {",
         "void x() { p.save(a, b); } void persist() {");
     edit("raft/Raft.java", "return new StartResult(0, 0, false);", "return new StartResult(;");
-    assertThat(new UnwrittenParts().in(sources)).containsExactly("3D", "4A");
+    assertThat(new UnimplementedParts().unchangedIn(sources)).containsExactly("3D", "4A");
   }
 }

@@ -24,70 +24,71 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
- * Finds the parts of the labs that a submission has left as they are in the skeleton: those for
- * which none of the skeleton's methods was changed.
+ * Finds the lab parts that a submission has not started, by comparing it with the skeleton. A part
+ * counts as unimplemented if none of the skeleton's methods for it has changed.
  */
-final class UnwrittenParts {
+final class UnimplementedParts {
 
   private static final Path SKELETON = Path.of("src", "skeleton", "java");
 
-  /** How the skeleton marks what students write. The first part is that of the method. */
+  /** The skeleton's placeholder comment. A method belongs to the first part that it names. */
   private static final Pattern YOUR_CODE = Pattern.compile("Your code here \\((\\d[A-Z])");
 
-  /** Code that saves Raft's state has this call, even if the skeleton's own method is unused. */
-  private static final String SAVES = ".save(";
+  /** Any code that persists Raft's state makes this call, even outside the skeleton's method. */
+  private static final String SAVE_CALL = ".save(";
 
-  private static final String SAVED_PART = "3C";
+  private static final String PERSISTENCE_PART = "3C";
 
-  /** A method: its code without comments, and its source with them. */
+  /** A method's body without comments, and its full source with them. */
   private record Method(String code, String source) {}
 
-  /** The skeleton's files, by their paths below the source root. */
+  /** The skeleton's files, relative to the source root. */
   private final List<Path> files;
 
   private final Map<String, Method> skeleton;
 
-  /** Reads the skeleton. Without one, no part counts as unwritten. */
-  UnwrittenParts() throws IOException {
+  /** Reads the skeleton. Without one, no part counts as unimplemented. */
+  UnimplementedParts() throws IOException {
     files = javaFiles(SKELETON);
-    skeleton = methods(SKELETON, files);
+    skeleton = parseMethods(SKELETON, files);
   }
 
-  /** The unwritten parts of the submission with these sources, such as 3D. */
-  SortedSet<String> in(Path sources) throws IOException {
-    Map<String, Method> methods = methods(sources, files);
-    Map<String, Boolean> isWritten = new TreeMap<>();
-    skeleton.forEach((name, unchanged) -> {
-      Matcher mark = YOUR_CODE.matcher(unchanged.source());
+  /** The parts, such as 3D, whose methods in these sources are still as in the skeleton. */
+  SortedSet<String> unchangedIn(Path sources) throws IOException {
+    Map<String, Method> methods = parseMethods(sources, files);
+    Map<String, Boolean> changedByPart = new TreeMap<>();
+    skeleton.forEach((name, original) -> {
+      Matcher placeholder = YOUR_CODE.matcher(original.source());
       Method method = methods.get(name);
-      if (method != null && mark.find()) {
-        isWritten.merge(mark.group(1), !method.code().equals(unchanged.code()), Boolean::logicalOr);
+      if (method != null && placeholder.find()) {
+        changedByPart.merge(
+            placeholder.group(1), !method.code().equals(original.code()), Boolean::logicalOr);
       }
     });
-    SortedSet<String> unwritten = new TreeSet<>(isWritten.keySet());
-    unwritten.removeIf(isWritten::get);
-    if (unwritten.contains(SAVED_PART) && saves(sources)) {
-      unwritten.remove(SAVED_PART);
+    SortedSet<String> unchanged = new TreeSet<>(changedByPart.keySet());
+    unchanged.removeIf(changedByPart::get);
+    if (unchanged.contains(PERSISTENCE_PART) && persistsState(sources)) {
+      unchanged.remove(PERSISTENCE_PART);
     }
-    return unwritten;
+    return unchanged;
   }
 
-  /** The parts whose package a submission does not have; none if its sources are unknown. */
-  SortedSet<String> notHandedIn(Path sources) {
+  /** The parts whose package is missing. Empty if the source folder itself does not exist. */
+  SortedSet<String> notSubmitted(Path sources) {
     SortedSet<String> parts = new TreeSet<>();
     skeleton.forEach((name, method) -> {
-      Matcher mark = YOUR_CODE.matcher(method.source());
-      Path itsPackage = sources.resolve(name.replaceFirst("/.*", ""));
-      if (mark.find() && Files.isDirectory(sources) && !Files.isDirectory(itsPackage)) {
-        parts.add(mark.group(1));
+      Matcher placeholder = YOUR_CODE.matcher(method.source());
+      Path packageFolder = sources.resolve(name.replaceFirst("/.*", ""));
+      if (placeholder.find() && Files.isDirectory(sources) && !Files.isDirectory(packageFolder)) {
+        parts.add(placeholder.group(1));
       }
     });
     return parts;
   }
 
-  private static boolean saves(Path sources) throws IOException {
-    return methods(sources, javaFiles(sources)).values().stream()
-        .anyMatch(method -> method.code().contains(SAVES));
+  private static boolean persistsState(Path sources) throws IOException {
+    return parseMethods(sources, javaFiles(sources)).values().stream()
+        .anyMatch(method -> method.code().contains(SAVE_CALL));
   }
 
   private static List<Path> javaFiles(Path root) throws IOException {
@@ -99,10 +100,10 @@ final class UnwrittenParts {
     }
   }
 
-  /** The methods in those of the files that exist, by file, name and number of parameters. */
-  private static Map<String, Method> methods(Path root, List<Path> files) throws IOException {
-    List<Path> found = files.stream().map(root::resolve).filter(Files::isRegularFile).toList();
-    if (found.isEmpty()) {
+  /** Parses the files that exist. Methods are keyed by file, name and number of parameters. */
+  private static Map<String, Method> parseMethods(Path root, List<Path> files) throws IOException {
+    List<Path> existing = files.stream().map(root::resolve).filter(Files::isRegularFile).toList();
+    if (existing.isEmpty()) {
       return Map.of();
     }
     Map<String, Method> methods = new HashMap<>();
@@ -111,12 +112,12 @@ final class UnwrittenParts {
       JavacTask task =
           (JavacTask)
               compiler.getTask(
-                  new StringWriter(), // messages about files that do not compile
+                  new StringWriter(), // discards syntax errors
                   manager,
                   null,
                   List.of("-proc:none"),
                   null,
-                  manager.getJavaFileObjectsFromPaths(found));
+                  manager.getJavaFileObjectsFromPaths(existing));
       SourcePositions positions = Trees.instance(task).getSourcePositions();
       for (CompilationUnitTree unit : task.parse()) {
         String text = unit.getSourceFile().getCharContent(true).toString();

@@ -1,0 +1,239 @@
+package labkit.grader.reports;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.regex.Pattern;
+import labkit.events.Violation.Certainty;
+import labkit.grader.marks.AboutFile;
+import labkit.grader.marks.PlainText;
+import labkit.grader.marks.SubmissionResult;
+import labkit.grader.marks.SubmissionResult.PartResult;
+import labkit.grader.marks.SubmissionResult.Status;
+import labkit.grader.marks.TestResult;
+import labkit.grader.marks.TestResult.FailureGroup;
+import labkit.grader.reports.FailureCause.Occurrence;
+import org.apache.commons.lang3.Strings;
+
+/**
+ * The contents of one student's feedback page, for {@code feedback.ftlh}. It must reveal nothing
+ * about other students, and no secret seed.
+ */
+public final class FeedbackView {
+
+  private static final int MAX_MESSAGE_LENGTH = 2000;
+  private static final int MAX_SKIP_REASON_LENGTH = 400;
+
+  /** Results from earlier versions say this even about tests that passed. */
+  private static final Pattern LEGACY_EXCUSE =
+      Pattern.compile("mistakes of an earlier part fail (it|them), too");
+
+  private final SubmissionResult result;
+  private final Optional<AboutFile> about;
+  private final ClassCode code;
+  private final ReplayCommands replays;
+
+  FeedbackView(
+      SubmissionResult result, Optional<AboutFile> about, ClassCode code, ReplayCommands replays) {
+    this.result = result;
+    this.about = about;
+    this.code = code;
+    this.replays = replays;
+  }
+
+  public String name() {
+    return FeedbackText.label(result, about);
+  }
+
+  public String kitVersion() {
+    return FeedbackText.kitVersion(result);
+  }
+
+  public List<String> notes() {
+    return about.map(AboutFile::notes).orElse(List.of());
+  }
+
+  // ---- Score
+
+  /** The name of the submission's {@link Status}. */
+  public String status() {
+    return result.status().name();
+  }
+
+  public List<String> statusReasons() {
+    return FeedbackText.statusReasons(result, MAX_MESSAGE_LENGTH);
+  }
+
+  /** Such as {@code 30.24 of 34}; empty if there is no grade yet. */
+  public String score() {
+    return result.points().isPresent() ? FeedbackText.score(result) : "";
+  }
+
+  /**
+   * The score for one part.
+   *
+   * @param tone the theme's CSS class for the outcome: passed, failed or warning
+   * @param explanation how the score was calculated; empty if there is nothing to explain
+   * @param surprising whether the part lost points although none of its tests failed, so that the
+   *     student needs the explanation to make sense of the score
+   */
+  public record PartScore(
+      String name,
+      String points,
+      String maxPoints,
+      String tone,
+      String outcome,
+      String explanation,
+      boolean surprising) {}
+
+  /** Empty if the submission's tests did not all run. */
+  public List<PartScore> parts() {
+    boolean hasRun = result.status() == Status.GRADED || result.status() == Status.REVIEW;
+    return hasRun ? result.parts().stream().map(this::partScore).toList() : List.of();
+  }
+
+  private PartScore partScore(PartResult part) {
+    List<TestResult> tests =
+        result.tests().stream().filter(test -> test.part().equals(part.name())).toList();
+    List<TestResult> failed = tests.stream().filter(test -> !test.hasPassed()).toList();
+    boolean hasFullCredit = part.points() >= part.of();
+    String tone;
+    String outcome;
+    if (failed.isEmpty()) {
+      tone = hasFullCredit && !tests.isEmpty() ? "passed" : "warning";
+      outcome = tests.isEmpty() ? "No test counted" : FeedbackText.count(tests.size(), "test") + " passed";
+    } else if (failed.stream().allMatch(test -> code.isUnwritten(result, test))) {
+      tone = "warning";
+      outcome =
+          code.isInUnimplementedPart(result, failed.getFirst())
+              ? "Not implemented"
+              : "Needs an earlier part";
+    } else {
+      tone = hasFullCredit ? "warning" : "failed";
+      outcome =
+          hasFullCredit
+              ? "%d failed, no points lost".formatted(failed.size())
+              : FeedbackText.count(failed.size(), "test") + " failed";
+    }
+    return new PartScore(
+        FeedbackText.name(part.name()),
+        FeedbackText.points(part.points()),
+        FeedbackText.points(part.of()),
+        tone,
+        outcome,
+        LEGACY_EXCUSE
+            .matcher(FeedbackText.explanation(part))
+            .replaceAll("a bug in an earlier part could also affect $1"),
+        failed.isEmpty() && !hasFullCredit);
+  }
+
+  // ---- What to fix
+
+  /**
+   * Failures with a common cause, described by one of them.
+   *
+   * @param part the earliest part in which the bug shows
+   * @param violation the first invariant violation; empty if none was detected
+   * @param suspected whether the violation is only suspicious, rather than certainly a bug
+   * @param replay the command that reproduces the failure; empty if no public seed does
+   */
+  public record Bug(
+      String part,
+      String violation,
+      boolean suspected,
+      String kind,
+      String reason,
+      List<String> tests,
+      int runs,
+      String replay) {}
+
+  /**
+   * The bugs in the order in which to fix them. Those in earlier parts come first, because later
+   * parts build on them. Within a part, the bug that fails the most tests comes first. Bugs that
+   * cost no points come last.
+   */
+  public List<Bug> bugs() {
+    List<String> partOrder = result.tests().stream().map(TestResult::part).distinct().toList();
+    return FailureCause.bugs(replays.failures(result), code)
+        .sorted(
+            Comparator.comparing(this::costsNoPoints)
+                .thenComparingInt(cause -> partOrder.indexOf(earliestPart(cause)))
+                .thenComparingInt(cause -> -cause.tests().size())
+                .thenComparingInt(cause -> -cause.runs()))
+        .map(FeedbackView::bug)
+        .toList();
+  }
+
+  private boolean costsNoPoints(FailureCause cause) {
+    List<String> affected = cause.occurrences().stream().map(each -> each.test().part()).toList();
+    return result.parts().stream()
+        .noneMatch(part -> affected.contains(part.name()) && part.points() < part.of());
+  }
+
+  /** A submission's failures are listed in the order of the plan. */
+  private static String earliestPart(FailureCause cause) {
+    return cause.occurrences().getFirst().test().part();
+  }
+
+  private static Bug bug(FailureCause cause) {
+    Occurrence example = cause.exampleForStudent();
+    FailureGroup failure = example.failure();
+    String violation = FeedbackText.firstViolation(failure, MAX_MESSAGE_LENGTH);
+    return new Bug(
+        FeedbackText.name(earliestPart(cause)),
+        Strings.CS.removeStart(violation, Certainty.SUSPECTED.words),
+        violation.startsWith(Certainty.SUSPECTED.words),
+        FeedbackText.describeKind(failure.kind()),
+        PlainText.of(failure.reason().strip(), MAX_MESSAGE_LENGTH),
+        cause.tests(),
+        cause.runs(),
+        example.replay());
+  }
+
+  /** One sentence for each part whose tests fail because code is missing. */
+  public List<String> unimplemented() {
+    return code.explainUnimplemented(result).stream()
+        .map(sentence -> PlainText.line(sentence, MAX_MESSAGE_LENGTH))
+        .toList();
+  }
+
+  // ---- Tests
+
+  public record FailedTest(
+      String name, String part, int passed, int runs, int notRun, String points) {}
+
+  /** Excludes the tests that {@link #unimplemented} accounts for. */
+  public List<FailedTest> failedTests() {
+    return result.tests().stream()
+        .filter(test -> !test.hasPassed() && !code.isUnwritten(result, test))
+        .map(test ->
+            new FailedTest(
+                FeedbackText.name(test.name()),
+                FeedbackText.name(test.part()),
+                test.passed(),
+                test.seeds(),
+                test.notRun(),
+                FeedbackText.score(test.points(), test.of())))
+        .toList();
+  }
+
+  public List<String> passedTests() {
+    return result.tests().stream()
+        .filter(TestResult::hasPassed)
+        .map(test -> FeedbackText.name(test.name()))
+        .toList();
+  }
+
+  /** Runs of one test that did not apply, all for the same reason. */
+  public record Skip(String test, int runs, String reason) {}
+
+  public List<Skip> skips() {
+    return result.skipped().stream()
+        .map(runs ->
+            new Skip(
+                FeedbackText.name(runs.test()),
+                runs.count(),
+                PlainText.line(runs.reason(), MAX_SKIP_REASON_LENGTH)))
+        .toList();
+  }
+}

@@ -1,0 +1,28 @@
+package labkit.grader.reports;
+
+import java.net.URLEncoder;
+import java.nio.charset.StandardCharsets;
+import labkit.grader.marks.ClassResults;
+import labkit.grader.marks.SubmissionResult;
+
+/**
+ * How the class report refers to a submission.
+ *
+ * @param href the relative URL of its feedback page; empty if it has none
+ */
+public record SubmissionLink(String name, String href) {
+
+  /** Relative to the submission's folder. */
+  static final String FEEDBACK_PAGE = "feedback/index.html";
+
+  static SubmissionLink to(SubmissionResult result, ClassResults all) {
+    // An id may contain any character.
+    String folder = URLEncoder.encode(result.id(), StandardCharsets.UTF_8).replace("+", "%20");
+    return new SubmissionLink(
+        FeedbackText.label(result, all.about(result)), "./" + folder + "/" + FEEDBACK_PAGE);
+  }
+
+  static SubmissionLink withoutPage(String id) {
+    return new SubmissionLink(FeedbackText.name(id), "");
+  }
+}

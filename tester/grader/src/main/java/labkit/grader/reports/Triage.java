@@ -1,0 +1,121 @@
+package labkit.grader.reports;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.function.Predicate;
+import java.util.stream.Stream;
+import labkit.grader.marks.ClassResults;
+import labkit.grader.marks.PlainText;
+import labkit.grader.marks.SubmissionResult;
+import labkit.grader.marks.SubmissionResult.Status;
+
+/** Picks out the submissions that need the instructor's attention, for the class report. */
+public final class Triage {
+
+  private static final int MAX_REASON_LENGTH = 400;
+  private static final int MAX_REASONS = 3;
+
+  /** Why a submission needs attention, most urgent first: missing grades before low ones. */
+  public enum Concern {
+    NEEDS_REVIEW,
+    NO_RESULT,
+    INCOMPLETE,
+    EARLIER_PLAN,
+    REFUSED,
+    NOT_COMPILED,
+    BELOW_HALF
+  }
+
+  /** The submissions that share a concern; never empty. */
+  public record Group(Concern concern, List<Entry> entries) {}
+
+  /**
+   * One submission in a group.
+   *
+   * @param score empty unless the score is the concern
+   */
+  public record Entry(SubmissionLink link, String score, List<String> reasons) {}
+
+  private final ClassResults all;
+  private final ClassCode code;
+
+  Triage(ClassResults all, ClassCode code) {
+    this.all = all;
+    this.code = code;
+  }
+
+  List<Group> groups() {
+    return Stream.of(Concern.values())
+        .map(concern -> new Group(concern, entries(concern)))
+        .filter(group -> !group.entries().isEmpty())
+        .toList();
+  }
+
+  private List<Entry> entries(Concern concern) {
+    return switch (concern) {
+      case NEEDS_REVIEW -> withStatus(Status.REVIEW);
+      case NO_RESULT -> withoutResult();
+      case INCOMPLETE -> withStatus(Status.INCOMPLETE);
+      case EARLIER_PLAN ->
+          select(SubmissionResult::isOfEarlierPlan)
+              .map(result -> entry(result, "", List.of()))
+              .toList();
+      case REFUSED -> withStatus(Status.REFUSED);
+      case NOT_COMPILED -> withStatus(Status.NOT_COMPILED);
+      case BELOW_HALF -> belowHalf();
+    };
+  }
+
+  private List<Entry> withStatus(Status status) {
+    return select(result -> result.status() == status)
+        .map(result -> entry(result, "", FeedbackText.statusReasons(result, MAX_REASON_LENGTH)))
+        .toList();
+  }
+
+  private List<Entry> withoutResult() {
+    return all.missing().stream()
+        .map(missing ->
+            new Entry(
+                SubmissionLink.withoutPage(missing.id()),
+                "",
+                List.of(PlainText.line(missing.why(), MAX_REASON_LENGTH))))
+        .toList();
+  }
+
+  /** Lowest score first. */
+  private List<Entry> belowHalf() {
+    return select(result -> result.status() == Status.GRADED)
+        .filter(result -> 2 * result.points().orElseThrow() < result.of())
+        .sorted(Comparator.comparingDouble(result -> result.points().orElseThrow()))
+        .map(result -> entry(result, FeedbackText.score(result), lowScoreReasons(result)))
+        .toList();
+  }
+
+  /** The unimplemented parts, and the failure in the test that lost the most points. */
+  private List<String> lowScoreReasons(SubmissionResult result) {
+    List<String> reasons = new ArrayList<>();
+    String unimplemented = code.unimplementedRanges(result);
+    if (!unimplemented.isEmpty()) {
+      reasons.add("Not implemented: " + unimplemented);
+    }
+    result.tests().stream()
+        .filter(test -> !test.failures().isEmpty() && !code.isUnwritten(result, test))
+        .max(Comparator.comparingDouble(test -> test.of() - test.points()))
+        .map(test ->
+            FeedbackText.name(test.name())
+                + ": "
+                + FeedbackText.cause(test.failures().getFirst(), MAX_REASON_LENGTH))
+        .ifPresent(reasons::add);
+    return reasons;
+  }
+
+  private Stream<SubmissionResult> select(Predicate<SubmissionResult> filter) {
+    return all.results().stream().filter(filter);
+  }
+
+  private Entry entry(SubmissionResult result, String score, List<String> reasons) {
+    return new Entry(
+        SubmissionLink.to(result, all), score, reasons.stream().limit(MAX_REASONS).toList());
+  }
+}
