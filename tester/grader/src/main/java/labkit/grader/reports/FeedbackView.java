@@ -101,7 +101,10 @@ public final class FeedbackView {
     String outcome;
     if (failed.isEmpty()) {
       tone = hasFullCredit && !tests.isEmpty() ? "passed" : "warning";
-      outcome = tests.isEmpty() ? "No test counted" : FeedbackText.count(tests.size(), "test") + " passed";
+      outcome =
+          tests.isEmpty()
+              ? "No test counted"
+              : FeedbackText.count(tests.size(), "test") + " passed";
     } else if (failed.stream().allMatch(test -> code.isUnwritten(result, test))) {
       tone = "warning";
       outcome =

@@ -26,8 +26,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /**
- * Checks the exports for hosted autograders, and scenario their scripts handle each exit status of
- * the grader. {@link HostedGradingTest} runs them with the real grader.
+ * Checks the exports for hosted autograders, and how their scripts handle each exit status of the
+ * grader. {@link HostedGradingTest} runs them with the real grader.
  */
 class AutogradersTest {
 
