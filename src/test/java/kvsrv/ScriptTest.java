@@ -26,7 +26,7 @@ class ScriptTest {
 
   private final Map<LockOfClient, DistributedLock> locks = new HashMap<>();
 
-  /** Runs the script that the user named, or else that of a test in {@link ContractLockTest}. */
+  /** Runs a script: the user's own, or one that a test in {@link ContractLockTest} names. */
   void TestScript() throws InterruptedException {
     ScriptPlay play = ScriptPlay.current();
     StoreTestCluster store = new StoreTestCluster(KvServer::new, Clerk::new, Net.RELIABLE);

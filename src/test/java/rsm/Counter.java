@@ -38,8 +38,7 @@ final class Counter implements StateMachine {
       case Null() -> new NullRep();
       case Dec() ->
           throw CheckFailedError.fatal(
-              "a Dec was executed, although it was submitted to a leader that had no"
-                  + " majority");
+              "a Dec operation was executed, although its leader was cut off from the majority");
       case null, default ->
           throw CheckFailedError.fatal(
               "doOp was called with %s, which was never submitted", CounterCluster.shown(req));

@@ -19,13 +19,11 @@ public enum ViolationKind {
   VOTED_TWICE("%s votes twice in term %d"),
   VOTED_TWICE_ACROSS_RESTART("%s votes twice in term %d, once before and once after a restart"),
   ELECTED_WITH_STALE_VOTE("%s becomes leader of term %d by counting a stale vote from term %d"),
-  ELECTED_WITH_EARLIER_VOTES("%s acts as leader of term %d using its votes from term %d"),
+  ELECTED_WITH_EARLIER_VOTES("%s acts as leader of term %d, but it won its votes in term %d"),
   ELECTED_WITHOUT_MAJORITY("%s becomes leader of term %d without a majority of votes"),
   CLAIMED_LEADERSHIP("%s claims to be leader of term %d without having been elected"),
   TWO_LEADERS("term %d has two leaders, which violates Election Safety"),
-  VOTED_AFTER_SNAPSHOT_TRUNCATION(
-      "%s votes for S%d in term %d as if it had discarded the entries after the"
-          + " snapshot through index %d"),
+  VOTED_AFTER_SNAPSHOT_TRUNCATION("%s votes for S%d in term %d as if its snapshot through index %d had erased the later entries too"),
   VOTED_AFTER_LOSING_LOG(
       "%s votes for S%d in term %d as if a restart had lost entries that it had acknowledged"),
   VOTED_FOR_STALE_LOG("%s votes for S%d in term %d, although S%2$d's log is less up to date"),
@@ -153,9 +151,7 @@ public enum ViolationKind {
   // ---- Exceptions, restarts and blocked handlers
 
   READ_COMPACTED_ENTRY("%s looks up entries that its snapshot through index %d has replaced"),
-  READ_COMPACTED_ENTRY_UNPERSISTED(
-      "%s looks up entries covered by the snapshot through index %d, which it"
-          + " installed but did not persist"),
+  READ_COMPACTED_ENTRY_UNPERSISTED("%s installs a snapshot through index %d without persisting it, then looks up entries that it replaced"),
   READ_COMPACTED_ENTRY_AFTER_INSTALL(
       "%s looks up entries covered by the snapshot through index %d, which it has just installed"),
   READ_COMPACTED_ENTRY_AFTER_RESTART(
@@ -163,9 +159,7 @@ public enum ViolationKind {
   READ_COMPACTED_ENTRY_FOR_FOLLOWER(
       "%s looks up entries for a lagging follower, but its snapshot through index %d"
           + " has replaced them"),
-  COMMIT_INDEX_BEYOND_LOG(
-      "%s looks up entry %d, which the leader has committed, although its own log ends"
-          + " at index %d"),
+  COMMIT_INDEX_BEYOND_LOG("%s looks up committed entry %d, but its own log ends at index %d"),
   LOG_SHORTER_THAN_ACKNOWLEDGED(
       "%s has acknowledged entries through index %d, but its log is shorter than that"),
   COMMIT_INDEX_DECREASED(
@@ -179,10 +173,8 @@ public enum ViolationKind {
 
   // ---- MapReduce
 
-  COMPLETED_MAP_REASSIGNED(
-      "%s maps %s again, although %s already finished that task and then called %s"),
-  REDUCE_BEFORE_MAPS_DONE(
-      "%s is assigned a reduce task before the map task for %s has been reported done"),
+  COMPLETED_MAP_REASSIGNED("%s maps %s again, although %s already finished it and reported back with %s"),
+  REDUCE_BEFORE_MAPS_DONE("%s is assigned a reduce task while the map task for %s is still unfinished"),
 
   // ---- Locks
 
@@ -202,10 +194,8 @@ public enum ViolationKind {
 
   // ---- Services and their clerks
 
-  NO_REPLY_FROM_FOLLOWER(
-      "%s does not reply to %s, although it was not leader when the request arrived"),
-  NO_REPLY_AFTER_STEPPING_DOWN(
-      "%s does not reply to %s, although the term in which it received the request has ended"),
+  NO_REPLY_FROM_FOLLOWER("%s is not the leader and should reject %s, but it never replies"),
+  NO_REPLY_AFTER_STEPPING_DOWN("%s has lost leadership but leaves %s waiting for a reply"),
   OPERATION_NOT_APPENDED("%s is leader but does not append the operation from %s to its log"),
   NO_REPLY_AFTER_APPLYING(
       "%s does not reply to %s, although its service has received the whole log"),
@@ -218,9 +208,9 @@ public enum ViolationKind {
   GET_RETURNED_WRONG_VERSION("a Get returned the wrong version"),
   STALE_READ_BYPASSED_LOG("a Get that did not go through the log returned a stale value"),
   STALE_READ("a Get returned a stale value"),
-  SUBMIT_RETURNED_OTHER_RESULT("a submit to S%d returns another operation's result"),
-  SUBMIT_RETURNED_EARLY("a submit to %s returns before %1$s has applied the operation"),
-  SUBMIT_RETURNED_WRONG_RESULT("a submit to S%d returns the wrong result"),
+  SUBMIT_RETURNED_OTHER_RESULT("submit() on S%d returns another operation's result"),
+  SUBMIT_RETURNED_EARLY("submit() on %s returns before %1$s has applied the operation"),
+  SUBMIT_RETURNED_WRONG_RESULT("submit() on S%d returns the wrong result"),
   LATE_REPLY_MISTAKEN(
       "a clerk mistakes a late reply to an earlier request for the reply to its %s"),
   RETURNED_WITHOUT_REPLY("a %s returned before any server had replied"),
@@ -229,10 +219,9 @@ public enum ViolationKind {
   SNAPSHOT_NOT_RESTORED("%s replies to a %s as if it had not restored its snapshot"),
   REPLIED_BEFORE_APPLYING("%s replies to a %s that it has not applied"),
   WRONG_REPLY("%s replies to a %s with %s"),
-  SNAPSHOT_LACKS_LAST_OPERATION(
-      "%s replies to a %s with %s, as if its snapshot through index %d lacked that last entry"),
+  SNAPSHOT_LACKS_LAST_OPERATION("%s replies to a %s with %s, as if its snapshot omitted its last entry, index %d"),
   WRONG_REPLY_AFTER_SNAPSHOT("%s replies to a %s with %s after restoring a snapshot"),
-  VERSION_NEVER_WRITTEN("%s replies to a Get with version %d, which no Put created for that value"),
+  VERSION_NEVER_WRITTEN("%s replies to a Get with version %d, but that value was never written with that version"),
   VERSION_NOT_INCREMENTED(
       "%s executes a Put with version %d and leaves the key at version %d instead of %d"),
   CONCURRENT_PUTS_SAME_VERSION("%s executes two concurrent Puts with the same version"),
@@ -241,13 +230,12 @@ public enum ViolationKind {
   // ---- Shards
 
   MOVED_BEFORE_STORING_CONFIG("a controller moves shards before storing configuration %d"),
-  MOVED_FOR_UNSTORED_CONFIG(
-      "a controller moves shards for a configuration %d that differs from the stored one"),
+  MOVED_FOR_UNSTORED_CONFIG("a controller moves shards to groups that the stored configuration %d does not specify"),
   CONFIG_ROLLED_BACK("a controller overwrites configuration %d with the older configuration %d"),
   FROZEN_SHARD_READ("group %d serves a Get after freezing shard %d"),
   SHARD_REVERTED_BY_DUPLICATE(
       "group %d reverts shard %d to an old version after a duplicate %s arrives"),
-  SHARD_SERVED_WITHOUT_PUT("group %d serves shard %d without a Put that group %d executed"),
+  SHARD_SERVED_WITHOUT_PUT("group %d serves a copy of shard %d that is missing a Put executed by group %d"),
   SHARD_VERSIONS_RESET_BY_RESTART("group %d resets the key versions in shard %d after a restart"),
   SHARD_REVERTED_BY_RESTART("group %d reverts shard %d to an old version after a restart"),
   SHARD_VERSIONS_RESET("group %d resets the key versions in shard %d"),
@@ -268,21 +256,19 @@ public enum ViolationKind {
       "no controller tells group %d to delete shard %d, which has moved to group %d"),
   DELETED_SHARD_RETAINED("group %d still stores the data of shards it has deleted"),
   PUT_EXECUTED_BY_GROUP_RETURNED_ERROR("a Put that group %d executed returned %s"),
-  ERR_NO_KEY_INVENTED("a clerk returned ErrNoKey, although no group gave that reply"),
+  ERR_NO_KEY_INVENTED("a clerk returned ErrNoKey, although no group replied with ErrNoKey"),
   RETRIED_STEP_REJECTED(
       "group %d rejects a retried request to %s shard %d, although each step must be idempotent"),
   STEP_REJECTED("group %d refuses to %s shard %d"),
   SHARD_SERVED_TWICE("groups %d and %d both serve shard %d"),
-  SHARD_UNSERVED("none of the groups that clients contact serves shard %d"),
+  SHARD_UNSERVED("clients cannot find a group that serves shard %d"),
   INSTALL_NEVER_REQUESTED(
       "no controller asks a group to install shard %d, which group %d has frozen"),
   CHANGE_NEVER_COMPLETED("no controller completes the change to configuration %d"),
   PUBLISHED_BEFORE_MOVE("a controller publishes configuration %d before shard %d has moved"),
   UNMOVED_SHARD_REFUSED("group %d refuses to serve shard %d, which has never moved"),
   SHARD_STAYS_FROZEN("no group serves shard %d, which group %d has frozen"),
-  SHARD_REFUSED_OUTSIDE_LOG(
-      "group %d rejects requests for shard %d outside the log, having applied nothing"
-          + " since its restart"),
+  SHARD_REFUSED_OUTSIDE_LOG("after a restart, group %d rejects requests for shard %d before it has replayed its log"),
   INSTALLED_SHARD_REFUSED("group %d acknowledged installing shard %d but does not serve it"),
   CLERKS_ASK_WRONG_GROUP("clerks ask group %d for shard %d, which belongs to group %d"),
 
