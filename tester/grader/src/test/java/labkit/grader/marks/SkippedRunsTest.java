@@ -118,7 +118,7 @@ class SkippedRunsTest {
     assertThat(folder.resolve("feedback/index.html"))
         .content()
         .contains(REASON)
-        .doesNotContain("What went wrong");
+        .doesNotContain("id=\"fix-first\"");
     assertThat(out.resolve("skipped.csv"))
         .content()
         .contains("ada," + SCRIPT + ",3C,2,2," + REASON);
