@@ -9,47 +9,49 @@ import labkit.checker.VersionFacts.Version;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The proof for all cases that {@link PairProof} does not cover: a chain of conclusions from
- * answers, of which the last one is contradicted by another answer. It always includes refused
- * Puts.
+ * Explains the violations that {@link PairProof} cannot: a chain of deductions from replies, the
+ * last of which another reply contradicts. The chain always includes rejected Puts.
  */
 final class ChainProof {
 
-  private static final int MAX_REFUSED = 4;
+  private static final int MAX_REJECTED_PUTS = 4;
 
   private ChainProof() {}
 
   /**
-   * Puts a contradiction into words.
+   * Builds the proof.
    *
-   * @param chain that of the history up to its first illegal moment
-   * @param culprit the operation that returned at that moment
-   * @param whole the whole history, for hints
+   * @param chain the contradiction in the history up to its first illegal stamp
+   * @param culprit the operation that returned at that stamp
+   * @param fullHistory used only for hints
    */
-  static Proof of(Contradiction chain, KeyOperation culprit, List<KeyOperation> whole) {
-    List<KeyOperation> refused = chain.refused();
+  static Proof of(Contradiction chain, KeyOperation culprit, List<KeyOperation> fullHistory) {
+    List<KeyOperation> rejectedPuts = chain.rejectedPuts();
     KeyOperation evidence = Objects.requireNonNull(chain.proven().evidence);
-    KeyOperation effect = isOnly(culprit, refused) ? culprit.effectIn(whole).orElse(null) : null;
+    KeyOperation effect =
+        isSoleRejectedPut(culprit, rejectedPuts)
+            ? culprit.findGetThatSawEffect(fullHistory).orElse(null)
+            : null;
     List<@Nullable KeyOperation> used = new ArrayList<>(List.of(evidence));
-    used.addAll(refused);
-    used.add(denial(chain.denied()));
+    used.addAll(rejectedPuts);
+    used.add(lowerBoundWitness(chain.createdTooLate()));
     used.add(effect);
-    Proof proof = new Proof(kind(refused, culprit, effect), used.toArray(new KeyOperation[0]));
-    proof.lines.add(sentence(refused));
+    Proof proof = new Proof(kind(rejectedPuts, culprit, effect), used.toArray(new KeyOperation[0]));
+    proof.lines.add(headline(rejectedPuts));
     String existed =
-        "version %d existed by %s".formatted(chain.proven().number, proof.end(evidence));
-    step(proof, existed, evidence);
-    int skipped = Math.max(0, refused.size() - MAX_REFUSED);
+        "version %d existed by %s".formatted(chain.proven().number, proof.returnTime(evidence));
+    addStep(proof, existed, evidence);
+    int skipped = Math.max(0, rejectedPuts.size() - MAX_REJECTED_PUTS);
     if (skipped > 0) {
       proof.lines.add("  ... and so on through %d more rejected Puts;".formatted(skipped));
     }
-    for (KeyOperation put : refused.subList(skipped, refused.size())) {
-      String so =
+    for (KeyOperation put : rejectedPuts.subList(skipped, rejectedPuts.size())) {
+      String conclusion =
           "so version %d existed by %s; otherwise this Put would have found version %d"
-              .formatted(put.version() + 1, proof.end(put), put.version());
-      step(proof, so, put);
+              .formatted(put.version() + 1, proof.returnTime(put), put.version());
+      addStep(proof, conclusion, put);
     }
-    deny(proof, chain.denied());
+    addContradiction(proof, chain.createdTooLate());
     if (effect != null) {
       proof.lines.add("a Get later saw the value that this Put would have written:");
       proof.lines.add(proof.line(effect));
@@ -57,59 +59,60 @@ final class ChainProof {
     return proof;
   }
 
-  /** Whether the chain has one refused Put, which is the culprit and was answered ErrVersion. */
-  private static boolean isOnly(KeyOperation culprit, List<KeyOperation> refused) {
-    return culprit.kind() == Kind.PUT_REFUSED
-        && refused.size() == 1
-        && refused.getFirst().id() == culprit.id();
+  private static boolean isSoleRejectedPut(KeyOperation culprit, List<KeyOperation> rejectedPuts) {
+    return culprit.kind() == Kind.PUT_REJECTED
+        && rejectedPuts.size() == 1
+        && rejectedPuts.getFirst().id() == culprit.id();
   }
 
   private static KeyViolationKind kind(
-      List<KeyOperation> refused, KeyOperation culprit, @Nullable KeyOperation effect) {
-    if (isOnly(culprit, refused)) {
+      List<KeyOperation> rejectedPuts, KeyOperation culprit, @Nullable KeyOperation effect) {
+    if (isSoleRejectedPut(culprit, rejectedPuts)) {
       return effect != null
           ? KeyViolationKind.FAILED_PUT_TOOK_EFFECT
           : KeyViolationKind.SPURIOUS_ERR_VERSION;
     }
-    if (refused.size() > 1 || culprit.kind() != Kind.GET_FOUND) {
+    if (rejectedPuts.size() > 1 || culprit.kind() != Kind.GET_FOUND) {
       return KeyViolationKind.CONTRADICTION;
     }
-    return refused.getFirst().kind() == Kind.PUT_MAYBE
+    return rejectedPuts.getFirst().kind() == Kind.PUT_MAYBE
         ? KeyViolationKind.STALE_READ_OR_SPURIOUS_ERR_MAYBE
         : KeyViolationKind.STALE_READ_OR_SPURIOUS_ERR_VERSION;
   }
 
-  private static String sentence(List<KeyOperation> refused) {
-    if (refused.size() > 1) {
+  private static String headline(List<KeyOperation> rejectedPuts) {
+    if (rejectedPuts.size() > 1) {
       return "each step follows from the ones above it, but the last one contradicts them:";
     }
-    KeyOperation put = refused.getFirst();
+    KeyOperation put = rejectedPuts.getFirst();
     return ("a Put with version %d returned %s, but the other replies imply that the key"
             + " was at version %d throughout the call:")
-        .formatted(put.version(), put.answer(), put.version());
+        .formatted(put.version(), put.describeResult(), put.version());
   }
 
-  /** The operation before whose call a version did not exist; null if it never existed. */
-  private static @Nullable KeyOperation denial(Version version) {
-    return version.firstPut == null
+  /** The operation whose call time is the version's lower bound; null if it never existed. */
+  private static @Nullable KeyOperation lowerBoundWitness(Version version) {
+    return version.firstCandidatePut == null
         ? null
-        : KeyOperation.calledLater(version.firstPut, version.reader);
+        : KeyOperation.laterCalled(version.firstCandidatePut, version.previousVersionReader);
   }
 
-  private static void deny(Proof proof, Version version) {
-    KeyOperation denial = denial(version);
-    if (denial == null) {
+  private static void addContradiction(Proof proof, Version version) {
+    KeyOperation witness = lowerBoundWitness(version);
+    if (witness == null) {
       proof.lines.add(
           "  but version %d never existed: no Put could have created it".formatted(version.number));
     } else {
-      String when = denial.equals(version.firstPut) ? ", when the first Put for it was called" : "";
-      String but =
-          "but version %d did not exist before %s".formatted(version.number, proof.call(denial));
-      step(proof, but + when, denial);
+      String when =
+          witness.equals(version.firstCandidatePut) ? ", when the first Put for it was called" : "";
+      String conclusion =
+          "but version %d did not exist before %s"
+              .formatted(version.number, proof.callTime(witness));
+      addStep(proof, conclusion + when, witness);
     }
   }
 
-  private static void step(Proof proof, String conclusion, KeyOperation operation) {
+  private static void addStep(Proof proof, String conclusion, KeyOperation operation) {
     proof.lines.add("  " + conclusion + ": " + proof.line(operation).stripLeading());
   }
 }

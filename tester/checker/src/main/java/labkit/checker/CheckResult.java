@@ -5,21 +5,21 @@ import java.util.List;
 /** The result of checking a history. */
 public sealed interface CheckResult {
 
-  /** How the line of an explanation begins that tells the usual cause of such a history. */
+  /** Starts the line of an explanation that names the usual cause of the violation. */
   String OFTEN = "common cause: ";
 
   /**
    * The history is linearizable.
    *
-   * @param keys how many keys it is about
+   * @param keys the number of distinct keys in it
    */
   record Legal(int keys) implements CheckResult {}
 
   /**
    * The history is not linearizable.
    *
-   * @param form the kind of fault in a few words: "stale read"
-   * @param explanation why, in at most a dozen lines; its statements are proven
+   * @param form the kind of violation in a few words, such as "stale read"
+   * @param explanation a proof of the violation, in at most a dozen lines
    * @param operations the ids of the operations that the explanation mentions
    */
   record Illegal(String form, List<String> explanation, List<Integer> operations)

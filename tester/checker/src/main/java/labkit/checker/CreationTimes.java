@@ -6,58 +6,59 @@ import java.util.Optional;
 import labkit.checker.VersionFacts.Version;
 
 /**
- * Decides whether creation times t(1) <= t(2) <= ... exist for the versions of a key that fit all
- * answers. This is equivalent to linearizability: see docs/internals/checker.md.
+ * Decides whether the versions of a key can be given creation times t(1) <= t(2) <= ... that are
+ * consistent with every reply. This is equivalent to linearizability: see
+ * docs/internals/checker.md.
  *
- * <p>An answer concerns at most two neighbours, t(v) and t(v+1). So it is enough to compute,
- * version by version, the possible times of t(v) under the constraints on earlier versions: for
- * each possible t(v), suitable earlier times exist. The possible times form an interval.
+ * <p>A reply constrains at most two adjacent times, t(v) and t(v+1), so one pass over the versions
+ * can compute the interval in which each t(v) must lie.
  *
- * <p>The earliest time of a version is the highest lower bound of it and all versions before it.
- * The latest time is its lowest upper bound. A refused Put for version v gives v+1 an upper bound,
- * its return, if the latest time of v is before its call.
+ * <p>The interval starts at the highest lower bound of v and all earlier versions, and ends at v's
+ * lowest upper bound. If a rejected Put for version v was called after that end, v+1 must have
+ * existed by the time the Put returned, which gives v+1 an upper bound.
  */
 final class CreationTimes {
 
   /**
-   * The fewest answers that contradict each other.
+   * A minimal set of replies that contradict each other.
    *
-   * @param proven a version that existed when its evidence returned
-   * @param refused Puts for that version and the next ones; by each of them, one more version
+   * @param proven a version that must have existed when its evidence returned
+   * @param rejectedPuts Puts for that version and its successors; each proves that one more version
    *     existed when it returned
-   * @param denied one of the versions up to there, whose earliest time is later than that
+   * @param createdTooLate one of those versions, or an earlier one, that cannot have existed by
+   *     then
    */
-  record Contradiction(Version proven, List<KeyOperation> refused, Version denied) {}
+  record Contradiction(Version proven, List<KeyOperation> rejectedPuts, Version createdTooLate) {}
 
   private CreationTimes() {}
 
-  /** Why the first empty interval is empty; nothing if creation times exist. */
-  static Optional<Contradiction> contradiction(List<Version> versions) {
-    Version denied = versions.getFirst();
+  /** Explains the first empty interval; returns empty if valid creation times exist. */
+  static Optional<Contradiction> findContradiction(List<Version> versions) {
+    Version createdTooLate = versions.getFirst();
     Version proven = versions.getFirst();
-    List<KeyOperation> refused = new ArrayList<>();
+    List<KeyOperation> rejectedPuts = new ArrayList<>();
     long latest = Operation.NEVER;
     for (Version version : versions) {
-      if (version.earliest() >= denied.earliest()) {
-        denied = version;
+      if (version.earliest() >= createdTooLate.earliest()) {
+        createdTooLate = version;
       }
       if (version.latest() < latest) {
         latest = version.latest();
         proven = version;
-        refused.clear();
+        rejectedPuts.clear();
       }
-      if (denied.earliest() > latest) {
-        return Optional.of(new Contradiction(proven, refused, denied));
+      if (createdTooLate.earliest() > latest) {
+        return Optional.of(new Contradiction(proven, rejectedPuts, createdTooLate));
       }
       KeyOperation first = null;
-      for (KeyOperation put : version.refused) {
+      for (KeyOperation put : version.rejectedPuts) {
         if (put.call() > latest && (first == null || put.end() < first.end())) {
           first = put;
         }
       }
       latest = first == null ? Operation.NEVER : first.end();
       if (first != null) {
-        refused.add(first);
+        rejectedPuts.add(first);
       }
     }
     return Optional.empty();

@@ -14,14 +14,14 @@ final class FieldTypes {
 
   private FieldTypes() {}
 
-  /** Describes the first value that does not fit its field; empty if the text is not an object. */
+  /** Describes the first value whose type is wrong; empty if the text is not an object. */
   static Optional<String> firstMismatch(Gson gson, String text, Class<?> type) {
     JsonObject object = parse(gson, text);
     for (Field field : type.getDeclaredFields()) {
       JsonElement value = object.get(field.getName());
       if (value != null
           && !Modifier.isTransient(field.getModifiers())
-          && !fits(gson, value, field.getType())) {
+          && !matchesType(gson, value, field.getType())) {
         return Optional.of(
             "\"%s\" must be %s, not %s"
                 .formatted(
@@ -39,7 +39,7 @@ final class FieldTypes {
     return value != null && value.isJsonNull();
   }
 
-  /** An empty object if the text is anything else than an object. */
+  /** Returns an empty object if the text is not a JSON object. */
   private static JsonObject parse(Gson gson, String text) {
     try {
       return gson.fromJson(text, JsonElement.class) instanceof JsonObject object
@@ -51,7 +51,7 @@ final class FieldTypes {
   }
 
   // Converts the value's text, because Gson truncates a number that it converts from a tree.
-  private static boolean fits(Gson gson, JsonElement value, Class<?> type) {
+  private static boolean matchesType(Gson gson, JsonElement value, Class<?> type) {
     try {
       Object _ = gson.fromJson(value.toString(), type);
       return true;

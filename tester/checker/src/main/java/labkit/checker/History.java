@@ -6,14 +6,11 @@ import java.util.Optional;
 import java.util.function.LongSupplier;
 
 /**
- * Records the calls and returns of clients' operations on an object as they happen.
+ * Records the calls and returns of client operations as they happen. Thread-safe.
  *
- * <p>A call has to be recorded before the operation begins, and its return after it has ended.
- * Events are ordered by a counter, not by a clock: clocks may differ or be too coarse. Then
- * operations that overlap could seem to follow each other, and a correct history would be judged
- * wrong.
- *
- * <p>Threading: any number of threads.
+ * <p>Record a call before the operation starts, and its return after it ends. Events are ordered by
+ * a counter because clocks can be skewed or too coarse. With a clock, overlapping operations could
+ * appear sequential, and a correct history could be rejected.
  */
 public final class History<I, O> {
 
@@ -24,23 +21,18 @@ public final class History<I, O> {
   private final List<Operation<I, O>> operations = new ArrayList<>();
   private long nextStamp;
 
-  /** Creates an empty history whose seconds count from now. */
+  /** Creates an empty history whose times are measured from now. */
   public History() {
     this(System::nanoTime, System.nanoTime());
   }
 
-  /**
-   * Creates an empty history.
-   *
-   * @param nanoClock the time in nanoseconds
-   * @param startNanos the time on that clock from which seconds count
-   */
+  /** Creates an empty history whose times are measured from {@code startNanos} on this clock. */
   public History(LongSupplier nanoClock, long startNanos) {
     this.nanoClock = nanoClock;
     this.startNanos = startNanos;
   }
 
-  /** Records that a client calls an operation now. The result records its return. */
+  /** Records that a client is calling an operation. Use the result to record its return. */
   public Call call(int client, I input) {
     synchronized (this) {
       int id = operations.size();
@@ -58,7 +50,7 @@ public final class History<I, O> {
     return (nanoClock.getAsLong() - startNanos) / 1e9;
   }
 
-  /** An operation that was called; it stays pending until {@link #returned} is called. */
+  /** An operation in progress. It stays pending until {@link #returned} is called. */
   public final class Call {
 
     private final int id;
@@ -73,9 +65,9 @@ public final class History<I, O> {
     }
 
     /**
-     * Records that the operation returns now.
+     * Records that the operation has returned.
      *
-     * @throws IllegalStateException if it has returned already
+     * @throws IllegalStateException if it had already returned
      */
     public void returned(O output) {
       synchronized (History.this) {

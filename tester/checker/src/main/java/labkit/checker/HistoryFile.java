@@ -24,7 +24,7 @@ import labkit.events.OperationText;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A history of the key/value service as a text file: a line of JSON for each call and each return.
+ * Stores a key/value history as JSON lines, one for each call and each return.
  *
  * <pre>{@code
  * {"seq":17,"t":1.301,"ev":"call","op":12,"client":3,"f":"put","key":"k","val":"a","ver":4}
@@ -33,13 +33,13 @@ import org.jspecify.annotations.Nullable;
  * {"seq":21,"t":1.320,"ev":"return","op":13,"err":"OK","val":"a","ver":5}
  * }</pre>
  *
- * <p>{@code seq} orders all calls and returns; {@code t} is the time in seconds of the test. Each
- * kind of line needs the fields shown here, but a return that is not OK has no {@code val} and
- * {@code ver}; other fields are ignored. An operation without a return is pending. Lines may come
- * in any order; blank lines are ignored.
+ * <p>{@code seq} orders all calls and returns, and {@code t} is the test time in seconds. The
+ * fields shown are required, except that a failed return has no {@code val} or {@code ver}. Other
+ * fields and blank lines are ignored, and lines may come in any order. An operation without a
+ * return is pending.
  *
- * <p>This is format 1, in which a first line {@code {"format":1}} may be missing. It is not
- * written, because there are readers that refuse it. Any later format must begin with such a line.
+ * <p>This is format 1. Its header line, {@code {"format":1}}, is optional, and we do not write it
+ * because older kits reject it. Any later format must start with such a header.
  */
 public final class HistoryFile {
 
@@ -54,11 +54,11 @@ public final class HistoryFile {
 
   private HistoryFile() {}
 
-  /** A line; what it has no field for is null. Gson reads and writes the fields in this order. */
+  /** One line of the file; absent fields are null. Gson writes the fields in this order. */
   private static final class Line {
     transient long number;
 
-    /** The source of the line if a value in it may be null; otherwise empty. */
+    /** The line's text, kept only if it may contain a JSON null; otherwise empty. */
     transient String text = "";
 
     @Nullable Integer format;
@@ -73,15 +73,15 @@ public final class HistoryFile {
     @Nullable String val;
     @Nullable Long ver;
 
-    <T> T need(String name, @Nullable T value) throws IOException {
+    <T> T require(String name, @Nullable T value) throws IOException {
       if (value == null) {
         String what = FieldTypes.isNull(GSON, text, name) ? "must not be null" : "is missing";
-        throw problem("\"" + name + "\" " + what);
+        throw error("\"" + name + "\" " + what);
       }
       return value;
     }
 
-    IOException problem(String problem) {
+    IOException error(String problem) {
       return new IOException("line " + number + ": " + problem);
     }
   }
@@ -89,9 +89,10 @@ public final class HistoryFile {
   // ---- Writing
 
   /**
-   * Writes a history. Creates the folder if it is missing.
+   * Writes a history, creating the folder if necessary.
    *
-   * @throws CharacterCodingException if a text has an unpaired surrogate, which UTF-8 cannot encode
+   * @throws CharacterCodingException if a string has an unpaired surrogate, which UTF-8 cannot
+   *     encode
    */
   public static void write(Path file, List<Operation<KvInput, KvOutput>> history)
       throws IOException {
@@ -101,8 +102,8 @@ public final class HistoryFile {
     }
     List<Line> lines = new ArrayList<>();
     for (Operation<KvInput, KvOutput> operation : history) {
-      lines.add(call(operation));
-      operation.returned().ifPresent(answer -> lines.add(answer(operation.id(), answer)));
+      lines.add(callLine(operation));
+      operation.returned().ifPresent(answer -> lines.add(returnLine(operation.id(), answer)));
     }
     lines.sort(BY_SEQ);
     try (BufferedWriter out = Files.newBufferedWriter(file)) {
@@ -113,7 +114,7 @@ public final class HistoryFile {
     }
   }
 
-  private static Line line(String ev, int op, long seq, double seconds) {
+  private static Line newLine(String ev, int op, long seq, double seconds) {
     Line line = new Line();
     line.seq = seq;
     line.t = seconds;
@@ -122,8 +123,8 @@ public final class HistoryFile {
     return line;
   }
 
-  private static Line call(Operation<KvInput, KvOutput> operation) {
-    Line line = line("call", operation.id(), operation.call(), operation.callSeconds());
+  private static Line callLine(Operation<KvInput, KvOutput> operation) {
+    Line line = newLine("call", operation.id(), operation.call(), operation.callSeconds());
     line.client = operation.client();
     line.f = "get";
     line.key = operation.input().key();
@@ -135,8 +136,8 @@ public final class HistoryFile {
     return line;
   }
 
-  private static Line answer(int op, Operation.Return<KvOutput> answer) {
-    Line line = line("return", op, answer.stamp(), answer.seconds());
+  private static Line returnLine(int op, Operation.Return<KvOutput> answer) {
+    Line line = newLine("return", op, answer.stamp(), answer.seconds());
     line.err =
         switch (answer.output()) {
           case KvOutput.Stored _, KvOutput.Found _ -> "OK";
@@ -156,40 +157,40 @@ public final class HistoryFile {
   /**
    * Reads a history.
    *
-   * @throws IOException if a line is no event or contradicts another one; the message names it
+   * @throws IOException if a line is invalid or contradicts another; the message names the line
    */
   public static List<Operation<KvInput, KvOutput>> read(Path file) throws IOException {
-    List<Line> lines = lines(file);
+    List<Line> lines = readLines(file);
     lines.sort(BY_SEQ);
     Map<Integer, Operation<KvInput, KvOutput>> operations = new LinkedHashMap<>();
-    long before = Long.MIN_VALUE;
+    long previous = Long.MIN_VALUE;
     for (Line line : lines) {
-      long seq = line.need("seq", line.seq);
-      if (seq == before) {
-        throw line.problem("duplicate seq " + seq);
+      long seq = line.require("seq", line.seq);
+      if (seq == previous) {
+        throw line.error("duplicate seq " + seq);
       }
-      before = seq;
-      int op = line.need("op", line.op);
+      previous = seq;
+      int op = line.require("op", line.op);
       try {
-        operations.put(op, after(line, op, seq, Optional.ofNullable(operations.get(op))));
-      } catch (IllegalArgumentException e) { // what Operation does not accept
-        throw line.problem(String.valueOf(e.getMessage()));
+        operations.put(op, applyLine(line, op, seq, Optional.ofNullable(operations.get(op))));
+      } catch (IllegalArgumentException e) { // from Operation's argument checks
+        throw line.error(String.valueOf(e.getMessage()));
       }
     }
     return List.copyOf(operations.values());
   }
 
-  private static List<Line> lines(Path file) throws IOException {
+  private static List<Line> readLines(Path file) throws IOException {
     List<Line> lines = new ArrayList<>();
-    Charset charset = charset(file);
+    Charset charset = detectCharset(file);
     try (BufferedReader in = Files.newBufferedReader(file, charset)) {
       long number = 0;
       for (String text = in.readLine(); text != null; text = in.readLine()) {
         number++;
         text = number == 1 && text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
         if (!text.isBlank()) {
-          Line line = line(number, text);
-          if (!isFormat(line)) {
+          Line line = parseLine(number, text);
+          if (!isFormatHeader(line)) {
             lines.add(line);
           }
         }
@@ -200,8 +201,8 @@ public final class HistoryFile {
     return lines;
   }
 
-  /** UTF-8, or UTF-16 as PowerShell writes it: with a byte-order mark, or a zero beside the "{". */
-  private static Charset charset(Path file) throws IOException {
+  /** Detects PowerShell's UTF-16 by its byte-order mark or by a zero byte next to the first "{". */
+  private static Charset detectCharset(Path file) throws IOException {
     try (InputStream in = Files.newInputStream(file)) {
       int first = in.read();
       int second = in.read();
@@ -214,12 +215,12 @@ public final class HistoryFile {
     }
   }
 
-  private static Line line(long number, String text) throws IOException {
+  private static Line parseLine(long number, String text) throws IOException {
     try {
       Line line = GSON.fromJson(text, Line.class);
       if (line != null) {
         line.number = number;
-        line.text = text.contains("null") ? text : ""; // a large history must fit into memory
+        line.text = text.contains("null") ? text : ""; // saves memory in large histories
         return line;
       }
     } catch (JsonParseException | NumberFormatException _) {
@@ -231,8 +232,7 @@ public final class HistoryFile {
     throw new IOException("line " + number + ": " + problem);
   }
 
-  /** Whether a line only names the format of the file. */
-  private static boolean isFormat(Line line) throws IOException {
+  private static boolean isFormatHeader(Line line) throws IOException {
     if (line.format == null || line.seq != null) {
       return false;
     }
@@ -245,54 +245,55 @@ public final class HistoryFile {
     return true;
   }
 
-  /** An operation after its call or its return; before its call it is empty. */
-  private static Operation<KvInput, KvOutput> after(
-      Line line, int op, long seq, Optional<Operation<KvInput, KvOutput>> before)
+  /** Returns the operation as updated by a call or return line. */
+  private static Operation<KvInput, KvOutput> applyLine(
+      Line line, int op, long seq, Optional<Operation<KvInput, KvOutput>> previous)
       throws IOException {
-    double seconds = line.need("t", line.t);
-    return switch (line.need("ev", line.ev)) {
+    double seconds = line.require("t", line.t);
+    return switch (line.require("ev", line.ev)) {
       case "call" -> {
-        if (before.isPresent()) {
-          throw line.problem("operation " + op + " has already been called");
+        if (previous.isPresent()) {
+          throw line.error("operation " + op + " has already been called");
         }
-        int client = line.need("client", line.client);
+        int client = line.require("client", line.client);
         yield new Operation<>(op, client, input(line), seq, seconds, Optional.empty());
       }
       case "return" -> {
-        var called = before.filter(Operation::isPending);
+        var called = previous.filter(Operation::isPending);
         if (called.isEmpty()) {
-          throw line.problem("operation " + op + " returns without a pending call");
+          throw line.error("operation " + op + " returns without a pending call");
         }
         KvOutput output = output(line, called.get().input());
         yield called.get().with(Optional.of(new Operation.Return<>(output, seq, seconds)));
       }
-      default -> throw line.problem("\"ev\" must be call or return");
+      default -> throw line.error("\"ev\" must be call or return");
     };
   }
 
   private static KvInput input(Line line) throws IOException {
-    String key = line.need("key", line.key);
-    return switch (line.need("f", line.f)) {
+    String key = line.require("key", line.key);
+    return switch (line.require("f", line.f)) {
       case "get" -> new KvInput.Get(key);
-      case "put" -> new KvInput.Put(key, line.need("val", line.val), line.need("ver", line.ver));
-      default -> throw line.problem("\"f\" must be get or put");
+      case "put" ->
+          new KvInput.Put(key, line.require("val", line.val), line.require("ver", line.ver));
+      default -> throw line.error("\"f\" must be get or put");
     };
   }
 
   private static KvOutput output(Line line, KvInput input) throws IOException {
-    String err = line.need("err", line.err);
+    String err = line.require("err", line.err);
     if (input instanceof KvInput.Get && Set.of("ErrVersion", "ErrMaybe").contains(err)) {
-      throw line.problem("a get cannot return " + err);
+      throw line.error("a get cannot return " + err);
     }
     return switch (err) {
       case "OK" ->
           input instanceof KvInput.Get
-              ? new KvOutput.Found(line.need("val", line.val), line.need("ver", line.ver))
+              ? new KvOutput.Found(line.require("val", line.val), line.require("ver", line.ver))
               : new KvOutput.Stored();
       case "ErrNoKey" -> new KvOutput.NoKey();
       case "ErrVersion" -> new KvOutput.WrongVersion();
       case "ErrMaybe" -> new KvOutput.Maybe();
-      default -> throw line.problem("\"err\" must be OK, ErrNoKey, ErrVersion or ErrMaybe");
+      default -> throw line.error("\"err\" must be OK, ErrNoKey, ErrVersion or ErrMaybe");
     };
   }
 }

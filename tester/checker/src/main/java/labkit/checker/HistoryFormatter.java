@@ -6,10 +6,8 @@ import java.util.Locale;
 import java.util.Map;
 
 /**
- * Formats operations and times for explanations.
- *
- * <p>Times have three decimals, or six if two different times in the explanation would look the
- * same.
+ * Formats operations and times for explanations. Times have three decimals, or six if two different
+ * times would otherwise look the same.
  */
 public final class HistoryFormatter {
 
@@ -19,8 +17,8 @@ public final class HistoryFormatter {
     this.decimals = decimals;
   }
 
-  /** Creates a wording for an explanation that mentions these operations. */
-  public static HistoryFormatter about(Collection<? extends Operation<?, ?>> operations) {
+  /** Creates a formatter that is precise enough to tell these operations' times apart. */
+  public static HistoryFormatter forOperations(Collection<? extends Operation<?, ?>> operations) {
     Map<String, Long> shown = new HashMap<>();
     HistoryFormatter coarse = new HistoryFormatter(3);
     for (Operation<?, ?> operation : operations) {
@@ -34,35 +32,33 @@ public final class HistoryFormatter {
   }
 
   private boolean isAmbiguous(Map<String, Long> shown, double seconds, long stamp) {
-    Long other = shown.put(number(seconds), stamp);
+    Long other = shown.put(formatNumber(seconds), stamp);
     return other != null && other != stamp;
   }
 
   private String seconds(double seconds) {
-    return number(seconds) + " s";
+    return formatNumber(seconds) + " s";
   }
 
-  /** When an operation was called. */
-  public String call(Operation<?, ?> operation) {
+  public String callTime(Operation<?, ?> operation) {
     return seconds(operation.callSeconds());
   }
 
-  /** When a completed operation returned. */
-  public String end(Operation<?, ?> operation) {
+  public String returnTime(Operation<?, ?> operation) {
     return seconds(operation.returned().orElseThrow().seconds());
   }
 
-  /** An operation as a line: client, times, and its call and answer in words. */
-  public String line(Operation<?, ?> operation, String inWords) {
+  /** Formats an operation as one line: its client, its times, and the description. */
+  public String line(Operation<?, ?> operation, String description) {
     return "  client %d  %s .. %s  %s"
         .formatted(
             operation.client(),
-            number(operation.callSeconds()),
-            operation.isPending() ? "(pending)" : end(operation),
-            inWords);
+            formatNumber(operation.callSeconds()),
+            operation.isPending() ? "(pending)" : returnTime(operation),
+            description);
   }
 
-  private String number(double seconds) {
+  private String formatNumber(double seconds) {
     return String.format(Locale.ROOT, "%." + decimals + "f", seconds);
   }
 }

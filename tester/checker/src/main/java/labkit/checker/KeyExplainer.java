@@ -9,28 +9,22 @@ import labkit.events.OperationText;
 /**
  * Explains why the history of one key is not linearizable.
  *
- * <p>It finds the first return after which no order explains all answers so far. The history up to
- * that moment, with later returns unknown, proves the explanation. Later answers are only used for
- * hints.
+ * <p>The proof uses only the shortest prefix of the history that is already illegal, and treats
+ * operations that return later as pending. Later replies are used only for hints.
  */
 final class KeyExplainer {
 
   private static final int MAX_OTHER_KEYS = 3;
 
   private final String key;
-  private final List<KeyOperation> whole;
-  private final long moment;
+  private final List<KeyOperation> history;
+  private final long firstIllegalStamp;
 
-  /**
-   * Creates an explainer and finds the first illegal moment.
-   *
-   * @param key the name of the key
-   * @param whole its history in the order of the calls; not linearizable
-   */
-  KeyExplainer(String key, List<KeyOperation> whole) {
+  /** Takes the key's operations in call order. They must not be linearizable. */
+  KeyExplainer(String key, List<KeyOperation> history) {
     this.key = key;
-    this.whole = whole;
-    this.moment = findFirstIllegalMoment();
+    this.history = history;
+    this.firstIllegalStamp = findFirstIllegalStamp();
   }
 
   String key() {
@@ -38,14 +32,14 @@ final class KeyExplainer {
   }
 
   /** The stamp of the return with which the history stopped being linearizable. */
-  long firstIllegalMoment() {
-    return moment;
+  long firstIllegalStamp() {
+    return firstIllegalStamp;
   }
 
-  /** Binary search works because later answers cannot make an illegal history legal. */
-  private long findFirstIllegalMoment() {
+  /** Binary search works because later replies cannot make an illegal history legal. */
+  private long findFirstIllegalStamp() {
     long[] ends =
-        whole.stream()
+        history.stream()
             .mapToLong(KeyOperation::end)
             .filter(end -> end != Operation.NEVER)
             .sorted()
@@ -65,36 +59,37 @@ final class KeyExplainer {
 
   private VersionFacts factsUpTo(long stamp) {
     return new VersionFacts(
-        whole.stream().filter(it -> it.call() <= stamp).map(it -> it.asOf(stamp)).toList());
+        history.stream().filter(it -> it.call() <= stamp).map(it -> it.asOf(stamp)).toList());
   }
 
   /**
-   * The explanation.
+   * Builds the explanation.
    *
-   * @param otherKeys the names of other keys whose histories are not linearizable
-   * @param circumstances the conditions of the run; empty if unknown
+   * @param otherKeys other keys whose histories are not linearizable
+   * @param conditions the conditions of the run; empty if unknown
    */
-  CheckResult.Illegal explain(List<String> otherKeys, Optional<Set<RunCondition>> circumstances) {
+  CheckResult.Illegal explain(List<String> otherKeys, Optional<Set<RunCondition>> conditions) {
     KeyOperation culprit =
-        whole.stream().filter(it -> it.end() == moment).findFirst().orElseThrow();
+        history.stream().filter(it -> it.end() == firstIllegalStamp).findFirst().orElseThrow();
     Proof proof = proof(culprit);
     List<String> lines = new ArrayList<>();
     lines.add(OperationText.cut(key) + ": " + proof.kind.label());
     lines.addAll(proof.lines);
-    long before = whole.stream().filter(operation -> operation.end() < moment).count();
+    long before = history.stream().filter(operation -> operation.end() < firstIllegalStamp).count();
     if (before > 0) {
       lines.add(
           "the history before %s is linearizable (completed operations: %d)"
-              .formatted(proof.end(culprit), before));
+              .formatted(proof.returnTime(culprit), before));
     }
-    String often = circumstances.map(proof.kind::often).orElseGet(proof.kind::often);
-    if (!often.isEmpty()) {
-      lines.add(CheckResult.OFTEN + often);
+    String commonCause = conditions.map(proof.kind::commonCause).orElseGet(proof.kind::commonCause);
+    if (!commonCause.isEmpty()) {
+      lines.add(CheckResult.OFTEN + commonCause);
     }
     if (!otherKeys.isEmpty()) {
-      int left = Math.max(0, otherKeys.size() - MAX_OTHER_KEYS);
-      String named = String.join(", ", otherKeys.subList(0, otherKeys.size() - left));
-      lines.add("also not linearizable: " + named + (left > 0 ? " and " + left + " more" : ""));
+      int omitted = Math.max(0, otherKeys.size() - MAX_OTHER_KEYS);
+      String named = String.join(", ", otherKeys.subList(0, otherKeys.size() - omitted));
+      lines.add(
+          "also not linearizable: " + named + (omitted > 0 ? " and " + omitted + " more" : ""));
     }
     return new CheckResult.Illegal(
         proof.kind.label(),
@@ -103,13 +98,13 @@ final class KeyExplainer {
   }
 
   private Proof proof(KeyOperation culprit) {
-    VersionFacts facts = factsUpTo(moment);
+    VersionFacts facts = factsUpTo(firstIllegalStamp);
     return facts
         .conflict()
-        .or(() -> PairProof.of(facts, whole))
+        .or(() -> PairProof.of(facts, history))
         .or(() ->
-            CreationTimes.contradiction(facts.versions())
-                .map(chain -> ChainProof.of(chain, culprit, whole)))
+            CreationTimes.findContradiction(facts.versions())
+                .map(chain -> ChainProof.of(chain, culprit, history)))
         .orElseThrow();
   }
 }

@@ -12,12 +12,12 @@ import labkit.checker.KvOutput.WrongVersion;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An operation on one key in the form that the exact checker uses, as known at some moment.
+ * An operation on one key, flattened for the checker, as it was known at some point in the history.
  *
- * @param operation the whole operation, including a return after that moment
- * @param kind the request and the answer together
+ * @param operation the original operation, which may include a later return
+ * @param kind the combination of request and reply
  * @param version the version that a Get found, or that a Put requires
- * @param value the value found or to be stored; empty if none was found
+ * @param value the value that a Get found or a Put writes; empty if the Get found none
  * @param end the stamp of the return; {@link Operation#NEVER} if pending
  */
 record KeyOperation(
@@ -35,11 +35,11 @@ record KeyOperation(
     GET_PENDING,
     PUT_STORED,
     PUT_NO_KEY,
-    /** Put, answered ErrVersion. */
-    PUT_REFUSED,
+    /** A Put that returned ErrVersion. */
+    PUT_REJECTED,
     PUT_MAYBE,
     PUT_PENDING,
-    /** An answer that is wrong in every state. */
+    /** A reply that is wrong whatever the state of the key. */
     IMPOSSIBLE
   }
 
@@ -47,30 +47,31 @@ record KeyOperation(
     return of(operation, operation.output());
   }
 
-  private static KeyOperation of(Operation<KvInput, KvOutput> whole, Optional<KvOutput> output) {
-    long end = output.isPresent() ? whole.end() : Operation.NEVER;
-    if (whole.input() instanceof Put put) {
-      Kind kind = output.map(answer -> putKind(put, answer)).orElse(Kind.PUT_PENDING);
-      return new KeyOperation(whole, kind, put.version(), put.value(), whole.call(), end);
+  private static KeyOperation of(
+      Operation<KvInput, KvOutput> operation, Optional<KvOutput> output) {
+    long end = output.isPresent() ? operation.end() : Operation.NEVER;
+    if (operation.input() instanceof Put put) {
+      Kind kind = output.map(answer -> kindOfPut(put, answer)).orElse(Kind.PUT_PENDING);
+      return new KeyOperation(operation, kind, put.version(), put.value(), operation.call(), end);
     }
-    Kind kind = output.map(KeyOperation::getKind).orElse(Kind.GET_PENDING);
+    Kind kind = output.map(KeyOperation::kindOfGet).orElse(Kind.GET_PENDING);
     return output.orElse(null) instanceof Found(String value, long version)
-        ? new KeyOperation(whole, kind, version, value, whole.call(), end)
-        : new KeyOperation(whole, kind, 0, "", whole.call(), end);
+        ? new KeyOperation(operation, kind, version, value, operation.call(), end)
+        : new KeyOperation(operation, kind, 0, "", operation.call(), end);
   }
 
-  /** The operation as known at a moment of the history: pending if it returned later. */
+  /** This operation as it was known at a stamp: pending if it returned later. */
   KeyOperation asOf(long stamp) {
     return end <= stamp ? this : of(operation, Optional.empty());
   }
 
-  /** The one that was called later; the first if both were called at once. */
-  static @Nullable KeyOperation calledLater(
+  /** Returns whichever was called later, or the first on a tie. Ignores nulls. */
+  static @Nullable KeyOperation laterCalled(
       @Nullable KeyOperation first, @Nullable KeyOperation second) {
     return first == null || (second != null && second.call > first.call) ? second : first;
   }
 
-  private static Kind getKind(KvOutput output) {
+  private static Kind kindOfGet(KvOutput output) {
     return switch (output) {
       case Found(_, long version) -> version > 0 ? Kind.GET_FOUND : Kind.IMPOSSIBLE;
       case NoKey _ -> Kind.GET_NO_KEY;
@@ -78,12 +79,12 @@ record KeyOperation(
     };
   }
 
-  private static Kind putKind(Put put, KvOutput output) {
+  private static Kind kindOfPut(Put put, KvOutput output) {
     return switch (output) {
       case Stored _ -> put.version() >= 0 ? Kind.PUT_STORED : Kind.IMPOSSIBLE;
-      // A Put with version 0 creates a missing key. If the key exists, the answer is ErrVersion.
+      // A Put with version 0 creates a missing key, and gets ErrVersion for an existing one.
       case NoKey _ -> put.version() != 0 ? Kind.PUT_NO_KEY : Kind.IMPOSSIBLE;
-      case WrongVersion _ -> Kind.PUT_REFUSED;
+      case WrongVersion _ -> Kind.PUT_REJECTED;
       case Maybe _ -> Kind.PUT_MAYBE;
       case Found _ -> Kind.IMPOSSIBLE;
     };
@@ -93,46 +94,45 @@ record KeyOperation(
     return operation.id();
   }
 
-  /** Whether it is a Put that is pending or has a possible answer. */
+  /** Whether this is a Put whose reply, if it has one, is not {@code IMPOSSIBLE}. */
   boolean isPut() {
     return switch (kind) {
-      case PUT_STORED, PUT_NO_KEY, PUT_REFUSED, PUT_MAYBE, PUT_PENDING -> true;
+      case PUT_STORED, PUT_NO_KEY, PUT_REJECTED, PUT_MAYBE, PUT_PENDING -> true;
       case GET_FOUND, GET_NO_KEY, GET_PENDING, IMPOSSIBLE -> false;
     };
   }
 
-  /** The answer proves that this version or a higher one existed; 0 if it proves nothing. */
+  /** The reply proves that at least this version existed; 0 if it proves nothing. */
   long provenVersion() {
     return switch (kind) {
       case GET_FOUND -> version;
       case PUT_STORED -> version < Long.MAX_VALUE ? version + 1 : version;
-      // For a missing key the answer would be ErrNoKey or OK. So the key existed, and if the Put
-      // required version 1, the version was higher.
-      case PUT_REFUSED -> version == 1 ? 2 : 1;
+      // A missing key would have given ErrNoKey or OK, so the key existed. If the Put required
+      // version 1, the key's version must have been higher.
+      case PUT_REJECTED -> version == 1 ? 2 : 1;
       case PUT_MAYBE -> version == 0 ? 1 : 0;
       case GET_NO_KEY, PUT_NO_KEY, PUT_PENDING, GET_PENDING, IMPOSSIBLE -> 0;
     };
   }
 
-  /** The reason in words why that version must have existed. */
-  String proof() {
+  /** Explains why {@link #provenVersion} must have existed. */
+  String describeEvidence() {
     long proven = provenVersion();
     return switch (kind) {
       case GET_FOUND -> "a Get had returned version " + proven;
       case PUT_STORED -> "a successful Put had created version " + proven;
-      case PUT_REFUSED, PUT_MAYBE ->
-          "a Put had returned " + answer() + ", so version " + proven + " existed";
+      case PUT_REJECTED, PUT_MAYBE ->
+          "a Put had returned " + describeResult() + ", so version " + proven + " existed";
       case GET_NO_KEY, PUT_NO_KEY, PUT_PENDING, GET_PENDING, IMPOSSIBLE ->
           "version " + proven + " existed";
     };
   }
 
-  /** The answer in words. */
-  String answer() {
+  String describeResult() {
     return operation.output().orElseThrow().describe();
   }
 
-  /** Why the answer is wrong in every state. */
+  /** Explains why an {@code IMPOSSIBLE} reply can never be right. */
   String whyImpossible() {
     KvOutput output = operation.output().orElseThrow();
     if (operation.input() instanceof Get) {
@@ -147,8 +147,8 @@ record KeyOperation(
     };
   }
 
-  /** A Get that found what this Put would have created. */
-  Optional<KeyOperation> effectIn(List<KeyOperation> history) {
+  /** Finds a Get that returned the value and version that this Put would have created. */
+  Optional<KeyOperation> findGetThatSawEffect(List<KeyOperation> history) {
     return history.stream()
         .filter(get -> get.kind == Kind.GET_FOUND && get.version == version + 1)
         .filter(get -> get.value.equals(value))

@@ -3,8 +3,8 @@ package labkit.checker;
 import java.util.Set;
 
 /**
- * The kinds of faults that the exact checker distinguishes. A label that ends in a question mark is
- * only a suspicion.
+ * The kinds of linearizability violation that the checker distinguishes. A label that ends in a
+ * question mark is only a likely diagnosis.
  */
 enum KeyViolationKind {
   IMPOSSIBLE_ANSWER("impossible answer", ""),
@@ -44,44 +44,43 @@ enum KeyViolationKind {
   CONTRADICTION("contradictory replies", "");
 
   private final String label;
-  private final String often;
+  private final String commonCause;
 
-  KeyViolationKind(String label, String often) {
+  KeyViolationKind(String label, String commonCause) {
     this.label = label;
-    this.often = often;
+    this.commonCause = commonCause;
   }
 
-  /** The fault in a few words. */
   String label() {
     return label;
   }
 
-  /** The usual cause; empty if there is none. */
-  String often() {
-    return often;
+  /** The bug that usually causes this violation; empty if no single bug stands out. */
+  String commonCause() {
+    return commonCause;
   }
 
-  /** The usual cause under these conditions: causes that they rule out are left out. */
-  String often(Set<RunCondition> circumstances) {
-    boolean isLoss =
+  /** The usual cause, leaving out those that the run's conditions rule out. */
+  String commonCause(Set<RunCondition> conditions) {
+    boolean isDataLoss =
         this == LOST_UPDATE || this == NO_KEY_AFTER_CREATION || this == VERSION_WENT_BACKWARDS;
-    if (!isLoss) {
-      return often;
+    if (!isDataLoss) {
+      return commonCause;
     }
     boolean canLoseEntries =
-        circumstances.contains(RunCondition.CRASHES)
-            || circumstances.contains(RunCondition.LOST_MESSAGES);
-    String other = canLoseEntries && this == LOST_UPDATE ? often : withoutLosses();
-    return circumstances.contains(RunCondition.SNAPSHOTS_READ)
-        ? FORGETFUL + "; or " + other
+        conditions.contains(RunCondition.CRASHES)
+            || conditions.contains(RunCondition.LOST_MESSAGES);
+    String other = canLoseEntries && this == LOST_UPDATE ? commonCause : causeWithoutDataLoss();
+    return conditions.contains(RunCondition.SNAPSHOTS_READ)
+        ? SNAPSHOT_CAUSE + "; or " + other
         : other;
   }
 
-  private String withoutLosses() {
+  private String causeWithoutDataLoss() {
     return this == LOST_UPDATE
         ? "a server replies before executing the operation, or with another operation's" + " result"
-        : STALE_READ.often;
+        : STALE_READ.commonCause;
   }
 
-  private static final String FORGETFUL = "a snapshot or a restart loses earlier Puts";
+  private static final String SNAPSHOT_CAUSE = "a snapshot or a restart loses earlier Puts";
 }

@@ -10,39 +10,36 @@ import java.util.Set;
 import labkit.events.OperationText;
 
 /**
- * Checks histories of the lab's key/value service. It always reaches a verdict, in O(n log n).
+ * Checks key/value histories for linearizability, in O(n log n). Thread-safe.
  *
- * <p>This is possible because exactly one Put creates each version of a key. So the order of the
- * effects is known, and only their times are unknown. The answers give simple constraints on these
- * times. docs/internals/checker.md has the proof.
+ * <p>The general problem is NP-complete, but here exactly one Put creates each version of a key.
+ * The order of the writes is therefore known and only their times are not, and each reply puts a
+ * simple constraint on those times. docs/internals/checker.md has the proof.
  *
- * <p>An ErrMaybe means that a later send of the Put was refused: at some moment between call and
- * return the key's version differed from the Put's. An earlier send may have been executed, or may
- * still be on its way and be executed after the clerk has returned. The verdict is sound only if
- * the network never delivers a request twice: otherwise an executed Put can be answered ErrVersion
- * without a re-send.
- *
- * <p>Threading: any number of threads; each check is on its own.
+ * <p>ErrMaybe means that a retry of the Put was rejected, so at some point during the call the
+ * key's version differed from the Put's. An earlier attempt may have been executed, or may still be
+ * in flight and execute after the clerk returns. The verdict is sound only if duplicated requests
+ * have no visible effect; otherwise an executed Put could return ErrVersion without a retry.
  */
 public final class KvChecker {
 
   /** Empty if unknown. */
-  private final Optional<Set<RunCondition>> circumstances;
+  private final Optional<Set<RunCondition>> conditions;
 
-  /** Creates a checker for histories from unknown conditions. */
+  /** Creates a checker for runs whose conditions are unknown. */
   public KvChecker() {
-    circumstances = Optional.empty();
+    conditions = Optional.empty();
   }
 
   /** Creates a checker whose explanations take the conditions of the run into account. */
-  public KvChecker(Set<RunCondition> circumstances) {
-    this.circumstances = Optional.of(Set.copyOf(circumstances));
+  public KvChecker(Set<RunCondition> conditions) {
+    this.conditions = Optional.of(Set.copyOf(conditions));
   }
 
   /**
-   * Judges a whole history.
+   * Checks a complete history.
    *
-   * @param history the operations of all clients, in any order, with different ids
+   * @param history the operations of all clients, in any order
    * @throws IllegalArgumentException if two operations have the same id
    */
   public CheckResult check(List<Operation<KvInput, KvOutput>> history) {
@@ -61,14 +58,14 @@ public final class KvChecker {
         illegal.add(new KeyExplainer("key \"" + key + '"', operations));
       }
     });
-    return illegal.isEmpty() ? new CheckResult.Legal(keys.size()) : firstOf(illegal);
+    return illegal.isEmpty() ? new CheckResult.Legal(keys.size()) : explainFirst(illegal);
   }
 
-  /** Explains the key whose fault came first, and only names the others. */
-  private CheckResult.Illegal firstOf(List<KeyExplainer> illegal) {
-    illegal.sort(Comparator.comparingLong(KeyExplainer::firstIllegalMoment));
+  /** Explains the key with the earliest violation, and only lists the others. */
+  private CheckResult.Illegal explainFirst(List<KeyExplainer> illegal) {
+    illegal.sort(Comparator.comparingLong(KeyExplainer::firstIllegalStamp));
     List<String> others =
         illegal.stream().skip(1).map(KeyExplainer::key).map(OperationText::cut).toList();
-    return illegal.getFirst().explain(others, circumstances);
+    return illegal.getFirst().explain(others, conditions);
   }
 }

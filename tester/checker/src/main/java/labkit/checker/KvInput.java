@@ -3,13 +3,13 @@ package labkit.checker;
 import java.util.Optional;
 import labkit.events.OperationText;
 
-/** A request of a clerk to the key/value service. */
+/** A clerk's request to the key/value service. */
 public sealed interface KvInput {
 
   /** The key to read or write. */
   String key();
 
-  /** The request and its answer in words; empty if there was none. */
+  /** Describes the request and its reply, which is empty if the operation is pending. */
   default String describe(Optional<KvOutput> answer) {
     String request =
         switch (this) {
@@ -20,13 +20,13 @@ public sealed interface KvInput {
     return request + " -> " + answer.map(KvOutput::describe).orElse("no answer");
   }
 
-  /** Asks for the value and the version of a key. */
+  /** Reads a key's value and version. */
   record Get(String key) implements KvInput {}
 
   /**
-   * Asks to store a value if the key has this version.
+   * Stores a value if the key has the expected version.
    *
-   * @param version the version that the key must have; 0: the key must not exist
+   * @param version the expected version; 0 means that the key must not exist
    */
   record Put(String key, String value, long version) implements KvInput {}
 }

@@ -2,10 +2,10 @@ package labkit.checker;
 
 import labkit.events.OperationText;
 
-/** An answer that a clerk returns. */
+/** The result that a clerk returns for an operation. */
 public sealed interface KvOutput {
 
-  /** The answer in words. */
+  /** Describes the result for a failure report. */
   default String describe() {
     return switch (this) {
       case Found(String value, long version) -> OperationText.value(value, version);
@@ -16,21 +16,18 @@ public sealed interface KvOutput {
     };
   }
 
-  /** OK to a Get: the value and the version. */
+  /** A successful Get. */
   record Found(String value, long version) implements KvOutput {}
 
-  /** OK to a Put. */
+  /** A successful Put. */
   record Stored() implements KvOutput {}
 
-  /** ErrNoKey: the key did not exist. A Put was not executed. */
+  /** ErrNoKey: the key did not exist, so a Put was not executed. */
   record NoKey() implements KvOutput {}
 
-  /** ErrVersion to a Put: the key had another version. The Put was not executed. */
+  /** ErrVersion: the key had a different version, so the Put was not executed. */
   record WrongVersion() implements KvOutput {}
 
-  /**
-   * ErrMaybe to a Put: a later send of the Put was refused, so it is unknown whether an earlier
-   * send was executed.
-   */
+  /** ErrMaybe: a retry of the Put was rejected, and an earlier attempt may have been executed. */
   record Maybe() implements KvOutput {}
 }

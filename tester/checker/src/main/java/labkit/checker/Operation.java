@@ -4,17 +4,16 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One call of a client and, unless it is pending, its return.
+ * A client's call and, unless it is pending, its return.
  *
- * <p>Stamps order all calls and returns of a history: x came before y if and only if x's end is
- * smaller than y's call. The seconds are only shown to people and never decide a verdict.
+ * <p>Stamps order all calls and returns in a history: x precedes y if and only if x's end is less
+ * than y's call. Times in seconds are only for display and never affect a verdict.
  *
- * @param id the operation's id, unique in its history
- * @param client the client that called; a client has at most one operation running at a time
- * @param input the arguments of the operation
+ * @param id unique within the history
+ * @param client the caller, which runs at most one operation at a time
  * @param call the stamp of the call
- * @param callSeconds the time of the call, in seconds of the test
- * @param returned the return; empty for a pending operation, which may or may not have taken effect
+ * @param callSeconds the test time of the call
+ * @param returned empty for a pending operation, which may or may not have taken effect
  */
 public record Operation<I, O>(
     int id, int client, I input, long call, double callSeconds, Optional<Return<O>> returned) {
@@ -22,24 +21,18 @@ public record Operation<I, O>(
   /** The end of a pending operation: later than every stamp. */
   public static final long NEVER = Long.MAX_VALUE;
 
-  /**
-   * The return of an operation.
-   *
-   * @param output the answer
-   * @param stamp the stamp of the return
-   * @param seconds the time of the return, in seconds of the test
-   */
+  /** An operation's result, with the stamp and the test time at which it returned. */
   public record Return<O>(O output, long stamp, double seconds) {
     public Return {
-      requireSomething(output, "the output");
-      requireMoment(stamp, seconds);
+      requireNonNull(output, "the output");
+      requireValidTime(stamp, seconds);
     }
   }
 
-  /** Checks that nothing is null, and that the operation did not return before its call. */
+  /** Rejects a null input, an invalid time, and a return that precedes the call. */
   public Operation {
-    requireSomething(input, "the input");
-    requireMoment(call, callSeconds);
+    requireNonNull(input, "the input");
+    requireValidTime(call, callSeconds);
     if (returned.isPresent() && returned.get().stamp() < call) {
       throw new IllegalArgumentException(
           "operation %d returns at %d, before its call at %d"
@@ -47,12 +40,11 @@ public record Operation<I, O>(
     }
   }
 
-  /** The same call with another return, or none. */
+  /** A copy with a different return, or with none. */
   public Operation<I, O> with(Optional<Return<O>> end) {
     return new Operation<>(id, client, input, call, callSeconds, end);
   }
 
-  /** Whether the operation has not returned. */
   public boolean isPending() {
     return returned.isEmpty();
   }
@@ -62,18 +54,18 @@ public record Operation<I, O>(
     return returned.isPresent() ? returned.get().stamp() : NEVER;
   }
 
-  /** The answer, if there is one. */
+  /** The result; empty if the operation is pending. */
   public Optional<O> output() {
     return returned.map(Return::output);
   }
 
-  private static void requireSomething(@Nullable Object part, String name) {
+  private static void requireNonNull(@Nullable Object part, String name) {
     if (part == null) {
       throw new IllegalArgumentException(name + " of an operation must not be null");
     }
   }
 
-  private static void requireMoment(long stamp, double seconds) {
+  private static void requireValidTime(long stamp, double seconds) {
     if (stamp == NEVER || stamp == Long.MIN_VALUE) {
       throw new IllegalArgumentException("stamp " + stamp + " is out of range");
     }

@@ -8,8 +8,8 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds clients that had two operations running at once. Verdicts do not depend on this, but it
- * means that two threads shared a client or that the history has wrong client numbers.
+ * Finds clients that ran two operations at once. This does not affect the verdict, but it means
+ * that two threads shared a client or that the history has the wrong client numbers.
  */
 public final class OverlappingCalls {
 
@@ -17,21 +17,22 @@ public final class OverlappingCalls {
 
   private OverlappingCalls() {}
 
-  /** A sentence about the first overlap and the number of others; empty if there is none. */
+  /** Describes the first overlap and counts the rest; empty if there is none. */
   public static <I, O> Optional<String> warning(List<Operation<I, O>> history) {
     List<Overlap> overlaps = overlaps(history);
     if (overlaps.isEmpty()) {
       return Optional.empty();
     }
     Overlap first = overlaps.getFirst();
-    HistoryFormatter wording = HistoryFormatter.about(List.of(first.running, first.called));
+    HistoryFormatter formatter =
+        HistoryFormatter.forOperations(List.of(first.running, first.called));
     String more = overlaps.size() == 1 ? "" : " (and %d more)".formatted(overlaps.size() - 1);
     return Optional.of(
         "client %d called operation %d at %s while its operation %d was still pending%s"
             .formatted(
                 first.called.client(),
                 first.called.id(),
-                wording.call(first.called),
+                formatter.callTime(first.called),
                 first.running.id(),
                 more));
   }

@@ -7,91 +7,100 @@ import labkit.checker.VersionFacts.Version;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The simple proof from two facts: a version existed at one moment, but at a later moment it did
- * not exist yet, or no Put had been called that can have created it.
+ * Explains a violation with two facts: a version existed at one time, but at a later time it either
+ * did not exist yet or no Put that could have created it had been called.
  */
 final class PairProof {
 
   private PairProof() {}
 
   /**
-   * The proof; empty if two facts do not suffice.
+   * Returns the proof, or empty if two facts are not enough.
    *
-   * @param facts of the history up to its first illegal moment; without a conflict
-   * @param whole the whole history in the order of the calls, for hints
+   * @param facts from the history up to its first illegal stamp; must have no conflict
+   * @param fullHistory in call order; used only for hints
    */
-  static Optional<Proof> of(VersionFacts facts, List<KeyOperation> whole) {
+  static Optional<Proof> of(VersionFacts facts, List<KeyOperation> fullHistory) {
     KeyOperation reader = null;
     KeyOperation creator = null;
     // A lower bound for one version also holds for all later versions.
     for (Version version : facts.versions()) {
-      reader = KeyOperation.calledLater(reader, version.reader);
-      creator = KeyOperation.calledLater(creator, version.firstPut);
+      reader = KeyOperation.laterCalled(reader, version.previousVersionReader);
+      creator = KeyOperation.laterCalled(creator, version.firstCandidatePut);
       KeyOperation evidence = version.evidence;
       if (evidence == null) {
         continue;
       }
       if (reader != null && reader.call() > evidence.end()) {
-        return Optional.of(goneAgain(evidence, reader, whole));
+        return Optional.of(versionDisappeared(evidence, reader, fullHistory));
       }
       if (creator != null && creator.call() > evidence.end()) {
         Version created = facts.versions().get((int) creator.version());
-        return Optional.of(new MissingCreator(created, facts).calledTooLate(evidence, creator));
+        return Optional.of(
+            new MissingCreatorProof(created, facts).calledTooLate(evidence, creator));
       }
-      if (version.firstPut == null) {
-        return Optional.of(new MissingCreator(version, facts).notCalled(evidence, whole));
+      if (version.firstCandidatePut == null) {
+        return Optional.of(
+            new MissingCreatorProof(version, facts).neverCalled(evidence, fullHistory));
       }
     }
     return Optional.empty();
   }
 
-  /** A version existed, and then was not found. */
-  private static Proof goneAgain(
-      KeyOperation evidence, KeyOperation reader, List<KeyOperation> whole) {
+  /** A version existed, but a later operation did not find it. */
+  private static Proof versionDisappeared(
+      KeyOperation evidence, KeyOperation reader, List<KeyOperation> fullHistory) {
     long version = evidence.provenVersion();
-    KeyOperation instead =
-        whole.stream()
+    KeyOperation rivalPut =
+        fullHistory.stream()
             .filter(put -> evidence.kind() == Kind.PUT_STORED && put.kind() == Kind.PUT_STORED)
             .filter(put -> put.version() == evidence.version() && put.id() != evidence.id())
             .findFirst()
             .orElse(null);
     List<KeyOperation> laterGets =
-        whole.stream()
+        fullHistory.stream()
             .filter(get -> get.kind() == Kind.GET_FOUND || get.kind() == Kind.GET_NO_KEY)
             .filter(get -> get.call() > reader.end())
             .toList();
-    KeyOperation again =
+    KeyOperation laterSighting =
         laterGets.stream().filter(get -> get.version() >= version).findFirst().orElse(null);
     Proof proof =
         new Proof(
-            kind(evidence, reader, instead), evidence, reader, instead != null ? instead : again);
+            kind(evidence, reader, rivalPut),
+            evidence,
+            reader,
+            rivalPut != null ? rivalPut : laterSighting);
     proof.lines.add(
-        "%s, but at %s %s".formatted(found(proof, reader), proof.end(evidence), evidence.proof()));
-    if (instead != null) {
+        "%s, but at %s %s"
+            .formatted(
+                describeRead(proof, reader),
+                proof.returnTime(evidence),
+                evidence.describeEvidence()));
+    if (rivalPut != null) {
       proof.lines.add("another Put with version %d also succeeded".formatted(evidence.version()));
-    } else if (again != null) {
+    } else if (laterSighting != null) {
       proof.lines.add("version %d was not lost, because a later Get saw it".formatted(version));
     } else if (!laterGets.isEmpty()) {
       proof.lines.add("no later Get saw version %d, so it may have been lost".formatted(version));
     }
-    return proof.withOperations();
+    return proof.appendOperations();
   }
 
   private static KeyViolationKind kind(
-      KeyOperation evidence, KeyOperation reader, @Nullable KeyOperation instead) {
+      KeyOperation evidence, KeyOperation reader, @Nullable KeyOperation rivalPut) {
     if (reader.kind() != Kind.GET_FOUND) {
       return KeyViolationKind.NO_KEY_AFTER_CREATION;
     }
     return switch (evidence.kind()) {
       case GET_FOUND -> KeyViolationKind.VERSION_WENT_BACKWARDS;
       case PUT_STORED ->
-          instead != null ? KeyViolationKind.LOST_UPDATE : KeyViolationKind.STALE_READ;
+          rivalPut != null ? KeyViolationKind.LOST_UPDATE : KeyViolationKind.STALE_READ;
       default -> KeyViolationKind.STALE_READ_OR_SPURIOUS_ERR_VERSION;
     };
   }
 
-  private static String found(Proof proof, KeyOperation reader) {
-    String call = proof.call(reader);
+  private static String describeRead(Proof proof, KeyOperation reader) {
+    String call = proof.callTime(reader);
     return switch (reader.kind()) {
       case GET_FOUND -> "a Get called at %s returned version %d".formatted(call, reader.version());
       case GET_NO_KEY -> "a Get called at %s returned ErrNoKey".formatted(call);

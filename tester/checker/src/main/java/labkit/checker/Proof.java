@@ -8,8 +8,8 @@ import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Says in words why the history of one key is not linearizable. The operations that it uses come
- * first, because they decide how many decimals its times need.
+ * The text that explains why one key's history is not linearizable. It takes its operations up
+ * front, because they determine how many decimals the times need.
  */
 final class Proof {
 
@@ -18,41 +18,39 @@ final class Proof {
   final List<String> lines = new ArrayList<>();
   private final HistoryFormatter formatter;
 
-  /** Begins a proof that uses these operations; null stands for one that was not found. */
+  /** Starts a proof about these operations, ignoring nulls. */
   Proof(KeyViolationKind kind, @Nullable KeyOperation... used) {
     this.kind = kind;
     operations = Arrays.stream(used).filter(Objects::nonNull).distinct().toList();
-    formatter = HistoryFormatter.about(operations.stream().map(KeyOperation::operation).toList());
+    formatter =
+        HistoryFormatter.forOperations(operations.stream().map(KeyOperation::operation).toList());
   }
 
-  /** A proof of one sentence, which needs no times. */
+  /** Creates a one-sentence proof, followed by its operations. */
   static Proof of(KeyViolationKind kind, String sentence, KeyOperation... used) {
     Proof proof = new Proof(kind, used);
     proof.lines.add(sentence);
-    return proof.withOperations();
+    return proof.appendOperations();
   }
 
-  /** Adds a line for each operation, in the order of the calls. */
-  Proof withOperations() {
+  /** Adds a line for each operation, in call order. */
+  Proof appendOperations() {
     operations.stream()
         .sorted(Comparator.comparingLong(KeyOperation::call))
         .forEach(operation -> lines.add(line(operation)));
     return this;
   }
 
-  /** The client and the times of an operation, its call and its answer. */
   String line(KeyOperation operation) {
-    Operation<KvInput, KvOutput> whole = operation.operation();
-    return formatter.line(whole, whole.input().describe(whole.output()));
+    Operation<KvInput, KvOutput> original = operation.operation();
+    return formatter.line(original, original.input().describe(original.output()));
   }
 
-  /** When an operation was called. */
-  String call(KeyOperation operation) {
-    return formatter.call(operation.operation());
+  String callTime(KeyOperation operation) {
+    return formatter.callTime(operation.operation());
   }
 
-  /** When an operation returned. */
-  String end(KeyOperation operation) {
-    return formatter.end(operation.operation());
+  String returnTime(KeyOperation operation) {
+    return formatter.returnTime(operation.operation());
   }
 }

@@ -1,11 +1,11 @@
 package labkit.checker;
 
-/** Conditions during a run that can cause faults in its history. */
+/** Conditions of a run that make some causes of a violation possible. */
 public enum RunCondition {
-  /** Servers have crashed and started again. */
+  /** Servers crashed and restarted. */
   CRASHES,
-  /** Restarted servers have read snapshots, or may have. */
+  /** Restarted servers may have restored snapshots. */
   SNAPSHOTS_READ,
-  /** Messages were lost, or servers were cut off. */
+  /** Messages were dropped, or servers were partitioned. */
   LOST_MESSAGES
 }

@@ -7,62 +7,64 @@ import labkit.checker.KeyOperation.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What the answers about one key prove about each of its versions.
+ * What the replies for one key prove about each of its versions.
  *
- * <p>Exactly one Put creates each version, so two values for a version, or two acknowledged Puts
- * that create it, are a conflict. Times are checked only if there is no conflict.
+ * <p>Exactly one Put creates each version, so two values for one version conflict, as do two
+ * successful Puts that create it. Times are checked only if there is no such conflict.
  */
 final class VersionFacts {
 
-  /** The operations that say most about a version; null if there is no such operation. */
+  /** The operations that constrain a version most tightly. A field is null if there is none. */
   static final class Version {
 
     final int number;
 
-    /** A Get that found it. */
+    /** A Get that returned this version. */
     @Nullable KeyOperation seenBy;
 
-    /** The acknowledged Put that created it. */
+    /** The successful Put that created it. */
     @Nullable KeyOperation storedBy;
 
-    /** The first Put to be called that can have created it. Without one it never existed. */
-    @Nullable KeyOperation firstPut;
+    /** The earliest called Put that could have created it. If null, it never existed. */
+    @Nullable KeyOperation firstCandidatePut;
 
-    /** The last operation to be called that found the version before it. */
-    @Nullable KeyOperation reader;
+    /** The last called operation that still found the previous version. */
+    @Nullable KeyOperation previousVersionReader;
 
-    /** The first operation to return whose answer proves that it existed. */
+    /** The earliest operation to return with a reply that proves that this version existed. */
     @Nullable KeyOperation evidence;
 
-    /** The Puts that required it and were refused: each of them found another version. */
-    final List<KeyOperation> refused = new ArrayList<>();
+    /** The Puts that required this version and were rejected, so each found a different one. */
+    final List<KeyOperation> rejectedPuts = new ArrayList<>();
 
     private Version(int number) {
       this.number = number;
     }
 
-    /** The earliest time of its creation; {@link Operation#NEVER} if it never existed. */
+    /** The earliest possible creation time; {@link Operation#NEVER} if it never existed. */
     long earliest() {
-      if (firstPut == null) {
+      if (firstCandidatePut == null) {
         return Operation.NEVER;
       }
-      return reader == null ? firstPut.call() : Math.max(firstPut.call(), reader.call());
+      return previousVersionReader == null
+          ? firstCandidatePut.call()
+          : Math.max(firstCandidatePut.call(), previousVersionReader.call());
     }
 
-    /** The latest time of its creation. */
+    /** The latest possible creation time. */
     long latest() {
       return evidence == null ? Operation.NEVER : evidence.end();
     }
 
-    /** Whether a Put has the value that Gets found, if there are any. */
-    boolean hasValueOf(KeyOperation put) {
+    /** Whether the Put's value is the one that Gets saw; true if no Get saw this version. */
+    boolean matchesValueOf(KeyOperation put) {
       return seenBy == null || seenBy.value().equals(put.value());
     }
   }
 
   private final List<KeyOperation> operations;
 
-  /** From version 1 on. The last one is the first that no Put can have created. */
+  /** Starts at version 1, and ends with the first version that no Put could have created. */
   private final List<Version> versions = new ArrayList<>();
 
   private final Optional<Proof> conflict;
@@ -74,10 +76,11 @@ final class VersionFacts {
       versions.add(new Version(number));
     }
     conflict = findConflict();
-    operations.forEach(this::noteCreator);
-    Version last = versions.stream().filter(it -> it.firstPut == null).findFirst().orElseThrow();
+    operations.forEach(this::recordCreator);
+    Version last =
+        versions.stream().filter(it -> it.firstCandidatePut == null).findFirst().orElseThrow();
     versions.subList(last.number, versions.size()).clear();
-    operations.forEach(this::noteTimes);
+    operations.forEach(this::recordTimeBounds);
   }
 
   List<KeyOperation> operations() {
@@ -88,16 +91,16 @@ final class VersionFacts {
     return versions;
   }
 
-  /** Answers that are impossible at any time, either alone or in combination. */
+  /** Finds replies that are impossible, alone or together, whatever their timing. */
   Optional<Proof> conflict() {
     return conflict;
   }
 
   boolean isLinearizable() {
-    return conflict.isEmpty() && CreationTimes.contradiction(versions).isEmpty();
+    return conflict.isEmpty() && CreationTimes.findContradiction(versions).isEmpty();
   }
 
-  /** The version with this number; null if there are too few Puts for it. */
+  /** Returns null if there are too few Puts for this version to exist. */
   private @Nullable Version version(long number) {
     return number >= 1 && number <= versions.size() ? versions.get((int) number - 1) : null;
   }
@@ -108,9 +111,9 @@ final class VersionFacts {
           switch (operation.kind()) {
             case IMPOSSIBLE ->
                 Proof.of(KeyViolationKind.IMPOSSIBLE_ANSWER, operation.whyImpossible(), operation);
-            case GET_FOUND -> noteSeen(operation, version(operation.version()));
-            case PUT_STORED -> noteStored(operation, version(operation.version() + 1));
-            case GET_NO_KEY, GET_PENDING, PUT_NO_KEY, PUT_REFUSED, PUT_MAYBE, PUT_PENDING -> null;
+            case GET_FOUND -> recordGet(operation, version(operation.version()));
+            case PUT_STORED -> recordPut(operation, version(operation.version() + 1));
+            case GET_NO_KEY, GET_PENDING, PUT_NO_KEY, PUT_REJECTED, PUT_MAYBE, PUT_PENDING -> null;
           };
       if (found != null) {
         return Optional.of(found);
@@ -119,19 +122,19 @@ final class VersionFacts {
     return Optional.empty();
   }
 
-  private static @Nullable Proof noteSeen(KeyOperation get, @Nullable Version version) {
+  private static @Nullable Proof recordGet(KeyOperation get, @Nullable Version version) {
     if (version == null) {
       return null;
     }
-    if (version.seenBy != null && !version.hasValueOf(get)) {
+    if (version.seenBy != null && !version.matchesValueOf(get)) {
       String why = "two Gets returned version %d with different values".formatted(get.version());
       return Proof.of(KeyViolationKind.TWO_VALUES, why, version.seenBy, get);
     }
     version.seenBy = get;
-    return wrongValue(version);
+    return findValueConflict(version);
   }
 
-  private static @Nullable Proof noteStored(KeyOperation put, @Nullable Version version) {
+  private static @Nullable Proof recordPut(KeyOperation put, @Nullable Version version) {
     if (version == null) {
       return null;
     }
@@ -142,13 +145,13 @@ final class VersionFacts {
       return Proof.of(KeyViolationKind.LOST_UPDATE, why, version.storedBy, put);
     }
     version.storedBy = put;
-    return wrongValue(version);
+    return findValueConflict(version);
   }
 
-  private static @Nullable Proof wrongValue(Version version) {
+  private static @Nullable Proof findValueConflict(Version version) {
     if (version.storedBy == null
         || version.seenBy == null
-        || version.hasValueOf(version.storedBy)) {
+        || version.matchesValueOf(version.storedBy)) {
       return null;
     }
     String why =
@@ -159,10 +162,10 @@ final class VersionFacts {
   }
 
   /**
-   * If an acknowledged Put created a version, no other one did. Else each Put can have created it
-   * that has an unknown outcome and the value that was seen.
+   * If a successful Put created a version, no other Put did. Otherwise, any Put with an unknown
+   * outcome and the observed value could have created it.
    */
-  private void noteCreator(KeyOperation put) {
+  private void recordCreator(KeyOperation put) {
     Version next = version(put.version() + 1);
     if (next == null) {
       return;
@@ -170,37 +173,39 @@ final class VersionFacts {
     boolean isUnknown = put.kind() == Kind.PUT_MAYBE || put.kind() == Kind.PUT_PENDING;
     boolean mayHaveCreated =
         put.kind() == Kind.PUT_STORED
-            || (isUnknown && next.storedBy == null && next.hasValueOf(put));
-    if (mayHaveCreated && (next.firstPut == null || put.call() < next.firstPut.call())) {
-      next.firstPut = put;
+            || (isUnknown && next.storedBy == null && next.matchesValueOf(put));
+    if (mayHaveCreated
+        && (next.firstCandidatePut == null || put.call() < next.firstCandidatePut.call())) {
+      next.firstCandidatePut = put;
     }
   }
 
-  private void noteTimes(KeyOperation operation) {
+  private void recordTimeBounds(KeyOperation operation) {
     Version proven = version(Math.min(operation.provenVersion(), versions.size()));
     if (proven != null && operation.end() < proven.latest()) {
       proven.evidence = operation;
     }
     switch (operation.kind()) {
-      case GET_FOUND -> noteReader(operation, version(operation.version() + 1));
-      case GET_NO_KEY, PUT_NO_KEY -> noteReader(operation, version(1));
-      // For versions below the limit, provenVersion() already tells that another version existed.
-      case PUT_REFUSED -> noteRefused(operation, 2);
-      case PUT_MAYBE -> noteRefused(operation, 1);
+      case GET_FOUND -> recordStaleReader(operation, version(operation.version() + 1));
+      case GET_NO_KEY, PUT_NO_KEY -> recordStaleReader(operation, version(1));
+      // provenVersion() already covers Puts that required a version below the minimum.
+      case PUT_REJECTED -> recordRejectedPut(operation, 2);
+      case PUT_MAYBE -> recordRejectedPut(operation, 1);
       case PUT_STORED, PUT_PENDING, GET_PENDING, IMPOSSIBLE -> {}
     }
   }
 
-  private static void noteReader(KeyOperation reader, @Nullable Version notFound) {
+  private static void recordStaleReader(KeyOperation reader, @Nullable Version notFound) {
     if (notFound != null) {
-      notFound.reader = KeyOperation.calledLater(notFound.reader, reader);
+      notFound.previousVersionReader =
+          KeyOperation.laterCalled(notFound.previousVersionReader, reader);
     }
   }
 
-  private void noteRefused(KeyOperation put, int lowest) {
+  private void recordRejectedPut(KeyOperation put, int minVersion) {
     Version required = version(put.version());
-    if (required != null && required.number >= lowest) {
-      required.refused.add(put);
+    if (required != null && required.number >= minVersion) {
+      required.rejectedPuts.add(put);
     }
   }
 }

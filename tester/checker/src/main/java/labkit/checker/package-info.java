@@ -1,12 +1,12 @@
 /**
- * Checks linearizability: whether the answers of concurrent clients could come from one server that
- * executes one operation at a time. docs/internals/checker.md has the proof.
+ * Checks linearizability: whether the replies that concurrent clients received could have come from
+ * a single server executing one operation at a time. The harness calls it when a key/value test
+ * ends, and {@code make check} runs it on a stored history.
  *
- * <p>Read first: {@link labkit.checker.History} (what was observed), {@link
- * labkit.checker.KvChecker} with its {@link labkit.checker.CheckResult}, {@link
- * labkit.checker.VersionFacts} and {@link labkit.checker.CreationTimes} (decide), {@link
- * labkit.checker.KeyExplainer} (explains), {@link labkit.checker.HistoryFile}. Called when a
- * key/value test ends, and by {@code make check}.
+ * <p>Start with {@link labkit.checker.History}, which records operations, and {@link
+ * labkit.checker.KvChecker}, which returns a {@link labkit.checker.CheckResult}. {@link
+ * labkit.checker.VersionFacts} and {@link labkit.checker.CreationTimes} reach the verdict, and
+ * {@link labkit.checker.KeyExplainer} explains it. docs/internals/checker.md has the proof.
  */
 @NullMarked
 package labkit.checker;

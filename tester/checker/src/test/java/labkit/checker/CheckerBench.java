@@ -7,8 +7,8 @@ import java.util.SplittableRandom;
 import labkit.checker.KvOutput.Found;
 
 /**
- * Times the checker on histories of one key: {@code CheckerBench <operations>...}. Each is checked
- * as it is and with a stale read at its end; the shorter of two runs counts.
+ * Times the checker on single-key histories: {@code CheckerBench <operations>...}. Each history is
+ * checked as is and with a stale read at its end, and the faster of two runs is reported.
  */
 final class CheckerBench {
 
@@ -19,21 +19,22 @@ final class CheckerBench {
   public static void main(String[] args) {
     CheckerBench bench = new CheckerBench();
     for (int i = 0; i < 5; i++) {
-      bench.checker.check(history(100_000, 0.05)); // warms up
+      bench.checker.check(history(100_000, 0.05)); // warm-up
     }
     System.out.println("operations  sent again       right     wrong");
     for (String operations : args) {
-      for (double resent : new double[] {0, 0.05, 0.2}) {
-        List<Operation<KvInput, KvOutput>> right = history(Integer.parseInt(operations), resent);
+      for (double retryRate : new double[] {0, 0.05, 0.2}) {
+        List<Operation<KvInput, KvOutput>> correct =
+            history(Integer.parseInt(operations), retryRate);
         System.out.printf(
             "%10s  %8.0f %%  %10s  %8s%n",
-            operations, 100 * resent, bench.time(right), bench.time(withStaleRead(right)));
+            operations, 100 * retryRate, bench.time(correct), bench.time(withStaleRead(correct)));
       }
     }
   }
 
-  private static List<Operation<KvInput, KvOutput>> history(int operations, double resent) {
-    return RandomHistories.correct(new SplittableRandom(operations), operations, 30, resent);
+  private static List<Operation<KvInput, KvOutput>> history(int operations, double retryRate) {
+    return RandomHistories.correct(new SplittableRandom(operations), operations, 30, retryRate);
   }
 
   private String time(List<Operation<KvInput, KvOutput>> history) {
@@ -46,7 +47,7 @@ final class CheckerBench {
     return "%.1f ms".formatted(best / 1e6);
   }
 
-  /** Gives the last Get the answer of the first one. */
+  /** Makes the last Get return the first Get's result. */
   private static List<Operation<KvInput, KvOutput>> withStaleRead(
       List<Operation<KvInput, KvOutput>> history) {
     List<Operation<KvInput, KvOutput>> gets =
@@ -54,9 +55,9 @@ final class CheckerBench {
     var last = gets.getLast();
     var end = last.returned().orElseThrow();
     KvOutput old = gets.getFirst().output().orElseThrow();
-    List<Operation<KvInput, KvOutput>> wrong = new ArrayList<>(history);
-    wrong.set(
+    List<Operation<KvInput, KvOutput>> stale = new ArrayList<>(history);
+    stale.set(
         last.id(), last.with(Optional.of(new Operation.Return<>(old, end.stamp(), end.seconds()))));
-    return wrong;
+    return stale;
   }
 }

@@ -8,35 +8,33 @@ import java.util.random.RandomGenerator;
 import java.util.stream.Collectors;
 import labkit.checker.CreationTimes.Contradiction;
 
-/** Compares the checker with {@link BruteForce} on random histories, correct and wrong ones. */
+/** Compares the checker with {@link BruteForce} on random legal and illegal histories. */
 final class CheckerSoak {
 
   private static final int MAX_LINES = 12;
-  private static final int MAX_LINE = 160;
+  private static final int MAX_LINE_LENGTH = 160;
 
   private final RandomGenerator random;
   private final int maxOperations;
-  private final int longest;
+  private final int maxDelay;
 
   int legal;
   int illegal;
 
-  /** The labels of all faults that were found. */
-  final TreeSet<String> forms = new TreeSet<>();
+  /** The labels of all violations found so far. */
+  final TreeSet<String> labels = new TreeSet<>();
 
   /**
-   * Prepares histories with up to so many operations.
-   *
-   * @param longest how long an operation may wait: the definition takes exponential time with the
-   *     number of those that overlap
+   * @param maxDelay limits how many operations overlap, because brute force is exponential in that
+   *     number
    */
-  CheckerSoak(long seed, int maxOperations, int longest) {
+  CheckerSoak(long seed, int maxOperations, int maxDelay) {
     this.random = new SplittableRandom(seed);
     this.maxOperations = maxOperations;
-    this.longest = longest;
+    this.maxDelay = maxDelay;
   }
 
-  /** Compares on this many histories: {@code CheckerSoak <histories> <seed>}. */
+  /** Usage: {@code CheckerSoak <histories> <seed>}. */
   public static void main(String[] args) {
     long count = Long.parseLong(args[0]);
     long seed = Long.parseLong(args[1]);
@@ -44,19 +42,20 @@ final class CheckerSoak {
     soak.run(count);
     System.out.printf(
         "%d histories, seed %d: no disagreement (linearizable: %d, not: %d, %s)%n",
-        count, seed, soak.legal, soak.illegal, soak.forms);
+        count, seed, soak.legal, soak.illegal, soak.labels);
   }
 
   void run(long count) {
     for (long i = 0; i < count; i++) {
       int operations = random.nextInt(2, maxOperations + 1);
       List<Operation<KvInput, KvOutput>> history =
-          RandomHistories.correct(random, operations, random.nextInt(longest), random.nextDouble());
+          RandomHistories.correct(
+              random, operations, random.nextInt(maxDelay), random.nextDouble());
       if (!BruteForce.isLinearizable(history)) {
-        throw wrong("a correct service made a history that is not linearizable", history);
+        throw failure("a correct service made a history that is not linearizable", history);
       }
       compare(history);
-      compare(RandomHistories.changed(random, 2.0 / operations, history));
+      compare(RandomHistories.mutate(random, 2.0 / operations, history));
     }
   }
 
@@ -64,53 +63,53 @@ final class CheckerSoak {
     CheckResult result = new KvChecker().check(history);
     boolean isLegal = BruteForce.isLinearizable(history);
     if (isLegal != result instanceof CheckResult.Legal) {
-      throw wrong("the definition says " + isLegal + ", the checker " + result, history);
+      throw failure("the definition says " + isLegal + ", the checker " + result, history);
     }
-    if (result instanceof CheckResult.Illegal fault) {
+    if (result instanceof CheckResult.Illegal violation) {
       illegal++;
-      forms.add(fault.form());
-      lookAt(fault, history);
+      labels.add(violation.form());
+      checkExplanation(violation, history);
     } else {
       legal++;
     }
   }
 
-  private static void lookAt(
-      CheckResult.Illegal fault, List<Operation<KvInput, KvOutput>> history) {
+  private static void checkExplanation(
+      CheckResult.Illegal violation, List<Operation<KvInput, KvOutput>> history) {
     boolean isTooLong =
-        fault.explanation().size() > MAX_LINES
-            || fault.explanation().stream().anyMatch(line -> line.length() > MAX_LINE);
-    if (isTooLong || fault.operations().isEmpty()) {
-      throw wrong("the checker explains badly: " + fault, history);
+        violation.explanation().size() > MAX_LINES
+            || violation.explanation().stream().anyMatch(line -> line.length() > MAX_LINE_LENGTH);
+    if (isTooLong || violation.operations().isEmpty()) {
+      throw failure("the checker explains badly: " + violation, history);
     }
     List<KeyOperation> operations = history.stream().map(KeyOperation::of).toList();
     VersionFacts facts = new VersionFacts(operations);
-    Optional<Contradiction> chain = CreationTimes.contradiction(facts.versions());
-    if (facts.conflict().isEmpty() && !isProof(chain.orElseThrow())) {
-      throw wrong("no proof: " + chain, history);
+    Optional<Contradiction> chain = CreationTimes.findContradiction(facts.versions());
+    if (facts.conflict().isEmpty() && !isValidProof(chain.orElseThrow())) {
+      throw failure("no proof: " + chain, history);
     }
-    long moment = new KeyExplainer("k", operations).firstIllegalMoment();
+    long moment = new KeyExplainer("k", operations).firstIllegalStamp();
     if (BruteForce.isLinearizable(upTo(moment, history))
         || !BruteForce.isLinearizable(upTo(moment - 1, history))) {
-      throw wrong("the first illegal moment is not " + moment, history);
+      throw failure("the first illegal moment is not " + moment, history);
     }
   }
 
-  /** Whether each step follows from the one before it, and the last one contradicts that. */
-  private static boolean isProof(Contradiction chain) {
+  /** Whether each step follows from the previous one, and the chain ends in a contradiction. */
+  private static boolean isValidProof(Contradiction chain) {
     int version = chain.proven().number;
     long existsBy = chain.proven().latest();
-    for (KeyOperation put : chain.refused()) {
+    for (KeyOperation put : chain.rejectedPuts()) {
       if (put.call() <= existsBy || put.version() != version) {
         return false;
       }
       version++;
       existsBy = put.end();
     }
-    return chain.denied().number <= version && chain.denied().earliest() > existsBy;
+    return chain.createdTooLate().number <= version && chain.createdTooLate().earliest() > existsBy;
   }
 
-  /** The history as it was known at a moment. */
+  /** The history as it was known at a stamp. */
   private static List<Operation<KvInput, KvOutput>> upTo(
       long stamp, List<Operation<KvInput, KvOutput>> history) {
     return history.stream()
@@ -119,7 +118,7 @@ final class CheckerSoak {
         .toList();
   }
 
-  private static AssertionError wrong(String what, List<Operation<KvInput, KvOutput>> history) {
+  private static AssertionError failure(String what, List<Operation<KvInput, KvOutput>> history) {
     return new AssertionError(
         history.stream().map(Object::toString).collect(Collectors.joining("\n", what + "\n", "")));
   }

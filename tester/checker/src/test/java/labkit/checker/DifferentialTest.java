@@ -6,19 +6,19 @@ import java.util.Arrays;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The checker agrees with the definition on many random histories with fixed seeds. */
+/** Compares the checker with brute force on many seeded random histories. */
 class DifferentialTest {
 
   @ParameterizedTest
   @CsvSource({"1, 9, 12, 10000", "3, 100, 3, 300"})
-  void agreesWithTheDefinition(long seed, int maxOperations, int longest, int histories) {
-    CheckerSoak soak = new CheckerSoak(seed, maxOperations, longest);
+  void agreesWithBruteForce(long seed, int maxOperations, int maxDelay, int histories) {
+    CheckerSoak soak = new CheckerSoak(seed, maxOperations, maxDelay);
 
     soak.run(histories);
 
     assertThat(soak.illegal).isGreaterThan(histories / 4);
     if (histories > 1000) {
-      assertThat(soak.forms)
+      assertThat(soak.labels)
           .containsAll(
               Arrays.stream(KeyViolationKind.values()).map(KeyViolationKind::label).toList());
     }

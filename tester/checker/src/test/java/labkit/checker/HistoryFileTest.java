@@ -24,7 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** A history goes to a file and comes back as it was; a file that is none is refused. */
+/** Histories survive a round trip through a file, and invalid files are rejected. */
 @Tag("golden")
 class HistoryFileTest {
 
@@ -34,7 +34,7 @@ class HistoryFileTest {
   @TempDir private Path folder;
 
   @Test
-  void readsWhatItWritesEvenOddTextsAndVersions() throws IOException {
+  void roundTripsUnusualStringsAndVersions() throws IOException {
     History<KvInput, KvOutput> history = new History<>();
     history.call(1, new Get("k")).returned(new NoKey());
     var slow = history.call(2, new Put("k", "a \"quoted\"\nline, \u00fc", 0));
@@ -53,7 +53,7 @@ class HistoryFileTest {
   }
 
   @Test
-  void linesMayComeInAnyOrderAndBeBlank() throws IOException {
+  void acceptsUnorderedAndBlankLines() throws IOException {
     Path file =
         file("", "{\"seq\":2,\"t\":0.6,\"ev\":\"return\",\"op\":7,\"err\":\"ErrNoKey\"}", CALL);
 
@@ -63,7 +63,7 @@ class HistoryFileTest {
   }
 
   @Test
-  void namesTheLineThatIsWrong() throws IOException {
+  void reportsTheInvalidLine() throws IOException {
     String secondLines =
         """
         rubbish
@@ -119,7 +119,7 @@ class HistoryFileTest {
   }
 
   @Test
-  void refusesWhatIsNoText() throws IOException {
+  void rejectsBinaryFile() throws IOException {
     Path file = Files.write(folder.resolve("binary"), new byte[] {(byte) 0xff, (byte) 0xfd, 1});
 
     assertThatThrownBy(() -> HistoryFile.read(file))
@@ -135,7 +135,7 @@ class HistoryFileTest {
     "UTF-16BE, '\uFEFF'",
     "UTF-16BE, ''",
   })
-  void readsWhatEditorsAndShellsMakeOfAFile(Charset charset, String mark) throws IOException {
+  void readsUtf16AndByteOrderMarks(Charset charset, String mark) throws IOException {
     String put =
         "{\"seq\":2,\"t\":1,\"ev\":\"call\",\"op\":8,\"client\":3,"
             + "\"f\":\"put\",\"key\":\"\u0a00\u010a\",\"val\":\"\ud83d\ude00\",\"ver\":0}";
@@ -153,7 +153,7 @@ class HistoryFileTest {
   }
 
   @Test
-  void readsFormatOneAndRefusesLaterOnes() throws IOException {
+  void readsFormat1AndRejectsNewerFormats() throws IOException {
     assertThat(HistoryFile.read(file("{\"format\":1}", CALL))).hasSize(1);
 
     for (String first : List.of("{\"format\":2}", "{ \"format\": 2, \"keys\": [] }")) {

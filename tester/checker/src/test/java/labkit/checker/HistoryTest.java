@@ -17,7 +17,7 @@ class HistoryTest {
   private final History<String, String> history = new History<>(nanos::get, nanos.get());
 
   @Test
-  void stampsCallsAndReturnsInTheOrderInWhichTheyHappen() {
+  void stampsEventsInOrder() {
     var first = history.call(1, "a");
     var second = history.call(2, "b");
     second.returned("B");
@@ -44,7 +44,7 @@ class HistoryTest {
   }
 
   @Test
-  void countsSecondsFromItsBeginning() {
+  void measuresTimeFromItsStart() {
     nanos.addAndGet(1_250_000_000L);
     var call = history.call(1, "a");
     nanos.addAndGet(500_000_000L);
@@ -57,7 +57,7 @@ class HistoryTest {
   }
 
   @Test
-  void aSnapshotDoesNotChange() {
+  void returnsAnImmutableSnapshot() {
     var call = history.call(1, "a");
     List<Operation<String, String>> before = history.operations();
     call.returned("A");
@@ -69,7 +69,7 @@ class HistoryTest {
   }
 
   @Test
-  void refusesASecondReturn() {
+  void rejectsASecondReturn() {
     var call = history.call(7, "a");
     call.returned("A");
 
@@ -79,7 +79,7 @@ class HistoryTest {
   }
 
   @Test
-  void givesEveryEventOfManyThreadsAStampOfItsOwn() {
+  void assignsUniqueStampsAcrossThreads() {
     int clients = 8;
     int calls = 500;
     try (ExecutorService threads = Executors.newVirtualThreadPerTaskExecutor()) {
@@ -100,7 +100,7 @@ class HistoryTest {
   }
 
   @Test
-  void refusesAnOperationThatReturnsBeforeItsCall() {
+  void rejectsReturnBeforeCall() {
     assertThatThrownBy(() ->
             new Operation<>(3, 0, "a", 10, 0.1, Optional.of(new Operation.Return<>("A", 9, 0.09))))
         .isInstanceOf(IllegalArgumentException.class)
@@ -108,17 +108,17 @@ class HistoryTest {
   }
 
   @Test
-  void refusesAnAnswerThatIsNothing() {
+  void rejectsNullOutput() {
     var call = history.call(1, "a");
 
-    assertThatThrownBy(() -> call.returned(nothing()))
+    assertThatThrownBy(() -> call.returned(nullString()))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("null");
     assertThat(history.operations().getFirst().isPending()).isTrue();
   }
 
   @Test
-  void refusesMomentsThatAreNone() {
+  void rejectsInvalidStampsAndTimes() {
     assertThatThrownBy(() -> new Operation.Return<>("A", Operation.NEVER, 0))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining(String.valueOf(Operation.NEVER));
@@ -127,8 +127,8 @@ class HistoryTest {
         .hasMessageContaining("NaN");
   }
 
-  @SuppressWarnings("NullAway") // a caller that was compiled without it
-  private static String nothing() {
+  @SuppressWarnings("NullAway") // simulates a caller without nullness checks
+  private static String nullString() {
     return null;
   }
 }

@@ -24,8 +24,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 /**
- * Verdicts on histories by hand. {@link DifferentialTest} compares the checker with the definition;
- * the histories of releases show each explanation in full.
+ * Checks verdicts on handwritten histories. {@link DifferentialTest} covers random ones, and the
+ * frozen histories of each release cover the full explanations.
  */
 @Tag("golden")
 class KvCheckerTest {
@@ -46,7 +46,7 @@ class KvCheckerTest {
           1 0-1 put a -1 ErrNoKey; 1 2-3 put a 0 OK; 2 4-5 put b -1 ErrVersion
           9 0- get; 1 0- put a 0; 2 1- put b 0; 3 2-3 get b 1; 3 4-5 put c 1 OK
           """)
-  void isLinearizable(String history) {
+  void acceptsLinearizableHistories(String history) {
     assertThat(checker.check(KvHistory.of(history))).isEqualTo(new CheckResult.Legal(1));
   }
 
@@ -89,12 +89,12 @@ class KvCheckerTest {
           WRITES_OUT_OF_ORDER     | 3 0- put x 0; 2 2-3 put b 1 OK; 1 5-8 put a 0 OK; 4 1-7 get a 1
           WRONG_VALUE             | 1 0-2 put a 0 OK; 2 3-4 get b 1
           """)
-  void namesTheFault(KeyViolationKind fault, String history) {
+  void classifiesTheViolation(KeyViolationKind fault, String history) {
     assertThat(illegal(history).form()).isEqualTo(fault.label());
   }
 
   @Test
-  void explainsAsTheDocumentsSay() {
+  void matchesTheExampleInTheDocs() {
     List<String> explanation =
         illegal(
                 "1 1000-1100 put a 0 OK; 1 1290-1305 put b 1 OK; 2 1311-1320 get a 1;"
@@ -107,7 +107,7 @@ class KvCheckerTest {
   }
 
   @Test
-  void namesACauseThatFitsTheRun() {
+  void suggestsACauseThatFitsTheRun() {
     GoldenFile.assertMatches(
         "causes-of-a-lost-update",
         String.join(
@@ -124,7 +124,7 @@ class KvCheckerTest {
   }
 
   @Test
-  void cutsALongChain() {
+  void truncatesALongChain() {
     String refused =
         IntStream.rangeClosed(1, 20)
             .mapToObj(i -> "9 0- put x %d; %d %d0-%d1 put b %d ErrMaybe; ".formatted(i, i, i, i, i))
@@ -138,7 +138,7 @@ class KvCheckerTest {
   }
 
   @Test
-  void timesThatWouldLookTheSameGetMoreDecimals() {
+  void addsDecimalsToDistinguishCloseTimes() {
     AtomicLong nanos = new AtomicLong();
     History<KvInput, KvOutput> fast = new History<>(() -> nanos.getAndAdd(1000), 0);
     fast.call(1, new Put("k", "a", 0)).returned(new Stored());
@@ -150,7 +150,7 @@ class KvCheckerTest {
   }
 
   @Test
-  void explainsTheKeyThatWentWrongFirstAndNamesTheOthers() {
+  void explainsTheFirstViolatedKeyAndListsTheOthers() {
     History<KvInput, KvOutput> history = new History<>();
     List<String> keys = List.of("u", "v", "w", "x", "y", "z");
     keys.forEach(key -> history.call(1, new Put(key, "a", 0)).returned(new Stored()));
@@ -165,7 +165,7 @@ class KvCheckerTest {
   }
 
   @Test
-  void theOrderInWhichOperationsAreGivenDoesNotMatter() {
+  void acceptsOperationsInAnyOrder() {
     List<Operation<KvInput, KvOutput>> history =
         new ArrayList<>(RandomHistories.correct(new SplittableRandom(2), 20_000, 50, 0.1));
     Collections.shuffle(history, new Random(3));
@@ -174,7 +174,7 @@ class KvCheckerTest {
   }
 
   @Test
-  void refusesTwoOperationsWithOneId() {
+  void rejectsDuplicateOperationIds() {
     var operation = KvHistory.of("1 0-1 put a 0 OK").getFirst();
 
     assertThatThrownBy(() -> checker.check(List.of(operation, operation)))

@@ -12,9 +12,9 @@ import labkit.checker.KvOutput.Stored;
 import labkit.checker.KvOutput.WrongVersion;
 
 /**
- * Histories of one key, written by hand: {@code 1 0-20 put a 0 OK; 2 30-40 get a 1; 3 35- put b 1}.
- * An operation has a client, the times of its call and return in milliseconds, and its answer. The
- * last one here is pending.
+ * Parses single-key histories such as {@code 1 0-20 put a 0 OK; 2 30-40 get a 1; 3 35- put b 1}.
+ * Each operation has a client, its call and return times in milliseconds, the request and the
+ * reply. The last one in this example is pending.
  */
 final class KvHistory {
 

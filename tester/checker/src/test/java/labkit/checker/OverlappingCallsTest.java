@@ -7,7 +7,6 @@ import labkit.GoldenFile;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A client that does two things at once is noticed; one that does not is left alone. */
 @Tag("golden")
 class OverlappingCallsTest {
 
@@ -16,7 +15,7 @@ class OverlappingCallsTest {
       new History<>(() -> clock.getAndAdd(100_000_000), 0);
 
   @Test
-  void oneAfterAnotherIsNothing() {
+  void ignoresSequentialCalls() {
     history.call(1, "a").returned("");
     var other = history.call(2, "b");
     history.call(1, "c").returned("");
@@ -26,7 +25,7 @@ class OverlappingCallsTest {
   }
 
   @Test
-  void namesTheFirstAndCountsTheOthers() {
+  void reportsTheFirstOverlapAndCountsTheRest() {
     var slow = history.call(1, "a");
     history.call(1, "b").returned("");
     history.call(1, "c").returned("");
@@ -38,7 +37,7 @@ class OverlappingCallsTest {
   }
 
   @Test
-  void aCallBehindOneThatNeverReturnedIsOne() {
+  void reportsACallMadeWhileAnotherIsPending() {
     history.call(1, "a");
     history.call(1, "b").returned("");
 

@@ -13,15 +13,15 @@ import labkit.checker.KvOutput.Stored;
 import labkit.checker.KvOutput.WrongVersion;
 
 /**
- * Random histories of one key. A server executes an operation at each moment, some time after its
- * call and before its return. Stamps may be equal, so that the ends of operations meet.
+ * Generates random single-key histories by executing each operation at some point between its call
+ * and its return. Stamps may be equal, so one operation can end exactly when another starts.
  */
 final class RandomHistories {
 
   private final RandomGenerator random;
 
-  /** Refused Puts of which an earlier request may still arrive. */
-  private final List<Put> onTheWay = new ArrayList<>();
+  /** Rejected Puts whose first attempt may still arrive. */
+  private final List<Put> inFlight = new ArrayList<>();
 
   private long version;
   private String value = "";
@@ -31,29 +31,29 @@ final class RandomHistories {
   }
 
   /**
-   * What a correct service answers.
+   * Generates the history of a correct service.
    *
-   * @param longest how long an operation may wait, before and after it is executed
-   * @param resent how likely a request is sent again, so that a Put may get ErrMaybe
+   * @param maxDelay the longest wait before and after an operation executes
+   * @param retryRate the probability of a retry, which makes a Put return ErrMaybe
    */
   static List<Operation<KvInput, KvOutput>> correct(
-      RandomGenerator random, int operations, int longest, double resent) {
-    return new RandomHistories(random).make(operations, longest, resent);
+      RandomGenerator random, int operations, int maxDelay, double retryRate) {
+    return new RandomHistories(random).generate(operations, maxDelay, retryRate);
   }
 
-  private List<Operation<KvInput, KvOutput>> make(int count, int longest, double resent) {
+  private List<Operation<KvInput, KvOutput>> generate(int count, int maxDelay, double retryRate) {
     List<Operation<KvInput, KvOutput>> operations = new ArrayList<>();
     double gets = random.nextDouble(0.2, 0.7);
-    long now = longest;
+    long now = maxDelay;
     for (int id = 0; id < count; id++) {
       now += between(0, 3);
-      if (!onTheWay.isEmpty() && onTheWay.getFirst().version() <= version) {
-        execute(onTheWay.removeFirst(), false);
+      if (!inFlight.isEmpty() && inFlight.getFirst().version() <= version) {
+        execute(inFlight.removeFirst(), false);
       }
       long asked = chance(0.6) ? version : Math.max(0, version + between(-2, 2));
       KvInput input = chance(gets) ? new Get("k") : new Put("k", "v" + between(1, 3), asked);
-      KvOutput output = execute(input, chance(resent));
-      long call = now - between(0, longest);
+      KvOutput output = execute(input, chance(retryRate));
+      long call = now - between(0, maxDelay);
       boolean isPending = output instanceof Maybe && chance(0.1);
       operations.add(
           new Operation<>(
@@ -64,12 +64,12 @@ final class RandomHistories {
               call / 1e3,
               isPending
                   ? Optional.empty()
-                  : KvHistory.returned(output, now + between(0, longest))));
+                  : KvHistory.returned(output, now + between(0, maxDelay))));
     }
     return operations;
   }
 
-  private KvOutput execute(KvInput input, boolean isSentAgain) {
+  private KvOutput execute(KvInput input, boolean isRetry) {
     if (!(input instanceof Put put)) {
       return version == 0 ? new NoKey() : new Found(value, version);
     }
@@ -78,22 +78,22 @@ final class RandomHistories {
     if (!isRefused) {
       version++;
       value = put.value();
-    } else if (isSentAgain && put.version() > version) {
-      onTheWay.add(put);
+    } else if (isRetry && put.version() > version) {
+      inFlight.add(put);
     }
-    return isSentAgain ? new Maybe() : isRefused ? refusal : new Stored();
+    return isRetry ? new Maybe() : isRefused ? refusal : new Stored();
   }
 
-  /** The same with errors in some operations: other times, another version, value or answer. */
-  static List<Operation<KvInput, KvOutput>> changed(
-      RandomGenerator random, double share, List<Operation<KvInput, KvOutput>> history) {
-    RandomHistories changes = new RandomHistories(random);
+  /** Corrupts the times, version, value or reply of each operation with this probability. */
+  static List<Operation<KvInput, KvOutput>> mutate(
+      RandomGenerator random, double probability, List<Operation<KvInput, KvOutput>> history) {
+    RandomHistories mutator = new RandomHistories(random);
     return history.stream()
-        .map(operation -> changes.chance(share) ? changes.changed(operation) : operation)
+        .map(operation -> mutator.chance(probability) ? mutator.mutate(operation) : operation)
         .toList();
   }
 
-  private Operation<KvInput, KvOutput> changed(Operation<KvInput, KvOutput> from) {
+  private Operation<KvInput, KvOutput> mutate(Operation<KvInput, KvOutput> from) {
     KvInput input = from.input();
     KvOutput output = from.output().orElse(new Maybe());
     int shift = 0;

@@ -11,23 +11,23 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 
-/** What a solution may use: the list {@code build/allowed}, which explains its format. */
+/** The classes and members that a solution may use, read from {@code build/allowed}. */
 public final class AllowList {
 
-  private static final Path LIST = Path.of("build", "allowed");
+  private static final Path FILE = Path.of("build", "allowed");
 
-  /** By the name of the class, with dots and $. */
+  /** Keyed by binary class name, such as {@code java.util.Map$Entry}. */
   final Map<String, Members> classes = new HashMap<>();
 
   private final Set<String> packages = new HashSet<>();
 
-  /** The members of a class: {@code only} these, or all {@code except} these. */
-  record Members(String sense, Set<String> names) {}
+  /** A class's allowed members: {@code only} these, or all {@code except} these. */
+  record Members(String mode, Set<String> names) {}
 
   private AllowList() {}
 
   public static AllowList ofKit() throws IOException {
-    return parse(Files.readAllLines(LIST));
+    return parse(Files.readAllLines(FILE));
   }
 
   static AllowList parse(List<String> lines) {
@@ -47,41 +47,41 @@ public final class AllowList {
       packages.add(name.substring(0, name.length() - 2));
       return words.size() == 1;
     }
-    String sense = words.size() > 1 ? words.get(1) : "except";
-    Members members = new Members(sense, words.stream().skip(2).collect(Collectors.toSet()));
-    Members before = classes.putIfAbsent(name, members);
-    if (before != null && !before.equals(members)) {
+    String mode = words.size() > 1 ? words.get(1) : "except";
+    Members members = new Members(mode, words.stream().skip(2).collect(Collectors.toSet()));
+    Members previous = classes.putIfAbsent(name, members);
+    if (previous != null && !previous.equals(members)) {
       throw new IllegalArgumentException("build/allowed: conflicting entries for " + name);
     }
-    return Set.of("only", "except").contains(sense);
+    return Set.of("only", "except").contains(mode);
   }
 
-  /** Whether a class may be named at all; by its name with dots. */
-  boolean has(String className) {
+  /** Whether a solution may refer to this class at all. */
+  boolean allows(String className) {
     String packageName = className.substring(0, Math.max(0, className.lastIndexOf('.')));
     return classes.containsKey(className)
         || packages.contains(packageName)
         || packages.contains(packageName.replaceFirst("^\\w+", "*"));
   }
 
-  /** Whether a member may be used; the class is the one that declares it, with dots. */
-  boolean has(String className, MemberReference member) {
+  /** Whether a solution may use a member that this class declares. */
+  boolean allows(String className, MemberReference member) {
     Members members = classes.get(className);
     if (members == null) {
-      return has(className);
+      return allows(className);
     }
-    String name = written(member.name());
-    boolean isNamed =
+    String name = displayName(member.name());
+    boolean isListed =
         members.names.contains(name) || members.names.contains(name + parameters(member));
-    return isNamed == members.sense.equals("only");
+    return isListed == members.mode.equals("only");
   }
 
-  /** The name of a member in the list and in messages: {@code new} for a constructor. */
-  static String written(String member) {
+  /** A member's name as the list and messages spell it: {@code new} for a constructor. */
+  static String displayName(String member) {
     return member.equals("<init>") ? "new" : member;
   }
 
-  /** {@code (int,String)}; nothing for a field. */
+  /** A method's parameter list, such as {@code (int,String)}; empty for a field. */
   private static String parameters(MemberReference member) {
     return member.isField()
         ? ""

@@ -19,33 +19,34 @@ import labkit.KitJar;
 import labkit.Lab;
 
 /**
- * What was typed as SOLUTION, RAFT (a folder or a jar) and LIBS, with the libraries that pom.xml
- * names and those that a student has put into lib/.
+ * What the user asked to build: SOLUTION, RAFT (a folder or a jar) and LIBS, plus the libraries in
+ * pom.xml and in the student's lib/ folder.
  *
- * @param given jars of other packages that the solution does not have itself
+ * @param givenJars precompiled packages, other than Raft, that the course provides
  */
-record BuildRequest(Path solution, Optional<Path> raft, List<Path> given, List<Path> libraries) {
+record BuildRequest(
+    Path solution, Optional<Path> raft, List<Path> givenJars, List<Path> libraries) {
 
-  private static final String OWN = "src/main/java";
+  private static final String DEFAULT_SOLUTION = "src/main/java";
   private static final String RAFT = "raft";
   private static final Path RAFT_FILE = Path.of(RAFT, "Raft.java");
 
-  private static final int DEPTH = 6;
+  private static final int MAX_SEARCH_DEPTH = 6;
 
-  private static final String FORBIDDEN =
+  private static final String FORBIDDEN_CHARACTERS =
       File.separatorChar == '/' ? "\"`$!*?<>|;&\\:" : "\"`$!*?<>|;&";
 
   BuildRequest {
-    given = List.copyOf(given);
+    givenJars = List.copyOf(givenJars);
     libraries = List.copyOf(libraries);
   }
 
   static BuildRequest from(Map<String, String> variables) throws SolutionRejectedException {
-    Path solution = path("SOLUTION", variables.getOrDefault("SOLUTION", OWN));
+    Path solution = path("SOLUTION", variables.getOrDefault("SOLUTION", DEFAULT_SOLUTION));
     require(Files.isDirectory(solution), "SOLUTION: no such folder: " + solution);
     Set<String> packages = new TreeSet<>(Lab.allPackages());
     if (!hasPackage(solution, packages)) {
-      throw SolutionRejectedException.typed(
+      throw SolutionRejectedException.usageError(
           "SOLUTION=%s: this folder contains none of the lab packages (%s)%s"
               .formatted(solution, String.join(", ", packages), suggestion(solution, packages)));
     }
@@ -54,9 +55,9 @@ record BuildRequest(Path solution, Optional<Path> raft, List<Path> given, List<P
     return new BuildRequest(solution, raft, List.copyOf(given.values()), libraries(variables));
   }
 
-  private static void require(boolean isRight, String otherwise) throws SolutionRejectedException {
-    if (!isRight) {
-      throw SolutionRejectedException.typed(otherwise);
+  private static void require(boolean condition, String message) throws SolutionRejectedException {
+    if (!condition) {
+      throw SolutionRejectedException.usageError(message);
     }
   }
 
@@ -64,30 +65,34 @@ record BuildRequest(Path solution, Optional<Path> raft, List<Path> given, List<P
     return packages.stream().anyMatch(name -> Files.isDirectory(folder.resolve(name)));
   }
 
-  /** Suggests a folder below: often the whole project was named. */
+  /** Suggests a subfolder, because users often name the project instead of its source root. */
   private static String suggestion(Path solution, Set<String> packages) {
-    try (Stream<Path> below =
+    try (Stream<Path> candidates =
         Files.find(
-            solution, DEPTH, (path, file) -> file.isDirectory() && hasPackage(path, packages))) {
-      return below
-          .min(Comparator.comparing((Path path) -> !path.endsWith(OWN)).thenComparing(path -> path))
+            solution,
+            MAX_SEARCH_DEPTH,
+            (path, file) -> file.isDirectory() && hasPackage(path, packages))) {
+      return candidates
+          .min(
+              Comparator.comparing((Path path) -> !path.endsWith(DEFAULT_SOLUTION))
+                  .thenComparing(path -> path))
           .map(found -> "; did you mean SOLUTION=" + found + "?")
           .orElse("");
-    } catch (IOException | UncheckedIOException _) { // a folder that cannot be read
+    } catch (IOException | UncheckedIOException _) { // an unreadable folder
       return "";
     }
   }
 
   private static Optional<Path> raft(Map<String, String> variables, Optional<Path> given)
       throws SolutionRejectedException {
-    String typed = variables.get("RAFT");
-    if (typed == null) {
+    String value = variables.get("RAFT");
+    if (value == null) {
       return given;
     }
-    if (typed.isBlank()) {
+    if (value.isBlank()) {
       return Optional.empty();
     }
-    Path raft = path("RAFT", typed);
+    Path raft = path("RAFT", value);
     require(
         isJar(raft) ? Files.isRegularFile(raft) : Files.exists(raft.resolve(RAFT_FILE)),
         "RAFT=" + raft + " is neither a jar nor a folder containing " + RAFT_FILE);
@@ -118,29 +123,34 @@ record BuildRequest(Path solution, Optional<Path> raft, List<Path> given, List<P
         .toList();
   }
 
-  private static Path path(String variable, String typed) throws SolutionRejectedException {
-    // The command that replays a failure repeats it in quotes, for any shell.
-    if (typed.chars().anyMatch(c -> Character.isISOControl(c) || FORBIDDEN.indexOf(c) >= 0)) {
-      throw SolutionRejectedException.typed(
+  private static Path path(String variable, String value) throws SolutionRejectedException {
+    // The replay command quotes this path, and must work in any shell.
+    if (value
+        .chars()
+        .anyMatch(c -> Character.isISOControl(c) || FORBIDDEN_CHARACTERS.indexOf(c) >= 0)) {
+      throw SolutionRejectedException.usageError(
           ("%s=%s: a path must not contain control characters or these characters, which"
                   + " are special in shells and class paths: %s")
-              .formatted(variable, SourceFolder.quoted(typed), FORBIDDEN.replace("", " ").strip()));
+              .formatted(
+                  variable,
+                  SourceFolder.quoted(value),
+                  FORBIDDEN_CHARACTERS.replace("", " ").strip()));
     }
-    require(!typed.isEmpty(), variable + " is empty; set it to a folder");
-    return Path.of(typed);
+    require(!value.isEmpty(), variable + " is empty; set it to a folder");
+    return Path.of(value);
   }
 
   static boolean isJar(Path path) {
     return path.toString().endsWith(".jar");
   }
 
-  /** The jar of the Raft, if it is compiled. */
+  /** Present only if Raft is provided precompiled. */
   Optional<Path> raftJar() {
     return raft.filter(BuildRequest::isJar);
   }
 
-  /** The jars of all packages that are not compiled here. */
+  /** The jars of all precompiled packages. */
   List<Path> compiledPackages() {
-    return Stream.concat(raftJar().stream(), given.stream()).toList();
+    return Stream.concat(raftJar().stream(), givenJars.stream()).toList();
   }
 }

@@ -17,28 +17,28 @@ import java.lang.classfile.attribute.NestMembersAttribute;
 import java.lang.reflect.AccessFlag;
 import java.nio.file.Path;
 
-/** All that other classes can be compiled against: classes without code and private members. */
+/** Reduces classes to what other code can compile against: no method bodies or private members. */
 final class ClassSignatures {
 
-  /** Writes class files without what only removed parts have needed. */
-  private static final ClassFile WITHOUT_REST =
+  /** Rebuilds the constant pool, so that removed code leaves no trace in it. */
+  private static final ClassFile WITH_FRESH_POOL =
       ClassFile.of(ClassFile.ConstantPoolSharingOption.NEW_POOL);
 
   private ClassSignatures() {}
 
-  /** A text that changes when the signatures of the classes in a folder change. */
+  /** Returns a string that changes whenever a signature in the folder changes. */
   static String of(Path folder) throws IOException {
     StringBuilder signatures = new StringBuilder();
-    for (ClassModel model : SolutionClasses.in(folder)) {
-      byte[] bare = WITHOUT_REST.transformClass(model, ClassSignatures::keepOpen);
-      signatures.append(new String(bare, ISO_8859_1));
+    for (ClassModel model : SolutionClasses.readAll(folder)) {
+      byte[] stripped = WITH_FRESH_POOL.transformClass(model, ClassSignatures::keepVisible);
+      signatures.append(new String(stripped, ISO_8859_1));
     }
     return signatures.toString();
   }
 
-  private static void keepOpen(ClassBuilder builder, ClassElement element) {
+  private static void keepVisible(ClassBuilder builder, ClassElement element) {
     switch (element) {
-      // Each lambda adds to the first of them.
+      // Adding a lambda changes InnerClasses, but no signature.
       case InnerClassesAttribute _, NestMembersAttribute _ -> {}
       case FieldModel field when isHidden(field.flags()) -> {}
       case MethodModel method when isHidden(method.flags()) -> {}

@@ -23,23 +23,22 @@ import labkit.Lab;
 import labkit.SourceText;
 
 /**
- * Runs the compiler in this process, with the kit first on its class path. The compiler finds
- * further files of the tests by itself.
+ * Runs javac in this process, with the kit first on the class path. Javac finds the tests' helper
+ * classes on the source path.
  *
- * @param solution files whose declarations are checked
- * @param libraries jars and folders besides the kit
+ * @param solution the files to compile under {@link DeclarationCheck}
+ * @param libraries additional jars and class folders
  */
 public record Compilation(
     Collection<Path> solution, List<Path> tests, List<Path> libraries, List<String> flags) {
 
-  /** The Java release that the kit was compiled for; a newer compiler is as strict as its own. */
+  /** The kit's Java release. Newer compilers target it, so they accept the same code. */
   private static final int RELEASE = classFileVersion() - 44;
 
-  /** The flags for everything that a run needs. */
   static final List<String> FLAGS = flags("-g");
 
-  /** The flags for packages that students get compiled: without the names of local variables. */
-  static final List<String> WITHOUT_NAMES = flags("-g:source,lines");
+  /** For packages that students receive precompiled, where the names would give hints. */
+  static final List<String> FLAGS_WITHOUT_LOCAL_NAMES = flags("-g:source,lines");
 
   private static List<String> flags(String debug) {
     List<String> flags = new ArrayList<>();
@@ -51,7 +50,8 @@ public record Compilation(
   }
 
   private static int classFileVersion() {
-    try (InputStream file = Compilation.class.getResourceAsStream("Compilation.class")) {
+    try (InputStream file =
+        Compilation.class.getResourceAsStream(Compilation.class.getSimpleName() + ".class")) {
       return ByteBuffer.wrap(file.readNBytes(8)).getShort(6);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
@@ -61,11 +61,12 @@ public record Compilation(
   /**
    * Compiles, and prints errors as javac does.
    *
-   * @param notes gets more lines; if there were errors, they are the exception's message
+   * @param notes collects notes for the user; if compilation fails, they become the exception's
+   *     message
    */
-  void into(Path folder, List<String> notes) throws SolutionRejectedException, IOException {
+  void compileInto(Path folder, List<String> notes) throws SolutionRejectedException, IOException {
     if (solution.isEmpty() && tests.isEmpty()) {
-      return; // a lab of Raft alone, with a compiled Raft
+      return; // a Raft-only lab with a precompiled Raft
     }
     JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
     try (StandardJavaFileManager manager = compiler.getStandardFileManager(null, null, null)) {
@@ -91,16 +92,16 @@ public record Compilation(
     }
   }
 
-  /** A file for the compiler, which by itself reads only UTF-8 without a byte-order mark. */
+  /** Decodes the file if necessary, because javac reads only UTF-8 without a byte-order mark. */
   private static JavaFileObject source(StandardJavaFileManager manager, Path file) {
     JavaFileObject source = manager.getJavaFileObjects(file).iterator().next();
-    SourceText read = SourceText.of(file);
-    return read.isPlain()
+    SourceText text = SourceText.of(file);
+    return text.isPlain()
         ? source
         : new ForwardingJavaFileObject<>(source) {
           @Override
           public CharSequence getCharContent(boolean ignoreEncodingErrors) {
-            return read.text();
+            return text.text();
           }
         };
   }
@@ -108,15 +109,15 @@ public record Compilation(
   private List<String> options(Path folder) {
     List<Path> classes = Stream.concat(Stream.of(folder), libraries.stream()).toList();
     List<String> options = new ArrayList<>(flags);
-    // A solution of an earlier release may use what is deprecated now, which needs no note.
+    // A solution written for an earlier release may use deprecated APIs; don't nag about them.
     options.add("-XDsuppressNotes");
     options.addAll(List.of("-d", folder.toString(), "-cp", classPath(classes)));
     options.addAll(List.of("-sourcepath", Lab.TESTS.toString()));
     return options;
   }
 
-  /** Compiles files of the kit, and prints nothing. Returns the errors; empty if there are none. */
-  public static Optional<String> errorsIn(
+  /** Returns the compiler's output if there were errors, instead of printing it. */
+  public static Optional<String> compileSilently(
       List<Path> files, List<Path> libraries, List<String> options) {
     List<String> arguments = new ArrayList<>(options);
     arguments.addAll(List.of("-cp", classPath(libraries)));
@@ -128,10 +129,10 @@ public record Compilation(
     return status == 0 ? Optional.empty() : Optional.of(output.toString(StandardCharsets.UTF_8));
   }
 
-  /** The class path of this JVM, and then these jars and folders. */
-  public static String classPath(List<Path> more) {
+  /** This JVM's class path, followed by the extra entries. */
+  public static String classPath(List<Path> extraEntries) {
     List<String> entries = new ArrayList<>(List.of(System.getProperty("java.class.path")));
-    more.forEach(entry -> entries.add(entry.toString()));
+    extraEntries.forEach(entry -> entries.add(entry.toString()));
     return String.join(File.pathSeparator, entries);
   }
 }

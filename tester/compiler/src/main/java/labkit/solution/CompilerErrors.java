@@ -8,65 +8,68 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * Reads what javac prints in English, with paths below a source root. Often a whole file is
- * missing, such as one of an earlier lab, which javac names only in parts.
+ * Summarizes javac's English error output, whose paths are relative to a source root. A common
+ * cause is a missing file, often from an earlier lab, which javac reports only as missing symbols.
  */
 public final class CompilerErrors {
 
-  /** An error with the lines below it. */
+  /** An error line and the detail lines that follow it. */
   private static final Pattern ERROR =
       Pattern.compile("(?m)^(.*\\.java:\\d+: error: .*)((?:\\R(?!.*\\.java:\\d+: ).*)*)");
 
   private static final Pattern SYMBOL = Pattern.compile("(?m)^ *symbol: +(.*)$");
   private static final Pattern PACKAGE = Pattern.compile("(?m)^ *location: package (.*)$");
 
-  /** In {@code Clerk::new}, a class that is missing could also be a variable. */
+  /** Javac reports the missing class in {@code Clerk::new} as a variable. */
   private static final Pattern TYPE = Pattern.compile("(?:class|variable) ([A-Z]\\w*)");
 
   private CompilerErrors() {}
 
   /**
-   * Why a solution does not compile, in one sentence.
+   * Says in one sentence why a solution does not compile.
    *
-   * @param packages those of the labs
+   * @param packages the labs' packages
    */
-  public static String ofSolution(String messages, Set<String> packages) {
-    // In its own package, it may have mistyped a name.
-    return sentence(messages, (_, other) -> other.filter(packages::contains));
+  public static String summarizeForSolution(String messages, Set<String> packages) {
+    // A symbol that is missing from the file's own package may just be a typo.
+    return summarize(messages, (_, namedPackage) -> namedPackage.filter(packages::contains));
   }
 
-  /** Why the tests of a lab do not compile with a solution, in one sentence. */
-  static String ofTests(String messages) {
-    return sentence(messages, (own, other) -> Optional.of(other.orElse(own)));
+  /** Says in one sentence why a lab's tests do not compile against a solution. */
+  static String summarizeForTests(String messages) {
+    return summarize(
+        messages,
+        (currentPackage, namedPackage) -> Optional.of(namedPackage.orElse(currentPackage)));
   }
 
-  /** Names the missing files, or else the first error. */
-  private static String sentence(
-      String messages, BiFunction<String, Optional<String>, Optional<String>> choice) {
+  /** Names the missing files, or the first error if none are missing. */
+  private static String summarize(
+      String messages, BiFunction<String, Optional<String>, Optional<String>> missingFilePackage) {
     Set<String> missing = new TreeSet<>();
     Matcher error = ERROR.matcher(messages);
     while (error.find()) {
-      Matcher type = TYPE.matcher(found(SYMBOL, error.group(2)).orElse(""));
-      String own = error.group(1).replaceFirst("/?[^/]*$", "");
+      Matcher type = TYPE.matcher(find(SYMBOL, error.group(2)).orElse(""));
+      String currentPackage = error.group(1).replaceFirst("/?[^/]*$", "");
       if (type.matches()) {
-        choice
-            .apply(own, found(PACKAGE, error.group(2)))
-            .ifPresent(place -> missing.add("%s/%s.java".formatted(place, type.group(1))));
+        missingFilePackage
+            .apply(currentPackage, find(PACKAGE, error.group(2)))
+            .ifPresent(
+                packageName -> missing.add("%s/%s.java".formatted(packageName, type.group(1))));
       }
     }
     return missing.isEmpty()
-        ? first(messages)
+        ? firstError(messages)
         : String.join(" and ", missing) + (missing.size() == 1 ? " is missing" : " are missing");
   }
 
-  private static String first(String messages) {
+  private static String firstError(String messages) {
     Matcher error = ERROR.matcher(messages);
     return error.find()
-        ? error.group(1) + found(SYMBOL, error.group(2)).map(": "::concat).orElse("")
+        ? error.group(1) + find(SYMBOL, error.group(2)).map(": "::concat).orElse("")
         : messages.lines().findFirst().orElse("the compiler gave no reason");
   }
 
-  private static Optional<String> found(Pattern pattern, String text) {
+  private static Optional<String> find(Pattern pattern, String text) {
     Matcher found = pattern.matcher(text);
     return found.find() ? Optional.of(found.group(1).strip()) : Optional.empty();
   }

@@ -18,8 +18,8 @@ import javax.tools.Diagnostic;
 import labkit.CodeOrigin;
 
 /**
- * Checks what a solution's files declare and import, whatever the names of the files are. A
- * declaration that would replace a class of the kit is an error at its line.
+ * Checks the declarations and imports in a solution's files, regardless of the file names. A
+ * declaration that would shadow one of the kit's classes becomes a compile error.
  */
 final class DeclarationCheck implements TaskListener {
 
@@ -28,7 +28,7 @@ final class DeclarationCheck implements TaskListener {
 
   private final Set<Path> files;
   private final Trees trees;
-  private final Set<String> kitsLibraries = new TreeSet<>();
+  private final Set<String> kitLibraryImports = new TreeSet<>();
 
   DeclarationCheck(Collection<Path> files, JavacTask task) {
     this.files = files.stream().map(Path::toAbsolutePath).collect(Collectors.toSet());
@@ -36,7 +36,7 @@ final class DeclarationCheck implements TaskListener {
   }
 
   List<String> notes() {
-    return kitsLibraries.stream()
+    return kitLibraryImports.stream()
         .map(name ->
             "note: the solution imports "
                 + name
@@ -57,7 +57,7 @@ final class DeclarationCheck implements TaskListener {
     Tree declaredPackage = unit.getPackageName();
     String packageName = declaredPackage == null ? "" : declaredPackage.toString();
     if (declaredPackage != null && KitFiles.isKitPackage(packageName)) {
-      refuse(
+      reject(
           declaredPackage,
           "the package " + packageName + " is reserved by the kit; choose a different name",
           unit);
@@ -67,15 +67,15 @@ final class DeclarationCheck implements TaskListener {
       if (type instanceof ClassTree declared) {
         String name = declared.getSimpleName().toString();
         if (KitFiles.hasClass(packageName.isEmpty() ? name : packageName + "." + name)) {
-          refuse(type, name + " is reserved by the kit; choose a different name", unit);
+          reject(type, name + " is reserved by the kit; choose a different name", unit);
         }
       }
     }
     for (ImportTree imported : unit.getImports()) {
-      // Null for the import of a module.
+      // The identifier is null for a module import.
       String name = String.valueOf(imported.getQualifiedIdentifier());
       if (name.startsWith(LOMBOK)) {
-        refuse(
+        reject(
             imported,
             "Lombok and other annotation processors are not supported, because failures"
                 + " must point to lines in your source; write the code by hand or use records",
@@ -83,12 +83,12 @@ final class DeclarationCheck implements TaskListener {
       } else if (CodeOrigin.of(name) == CodeOrigin.LIBRARY
           && !CodeOrigin.isLogging(name)
           && !name.startsWith(ANNOTATIONS)) {
-        kitsLibraries.add(name);
+        kitLibraryImports.add(name);
       }
     }
   }
 
-  private void refuse(Tree where, String why, CompilationUnitTree unit) {
+  private void reject(Tree where, String why, CompilationUnitTree unit) {
     trees.printMessage(Diagnostic.Kind.ERROR, "refused: " + why, where, unit);
   }
 }

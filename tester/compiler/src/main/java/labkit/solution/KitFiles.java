@@ -25,26 +25,26 @@ import labkit.SourceText;
 import labkit.TesterSources;
 import org.jspecify.annotations.Nullable;
 
-/** The files of the kit, by their paths below a source root, and its packages. */
+/** Tells the kit's files and packages from a solution's. Paths are relative to a source root. */
 public final class KitFiles {
 
   private static final List<PathMatcher> LISTED_CONTRACTS = patternsIn("kit-files", "");
 
-  /** What a solution may have in packages whose other files are contracts. */
-  private static final List<PathMatcher> NO_CONTRACTS = patternsIn("kit-files", "!");
+  /** Files that belong to the solution although the rest of their package is a contract. */
+  private static final List<PathMatcher> CONTRACT_EXCLUSIONS = patternsIn("kit-files", "!");
 
-  /** A handout has this list, because it may have the tests of fewer labs. */
+  /** A handout lists its tests explicitly, because it may include only some labs. */
   private static final List<PathMatcher> LISTED_TESTS = patternsIn("lab-tests", "");
 
-  /** How the names of the kit's own tests begin that are in the packages of the labs' tests. */
-  private static final String OWN = "Kit";
+  /** Marks the kit's internal tests that live in the same packages as the labs' tests. */
+  private static final String KIT_TEST_PREFIX = "Kit";
 
   /**
-   * Contracts in packages that came after the first release, so that a solution may have a package
-   * of that name itself. Such a package is a copy of the kit's if it has the contract, with this
-   * method.
+   * Contracts whose packages were added after the first release. An older solution may have its own
+   * package of the same name, so a package counts as a copy of the kit's only if it has the
+   * contract and the contract contains this text.
    */
-  private static final Map<Path, String> YOUNGER =
+  private static final Map<Path, String> CONTRACTS_ADDED_LATER =
       Map.of(
           Path.of("codec", "Codec.java"), "register(Class<",
           Path.of("kvsrv", "KvHandlers.java"), "KvHandlers make()",
@@ -52,8 +52,8 @@ public final class KitFiles {
           Path.of("shardkv", "ShardService.java"), "freezeShard(FreezeArgs",
           Path.of("trace", "Trace.java"), "annotate(");
 
-  /** What the package codec had in the release 4575b3f besides its contract. */
-  private static final Set<String> WERE_IN_CODEC =
+  /** Files that the codec package had in release 4575b3f, apart from its contract. */
+  private static final Set<String> FORMER_CODEC_FILES =
       Set.of(
           "Adapters.java",
           "Containers.java",
@@ -71,13 +71,13 @@ public final class KitFiles {
 
   private KitFiles() {}
 
-  private static List<PathMatcher> patternsIn(String list, String sign) {
+  private static List<PathMatcher> patternsIn(String list, String prefix) {
     Path file = Path.of("build", list);
     try {
       return (Files.exists(file) ? Files.readAllLines(file) : List.<String>of())
           .stream()
-              .filter(line -> line.startsWith("!") == sign.equals("!"))
-              .map(line -> line.substring(sign.length()))
+              .filter(line -> line.startsWith("!") == prefix.equals("!"))
+              .map(line -> line.substring(prefix.length()))
               .map(pattern -> FileSystems.getDefault().getPathMatcher("glob:" + pattern))
               .toList();
     } catch (IOException e) {
@@ -85,17 +85,19 @@ public final class KitFiles {
     }
   }
 
-  private static boolean isIn(List<PathMatcher> list, Path file) {
+  private static boolean matchesAny(List<PathMatcher> list, Path file) {
     return list.stream().anyMatch(pattern -> pattern.matches(file));
   }
 
-  /** Whether a path below a source root is that of one of the kit's contracts. */
+  /** Whether the file is one of the kit's contracts: the types that students program against. */
   public static boolean isContract(Path file) {
-    return isIn(LISTED_CONTRACTS, file) && !isIn(NO_CONTRACTS, file) && !isLeftOutOfKit(file);
+    return matchesAny(LISTED_CONTRACTS, file)
+        && !matchesAny(CONTRACT_EXCLUSIONS, file)
+        && !isPrivateRpcFile(file);
   }
 
   /** The build leaves out a package {@code rpc} that only the instructor's solution uses. */
-  private static boolean isLeftOutOfKit(Path file) {
+  private static boolean isPrivateRpcFile(Path file) {
     Path folder = file.getParent();
     if (folder == null
         || !folder.endsWith("rpc")
@@ -109,21 +111,21 @@ public final class KitFiles {
             .noneMatch(sibling -> isCompiledIntoKit(folder.resolve(sibling)));
   }
 
-  /** Whether {@code build/lab-tests} names a file. Instructors had to keep this list at first. */
+  /** Whether {@code build/lab-tests} lists the file. Early releases required that list. */
   public static boolean isListedTest(Path file) {
-    return isIn(LISTED_TESTS, file);
+    return matchesAny(LISTED_TESTS, file);
   }
 
   /**
-   * Whether it is that of a lab's test, or of a class that only such tests use: all that is in the
-   * packages of the tests in {@code build/labs}, except the kit's own.
+   * Whether the file is a lab's test or a helper for one. That covers every file in the test
+   * packages that {@code build/labs} names, except the kit's internal tests.
    */
   public static boolean isLabTest(Path file) {
-    return isIn(LISTED_TESTS, file)
+    return matchesAny(LISTED_TESTS, file)
         || (!KitJar.isInHandout()
             && file.getNameCount() == 2
             && LabPackages.ALL.contains(file.getName(0).toString())
-            && !file.getFileName().toString().startsWith(OWN)
+            && !file.getFileName().toString().startsWith(KIT_TEST_PREFIX)
             && Files.exists(Lab.TESTS.resolve(file)));
   }
 
@@ -140,12 +142,12 @@ public final class KitFiles {
     }
   }
 
-  /** Whether a package belongs to a lab that came after the first release. */
+  /** Whether the package belongs to a lab that was added after the first release. */
   public static boolean isOfLaterLab(String packageName) {
     return Lab.LATER_PACKAGES.contains(packageName);
   }
 
-  /** Whether the kit has a file of this path below a source root, or a lab's tests have it. */
+  /** Whether the file is a contract in the kit's jar, or a lab's test. */
   public static boolean has(Path file) {
     return (isContract(file) && isCompiledIntoKit(file)) || isLabTest(file);
   }
@@ -156,29 +158,30 @@ public final class KitFiles {
     return KitFiles.class.getResource("/" + source.replaceFirst("java$", "class")) != null;
   }
 
-  /** Whether a file is no copy, but the kit's file itself: a student's folder can be the kit's. */
-  static boolean isKitsOwn(Path place, Path file) {
-    Path kits = Lab.MAIN.resolve(file);
+  /** Whether the file is the kit's own rather than a copy, as when a student works in the kit. */
+  static boolean isOriginalKitFile(Path location, Path file) {
+    Path original = Lab.MAIN.resolve(file);
     try {
-      return isContract(file) && Files.exists(kits) && Files.isSameFile(place, kits);
+      return isContract(file) && Files.exists(original) && Files.isSameFile(location, original);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
   /**
-   * Selects the copies of the kit's files whose text is not the kit's. Line ends do not matter.
+   * Returns the copies that differ from the kit's originals, ignoring line endings.
    *
-   * @param copies by their paths below a source root
+   * @param copies maps each relative path to the copy's location
    */
-  static List<Path> edited(Map<Path, Path> copies) {
+  static List<Path> editedCopies(Map<Path, Path> copies) {
     if (copies.isEmpty()) {
       return List.of();
     }
     try (ZipFile jar = Files.exists(SOURCES) ? new ZipFile(SOURCES.toFile()) : null) {
       List<Path> edited = new ArrayList<>();
       for (Map.Entry<Path, Path> copy : copies.entrySet()) {
-        if (!haveSameLines(kitsText(copy.getKey(), jar), SourceText.of(copy.getValue()).text())) {
+        if (!haveSameLines(
+            originalText(copy.getKey(), jar), SourceText.of(copy.getValue()).text())) {
           edited.add(copy.getValue());
         }
       }
@@ -188,9 +191,9 @@ public final class KitFiles {
     }
   }
 
-  /** The text of a file of the kit; empty if the kit has none of this name any more. */
-  private static String kitsText(Path file, @Nullable ZipFile jar) throws IOException {
-    // In a handout the contracts may have been edited, too.
+  /** Returns an empty string if the kit no longer has the file. */
+  private static String originalText(Path file, @Nullable ZipFile jar) throws IOException {
+    // In a handout the student may have edited the contracts too, so don't trust those.
     List<Path> roots = new ArrayList<>(List.of(Lab.TESTS));
     if (!KitJar.isInHandout()) {
       roots.addFirst(Lab.MAIN);
@@ -207,12 +210,11 @@ public final class KitFiles {
         : new String(jar.getInputStream(jar.getEntry(name)).readAllBytes(), UTF_8);
   }
 
-  /** Whether two texts are the same, apart from their line ends. */
   static boolean haveSameLines(String one, String other) {
     return one.lines().toList().equals(other.lines().toList());
   }
 
-  /** The files of the labs' tests. */
+  /** The source files of the labs' tests. */
   public static List<Path> tests() {
     return SourceFolder.read(Lab.TESTS).files().stream()
         .filter(KitFiles::isLabTest)
@@ -220,12 +222,11 @@ public final class KitFiles {
         .toList();
   }
 
-  /** Whether a text differs from the kit's contract of this path, apart from its line ends. */
+  /** Whether the file is a contract and this text differs from it, ignoring line endings. */
   public static boolean isEditedContract(Path file, String text) {
     return hasContract(file) && !isUnedited(file, text);
   }
 
-  /** Whether a text is the kit's contract of this path. */
   private static boolean isUnedited(Path file, String text) {
     return hasContract(file) && haveSameLines(SourceText.of(Lab.MAIN.resolve(file)).text(), text);
   }
@@ -235,28 +236,28 @@ public final class KitFiles {
   }
 
   /**
-   * The files of a solution that are copies of the kit's, of any release and edited or not: those
-   * that the kit has, too, and all in its packages. They are never used.
+   * Finds the solution's copies of kit files, which are never compiled. They may be edited or come
+   * from any release, so every file in one of the kit's packages counts.
    *
-   * @param files paths below a source root
-   * @param text what is in such a file
+   * @param text reads a file's contents
    */
   public static Set<Path> copiesIn(Collection<Path> files, Function<Path, String> text) {
-    Set<Path> own =
-        YOUNGER.entrySet().stream()
+    Set<Path> studentPackages =
+        CONTRACTS_ADDED_LATER.entrySet().stream()
             .filter(contract ->
                 !files.contains(contract.getKey())
                     || !text.apply(contract.getKey()).contains(contract.getValue()))
             .map(contract -> contract.getKey().getParent())
             .collect(Collectors.toSet());
     return files.stream()
-        .filter(file -> !own.contains(file.getParent()) || isUnedited(file, text.apply(file)))
-        .filter(file -> has(file) || isInKitPackage(file) || wasInCodec(file))
+        .filter(file ->
+            !studentPackages.contains(file.getParent()) || isUnedited(file, text.apply(file)))
+        .filter(file -> has(file) || isInKitPackage(file) || isFormerCodecFile(file))
         .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  private static boolean wasInCodec(Path file) {
-    return file.startsWith("codec") && WERE_IN_CODEC.contains(file.getFileName().toString());
+  private static boolean isFormerCodecFile(Path file) {
+    return file.startsWith("codec") && FORMER_CODEC_FILES.contains(file.getFileName().toString());
   }
 
   private static boolean isInKitPackage(Path file) {
@@ -264,17 +265,17 @@ public final class KitFiles {
     return folder != null && isKitPackage(folder.toString().replace(File.separatorChar, '.'));
   }
 
-  /** Whether a package is the kit's or is below one of the kit's; its name has dots. */
+  /** Whether a dotted package name is one of the kit's packages or a subpackage of one. */
   static boolean isKitPackage(String packageName) {
     CodeOrigin origin = CodeOrigin.of(packageName + ".");
     return origin == CodeOrigin.KIT || origin == CodeOrigin.SIMULATED_KIT;
   }
 
-  /** Whether the kit or a test has a class of this name; with dots. */
+  /** Whether the kit or a lab's tests have a class with this dotted name. */
   static boolean hasClass(String className) {
     String path = className.replace('.', '/');
     if (path.chars().anyMatch(c -> c >= 0x80)) {
-      return false; // in some locales it is not even a path
+      return false; // Path.of rejects non-ASCII names in some locales
     }
     return KitFiles.class.getResource("/" + path + ".class") != null
         || has(Path.of(path + ".java"));

@@ -3,7 +3,7 @@ package labkit.solution;
 import java.lang.classfile.MethodModel;
 import java.lang.classfile.constantpool.MemberRefEntry;
 
-/** A field or a method, as a class file names it; the owner is an internal name. */
+/** A field or method as a class file refers to it. The owner is an internal class name. */
 record MemberReference(String owner, String name, String descriptor) {
 
   static MemberReference of(MemberRefEntry member) {

@@ -33,28 +33,32 @@ import java.util.Set;
 import java.util.function.ObjIntConsumer;
 
 /**
- * Finds what a class file refers to: each entry of its constant pool, with the lines of the code
- * that use it. Entries that no code uses are included, without a line.
+ * Finds the classes and members that a class file refers to, and the source lines that use them.
+ * Constant pool entries that no instruction uses are reported too.
  */
 final class References {
 
   private final ClassModel model;
-  private final ObjIntConsumer<String> names;
-  private final ObjIntConsumer<MemberReference> uses;
-  private final Set<PoolEntry> withLine = new HashSet<>();
+  private final ObjIntConsumer<String> classVisitor;
+  private final ObjIntConsumer<MemberReference> memberVisitor;
+  private final Set<PoolEntry> visitedInCode = new HashSet<>();
   private int line;
 
   private References(
-      ClassModel model, ObjIntConsumer<String> names, ObjIntConsumer<MemberReference> uses) {
+      ClassModel model,
+      ObjIntConsumer<String> classVisitor,
+      ObjIntConsumer<MemberReference> memberVisitor) {
     this.model = model;
-    this.names = names;
-    this.uses = uses;
+    this.classVisitor = classVisitor;
+    this.memberVisitor = memberVisitor;
   }
 
-  /** Visits all references of a class, with their lines; line 0 if it is unknown. */
+  /** Reports each reference with its line number, which is 0 if unknown. */
   static void visit(
-      ClassModel model, ObjIntConsumer<String> names, ObjIntConsumer<MemberReference> uses) {
-    References references = new References(model, names, uses);
+      ClassModel model,
+      ObjIntConsumer<String> classVisitor,
+      ObjIntConsumer<MemberReference> memberVisitor) {
+    References references = new References(model, classVisitor, memberVisitor);
     model.methods().forEach(method -> method.code().ifPresent(references::visitCode));
     references.line = 0;
     references.visitPool();
@@ -62,25 +66,26 @@ final class References {
 
   private void visitCode(CodeModel code) {
     line = 0;
-    // Types that are caught come before the code, but have the line in which their handler begins.
+    // Catch types are listed before the code, but belong to the first line of their handler.
     Map<Label, List<ClassEntry>> caught = new HashMap<>();
-    List<ClassEntry> begun = new ArrayList<>();
+    List<ClassEntry> pendingCatchTypes = new ArrayList<>();
     for (CodeElement element : code) {
       if (element instanceof Instruction) {
-        begun.forEach(this::visit);
-        begun.clear();
+        pendingCatchTypes.forEach(this::visit);
+        pendingCatchTypes.clear();
       }
       switch (element) {
         case LineNumber number -> line = number.line();
-        case LabelTarget place -> begun.addAll(caught.getOrDefault(place.label(), List.of()));
+        case LabelTarget place ->
+            pendingCatchTypes.addAll(caught.getOrDefault(place.label(), List.of()));
         case InvokeInstruction call -> visit(call.method());
         case FieldInstruction access -> visit(access.field());
         case InvokeDynamicInstruction call -> visit(call.invokedynamic());
         case LoadConstantInstruction load -> visit(load.constantEntry());
         case TypeCheckInstruction check -> visit(check.type());
-        case NewObjectInstruction made -> visit(made.className());
-        case NewReferenceArrayInstruction made -> visit(made.componentType());
-        case NewMultiArrayInstruction made -> visit(made.arrayType());
+        case NewObjectInstruction allocation -> visit(allocation.className());
+        case NewReferenceArrayInstruction allocation -> visit(allocation.componentType());
+        case NewMultiArrayInstruction allocation -> visit(allocation.arrayType());
         case ExceptionCatch handler ->
             handler
                 .catchType()
@@ -92,7 +97,7 @@ final class References {
   }
 
   private void visitPool() {
-    // Classes that are named only because they are nested in this one or around it.
+    // Skip classes that are in the pool only because they enclose this one or are nested in it.
     Set<String> nested = new HashSet<>();
     model
         .findAttribute(Attributes.innerClasses())
@@ -103,13 +108,13 @@ final class References {
                   nested.add(each.innerClass().asInternalName());
                   each.outerClass().ifPresent(outer -> nested.add(outer.asInternalName()));
                 }));
-    model.superclass().ifPresent(above -> nested.remove(above.asInternalName()));
-    model.interfaces().forEach(above -> nested.remove(above.asInternalName()));
+    model.superclass().ifPresent(supertype -> nested.remove(supertype.asInternalName()));
+    model.interfaces().forEach(supertype -> nested.remove(supertype.asInternalName()));
     ConstantPool pool = model.constantPool();
     for (PoolEntry entry : pool) {
       boolean isOnlyNested =
           entry instanceof ClassEntry named && nested.contains(named.asInternalName());
-      if (!withLine.contains(entry) && !isOnlyNested) {
+      if (!visitedInCode.contains(entry) && !isOnlyNested) {
         visit(entry);
       }
     }
@@ -125,17 +130,17 @@ final class References {
 
   private void visit(PoolEntry entry) {
     if (line > 0) {
-      withLine.add(entry);
+      visitedInCode.add(entry);
     }
     switch (entry) {
       case ClassEntry named ->
-          SolutionClasses.element(named.asInternalName())
-              .ifPresent(name -> names.accept(name, line));
+          SolutionClasses.elementType(named.asInternalName())
+              .ifPresent(name -> classVisitor.accept(name, line));
       case MemberRefEntry member -> {
         if (line > 0) {
-          withLine.add(member.owner());
+          visitedInCode.add(member.owner());
         }
-        uses.accept(MemberReference.of(member), line);
+        memberVisitor.accept(MemberReference.of(member), line);
       }
       case MethodHandleEntry handle -> visit(handle.reference());
       case DynamicConstantPoolEntry dynamic -> visit(dynamic.bootstrap());

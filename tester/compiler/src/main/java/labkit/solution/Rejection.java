@@ -3,12 +3,12 @@ package labkit.solution;
 import java.util.Comparator;
 
 /**
- * Something in a solution's classes that is not on the list, or shared; sorted by place.
+ * A verifier finding: a solution uses something that is not allowed, or state that servers would
+ * share. Findings sort by location.
  *
- * @param file its path below the source root, {@code raft/Raft.java}
+ * @param file relative to the source root, such as {@code raft/Raft.java}
  * @param line 0 if unknown
- * @param kind the kind of construct that {@code what} names
- * @param what the class or member, as one would write it; empty for a lock
+ * @param what the class or member as written in source code; empty for a lock
  */
 public record Rejection(String file, int line, Rule rule, Kind kind, String what)
     implements Comparable<Rejection> {
@@ -22,7 +22,7 @@ public record Rejection(String file, int line, Rule rule, Kind kind, String what
     STATIC_SYNCHRONIZED_METHOD
   }
 
-  private static final Comparator<Rejection> BY_PLACE =
+  private static final Comparator<Rejection> BY_LOCATION =
       Comparator.comparing(Rejection::file)
           .thenComparingInt(Rejection::line)
           .thenComparing(Rejection::rule)
@@ -43,21 +43,22 @@ public record Rejection(String file, int line, Rule rule, Kind kind, String what
     };
   }
 
-  public String sentence() {
-    return "%s: %s is not allowed: %s; %s".formatted(place(), subject(), rule.reason, rule.instead);
+  public String message() {
+    return "%s: %s is not allowed: %s; %s"
+        .formatted(location(), subject(), rule.reason, rule.advice);
   }
 
-  /** The same if it is not refused. */
+  /** The message to use when the finding is only a warning. */
   String note() {
-    return "%s: %s: %s; %s".formatted(place(), subject(), rule.reason, rule.instead);
+    return "%s: %s: %s; %s".formatted(location(), subject(), rule.reason, rule.advice);
   }
 
-  String place() {
+  String location() {
     return line > 0 ? file + ":" + line : file;
   }
 
   @Override
   public int compareTo(Rejection other) {
-    return BY_PLACE.compare(this, other);
+    return BY_LOCATION.compare(this, other);
   }
 }

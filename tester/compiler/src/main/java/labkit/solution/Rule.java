@@ -3,8 +3,8 @@ package labkit.solution;
 import java.util.List;
 
 /**
- * Why something is refused. A name of the JDK is refused because the list does not have it; the
- * rule with the longest match explains why.
+ * The reasons for rejecting a solution's code, each with advice. {@link AllowList} alone decides
+ * whether a JDK name is allowed; the rule with the longest matching prefix only explains why not.
  */
 public enum Rule {
   STACK_TRACES(
@@ -127,30 +127,30 @@ public enum Rule {
   OTHER("it is not on the allowlist for submissions", "see build/allowed");
 
   final String reason;
-  final String instead;
-  private final List<String> names;
+  final String advice;
+  private final List<String> prefixes;
 
-  Rule(String reason, String instead) {
-    this(reason, instead, "");
+  Rule(String reason, String advice) {
+    this(reason, advice, "");
   }
 
-  /** The names are beginnings of names of the JDK; none if the rule is about something else. */
-  Rule(String reason, String instead, String names) {
+  /** The prefixes, separated by whitespace, are the JDK names that this rule explains. */
+  Rule(String reason, String advice, String prefixes) {
     this.reason = reason;
-    this.instead = instead;
-    this.names = names.isEmpty() ? List.of() : List.of(names.split("\\s+"));
+    this.advice = advice;
+    this.prefixes = prefixes.isEmpty() ? List.of() : List.of(prefixes.split("\\s+"));
   }
 
-  /** The rule for something of the JDK that is not on the list. */
-  static Rule ofJdk(String name) {
+  /** The rule that explains why a JDK name is not allowed. */
+  static Rule forJdkName(String name) {
     Rule best = OTHER;
-    int exact = 0;
+    int longestMatch = 0;
     for (Rule rule : values()) {
       int length =
-          rule.names.stream().filter(name::startsWith).mapToInt(String::length).max().orElse(0);
-      if (length > exact) {
+          rule.prefixes.stream().filter(name::startsWith).mapToInt(String::length).max().orElse(0);
+      if (length > longestMatch) {
         best = rule;
-        exact = length;
+        longestMatch = length;
       }
     }
     return best;

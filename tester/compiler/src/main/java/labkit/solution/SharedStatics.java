@@ -30,53 +30,51 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * Finds what the servers of a test would share because they run in one process: static fields that
- * are not final, final ones with a new array, collection, lock or counter, and the locks of
- * classes.
+ * Finds state that a test's servers would share because they run in one JVM: non-final static
+ * fields, final ones that hold a new array, collection, lock or counter, and class-level locks.
  *
- * <p>It reads only the last instruction before a field is set, so it misses what other code makes,
- * such as an object of the solution's own classes. Servers that really need a shared object fail
- * when each of them is a process.
+ * <p>It looks only at the instruction just before a field is assigned, so it misses mutable objects
+ * created elsewhere, including instances of the solution's own classes. Servers that really depend
+ * on shared state fail when each runs in a separate process.
  */
 public final class SharedStatics {
 
-  private static final int MOST_NOTES = 5;
+  private static final int MAX_NOTES = 5;
 
-  /** Methods of the JDK that make objects for changing state. */
-  private static final String MAKES_STATE =
+  /** Matches the JDK constructors and factory methods that return mutable objects. */
+  private static final String MUTABLE_FACTORIES =
       "java/util/(?!.*(Random|Updater)).*\\.(<init>|new.*|synchronized.*)";
 
   private final ClassModel model;
   private final Set<Rejection> found;
 
-  /** The lines that set the static fields of the class. */
-  private final Map<String, Integer> lines = new HashMap<>();
+  private final Map<String, Integer> initializerLines = new HashMap<>();
 
-  private final Set<String> changing = new HashSet<>();
+  private final Set<String> mutableFields = new HashSet<>();
 
   private SharedStatics(ClassModel model, Set<Rejection> found) {
     this.model = model;
     this.found = found;
   }
 
-  /** What would be shared by the classes in a folder, by file and line. */
-  public static List<Rejection> shared(Path folder) throws IOException {
+  /** Finds the shared state in a folder of classes, sorted by location. */
+  public static List<Rejection> find(Path folder) throws IOException {
     Set<Rejection> found = new TreeSet<>();
-    SolutionClasses.in(folder).forEach(model -> new SharedStatics(model, found).check());
+    SolutionClasses.readAll(folder).forEach(model -> new SharedStatics(model, found).check());
     return List.copyOf(found);
   }
 
-  /** A line for each thing that these source files share, not more than a few. */
+  /** Returns a note for each of the first few findings in these source files. */
   public static List<String> notes(Path folder, Collection<Path> sources) throws IOException {
     List<String> notes = new ArrayList<>();
-    for (Rejection each : shared(folder)) {
+    for (Rejection each : find(folder)) {
       if (sources.stream().anyMatch(source -> source.endsWith(each.file()))) {
-        notes.add(VerifierCommand.NOTE + each.note());
+        notes.add(VerifierCommand.NOTE_PREFIX + each.note());
       }
     }
-    int more = notes.size() - MOST_NOTES + 1;
+    int more = notes.size() - MAX_NOTES + 1;
     if (more > 1) {
-      notes.subList(MOST_NOTES - 1, notes.size()).clear();
+      notes.subList(MAX_NOTES - 1, notes.size()).clear();
       notes.add(
           "note: %d more similar notes; run make check-submission to see them all".formatted(more));
     }
@@ -89,8 +87,8 @@ public final class SharedStatics {
       String name = field.fieldName().stringValue();
       if (field.flags().has(AccessFlag.STATIC)
           && !field.flags().has(AccessFlag.SYNTHETIC)
-          && (!field.flags().has(AccessFlag.FINAL) || changing.contains(name))) {
-        report(lines.getOrDefault(name, 0), Rejection.Kind.STATIC_FIELD, nameOf(name));
+          && (!field.flags().has(AccessFlag.FINAL) || mutableFields.contains(name))) {
+        report(initializerLines.getOrDefault(name, 0), Rejection.Kind.STATIC_FIELD, nameOf(name));
       }
     }
   }
@@ -101,7 +99,7 @@ public final class SharedStatics {
       report(0, Rejection.Kind.STATIC_SYNCHRONIZED_METHOD, nameOf(name));
     }
     int line = 0;
-    boolean isShared = false; // whether the object on the stack is a class or in a static field
+    boolean isShared = false; // whether the top of the stack is a constant or a static field
     CodeElement last = null;
     for (CodeElement element : method.code().map(CodeModel::elementList).orElse(List.of())) {
       switch (element) {
@@ -110,9 +108,9 @@ public final class SharedStatics {
         case FieldInstruction get when get.opcode() == Opcode.GETSTATIC -> isShared = true;
         case FieldInstruction put
             when put.opcode() == Opcode.PUTSTATIC && name.equals("<clinit>") -> {
-          lines.putIfAbsent(put.name().stringValue(), line);
-          if (last != null && makesState(last)) {
-            changing.add(put.name().stringValue());
+          initializerLines.putIfAbsent(put.name().stringValue(), line);
+          if (last != null && createsMutableObject(last)) {
+            mutableFields.add(put.name().stringValue());
           }
         }
         case MonitorInstruction enter when enter.opcode() == Opcode.MONITORENTER -> {
@@ -129,14 +127,14 @@ public final class SharedStatics {
     }
   }
 
-  private static boolean makesState(CodeElement element) {
+  private static boolean createsMutableObject(CodeElement element) {
     return switch (element) {
       case NewPrimitiveArrayInstruction _,
           NewReferenceArrayInstruction _,
           NewMultiArrayInstruction _ ->
           true;
       case InvokeInstruction call ->
-          (call.owner().asInternalName() + "." + call.name()).matches(MAKES_STATE);
+          (call.owner().asInternalName() + "." + call.name()).matches(MUTABLE_FACTORIES);
       default -> false;
     };
   }

@@ -21,70 +21,68 @@ import labkit.Lab;
 import labkit.Sha256;
 
 /**
- * The classes of a solution and of a lab's tests, in a folder of their own. The next run finds them
- * again by a fingerprint of all that they are compiled from. Folders that were not used for a day
- * are deleted.
+ * Compiles a solution and a lab's tests into a cached folder. The cache key is a fingerprint of all
+ * inputs, and folders that go unused for a day are deleted.
  *
- * <p>The folder is there before the classes are, so that a JVM can start with it on its class path
- * while they are compiled.
+ * <p>The folder is created before the classes, so that a JVM can boot with it on its class path
+ * while compilation is still running.
  */
 public final class SolutionBuild {
 
-  private static final String NOTES = "notes";
-  private static final String TOLD = "told";
-  private static final Duration KEPT = Duration.ofDays(1);
+  private static final String NOTES_FILE = "notes";
+  private static final String LAST_NOTE_FILE = "told";
+  private static final Duration MAX_AGE = Duration.ofDays(1);
   private static final int NAME_LENGTH = 16;
 
-  private final Order order;
+  private final Spec spec;
   private final BuildRequest request;
   private final SolutionSources solution;
   private final Collection<Path> files;
   private final Path home;
   private final Path folder;
-  private final boolean isCompiled;
+  private final boolean isCached;
 
-  /** The file that names the folder of these classes. */
-  private final Path entry;
+  /** Named after the fingerprint, and contains the name of the class folder. */
+  private final Path indexFile;
 
-  /** What is to be built. */
-  private record Order(
+  private record Spec(
       Map<String, String> variables, String lab, String testClass, Collection<String> omitted) {}
 
-  /** Prepares a build, in a folder that was made for an earlier one, or in its own. */
-  private SolutionBuild(Order order, Optional<Path> given)
+  /** Builds into the target folder if there is one, and otherwise into a cached or new folder. */
+  private SolutionBuild(Spec spec, Optional<Path> targetFolder)
       throws SolutionRejectedException, IOException {
-    this.order = order;
-    request = BuildRequest.from(order.variables);
+    this.spec = spec;
+    request = BuildRequest.from(spec.variables);
     solution = SolutionSources.of(request);
-    files = solution.without(order.omitted);
-    home = Files.createDirectories(Path.of("target", order.lab));
-    entry = home.resolve(fingerprint());
-    Optional<Path> known = given.isPresent() ? Optional.empty() : known();
-    isCompiled = known.isPresent();
-    folder = known.or(() -> given).orElseGet(this::newFolder);
+    files = solution.without(spec.omitted);
+    home = Files.createDirectories(Path.of("target", spec.lab));
+    indexFile = home.resolve(fingerprint());
+    Optional<Path> cached = targetFolder.isPresent() ? Optional.empty() : cachedFolder();
+    isCached = cached.isPresent();
+    folder = cached.or(() -> targetFolder).orElseGet(this::newFolder);
   }
 
   /**
-   * Prepares the build of a lab; compiles nothing yet.
+   * Prepares a build without compiling anything yet.
    *
    * @param variables SOLUTION, RAFT and LIBS choose what is compiled
-   * @param lab names the folder of the classes
-   * @param omitted packages that need not compile
+   * @param lab names the cache folder below target/
+   * @param omitted packages that the lab does not need, so they need not compile
    */
   public static SolutionBuild of(
       Map<String, String> variables, String lab, String testClass, Collection<String> omitted)
       throws SolutionRejectedException, IOException {
-    return new SolutionBuild(new Order(variables, lab, testClass, omitted), Optional.empty());
+    return new SolutionBuild(new Spec(variables, lab, testClass, omitted), Optional.empty());
   }
 
-  /** The same with the files as they are now; the classes come to a folder of their own. */
+  /** Prepares to rebuild the current sources into a new folder. */
   public SolutionBuild inNewFolder() throws SolutionRejectedException, IOException {
-    return new SolutionBuild(order, Optional.of(newFolder()));
+    return new SolutionBuild(spec, Optional.of(newFolder()));
   }
 
-  /** The same with the files as they are now; the classes come to this build's folder. */
+  /** Prepares to rebuild the current sources into this build's folder. */
   public SolutionBuild inSameFolder() throws SolutionRejectedException, IOException {
-    return new SolutionBuild(order, Optional.of(folder));
+    return new SolutionBuild(spec, Optional.of(folder));
   }
 
   private Path newFolder() {
@@ -96,40 +94,40 @@ public final class SolutionBuild {
     }
   }
 
-  private Optional<Path> known() throws IOException {
-    if (!Files.exists(entry)) {
+  private Optional<Path> cachedFolder() throws IOException {
+    if (!Files.exists(indexFile)) {
       return Optional.empty();
     }
-    Path known = home.resolve(Files.readString(entry));
-    return Files.exists(known.resolve(NOTES)) ? Optional.of(known) : Optional.empty();
+    Path cached = home.resolve(Files.readString(indexFile));
+    return Files.exists(cached.resolve(NOTES_FILE)) ? Optional.of(cached) : Optional.empty();
   }
 
-  /** The folder of the classes and the jars that the solution uses. */
+  /** The class folder, followed by the solution's libraries. */
   public List<Path> classPath() {
     return Stream.concat(Stream.of(folder), request.libraries().stream()).toList();
   }
 
-  /** Compiles unless the same classes are there already. Prints notes and the compiler's errors. */
+  /** Compiles unless the classes are cached. Prints notes and compile errors. */
   public void compile() throws SolutionRejectedException, IOException {
     solution.notes().forEach(System.err::println);
-    if (isCompiled) {
+    if (isCached) {
       FileTime now = FileTime.from(Instant.now());
-      Files.setLastModifiedTime(entry, now);
+      Files.setLastModifiedTime(indexFile, now);
       Files.setLastModifiedTime(folder, now);
     } else {
-      compileAnew();
-      deleteOld();
+      compileFromScratch();
+      deleteExpired();
     }
-    Files.readAllLines(folder.resolve(NOTES)).forEach(System.err::println);
+    Files.readAllLines(folder.resolve(NOTES_FILE)).forEach(System.err::println);
   }
 
   private String fingerprint() throws IOException {
     return fingerprint("", files);
   }
 
-  /** A name for a text, for some files of the solution, and for the tests and jars. */
+  /** Hashes the text and these solution files, together with the tests, flags and jars. */
   private String fingerprint(String text, Collection<Path> solutionFiles) throws IOException {
-    Sha256 hash = new Sha256().add(order.testClass + text + "\0");
+    Sha256 hash = new Sha256().add(spec.testClass + text + "\0");
     Compilation.FLAGS.forEach(flag -> hash.add(flag + "\0"));
     List<Path> sources = new ArrayList<>(solutionFiles);
     sources.addAll(KitFiles.tests());
@@ -139,68 +137,71 @@ public final class SolutionBuild {
     List<Path> jars = new ArrayList<>(request.libraries());
     jars.addAll(request.compiledPackages());
     jars.add(KitJar.path());
-    for (Path jar : jars) { // they may be large
+    for (Path jar : jars) { // too large to hash their contents
       hash.add(jar + "\0" + Files.size(jar) + "\0" + Files.getLastModifiedTime(jar) + "\0");
     }
     return hash.hex().substring(0, NAME_LENGTH);
   }
 
-  private void compileAnew() throws SolutionRejectedException, IOException {
+  private void compileFromScratch() throws SolutionRejectedException, IOException {
     boolean isDone = false;
     Files.createDirectories(folder);
     try {
       List<String> notes = new ArrayList<>(SolutionLibraries.check(request.libraries()));
       notes.addAll(SolutionLibraries.extractPackages(request, folder));
-      new Compilation(files, List.of(), request.libraries(), Compilation.FLAGS).into(folder, notes);
+      new Compilation(files, List.of(), request.libraries(), Compilation.FLAGS)
+          .compileInto(folder, notes);
       notes.addAll(SharedStatics.notes(folder, files));
-      tellOnce(VerifierCommand.summary(folder).orElse(""));
+      printIfChanged(VerifierCommand.summary(folder).orElse(""));
       addTests();
       TaskCalls.watch(folder, request.libraries());
-      Files.write(folder.resolve(NOTES), notes);
+      Files.write(folder.resolve(NOTES_FILE), notes);
       isDone = true;
     } finally {
       if (!isDone) {
         FileTree.delete(folder);
-        Files.createDirectory(folder); // a JVM that starts now would not look into it later
+        // A JVM ignores class path entries that are missing at startup.
+        Files.createDirectory(folder);
       }
     }
-    // After an edit during the build, nobody can tell which text was compiled.
-    if (entry.endsWith(fingerprint())) {
-      Path fresh = Files.createTempFile(home.toAbsolutePath(), "entry-", "");
-      Files.writeString(fresh, folder.getFileName().toString());
-      Files.move(fresh, entry, StandardCopyOption.REPLACE_EXISTING);
+    // If a file was edited during the build, we can't tell which version was compiled: don't cache.
+    if (indexFile.endsWith(fingerprint())) {
+      Path temporary = Files.createTempFile(home.toAbsolutePath(), "entry-", "");
+      Files.writeString(temporary, folder.getFileName().toString());
+      Files.move(temporary, indexFile, StandardCopyOption.REPLACE_EXISTING);
     }
   }
 
   /**
-   * Adds the classes of the tests. They take longer to compile than most solutions, and do not
-   * change while a solution keeps its signatures: so they are kept for the next edit.
+   * Adds the tests' classes. They take longer to compile than most solutions but depend only on the
+   * solution's signatures, so they are cached separately and survive most edits.
    */
   private void addTests() throws SolutionRejectedException, IOException {
-    Path test = Lab.TESTS.resolve(order.testClass.replace('.', '/') + ".java");
+    Path test = Lab.TESTS.resolve(spec.testClass.replace('.', '/') + ".java");
     Compilation tests = new Compilation(List.of(), List.of(test), classPath(), Compilation.FLAGS);
-    Path kept = home.resolve("tests-" + fingerprint(ClassSignatures.of(folder), List.of()));
-    FileTree.createOnce(kept, fresh -> tests.into(fresh, new ArrayList<>()));
-    Files.setLastModifiedTime(kept, FileTime.from(Instant.now())); // old ones are deleted
-    FileTree.copy(kept, folder, StandardCopyOption.REPLACE_EXISTING);
+    Path cached = home.resolve("tests-" + fingerprint(ClassSignatures.of(folder), List.of()));
+    FileTree.createOnce(cached, temporary -> tests.compileInto(temporary, new ArrayList<>()));
+    // Keep deleteExpired() from removing it.
+    Files.setLastModifiedTime(cached, FileTime.from(Instant.now()));
+    FileTree.copy(cached, folder, StandardCopyOption.REPLACE_EXISTING);
   }
 
-  /** Prints a line only if it is new: a course may allow what it is about. */
-  private void tellOnce(String line) throws IOException {
-    Path told = home.resolve(TOLD);
-    if (!Files.exists(told) || !Files.readString(told).equals(line)) {
-      Files.writeString(told, line);
+  /** Prints the note only once, because the course may allow what it warns about. */
+  private void printIfChanged(String line) throws IOException {
+    Path lastNote = home.resolve(LAST_NOTE_FILE);
+    if (!Files.exists(lastNote) || !Files.readString(lastNote).equals(line)) {
+      Files.writeString(lastNote, line);
       if (!line.isEmpty()) {
         System.err.println(line);
       }
     }
   }
 
-  private void deleteOld() throws IOException {
-    FileTime old = FileTime.from(Instant.now().minus(KEPT));
+  private void deleteExpired() throws IOException {
+    FileTime cutoff = FileTime.from(Instant.now().minus(MAX_AGE));
     try (DirectoryStream<Path> entries = Files.newDirectoryStream(home)) {
       for (Path path : entries) {
-        if (Files.getLastModifiedTime(path).compareTo(old) < 0) {
+        if (Files.getLastModifiedTime(path).compareTo(cutoff) < 0) {
           FileTree.delete(path);
         }
       }

@@ -22,8 +22,8 @@ import java.util.stream.Stream;
 import labkit.FileTree;
 
 /**
- * The classes of a solution, and all that they can refer to: those of the JDK and the kit. They are
- * read, never loaded.
+ * Resolves classes and members across a solution, the JDK and the kit. It parses class files and
+ * never loads them.
  */
 final class SolutionClasses {
 
@@ -37,8 +37,8 @@ final class SolutionClasses {
     classes.forEach(model -> own.put(model.thisClass().asInternalName(), model));
   }
 
-  /** The classes in a folder, sorted by their files. */
-  static List<ClassModel> in(Path folder) throws IOException {
+  /** Parses the class files in a folder, in path order. */
+  static List<ClassModel> readAll(Path folder) throws IOException {
     List<ClassModel> classes = new ArrayList<>();
     for (Path file : FileTree.files(folder)) {
       if (file.toString().endsWith(".class")) {
@@ -52,14 +52,14 @@ final class SolutionClasses {
     return own.containsKey(internalName);
   }
 
-  /** A class by its internal name; for an array Object, which declares its methods. */
+  /** Finds a class by its internal name. An array resolves to Object, which has its methods. */
   Optional<ClassModel> find(String internalName) {
     if (internalName.startsWith("[")) {
       return find(OBJECT);
     }
-    ClassModel mine = own.get(internalName);
-    return mine != null
-        ? Optional.of(mine)
+    ClassModel model = own.get(internalName);
+    return model != null
+        ? Optional.of(model)
         : others.computeIfAbsent(internalName, SolutionClasses::read);
   }
 
@@ -73,33 +73,34 @@ final class SolutionClasses {
   }
 
   /**
-   * The class that declares a member, as the JVM would find it: in the class itself, in those that
-   * it extends, then in its interfaces.
+   * Finds the class that declares a member as the JVM does: first in the class itself, then in its
+   * superclasses, then in its interfaces.
    */
-  Optional<ClassModel> declaring(MemberReference member) {
-    List<ClassModel> chain = chain(member.owner());
+  Optional<ClassModel> resolve(MemberReference member) {
+    List<ClassModel> chain = superclassChain(member.owner());
     return Stream.concat(chain.stream(), interfaces(chain).stream())
         .filter(model -> declares(model, member))
         .findFirst();
   }
 
-  /** The class that declares a member, without looking at interfaces. */
-  Optional<ClassModel> declaringClass(MemberReference member) {
-    return chain(member.owner()).stream().filter(model -> declares(model, member)).findFirst();
+  Optional<ClassModel> resolveInSuperclasses(MemberReference member) {
+    return superclassChain(member.owner()).stream()
+        .filter(model -> declares(model, member))
+        .findFirst();
   }
 
-  private List<ClassModel> chain(String internalName) {
+  private List<ClassModel> superclassChain(String internalName) {
     List<ClassModel> chain = new ArrayList<>();
     Optional<ClassModel> next = find(internalName);
     while (next.isPresent() && !chain.contains(next.get())) {
       chain.add(next.get());
-      next = next.get().superclass().flatMap(above -> find(above.asInternalName()));
+      next = next.get().superclass().flatMap(supertype -> find(supertype.asInternalName()));
     }
     return chain;
   }
 
   Set<ClassModel> interfacesOf(ClassModel model) {
-    return interfaces(chain(model.thisClass().asInternalName()));
+    return interfaces(superclassChain(model.thisClass().asInternalName()));
   }
 
   private Set<ClassModel> interfaces(List<ClassModel> chain) {
@@ -109,8 +110,10 @@ final class SolutionClasses {
   }
 
   private void addInterfaces(ClassModel model, Set<ClassModel> found) {
-    for (ClassEntry above : model.interfaces()) {
-      find(above.asInternalName()).filter(found::add).ifPresent(read -> addInterfaces(read, found));
+    for (ClassEntry supertype : model.interfaces()) {
+      find(supertype.asInternalName())
+          .filter(found::add)
+          .ifPresent(read -> addInterfaces(read, found));
     }
   }
 
@@ -118,8 +121,8 @@ final class SolutionClasses {
     return flags(model, member).findAny().isPresent();
   }
 
-  /** Whether others than the kit may see a member: it is public, or protected. */
-  static boolean isOpen(ClassModel model, MemberReference member) {
+  /** Whether the member is public or protected. */
+  static boolean isAccessible(ClassModel model, MemberReference member) {
     return flags(model, member)
         .anyMatch(flags -> flags.has(AccessFlag.PUBLIC) || flags.has(AccessFlag.PROTECTED));
   }
@@ -135,18 +138,18 @@ final class SolutionClasses {
             .filter(method ->
                 method.methodName().equalsString(member.name())
                     && (method.methodType().equalsString(member.descriptor())
-                        || isOfAnyType(model, method)))
+                        || isSignaturePolymorphic(model, method)))
             .map(MethodModel::flags);
   }
 
-  private static boolean isOfAnyType(ClassModel model, MethodModel method) {
+  private static boolean isSignaturePolymorphic(ClassModel model, MethodModel method) {
     return Set.of("java/lang/invoke/VarHandle", "java/lang/invoke/MethodHandle")
             .contains(model.thisClass().asInternalName())
         && method.flags().has(AccessFlag.NATIVE);
   }
 
-  /** The class of an array's elements, or the class itself; empty for primitives. */
-  static Optional<String> element(String internalName) {
+  /** An array's element class, or the class itself if it is not an array; empty for primitives. */
+  static Optional<String> elementType(String internalName) {
     String element = internalName.replaceFirst("^\\[+", "");
     if (element.equals(internalName)) {
       return Optional.of(internalName);

@@ -14,15 +14,15 @@ import labkit.FileTree;
 import labkit.Lab;
 
 /**
- * What the Makefile needs of the solution that the variables SOLUTION, RAFT and LIBS name.
+ * Commands that the Makefile runs on the solution chosen by SOLUTION, RAFT and LIBS.
  *
  * <ul>
- *   <li>{@code files}: prints the names of its files, in quotes, a line each
- *   <li>{@code raft FOLDER}: compiles only its Raft into a folder, without names of local variables
+ *   <li>{@code files} prints its source files, quoted, one per line
+ *   <li>{@code raft FOLDER} compiles only its Raft into a folder, without local variable names
  * </ul>
  *
- * <p>Exit status: 0; 1 if the solution is refused, or does not compile; 2 if the variables are
- * wrong.
+ * <p>Exits with 1 if the solution is rejected or does not compile, and with 2 if a variable is
+ * invalid.
  */
 public final class SolutionCommand {
 
@@ -31,7 +31,7 @@ public final class SolutionCommand {
   private SolutionCommand() {}
 
   public static void main(String[] arguments) throws IOException {
-    Locale.setDefault(Locale.Category.FORMAT, Locale.US); // javac may speak the user's language
+    Locale.setDefault(Locale.Category.FORMAT, Locale.US); // javac's messages may still be localized
     try {
       BuildRequest request = BuildRequest.from(System.getenv());
       switch (arguments[0]) {
@@ -39,7 +39,7 @@ public final class SolutionCommand {
             SolutionSources.of(request).files().values().stream()
                 .map(file -> '"' + file.toString().replace("\\", "\\\\") + '"') // for javac's @FILE
                 .forEach(System.out::println);
-        case "raft" -> raft(request, Path.of(arguments[1]));
+        case "raft" -> compileRaft(request, Path.of(arguments[1]));
         default -> throw new IllegalArgumentException("no command " + arguments[0]);
       }
     } catch (SolutionRejectedException e) {
@@ -50,20 +50,22 @@ public final class SolutionCommand {
     }
   }
 
-  private static void raft(BuildRequest request, Path folder)
+  private static void compileRaft(BuildRequest request, Path folder)
       throws SolutionRejectedException, IOException {
     if (request.raftJar().isPresent()) {
       extractPackages(request, folder);
     } else {
       Path raft = request.raft().orElse(request.solution());
-      compile(SolutionSources.raftOnly(raft), request, folder, Compilation.WITHOUT_NAMES);
+      compile(
+          SolutionSources.raftOnly(raft), request, folder, Compilation.FLAGS_WITHOUT_LOCAL_NAMES);
     }
   }
 
   /**
-   * Compiles packages of labs for students who do not write them, without names of local variables.
+   * Compiles the packages that a course gives its students precompiled, without local variable
+   * names.
    *
-   * @param folder gets a folder for each package, with its classes and those of its helpers
+   * @param folder receives a subfolder for each package, with its classes and their helpers
    */
   public static void compilePackages(
       Map<String, String> variables, Collection<String> packages, Path folder)
@@ -71,7 +73,7 @@ public final class SolutionCommand {
     BuildRequest request = BuildRequest.from(variables);
     Set<String> others = new TreeSet<>(packages);
     if (others.remove(RAFT)) {
-      raft(request, Files.createDirectories(folder.resolve(RAFT)));
+      compileRaft(request, Files.createDirectories(folder.resolve(RAFT)));
       for (String other : Lab.allPackages()) { // a jar may hold the solutions of all labs
         if (!other.equals(RAFT)) {
           FileTree.delete(folder.resolve(RAFT).resolve(other));
@@ -81,32 +83,33 @@ public final class SolutionCommand {
     if (others.isEmpty()) {
       return;
     }
-    Path whole = Files.createTempDirectory(folder, "solution-");
-    extractPackages(request, whole);
-    compile(SolutionSources.of(request), request, whole, Compilation.WITHOUT_NAMES);
+    Path allClasses = Files.createTempDirectory(folder, "solution-");
+    extractPackages(request, allClasses);
+    compile(
+        SolutionSources.of(request), request, allClasses, Compilation.FLAGS_WITHOUT_LOCAL_NAMES);
     Set<String> labs = Lab.allPackages();
     for (String name : others) {
       List<Path> omitted = labs.stream().filter(lab -> !lab.equals(name)).map(Path::of).toList();
       Set<String> needed = SolutionSources.neededBy(Path.of(name), omitted, request.solution());
-      for (Path file : FileTree.files(whole)) {
-        Path place = whole.relativize(file);
-        if (needed.contains(SolutionSources.packageOf(place))) {
-          FileTree.copy(file, folder.resolve(name).resolve(place));
+      for (Path file : FileTree.files(allClasses)) {
+        Path relative = allClasses.relativize(file);
+        if (needed.contains(SolutionSources.packageOf(relative))) {
+          FileTree.copy(file, folder.resolve(name).resolve(relative));
         }
       }
     }
   }
 
   /**
-   * Compiles a whole solution into a folder, to verify it, and requires that the tests of its labs
-   * compile with it. Prints notes.
+   * Compiles a whole solution for the verifier, and checks that its labs' tests compile against it.
+   * Prints notes.
    */
   public static void compileAll(Map<String, String> variables, Path folder)
       throws SolutionRejectedException, IOException {
     BuildRequest request = BuildRequest.from(variables);
     extractPackages(request, folder);
     compile(SolutionSources.of(request), request, folder, Compilation.FLAGS);
-    LabTests.requireCompiling(folder, request.libraries());
+    LabTestCheck.requireCompiling(folder, request.libraries());
   }
 
   private static void extractPackages(BuildRequest request, Path folder)
@@ -115,14 +118,13 @@ public final class SolutionCommand {
         .forEach(System.err::println);
   }
 
-  /** Compiles a solution, and prints notes. */
   private static void compile(
       SolutionSources solution, BuildRequest request, Path folder, List<String> flags)
       throws SolutionRejectedException, IOException {
     solution.notes().forEach(System.err::println);
     List<String> notes = new ArrayList<>();
     new Compilation(solution.files().values(), List.of(), request.libraries(), flags)
-        .into(folder, notes);
+        .compileInto(folder, notes);
     notes.forEach(System.err::println);
   }
 }

@@ -13,8 +13,8 @@ import labkit.CodeOrigin;
 import labkit.FileTree;
 
 /**
- * Checks the jars that come with a solution. Where the kit has a class of the same name, the kit's
- * is used, since it comes first on the class path.
+ * Checks the jars that a solution uses. If the kit has a class of the same name, the kit's class
+ * wins because it comes first on the class path.
  */
 final class SolutionLibraries {
 
@@ -28,7 +28,7 @@ final class SolutionLibraries {
 
   private SolutionLibraries() {}
 
-  /** Notes about what is not used or not simulated; refuses classes in packages of the kit. */
+  /** Returns notes on ignored or unsimulated contents. Rejects classes in the kit's packages. */
   static List<String> check(List<Path> jars) throws SolutionRejectedException {
     SolutionLibraries libraries = new SolutionLibraries();
     for (Path jar : jars) {
@@ -40,25 +40,25 @@ final class SolutionLibraries {
     return libraries.notes;
   }
 
-  /** Takes the classes of all packages that are not compiled here out of their jars. */
+  /** Extracts the classes of all precompiled packages into the folder, and returns notes. */
   static List<String> extractPackages(BuildRequest request, Path folder)
       throws SolutionRejectedException, IOException {
-    // The jar of a Raft may have classes of the kit that are not used.
+    // A Raft jar may contain old kit classes, which are ignored.
     SolutionLibraries libraries = new SolutionLibraries();
     Optional<Path> raft = request.raftJar();
     if (raft.isPresent()) {
       libraries.check(raft.get(), true);
-      extract(raft.get(), folder, SolutionSources.LAB_4);
+      extract(raft.get(), folder, SolutionSources.LAB_4_PACKAGES);
     }
-    for (Path given : request.given()) {
+    for (Path given : request.givenJars()) {
       extract(given, folder, List.of());
     }
     return libraries.notes;
   }
 
   private void check(Path jar, boolean isRaft) throws SolutionRejectedException {
-    List<String> kits = new ArrayList<>();
-    List<String> kitsLibraries = new ArrayList<>();
+    List<String> kitClasses = new ArrayList<>();
+    List<String> kitLibraryClasses = new ArrayList<>();
     List<String> natives = new ArrayList<>();
     for (String entry : entries(jar)) {
       if (entry.equals(PROCESSORS)) {
@@ -70,13 +70,13 @@ final class SolutionLibraries {
         natives.add(entry);
       } else if (isClass(entry)) {
         String name = className(entry);
-        boolean isKits = KitFiles.hasClass(name);
+        boolean isKitClass = KitFiles.hasClass(name);
         if (CodeOrigin.of(name) == CodeOrigin.LIBRARY) {
-          if (isKits) {
-            kitsLibraries.add(name);
+          if (isKitClass) {
+            kitLibraryClasses.add(name);
           }
-        } else if (isKits || (isRaft && isInKitPackage(name))) {
-          kits.add(name);
+        } else if (isKitClass || (isRaft && isInKitPackage(name))) {
+          kitClasses.add(name);
         } else if (isInKitPackage(name)) {
           refusals.add(
               "%s is not allowed: its class %s is in a package reserved by the kit"
@@ -84,8 +84,8 @@ final class SolutionLibraries {
         }
       }
     }
-    note(jar, kits, "ignored, because the kit uses its own classes");
-    note(jar, kitsLibraries, "already included in the kit, and not simulated");
+    note(jar, kitClasses, "ignored, because the kit uses its own classes");
+    note(jar, kitLibraryClasses, "already included in the kit, and not simulated");
     note(jar, natives, "native code is not simulated");
   }
 
@@ -101,7 +101,7 @@ final class SolutionLibraries {
       return zip.stream().map(ZipEntry::getName).sorted().toList();
     } catch (IOException e) {
       String problem = e instanceof ZipException ? " is not a valid jar: " : " cannot be read: ";
-      throw SolutionRejectedException.typed(jar + problem + e.getMessage());
+      throw SolutionRejectedException.usageError(jar + problem + e.getMessage());
     }
   }
 
@@ -118,15 +118,15 @@ final class SolutionLibraries {
     return KitFiles.isKitPackage(className.substring(0, Math.max(0, className.lastIndexOf('.'))));
   }
 
-  /** Takes the classes out of a jar, without those of some packages and those of the kit. */
+  /** Extracts a jar's classes, except the kit's and those in the omitted packages. */
   private static void extract(Path jar, Path folder, List<Path> omitted) throws IOException {
     try (ZipFile zip = new ZipFile(jar.toFile())) {
       for (ZipEntry entry : zip.stream().filter(entry -> isClass(entry.getName())).toList()) {
         String name = className(entry.getName());
         Path file = folder.resolve(entry.getName()).normalize();
-        Path place = folder.relativize(file);
+        Path relative = folder.relativize(file);
         if (file.startsWith(folder)
-            && omitted.stream().noneMatch(place::startsWith)
+            && omitted.stream().noneMatch(relative::startsWith)
             && !KitFiles.hasClass(name)
             && !isInKitPackage(name)) {
           Files.copy(zip.getInputStream(entry), FileTree.withParents(file));

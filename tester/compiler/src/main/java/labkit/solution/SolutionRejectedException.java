@@ -2,12 +2,12 @@ package labkit.solution;
 
 import java.util.List;
 
-/** Thrown if a solution is refused; the message has a line for each reason. */
+/** Thrown when a solution is rejected. The message has one line per reason. */
 public final class SolutionRejectedException extends Exception {
 
   private static final long serialVersionUID = 1;
 
-  /** The exit status of the process: 1 if the solution is wrong, 2 if the command is. */
+  /** The exit status: 1 for a problem with the solution, 2 for a usage error. */
   private final int status;
 
   private SolutionRejectedException(int status, String message) {
@@ -19,7 +19,7 @@ public final class SolutionRejectedException extends Exception {
     this(1, String.join("\n", reasons));
   }
 
-  static SolutionRejectedException typed(String reason) {
+  static SolutionRejectedException usageError(String reason) {
     return new SolutionRejectedException(2, reason);
   }
 

@@ -16,20 +16,19 @@ import labkit.Lab;
 import labkit.SourceText;
 
 /**
- * The files that are compiled: those of a solution, with another Raft's in place of its own if one
- * was chosen.
+ * The source files to compile: the solution's, with its Raft replaced if RAFT names another.
  *
- * @param files by their paths below a source root
- * @param notes lines about files that are there and not needed
+ * @param files maps each path relative to the source root to the file's location
+ * @param notes messages about files that are ignored
  */
 record SolutionSources(Map<Path, Path> files, List<String> notes) {
 
   private static final Path RAFT = Path.of("raft");
 
-  /** The packages of Lab 4, which no Raft needs. */
-  static final List<Path> LAB_4 = List.of(Path.of("rsm"), Path.of("kvraft"));
+  /** Raft never depends on these. */
+  static final List<Path> LAB_4_PACKAGES = List.of(Path.of("rsm"), Path.of("kvraft"));
 
-  /** Collects the files of the chosen folders; refuses those that may not be there. */
+  /** Collects the requested files, and throws if any of them is not allowed. */
   static SolutionSources of(BuildRequest request) throws SolutionRejectedException {
     Collector collector = new Collector();
     boolean hasOtherRaft = request.raft().isPresent();
@@ -47,17 +46,16 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
     return collector.result();
   }
 
-  /** Selects the files that a Raft needs, never those of Lab 4. */
   private static Predicate<Path> neededByRaft(Path folder) {
-    Set<String> needed = neededBy(RAFT, LAB_4, folder);
+    Set<String> needed = neededBy(RAFT, LAB_4_PACKAGES, folder);
     return file -> file.startsWith(RAFT) || needed.contains(packageOf(file));
   }
 
   /**
-   * Finds the packages that one needs: itself and all that it mentions, directly or not.
+   * Finds a package and everything it mentions, directly or transitively.
    *
-   * @param omitted packages of other labs
-   * @param folder the solution
+   * @param omitted other labs' packages, which are never included
+   * @param folder the solution's source root
    */
   static Set<String> neededBy(Path root, Collection<Path> omitted, Path folder) {
     List<Path> all = SourceFolder.read(folder).files();
@@ -69,7 +67,7 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
             .collect(Collectors.groupingBy(SolutionSources::packageOf));
     List<String> own = new ArrayList<>(List.of(root.toString()));
     packages.keySet().stream().filter(name -> name.startsWith(root + ".")).forEach(own::add);
-    return UsedPackages.by(
+    return UsedPackages.reachableFrom(
         own, packages, file -> SourceText.of(folder.resolve(file)), Long.MAX_VALUE);
   }
 
@@ -77,7 +75,7 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
     return Pattern.compile("\\b" + Pattern.quote(packageName) + "\\.").matcher(text).find();
   }
 
-  /** The package of a file below a source root, or of a class file. */
+  /** The package of a source or class file, given its relative path. */
   static String packageOf(Path file) {
     Path folder = file.getParent();
     return folder == null ? "" : folder.toString().replace(File.separatorChar, '.');
@@ -88,15 +86,15 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
   }
 
   /**
-   * The files without those of some packages, which a lab does not need. A solution may have a
-   * package of its own with the name of a later lab: it stays if others use it.
+   * The files outside these packages. A package that merely shares its name with a later lab is
+   * kept if the remaining files use it.
    */
   Collection<Path> without(Collection<String> packages) {
     Map<Path, Path> needed = new TreeMap<>(files);
     needed.keySet().removeIf(file -> packages.stream().anyMatch(file::startsWith));
     String text =
         needed.values().stream()
-            .map(place -> SourceText.of(place).text())
+            .map(location -> SourceText.of(location).text())
             .collect(Collectors.joining("\n"));
     Lab.LATER_PACKAGES.stream()
         .filter(later -> mentions(text, later))
@@ -111,24 +109,24 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
 
     private final Map<Path, Path> files = new TreeMap<>();
     private final Map<Path, Path> copies = new LinkedHashMap<>();
-    private final Map<Path, Path> kitsOwn = new LinkedHashMap<>();
+    private final Map<Path, Path> kitOriginals = new LinkedHashMap<>();
     private final List<String> refusals = new ArrayList<>();
 
     void add(Path folder, Predicate<Path> isNeeded) {
       SourceFolder read = SourceFolder.read(folder);
       refusals.addAll(read.refusals());
-      Set<Path> kits = KitFiles.copiesIn(read.files(), file -> text(folder.resolve(file)));
+      Set<Path> kitCopies = KitFiles.copiesIn(read.files(), file -> text(folder.resolve(file)));
       for (Path file : read.files()) {
-        Path place = folder.resolve(file);
-        if (kits.contains(file)) {
-          if (KitFiles.isKitsOwn(place, file)) {
-            kitsOwn.put(file, place);
+        Path location = folder.resolve(file);
+        if (kitCopies.contains(file)) {
+          if (KitFiles.isOriginalKitFile(location, file)) {
+            kitOriginals.put(file, location);
           } else {
-            copies.put(file, place);
+            copies.put(file, location);
           }
         } else if (isNeeded.test(file)) {
-          Path other = files.putIfAbsent(file, place);
-          if (other != null && !KitFiles.haveSameLines(text(place), text(other))) {
+          Path other = files.putIfAbsent(file, location);
+          if (other != null && !KitFiles.haveSameLines(text(location), text(other))) {
             refusals.add(
                 "%s is not allowed: it conflicts with a different %s at %s"
                     .formatted(SourceFolder.label(folder, file), file, other));
@@ -142,12 +140,12 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
         throw new SolutionRejectedException(refusals);
       }
       List<String> notes = new ArrayList<>();
-      List<Path> others = KitFiles.edited(copies);
-      if (!others.isEmpty()) { // one note: a solution may come with the whole kit of its time
-        String few = SourceNames.few(others.stream().map(SourceFolder::label).toList());
+      List<Path> others = KitFiles.editedCopies(copies);
+      if (!others.isEmpty()) { // a single note, because a solution may include a whole older kit
+        String few = SourceNames.abbreviate(others.stream().map(SourceFolder::label).toList());
         notes.add("note: ignoring these files, because the kit uses its own versions: " + few);
       }
-      KitFiles.edited(kitsOwn).stream()
+      KitFiles.editedCopies(kitOriginals).stream()
           .map("note: %s belongs to the kit, so your changes to it are ignored"::formatted)
           .forEach(notes::add);
       return new SolutionSources(files, notes);

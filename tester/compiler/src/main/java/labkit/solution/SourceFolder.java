@@ -14,7 +14,7 @@ import java.util.EnumSet;
 import java.util.List;
 import java.util.regex.Pattern;
 
-/** The Java files in a folder that are not hidden, and a line for each that may not be there. */
+/** The non-hidden Java files in a folder, and a message for each file that is not allowed. */
 record SourceFolder(List<Path> files, List<String> refusals) {
 
   static SourceFolder read(Path folder) {
@@ -30,19 +30,19 @@ record SourceFolder(List<Path> files, List<String> refusals) {
     }
   }
 
-  /** The name of a file in messages: in quotes if the compiler should not get it. */
+  /** A file's name for messages, quoted if the name is unsafe. */
   static String label(Path folder, Path file) {
     String name = folder.resolve(file).toString();
-    return SourceNames.arePlain(file.toString()) ? name : quoted(name);
+    return SourceNames.isSafePath(file.toString()) ? name : quoted(name);
   }
 
-  /** The name of a file in messages: in quotes if it has control characters. */
+  /** A file's name for messages, quoted if it contains control characters. */
   static String label(Path file) {
     String name = file.toString();
     return name.chars().anyMatch(Character::isISOControl) ? quoted(name) : name;
   }
 
-  /** A name in quotes, on one line. */
+  /** Quotes a name and escapes its control characters. */
   static String quoted(String name) {
     return "\""
         + Pattern.compile("\\p{Cc}")
@@ -71,7 +71,7 @@ record SourceFolder(List<Path> files, List<String> refusals) {
       if (isHidden(visited)) {
         return FileVisitResult.SKIP_SUBTREE;
       }
-      if (leadsOutside(visited)) {
+      if (isEscapingLink(visited)) {
         refuse(
             visited,
             "it is a symbolic link that points outside the folder; copy the files in instead");
@@ -88,7 +88,7 @@ record SourceFolder(List<Path> files, List<String> refusals) {
       Path file = folder.relativize(visited);
       if (!label(folder, file).equals(visited.toString())) {
         refuse(visited, "names may contain only letters, digits, _ and $");
-      } else if (leadsOutside(visited)) {
+      } else if (isEscapingLink(visited)) {
         refuse(
             visited,
             "it is a symbolic link that is broken or points outside the folder; copy the"
@@ -111,8 +111,8 @@ record SourceFolder(List<Path> files, List<String> refusals) {
       return FileVisitResult.CONTINUE;
     }
 
-    /** Whether it is a link out of the folder, or to nowhere. */
-    private boolean leadsOutside(Path visited) {
+    /** Whether the file is a symbolic link that is broken or points outside the folder. */
+    private boolean isEscapingLink(Path visited) {
       try {
         return Files.isSymbolicLink(visited) && !visited.toRealPath().startsWith(realFolder);
       } catch (IOException _) {

@@ -3,18 +3,18 @@ package labkit.solution;
 import java.io.File;
 import java.util.List;
 
-/** The names of the files of a solution, for make and for the grader. */
+/** Validates and lists the names of a solution's files, for both make and the grader. */
 public final class SourceNames {
 
-  private static final int FEW = 3;
+  private static final int MAX_LISTED = 3;
 
   private SourceNames() {}
 
   /**
-   * Whether a path has only letters of any script, digits, _ and $, besides its separators. Such a
-   * name means the same to all shells and compilers.
+   * Whether a path consists only of Java identifier characters, dots, hyphens and separators, so
+   * that every shell and compiler treats it the same way.
    */
-  public static boolean arePlain(String path) {
+  public static boolean isSafePath(String path) {
     return path.replace(File.separatorChar, '/')
         .codePoints()
         .allMatch(c ->
@@ -22,10 +22,11 @@ public final class SourceNames {
                 || "-./".indexOf(c) >= 0);
   }
 
-  /** The first few names for a message, and how many more there are. */
-  public static String few(List<String> names) {
-    return names.size() > FEW
-        ? "%s and %d more".formatted(few(names.subList(0, FEW)), names.size() - FEW)
+  /** Lists the first few names and counts the rest. */
+  public static String abbreviate(List<String> names) {
+    return names.size() > MAX_LISTED
+        ? "%s and %d more"
+            .formatted(abbreviate(names.subList(0, MAX_LISTED)), names.size() - MAX_LISTED)
         : String.join(", ", names);
   }
 }

@@ -15,14 +15,14 @@ import java.util.Set;
 import java.util.stream.IntStream;
 
 /**
- * A call that takes a task.
+ * A call that hands a task to an executor or future, which would swallow the task's exceptions.
  *
- * @param watch the method of WatchedTasks through which the task passes
- * @param above the types of the arguments that lie above it on the stack
+ * @param wrapperMethod the WatchedTasks method that wraps the task
+ * @param laterArguments the types of the arguments above the task on the operand stack
  */
-record TaskCall(String watch, ClassDesc task, List<ClassDesc> above) {
+record TaskCall(String wrapperMethod, ClassDesc taskType, List<ClassDesc> laterArguments) {
 
-  static final ClassDesc WATCHED = ClassDesc.of("labkit.cluster.WatchedTasks");
+  static final ClassDesc WATCHED_TASKS = ClassDesc.of("labkit.cluster.WatchedTasks");
 
   private static final ClassDesc COLLECTION = ClassDesc.of("java.util.Collection");
   private static final ClassDesc HANDLER =
@@ -30,17 +30,17 @@ record TaskCall(String watch, ClassDesc task, List<ClassDesc> above) {
 
   private static final String CONCURRENT = "java.util.concurrent";
 
-  // Not execute(): a task that throws there ends its thread, which fails the test anyway. Only
-  // schedulers make a future of it there, too.
-  private static final Set<String> KEEPS_WHAT_IS_THROWN = Set.of("submit", "schedule");
+  // execute() is missing because a task that throws there kills its thread, which already fails the
+  // test. The exception is a scheduler's execute(), which wraps the task in a future.
+  private static final Set<String> SWALLOWING_METHODS = Set.of("submit", "schedule");
   private static final Set<String> SCHEDULERS =
       Set.of("ScheduledExecutorService", "ScheduledThreadPoolExecutor");
-  private static final Set<String> REPEATS =
+  private static final Set<String> PERIODIC_METHODS =
       Set.of("scheduleAtFixedRate", "scheduleWithFixedDelay");
   private static final Set<String> HANDLER_SETTERS =
       Set.of("setUncaughtExceptionHandler", "uncaughtExceptionHandler");
 
-  private static final Set<ClassDesc> TASKS =
+  private static final Set<ClassDesc> TASK_TYPES =
       Set.of(
           HANDLER,
           COLLECTION,
@@ -58,7 +58,7 @@ record TaskCall(String watch, ClassDesc task, List<ClassDesc> above) {
         : Optional.empty();
   }
 
-  /** The call that a method reference makes. */
+  /** Recognizes such a call in a method reference. */
   static Optional<TaskCall> of(DirectMethodHandleDesc called) {
     return switch (called.kind()) {
       case STATIC, VIRTUAL, INTERFACE_VIRTUAL ->
@@ -72,50 +72,50 @@ record TaskCall(String watch, ClassDesc task, List<ClassDesc> above) {
 
   private static Optional<TaskCall> of(ClassDesc owner, String method, MethodTypeDesc type) {
     List<ClassDesc> parameters = type.parameterList();
-    return watch(owner, method, type)
-        .flatMap(watch ->
+    return findWrapperMethod(owner, method, type)
+        .flatMap(wrapper ->
             IntStream.range(0, parameters.size())
-                .filter(i -> TASKS.contains(parameters.get(i)))
+                .filter(i -> TASK_TYPES.contains(parameters.get(i)))
                 .mapToObj(i ->
                     new TaskCall(
-                        watch, parameters.get(i), parameters.subList(i + 1, parameters.size())))
+                        wrapper, parameters.get(i), parameters.subList(i + 1, parameters.size())))
                 .findFirst());
   }
 
-  // An executor is recognized by the return types of its methods: its class may be the solution's
-  // own.
-  private static Optional<String> watch(ClassDesc owner, String method, MethodTypeDesc type) {
+  // Executors are recognized by return type, because the owner may be a class of the solution.
+  private static Optional<String> findWrapperMethod(
+      ClassDesc owner, String method, MethodTypeDesc type) {
     boolean returnsFuture = type.returnType().packageName().equals(CONCURRENT);
-    if (returnsFuture && REPEATS.contains(method)) {
+    if (returnsFuture && PERIODIC_METHODS.contains(method)) {
       return Optional.of("repeated");
     }
     if (method.equals("setDefaultUncaughtExceptionHandler")) {
       return Optional.of("second");
     }
-    String ownerOfJdk = owner.packageName().equals(CONCURRENT) ? owner.displayName() : "";
-    boolean keeps =
-        (returnsFuture && KEEPS_WHAT_IS_THROWN.contains(method))
+    String jdkOwner = owner.packageName().equals(CONCURRENT) ? owner.displayName() : "";
+    boolean swallowsExceptions =
+        (returnsFuture && SWALLOWING_METHODS.contains(method))
             || (method.equals("invokeAll") && type.parameterList().contains(COLLECTION))
             || (HANDLER_SETTERS.contains(method) && type.parameterList().equals(List.of(HANDLER)))
-            || switch (ownerOfJdk) {
+            || switch (jdkOwner) {
               case "CompletableFuture", "CompletionStage" -> true;
               case "FutureTask" -> method.equals("<init>");
               case "ForkJoinTask" -> method.startsWith("adapt");
-              default -> SCHEDULERS.contains(ownerOfJdk) && method.equals("execute");
+              default -> SCHEDULERS.contains(jdkOwner) && method.equals("execute");
             };
-    return keeps ? Optional.of("watched") : Optional.empty();
+    return swallowsExceptions ? Optional.of("watched") : Optional.empty();
   }
 
-  /** Writes code that passes the task through WatchedTasks while the call's arguments lie ready. */
+  /** Emits code that wraps the task while the call's arguments are on the stack. */
   void emit(CodeBuilder code) {
     Deque<Integer> slots = new ArrayDeque<>();
-    for (ClassDesc type : above.reversed()) {
+    for (ClassDesc type : laterArguments.reversed()) {
       int slot = code.allocateLocal(TypeKind.from(type));
       code.storeLocal(TypeKind.from(type), slot);
       slots.push(slot);
     }
-    code.invokestatic(WATCHED, watch, MethodTypeDesc.of(task, task));
-    for (ClassDesc type : above) {
+    code.invokestatic(WATCHED_TASKS, wrapperMethod, MethodTypeDesc.of(taskType, taskType));
+    for (ClassDesc type : laterArguments) {
       code.loadLocal(TypeKind.from(type), slots.pop());
     }
   }

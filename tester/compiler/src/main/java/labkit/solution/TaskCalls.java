@@ -24,33 +24,32 @@ import labkit.FileTree;
 import labkit.MethodReferences;
 
 /**
- * Finds in a solution's classes the calls that give a task to one of the JDK's executors or
- * futures, and passes the task through {@link labkit.cluster.WatchedTasks} first: otherwise its
- * exceptions would leave no trace. The same is done with handlers for uncaught exceptions, and with
- * {@link TaskMethods}. Other classes stay as they are.
+ * Instruments a solution so that exceptions in its tasks reach the tester. Each task passed to a
+ * JDK executor or future is first wrapped by {@code labkit.cluster.WatchedTasks}, and so is each
+ * uncaught exception handler. {@link TaskMethods} covers tasks that are subclasses.
  *
- * <p>An agent could change the JDK's futures instead, in one place. But a JVM with an agent cannot
- * use its AOT cache, so each test in real time would start later.
+ * <p>An agent could patch the JDK's futures in one place instead, but a JVM with an agent cannot
+ * use its AOT cache, so every real-time test would start more slowly.
  */
 public final class TaskCalls {
 
   private TaskCalls() {}
 
-  /** Watches the tasks of all classes in a folder, except those of the labs' tests. */
+  /** Instruments all classes in a folder, except the labs' tests. */
   public static void watch(Path folder, Collection<Path> libraries) throws IOException {
-    List<URL> places = new ArrayList<>();
-    places.add(folder.toUri().toURL());
+    List<URL> urls = new ArrayList<>();
+    urls.add(folder.toUri().toURL());
     for (Path library : libraries) {
-      places.add(library.toUri().toURL());
+      urls.add(library.toUri().toURL());
     }
-    try (URLClassLoader loader = new URLClassLoader(places.toArray(URL[]::new))) {
+    try (URLClassLoader loader = new URLClassLoader(urls.toArray(URL[]::new))) {
       ClassFile classFile =
           ClassFile.of(
               ClassFile.ClassHierarchyResolverOption.of(
                   ClassHierarchyResolver.ofResourceParsing(loader)
                       .orElse(ClassHierarchyResolver.defaultResolver())));
       for (Path file :
-          FileTree.files(folder).stream().filter(it -> isSolutions(folder, it)).toList()) {
+          FileTree.files(folder).stream().filter(it -> isSolutionClass(folder, it)).toList()) {
         Optional<byte[]> watched = watched(classFile, Files.readAllBytes(file));
         if (watched.isPresent()) {
           Files.write(file, watched.get());
@@ -59,17 +58,17 @@ public final class TaskCalls {
     }
   }
 
-  private static boolean isSolutions(Path folder, Path file) {
+  private static boolean isSolutionClass(Path folder, Path file) {
     String name = folder.relativize(file).toString().replace('/', '.');
     return name.endsWith(".class")
         && !KitFiles.hasClass(name.replaceFirst("([$].*)?\\.class$", ""));
   }
 
-  /** The class with its tasks watched; empty if it neither gives tasks to others nor is one. */
+  /** Returns the instrumented class, or empty if it needs no change. */
   static Optional<byte[]> watched(ClassFile classFile, byte[] bytes) {
-    Optional<byte[]> task = TaskMethods.watched(classFile, bytes);
+    Optional<byte[]> task = TaskMethods.instrument(classFile, bytes);
     ClassModel model = classFile.parse(task.orElse(bytes));
-    if (model.methods().stream().noneMatch(TaskCalls::givesTasks)) {
+    if (model.methods().stream().noneMatch(TaskCalls::submitsTasks)) {
       return task;
     }
     MethodReferences references = new MethodReferences(model, "watched$");
@@ -77,19 +76,19 @@ public final class TaskCalls {
         classFile.transformClass(
             model,
             ClassTransform.transformingMethodBodies(
-                    TaskCalls::givesTasks, CodeTransform.ofStateful(() -> watching(references)))
+                    TaskCalls::submitsTasks, CodeTransform.ofStateful(() -> wrapTasks(references)))
                 .andThen(ClassTransform.endHandler(references::addMethods))));
   }
 
-  private static CodeTransform watching(MethodReferences references) {
+  private static CodeTransform wrapTasks(MethodReferences references) {
     int[] line = {1};
     return (code, element) -> {
       TaskCall.of(element).ifPresent(call -> call.emit(code));
-      if (element instanceof LineNumber begins) {
-        line[0] = begins.line();
+      if (element instanceof LineNumber lineNumber) {
+        line[0] = lineNumber.line();
       }
       if (element instanceof InvokeDynamicInstruction reference) {
-        references.write(code, reference, line[0], TaskCalls::watchedCall);
+        references.write(code, reference, line[0], TaskCalls::wrappedCall);
       } else {
         code.with(element);
       }
@@ -97,7 +96,7 @@ public final class TaskCalls {
   }
 
   /** The body for a reference such as {@code executor::submit}. */
-  private static Optional<MethodReferences.Body> watchedCall(DirectMethodHandleDesc called) {
+  private static Optional<MethodReferences.Body> wrappedCall(DirectMethodHandleDesc called) {
     return TaskCall.of(called)
         .map(task ->
             (code, call, _) -> {
@@ -106,13 +105,13 @@ public final class TaskCalls {
             });
   }
 
-  private static boolean givesTasks(MethodModel method) {
+  private static boolean submitsTasks(MethodModel method) {
     return method.code().stream()
         .flatMap(CodeModel::elementStream)
-        .anyMatch(element -> TaskCall.of(element).isPresent() || refersToOne(element));
+        .anyMatch(element -> TaskCall.of(element).isPresent() || isTaskMethodReference(element));
   }
 
-  private static boolean refersToOne(CodeElement element) {
+  private static boolean isTaskMethodReference(CodeElement element) {
     return element instanceof InvokeDynamicInstruction reference
         && reference.bootstrapArgs().stream()
             .anyMatch(argument ->

@@ -18,23 +18,23 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Finds the methods of a solution's class that the JDK calls and whose exceptions it hides: the
- * computation of a ForkJoinPool's task, and a thread group's handler for uncaught exceptions. They
- * report these exceptions to {@link labkit.cluster.WatchedTasks} first.
+ * Instruments the methods that the JDK calls and whose exceptions it swallows: a ForkJoinTask's
+ * computation and a ThreadGroup's exception handler. Afterward they report exceptions to {@code
+ * labkit.cluster.WatchedTasks}.
  *
- * <p>Not found: an overriding method in a class whose superclass is the solution's own, unless it
- * calls the superclass's method.
+ * <p>Only direct subclasses are recognized. An override in an indirect subclass is missed unless it
+ * calls its superclass's method.
  */
 final class TaskMethods {
 
-  private static final MethodTypeDesc THROWN =
+  private static final MethodTypeDesc TAKES_THROWABLE =
       MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Throwable);
-  private static final MethodTypeDesc THREAD_AND_THROWN =
-      THROWN.insertParameterTypes(0, ClassDesc.of("java.lang.Thread"));
+  private static final MethodTypeDesc TAKES_THREAD_AND_THROWABLE =
+      TAKES_THROWABLE.insertParameterTypes(0, ClassDesc.of("java.lang.Thread"));
 
-  private static final Set<String> TASKS =
+  private static final Set<String> TASK_CLASSES =
       Set.of("RecursiveAction", "RecursiveTask", "CountedCompleter", "ForkJoinTask");
-  private static final Set<String> COMPUTING = Set.of("compute", "exec");
+  private static final Set<String> COMPUTE_METHODS = Set.of("compute", "exec");
 
   private final boolean isTask;
   private final boolean isThreadGroup;
@@ -42,12 +42,13 @@ final class TaskMethods {
   private TaskMethods(ClassModel model) {
     ClassDesc parent = model.superclass().map(ClassEntry::asSymbol).orElse(ConstantDescs.CD_Object);
     isTask =
-        parent.packageName().equals("java.util.concurrent") && TASKS.contains(parent.displayName());
+        parent.packageName().equals("java.util.concurrent")
+            && TASK_CLASSES.contains(parent.displayName());
     isThreadGroup = parent.equals(ClassDesc.of("java.lang.ThreadGroup"));
   }
 
-  /** The class with methods that report what they throw; empty if it has no such methods. */
-  static Optional<byte[]> watched(ClassFile classFile, byte[] bytes) {
+  /** Returns the instrumented class, or empty if it has no such methods. */
+  static Optional<byte[]> instrument(ClassFile classFile, byte[] bytes) {
     ClassModel model = classFile.parse(bytes);
     TaskMethods methods = new TaskMethods(model);
     return model.methods().stream().anyMatch(methods::isWatched)
@@ -60,13 +61,13 @@ final class TaskMethods {
   private boolean isWatched(MethodModel method) {
     boolean computes =
         isTask
-            && !method.flags().has(AccessFlag.BRIDGE) // it only calls the other one
-            && COMPUTING.contains(method.methodName().stringValue())
+            && !method.flags().has(AccessFlag.BRIDGE) // a bridge only calls the real method
+            && COMPUTE_METHODS.contains(method.methodName().stringValue())
             && method.methodTypeSymbol().parameterCount() == 0;
     boolean handlesExceptions =
         isThreadGroup
             && method.methodName().equalsString("uncaughtException")
-            && method.methodTypeSymbol().equals(THREAD_AND_THROWN);
+            && method.methodTypeSymbol().equals(TAKES_THREAD_AND_THROWABLE);
     return method.code().isPresent() && (computes || handlesExceptions);
   }
 
@@ -80,13 +81,15 @@ final class TaskMethods {
 
   private void write(CodeBuilder code, CodeModel body) {
     if (isThreadGroup) {
-      code.aload(1).aload(2).invokestatic(TaskCall.WATCHED, "uncaught", THREAD_AND_THROWN);
+      code.aload(1)
+          .aload(2)
+          .invokestatic(TaskCall.WATCHED_TASKS, "uncaught", TAKES_THREAD_AND_THROWABLE);
       body.forEach(code::with);
     } else {
       Label begin = code.newBoundLabel();
       body.forEach(code::with);
       Label end = code.newBoundLabel();
-      code.dup().invokestatic(TaskCall.WATCHED, "thrown", THROWN).athrow();
+      code.dup().invokestatic(TaskCall.WATCHED_TASKS, "thrown", TAKES_THROWABLE).athrow();
       code.exceptionCatchAll(begin, end, end); // after the method's own handlers
     }
   }

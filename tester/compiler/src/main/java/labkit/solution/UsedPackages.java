@@ -14,36 +14,36 @@ import java.util.regex.Pattern;
 import labkit.SourceText;
 
 /**
- * Finds the packages of a solution that some of its packages use, for make and for the grader. It
- * searches the texts for names, so they need not compile, and comments count, too.
+ * Finds the packages that a solution's packages depend on, for both make and the grader. It
+ * searches the source text, so the code need not compile, and mentions in comments count too.
  */
 public final class UsedPackages {
 
-  private static final String LETTER = "\\p{javaJavaIdentifierPart}";
+  private static final String IDENTIFIER_CHAR = "\\p{javaJavaIdentifierPart}";
   private static final Pattern NAME_AND_DOT =
-      Pattern.compile("(?<!" + LETTER + ")(" + LETTER + "++)\\.(?=(\\w*))");
-  private static final int DEEPEST = 8;
+      Pattern.compile("(?<!" + IDENTIFIER_CHAR + ")(" + IDENTIFIER_CHAR + "++)\\.(?=(\\w*))");
+  private static final int MAX_PACKAGE_DEPTH = 8;
 
   private UsedPackages() {}
 
   /**
-   * These packages and, transitively, all that they mention. Their names have dots.
+   * Returns these packages and all that they mention, directly or transitively.
    *
-   * @param files those of each package
-   * @param mostCharacters it stops when it has read more
+   * @param files each package's source files
+   * @param maxCharacters the search stops after reading this much
    */
-  public static <T> Set<String> by(
+  public static <T> Set<String> reachableFrom(
       Collection<String> packages,
       Map<String, List<T>> files,
       Function<T, SourceText> reader,
-      long mostCharacters) {
+      long maxCharacters) {
     Set<String> used = new HashSet<>(packages);
     Deque<String> unread = new ArrayDeque<>(packages);
-    long read = 0;
-    while (!unread.isEmpty() && read <= mostCharacters) {
+    long charactersRead = 0;
+    while (!unread.isEmpty() && charactersRead <= maxCharacters) {
       for (T file : files.getOrDefault(unread.pop(), List.of())) {
         String text = reader.apply(file).text();
-        read += text.length();
+        charactersRead += text.length();
         mentioned(text, files.keySet()).stream().filter(used::add).forEach(unread::push);
       }
     }
@@ -51,24 +51,24 @@ public final class UsedPackages {
   }
 
   /**
-   * The packages that {@code a.b.C} in a text may refer to: a, b and a.b; but not a if a.b is a
-   * package of the kit, such as kvraft.rpc.
+   * The packages that {@code a.b.C} could refer to: a, b and a.b. It does not count as a mention of
+   * a if a.b is one of the kit's packages, such as kvraft.rpc.
    */
   private static Set<String> mentioned(String text, Set<String> packages) {
     Set<String> mentioned = new HashSet<>();
-    Deque<String> before = new ArrayDeque<>();
+    Deque<String> qualifiers = new ArrayDeque<>();
     Matcher word = NAME_AND_DOT.matcher(text);
     for (int end = -1; word.find(); end = word.end()) {
       if (word.start() != end) {
-        before.clear();
-      } else if (before.size() == DEEPEST) {
-        before.removeLast();
+        qualifiers.clear();
+      } else if (qualifiers.size() == MAX_PACKAGE_DEPTH) {
+        qualifiers.removeLast();
       }
-      before.push(word.group(1));
+      qualifiers.push(word.group(1));
       String name = "";
-      for (String part : before) {
+      for (String part : qualifiers) {
         name = name.isEmpty() ? part : part + "." + name;
-        if (packages.contains(name) && !isOfKit(name, word.group(2))) {
+        if (packages.contains(name) && !isKitSubpackage(name, word.group(2))) {
           mentioned.add(name);
         }
       }
@@ -76,9 +76,9 @@ public final class UsedPackages {
     return mentioned;
   }
 
-  private static boolean isOfKit(String name, String below) {
-    return !below.isEmpty()
-        && name.chars().allMatch(c -> c < 0x80) // in some locales it is not even a path
-        && KitFiles.has(Path.of(name.replace('.', '/'), below, "package-info.java"));
+  private static boolean isKitSubpackage(String name, String subpackage) {
+    return !subpackage.isEmpty()
+        && name.chars().allMatch(c -> c < 0x80) // Path.of rejects others in some locales
+        && KitFiles.has(Path.of(name.replace('.', '/'), subpackage, "package-info.java"));
   }
 }

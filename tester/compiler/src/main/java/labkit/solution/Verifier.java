@@ -13,11 +13,11 @@ import java.util.TreeSet;
 import labkit.CodeOrigin;
 
 /**
- * Reads the classes of a solution and names what the list does not allow.
+ * Checks a solution's classes against the {@link AllowList}.
  *
- * <p>A member is judged by the class that declares it, also if it is called through a subclass, a
- * method reference, or an interface of the solution that an inherited method happens to implement.
- * The verifier does not follow values, and does not limit loops or memory: the sandbox does.
+ * <p>A member is judged by the class that declares it, even when it is reached through a subclass,
+ * a method reference, or a solution's interface that an inherited method happens to implement. The
+ * verifier does no data flow analysis, and leaves time and memory limits to the sandbox.
  */
 public final class Verifier {
 
@@ -30,9 +30,9 @@ public final class Verifier {
     this.classes = new SolutionClasses(classes);
   }
 
-  /** What is refused in a folder, by file and line; nothing: its classes may be run. */
+  /** Returns the findings in a folder of classes, sorted by location. If none, they may run. */
   public static List<Rejection> verify(AllowList allowList, Path folder) throws IOException {
-    List<ClassModel> classes = SolutionClasses.in(folder);
+    List<ClassModel> classes = SolutionClasses.readAll(folder);
     Verifier verifier = new Verifier(allowList, classes);
     classes.forEach(verifier::verify);
     return List.copyOf(verifier.rejections);
@@ -40,8 +40,8 @@ public final class Verifier {
 
   private void verify(ClassModel model) {
     String file = fileOf(model);
-    String name = dotted(model.thisClass().asInternalName());
-    if (!isFree(name)) {
+    String name = binaryName(model.thisClass().asInternalName());
+    if (!isAvailableName(name)) {
       rejections.add(new Rejection(file, 0, Rule.OWN_NAME, name));
     }
     model.methods().forEach(method -> verify(method, file));
@@ -52,8 +52,7 @@ public final class Verifier {
         (member, line) -> verifyUse(member, file, line));
   }
 
-  /** Whether a solution may have a class of this name. */
-  private static boolean isFree(String name) {
+  private static boolean isAvailableName(String name) {
     String outermost = name.replaceFirst("\\$.*", "");
     return outermost.contains(".")
         && CodeOrigin.of(name) == CodeOrigin.USER
@@ -82,31 +81,31 @@ public final class Verifier {
     }
     String name = model.thisClass().asInternalName();
     classes.interfacesOf(model).stream()
-        .filter(above -> classes.isOwn(above.thisClass().asInternalName()))
-        .flatMap(above -> above.methods().stream())
+        .filter(supertype -> classes.isOwn(supertype.thisClass().asInternalName()))
+        .flatMap(supertype -> supertype.methods().stream())
         .filter(method -> !method.flags().has(AccessFlag.STATIC))
         .map(method -> MemberReference.of(name, method))
         .forEach(member ->
             classes
-                .declaringClass(member)
+                .resolveInSuperclasses(member)
                 .ifPresent(declaring -> verifyUse(member, declaring, file, 0)));
   }
 
   private void verifyName(String internalName, String file, int line) {
-    if (!classes.isOwn(internalName) && !allowList.has(dotted(internalName))) {
-      refuse(dotted(internalName), dotted(internalName), file, line);
+    if (!classes.isOwn(internalName) && !allowList.allows(binaryName(internalName))) {
+      reject(binaryName(internalName), binaryName(internalName), file, line);
     }
   }
 
   private void verifyUse(MemberReference member, String file, int line) {
-    Optional<ClassModel> declaring = classes.declaring(member);
+    Optional<ClassModel> declaring = classes.resolve(member);
     if (declaring.isEmpty()) {
-      rejections.add(new Rejection(file, line, Rule.UNKNOWN, written(member.owner(), member)));
+      rejections.add(new Rejection(file, line, Rule.UNKNOWN, displayName(member.owner(), member)));
       return;
     }
     verifyUse(member, declaring.get(), file, line);
-    // Where the member itself is refused, one sentence is enough.
-    SolutionClasses.element(member.owner())
+    // Check the owner too, unless it declares the member and so was already reported.
+    SolutionClasses.elementType(member.owner())
         .filter(owner -> !declaring.get().thisClass().asInternalName().equals(owner))
         .ifPresent(owner -> verifyName(owner, file, line));
   }
@@ -117,18 +116,18 @@ public final class Verifier {
       return;
     }
     boolean isAllowed =
-        allowList.has(dotted(owner), member)
+        allowList.allows(binaryName(owner), member)
             && (CodeOrigin.ofInternal(owner) == CodeOrigin.JDK
-                || SolutionClasses.isOpen(declaring, member));
+                || SolutionClasses.isAccessible(declaring, member));
     if (!isAllowed) {
-      refuse(dotted(owner), written(owner, member), file, line);
+      reject(binaryName(owner), displayName(owner, member), file, line);
     }
   }
 
-  private void refuse(String className, String what, String file, int line) {
+  private void reject(String className, String what, String file, int line) {
     Rule rule =
         switch (CodeOrigin.of(className)) {
-          case JDK -> Rule.ofJdk(what);
+          case JDK -> Rule.forJdkName(what);
           case LIBRARY -> Rule.OTHER;
           case KIT, SIMULATED_KIT, USER ->
               classes.find(className.replace('.', '/')).isPresent() ? Rule.KIT : Rule.UNKNOWN;
@@ -136,15 +135,15 @@ public final class Verifier {
     rejections.add(new Rejection(file, line, rule, what));
   }
 
-  private static String written(String owner, MemberReference member) {
-    return dotted(owner) + "." + AllowList.written(member.name());
+  private static String displayName(String owner, MemberReference member) {
+    return binaryName(owner) + "." + AllowList.displayName(member.name());
   }
 
-  private static String dotted(String internalName) {
+  private static String binaryName(String internalName) {
     return internalName.replace('/', '.');
   }
 
-  /** The source file of a class, by its package and the file name that javac has recorded. */
+  /** A class's source path, built from its package and the file name that javac recorded. */
   static String fileOf(ClassModel model) {
     String name = model.thisClass().asInternalName();
     String folder = name.substring(0, name.lastIndexOf('/') + 1);

@@ -10,23 +10,22 @@ import java.util.Optional;
 import java.util.Set;
 
 /**
- * Shows what a grader would refuse: {@code make check-submission}, and the grader itself. Its
- * arguments are the folder of a solution's classes, and what a plan allows this solution. Exit
- * status: 0 if nothing is refused, else 1.
+ * Reports what the grader would reject. Both {@code make check-submission} and the grader run it.
+ * The arguments are a folder of classes, followed by any extra names that the grading plan allows.
+ * Exits with 1 if anything is rejected.
  */
 public final class VerifierCommand {
 
-  /** The start of lines about what costs nothing. */
-  public static final String NOTE = "note: ";
+  /** Starts a line that does not affect the grade. */
+  public static final String NOTE_PREFIX = "note: ";
 
   /**
-   * What is not on the list {@code build/allowed}, but cannot forge a result or harm the machine.
-   * Students and teachers get a note of it, because it can make runs differ, or let servers share
-   * what real ones could not.
+   * Findings that cannot forge a result or harm the machine. They produce only a note, because they
+   * can still make runs nondeterministic or let servers share state.
    */
   private static final Set<Rule> HARMLESS_RULES = Set.of(Rule.SHARED_BY_SERVERS, Rule.FINALIZER);
 
-  /** Classes and members; {@code .*} means a class with all its members. */
+  /** Harmless classes and members; {@code .*} includes all members of a class. */
   private static final List<String> HARMLESS =
       List.of(
           """
@@ -59,7 +58,7 @@ public final class VerifierCommand {
     System.exit(verify(Path.of(arguments[0]), allowed) ? 0 : 1);
   }
 
-  /** One line if a grader that allows nothing more would refuse these classes; else empty. */
+  /** Returns a one-line warning if a grader with the default rules would reject these classes. */
   public static Optional<String> summary(Path folder) throws IOException {
     List<Rejection> refused =
         Verifier.verify(AllowList.ofKit(), folder).stream()
@@ -69,30 +68,31 @@ public final class VerifierCommand {
     return refused.stream()
         .findFirst()
         .map(first ->
-            NOTE
+            NOTE_PREFIX
                 + "%s: the grader may reject %s%s; run make check-submission to see why"
                     .formatted(
-                        first.place(),
+                        first.location(),
                         first.what(),
                         refused.size() > 1 ? " and %d more".formatted(refused.size() - 1) : ""));
   }
 
   /**
-   * Prints what is refused in a folder of classes, and notes. Returns whether nothing is refused.
+   * Prints the findings for a folder of classes, and returns whether it is accepted.
    *
-   * @param allowed classes and members that this solution may use
+   * @param allowed extra classes and members that this solution may use
    */
   public static boolean verify(Path folder, Collection<String> allowed) throws IOException {
     List<Rejection> found = new ArrayList<>(Verifier.verify(AllowList.ofKit(), folder));
-    found.addAll(SharedStatics.shared(folder));
+    found.addAll(SharedStatics.find(folder));
     boolean isRefused = false;
     for (Rejection each : found.stream().sorted().toList()) {
       if (isAllowed(allowed, each)) {
-        System.out.println(NOTE + each.place() + ": the grading plan allows " + each.subject());
+        System.out.println(
+            NOTE_PREFIX + each.location() + ": the grading plan allows " + each.subject());
       } else if (isHarmless(each)) {
-        System.out.println(NOTE + each.note());
+        System.out.println(NOTE_PREFIX + each.note());
       } else {
-        System.out.println(each.sentence());
+        System.out.println(each.message());
         isRefused = true;
       }
     }
@@ -100,15 +100,15 @@ public final class VerifierCommand {
         isRefused
             ? "check-submission: rejected; fix the problems listed above"
             : "check-submission: accepted (classes checked: %d)"
-                .formatted(SolutionClasses.in(folder).size()));
+                .formatted(SolutionClasses.readAll(folder).size()));
     return !isRefused;
   }
 
   private static boolean isHarmless(Rejection rejection) {
-    return HARMLESS_RULES.contains(rejection.rule()) || names(HARMLESS, rejection.what());
+    return HARMLESS_RULES.contains(rejection.rule()) || matchesAny(HARMLESS, rejection.what());
   }
 
-  /** Whether a class or member is in a list, in which a class also means its members. */
+  /** Whether the list names the finding, or the class that it belongs to. */
   private static boolean isAllowed(Collection<String> allowed, Rejection rejection) {
     return allowed.stream()
         .anyMatch(name ->
@@ -117,7 +117,7 @@ public final class VerifierCommand {
                     && rejection.what().startsWith(name + ".")));
   }
 
-  private static boolean names(Collection<String> names, String what) {
+  private static boolean matchesAny(Collection<String> names, String what) {
     return names.stream()
         .anyMatch(name ->
             name.endsWith(".*")

@@ -1,10 +1,11 @@
 /**
- * Finds the files of a solution, compiles the classes that a lab needs, and verifies them.
+ * Finds a solution's source files, compiles them with a lab's tests, and verifies the classes. The
+ * Makefile, the command line and the grader all use it.
  *
- * <p>Read first: {@link labkit.solution.SolutionSources}, the files; {@link
- * labkit.solution.SolutionBuild}, the classes; {@link labkit.solution.Verifier}, which refuses what
- * could forge a result or act outside of its process: everything that the list {@code
- * build/allowed} does not name. Called by the Makefile, the command line and the grader.
+ * <p>Start with {@link labkit.solution.SolutionSources}, which selects the files, and {@link
+ * labkit.solution.SolutionBuild}, which compiles and caches them. {@link labkit.solution.Verifier}
+ * rejects anything that {@code build/allowed} does not list, so that a solution cannot forge a
+ * result or reach outside its process.
  */
 @NullMarked
 package labkit.solution;

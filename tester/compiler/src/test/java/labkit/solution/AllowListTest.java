@@ -13,13 +13,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The list names what is there, and says no more than it means. */
 class AllowListTest {
 
   private final SolutionClasses classes = new SolutionClasses(List.of());
 
   @Test
-  void eachClassAndMemberThatItNamesIsThere() throws IOException {
+  void everyListedClassAndMemberExists() throws IOException {
     AllowList allowList = AllowList.ofKit();
     assertThat(allowList.classes.keySet())
         .hasSizeGreaterThan(200)
@@ -39,32 +38,32 @@ class AllowListTest {
     return Stream.concat(
             model.fields().stream().map(field -> field.fieldName().stringValue()),
             model.methods().stream()
-                .map(method -> AllowList.written(method.methodName().stringValue())))
+                .map(method -> AllowList.displayName(method.methodName().stringValue())))
         .toList();
   }
 
   @Test
-  void readsItsFourForms() {
+  void parsesAllFourEntryForms() {
     AllowList allowList =
         AllowList.parse(
             List.of(
                 "# words", "a.b.*", "a.C # all", "a.D except f", "a.E only f() new", "a.F only"));
-    assertThat(allowList.has("a.b.X")).isTrue();
-    assertThat(allowList.has("a.b.c.X")).isFalse();
-    assertThat(allowList.has("a.X")).isFalse();
-    assertThat(allowList.has("a.C", new MemberReference("a/C", "f", "()V"))).isTrue();
-    assertThat(allowList.has("a.D", new MemberReference("a/D", "f", "()V"))).isFalse();
-    assertThat(allowList.has("a.D", new MemberReference("a/D", "g", "()V"))).isTrue();
-    assertThat(allowList.has("a.E", new MemberReference("a/E", "f", "()V"))).isTrue();
-    assertThat(allowList.has("a.E", new MemberReference("a/E", "f", "(I)V"))).isFalse();
-    assertThat(allowList.has("a.E", new MemberReference("a/E", "<init>", "(I)V"))).isTrue();
-    assertThat(allowList.has("a.F")).isTrue();
-    assertThat(allowList.has("a.F", new MemberReference("a/F", "f", "I"))).isFalse();
+    assertThat(allowList.allows("a.b.X")).isTrue();
+    assertThat(allowList.allows("a.b.c.X")).isFalse();
+    assertThat(allowList.allows("a.X")).isFalse();
+    assertThat(allowList.allows("a.C", new MemberReference("a/C", "f", "()V"))).isTrue();
+    assertThat(allowList.allows("a.D", new MemberReference("a/D", "f", "()V"))).isFalse();
+    assertThat(allowList.allows("a.D", new MemberReference("a/D", "g", "()V"))).isTrue();
+    assertThat(allowList.allows("a.E", new MemberReference("a/E", "f", "()V"))).isTrue();
+    assertThat(allowList.allows("a.E", new MemberReference("a/E", "f", "(I)V"))).isFalse();
+    assertThat(allowList.allows("a.E", new MemberReference("a/E", "<init>", "(I)V"))).isTrue();
+    assertThat(allowList.allows("a.F")).isTrue();
+    assertThat(allowList.allows("a.F", new MemberReference("a/F", "f", "I"))).isFalse();
   }
 
   @Test
-  void aLineMayBeThereTwiceIfBothSayTheSame() {
-    assertThat(AllowList.parse(List.of("a.B", "a.C only f g", "a.B", "a.C only g f")).has("a.C"))
+  void acceptsDuplicateEntriesOnlyIfTheyAgree() {
+    assertThat(AllowList.parse(List.of("a.B", "a.C only f g", "a.B", "a.C only g f")).allows("a.C"))
         .isTrue();
     assertThatThrownBy(() -> AllowList.parse(List.of("a.B", "a.B only f")))
         .isInstanceOf(IllegalArgumentException.class)
@@ -73,7 +72,7 @@ class AllowListTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"a.* only f", "a.B without f"})
-  void aLineThatCannotBeReadIsAnError(String line) {
+  void rejectsMalformedLine(String line) {
     assertThatThrownBy(() -> AllowList.parse(List.of(line)))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageEndingWith(": " + line);

@@ -26,34 +26,34 @@ class CompilerErrorsTest {
       2 errors
       """;
 
-  private static String ofSolution(String messages) {
-    return CompilerErrors.ofSolution(messages, Set.of("raft", "kvsrv"));
+  private static String summarize(String messages) {
+    return CompilerErrors.summarizeForSolution(messages, Set.of("raft", "kvsrv"));
   }
 
   @Test
-  void namesFilesThatAreMissing() {
-    assertThat(CompilerErrors.ofTests(IMPORT + REFERENCE))
+  void namesMissingFiles() {
+    assertThat(CompilerErrors.summarizeForTests(IMPORT + REFERENCE))
         .containsSubsequence("kvsrv/KvServer.java", "kvsrv/Lock.java")
         .doesNotContain("error:");
-    assertThat(ofSolution(IMPORT + REFERENCE))
+    assertThat(summarize(IMPORT + REFERENCE))
         .contains("kvsrv/KvServer.java")
         .doesNotContain("Lock", "error:");
   }
 
   @Test
-  void aSolutionCanHaveMistypedAName() {
-    assertThat(ofSolution(REFERENCE))
+  void doesNotReportATypoAsAMissingFile() {
+    assertThat(summarize(REFERENCE))
         .isEqualTo("kvsrv/Sample.java:41: error: cannot find symbol: variable Lock");
-    assertThat(ofSolution(IMPORT.replace("kvsrv", "java.util")))
+    assertThat(summarize(IMPORT.replace("kvsrv", "java.util")))
         .isEqualTo("shardkv/Sample.java:3: error: cannot find symbol: class KvServer");
   }
 
   @Test
-  void saysTheFirstOfOtherErrors() {
+  void fallsBackToTheFirstError() {
     String error = "raft/Raft.java:9: error: ';' expected";
-    assertThat(ofSolution("Note: x\n" + error + "\n  int x\n      ^\n" + REFERENCE))
+    assertThat(summarize("Note: x\n" + error + "\n  int x\n      ^\n" + REFERENCE))
         .isEqualTo(error);
-    assertThat(ofSolution("The system is out of resources.\nmore")).startsWith("The system");
-    assertThat(ofSolution("")).isNotBlank();
+    assertThat(summarize("The system is out of resources.\nmore")).startsWith("The system");
+    assertThat(summarize("")).isNotBlank();
   }
 }

@@ -9,20 +9,20 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * Code of a solution that is refused.
+ * A code sample that the verifier must reject.
  *
- * @param what is refused, as it is told
- * @param code a whole file, or statements of a method that may throw
+ * @param what the name that the finding must report
+ * @param code a complete file, or statements for a method that may throw
  */
 record Sample(Rule rule, String what, String code) {
 
   private static final Path FOLDER = Path.of("tester/compiler/src/test/resources/labkit/solution");
 
-  /** An entry of the file, up to the first line that is not indented. */
+  /** Matches one entry of refused.txt, including its indented continuation lines. */
   private static final Pattern REFUSED =
       Pattern.compile("^([A-Z_]+) (\\S+): (.*(?:\\n  .*)*)", Pattern.MULTILINE);
 
-  private static final String BEFORE =
+  private static final String PREAMBLE =
       """
       package raft;
 
@@ -55,8 +55,8 @@ record Sample(Rule rule, String what, String code) {
           if (given != this) {
       """;
 
-  /** The line of a file in which statements begin. */
-  static final int FIRST_LINE = (int) BEFORE.lines().count() + 1;
+  /** The line of the generated file on which the sample's statements start. */
+  static final int FIRST_LINE = (int) PREAMBLE.lines().count() + 1;
 
   static List<Sample> refused() throws IOException {
     return REFUSED
@@ -70,26 +70,25 @@ record Sample(Rule rule, String what, String code) {
     return new Sample(Rule.valueOf(entry.group(1)), entry.group(2), entry.group(3));
   }
 
-  /** What students write, and may. */
+  /** Typical student code, which the verifier must accept. */
   static List<String> allowed() throws IOException {
     return Stream.of(Files.readString(FOLDER.resolve("allowed.txt")).split("\n\n"))
-        .skip(1) // the comment
+        .skip(1) // the file's header comment
         .map(Sample::file)
         .toList();
   }
 
-  /** A whole file of this code. */
+  /** Wraps statements in a class, unless the code is already a complete file. */
   static String file(String code) {
-    return isWhole(code) ? code : BEFORE + code + "\n } return null; } }";
+    return isCompleteFile(code) ? code : PREAMBLE + code + "\n } return null; } }";
   }
 
-  private static boolean isWhole(String code) {
+  private static boolean isCompleteFile(String code) {
     return code.startsWith("package ") || code.startsWith("class ");
   }
 
-  /** Whether a place is where the code was put. */
-  boolean isAt(int line) {
-    return isWhole(code) || line == FIRST_LINE;
+  boolean startsAtLine(int line) {
+    return isCompleteFile(code) || line == FIRST_LINE;
   }
 
   @Override

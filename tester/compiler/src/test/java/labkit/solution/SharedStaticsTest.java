@@ -13,7 +13,6 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** What servers would share is named; constants are not. */
 class SharedStaticsTest {
 
   private static final String IMPORTS =
@@ -33,22 +32,22 @@ class SharedStaticsTest {
   }
 
   private List<Rejection> shared(String members) throws IOException {
-    return SharedStatics.shared(Compiled.of(folder, file(members)));
+    return SharedStatics.find(TestCompiler.compile(folder, file(members)));
   }
 
-  /** What is found in the members of each class. */
+  /** Compiles each string as a class body, and maps it to its findings. */
   private Map<String, List<Rejection>> sharedIn(String... classes) throws IOException {
     List<String> files = Stream.of(classes).map(SharedStaticsTest::file).toList();
-    List<Rejection> found = SharedStatics.shared(Compiled.ofAll(folder, files));
+    List<Rejection> found = SharedStatics.find(TestCompiler.compileAll(folder, files));
     Map<String, List<Rejection>> all = new LinkedHashMap<>();
     for (int i = 0; i < classes.length; i++) {
-      all.put(classes[i], Compiled.in(i, found));
+      all.put(classes[i], TestCompiler.rejectionsIn(i, found));
     }
     return all;
   }
 
   @Test
-  void namesWhatServersShare() throws IOException {
+  void findsMutableStaticFields() throws IOException {
     assertThat(
             sharedIn(
                 "static int shared;",
@@ -78,7 +77,7 @@ class SharedStaticsTest {
   }
 
   @Test
-  void namesLocksOfClasses() throws IOException {
+  void findsSharedLocks() throws IOException {
     assertThat(
             sharedIn(
                 "static synchronized void f() {}",
@@ -91,7 +90,7 @@ class SharedStaticsTest {
   }
 
   @Test
-  void leavesConstantsAlone() throws IOException {
+  void ignoresConstants() throws IOException {
     assertThat(
             sharedIn(
                 "static final int N = 5;",
@@ -116,7 +115,7 @@ class SharedStaticsTest {
   }
 
   @Test
-  void namesTheLine() throws IOException {
+  void reportsTheLineNumber() throws IOException {
     assertThat(shared("\n  static final List<Raft> LOG =\n      new ArrayList<>();"))
         .containsExactly(
             new Rejection(
@@ -127,12 +126,12 @@ class SharedStaticsTest {
                 "raft.Raft.LOG"));
   }
 
-  /** A solution with many such fields gets a few notes, and none about the classes of others. */
+  /** Also checks that findings in files that the student did not write are left out. */
   @Test
-  void printsFewNotes() throws IOException {
+  void limitsTheNumberOfNotes() throws IOException {
     String fields =
         IntStream.range(0, 20).mapToObj("static int f%d;"::formatted).collect(Collectors.joining());
-    Path classes = Compiled.of(folder, "package raft; class Raft {" + fields + "}");
+    Path classes = TestCompiler.compile(folder, "package raft; class Raft {" + fields + "}");
     assertThat(SharedStatics.notes(classes, List.of(Path.of("mine", "raft", "Raft.java"))))
         .hasSize(5)
         .last()

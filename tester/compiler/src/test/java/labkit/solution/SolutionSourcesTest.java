@@ -25,18 +25,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is the kit's stays the kit's, and no name does anything but name. */
+/** A solution cannot replace the kit's files, and its file names are never interpreted. */
 class SolutionSourcesTest {
 
   @TempDir private Path folder;
 
   @BeforeEach
-  void hasARaft() throws IOException {
+  void writeRaft() throws IOException {
     write("raft/Raft.java", "package raft; class Raft {}");
   }
 
   @Test
-  void takesWhatAStudentMayWrite() throws Exception {
+  void acceptsOrdinaryStudentFiles() throws Exception {
     write("raft/wal/Größe.java", "package raft.wal; class Größe {}");
     write("clocks/package-info.java", "package clocks;");
     write(".idea/Odd name.java", "");
@@ -55,7 +55,7 @@ class SolutionSourcesTest {
 
   @ParameterizedTest
   @MethodSource("hostileNames")
-  void refusesHostileNamesOfFilesAndFolders(String name) throws IOException {
+  void rejectsHostileFileAndFolderNames(String name) throws IOException {
     write("raft/" + name + ".java", "");
     write("raft/" + name + "/Deep.java", "");
     assertThat(refusals(() -> sources(folder)))
@@ -72,10 +72,10 @@ class SolutionSourcesTest {
         "src/main/java/labrpc/ClientEnd.java",
         "tester/harness/src/main/java/labkit/cluster/LabTest.java"
       })
-  void aCopyOfAKitsFileIsNotUsedAndNamedIfItWasEdited(String kits) throws Exception {
-    String file = kits.replaceFirst("^.*src/\\w+/java/", "");
-    String kitsText = Files.readString(Path.of(kits));
-    for (String text : List.of(kitsText, kitsText.replace("\n", "\r\n"), "package mine;")) {
+  void ignoresCopiesOfKitFilesAndNotesEditedOnes(String kitFile) throws Exception {
+    String file = kitFile.replaceFirst("^.*src/\\w+/java/", "");
+    String original = Files.readString(Path.of(kitFile));
+    for (String text : List.of(original, original.replace("\n", "\r\n"), "package mine;")) {
       write(file, text);
       SolutionSources solution = sources(folder);
       assertThat(solution.files()).containsOnlyKeys(Path.of("raft/Raft.java"));
@@ -86,7 +86,7 @@ class SolutionSourcesTest {
   }
 
   @Test
-  void oneNoteIsEnoughForAllCopies() throws Exception {
+  void listsAllEditedCopiesInOneNote() throws Exception {
     for (String file : List.of("Adapters", "ClientEnd", "Gone", "Network", "Shapes")) {
       write("labrpc/" + file + ".java", "package labrpc;");
     }
@@ -96,10 +96,10 @@ class SolutionSourcesTest {
         .endsWith("/labrpc/Gone.java and 2 more");
   }
 
-  // These packages are younger than the first release.
+  // These packages were added after the first release.
   @ParameterizedTest
   @ValueSource(strings = {"codec/Codec.java", "trace/Trace.java"})
-  void aPackageIsTheSolutionsUnlessItHasTheContract(String contract) throws Exception {
+  void treatsAPackageAsTheKitsOnlyIfItHasTheContract(String contract) throws Exception {
     Path file = Path.of(contract).resolveSibling("Shapes.java");
     write(file.toString(), "package mine; class Shapes {}");
     assertThat(sources(folder).files()).containsKey(file);
@@ -112,7 +112,7 @@ class SolutionSourcesTest {
     assertThat(sources(folder).files()).containsKey(mine);
   }
 
-  /** Packages of a solution; earlier kits had some of these names themselves. */
+  /** Package names that a solution may use, including some that earlier kits used themselves. */
   static String[] freeNames() {
     return """
     checker codec events execution grader harness intake machines monitors origin pictures
@@ -123,7 +123,7 @@ class SolutionSourcesTest {
 
   @ParameterizedTest
   @MethodSource("freeNames")
-  void aSolutionMayHaveAPackageOfAnyOtherName(String name) throws Exception {
+  void acceptsAnyUnreservedPackageName(String name) throws Exception {
     write(name + "/Mine.java", "");
     SolutionSources solution = sources(folder);
     assertThat(solution.files()).containsKey(Path.of(name, "Mine.java"));
@@ -131,7 +131,7 @@ class SolutionSourcesTest {
   }
 
   @Test
-  void refusesLinksOutOfTheFolder(@TempDir Path elsewhere) throws IOException {
+  void rejectsLinksThatLeaveTheFolder(@TempDir Path elsewhere) throws IOException {
     Path file = Files.writeString(elsewhere.resolve("Other.java"), "");
     Files.createSymbolicLink(folder.resolve("raft/Link.java"), file);
     Files.createSymbolicLink(folder.resolve("other"), elsewhere);
@@ -141,13 +141,13 @@ class SolutionSourcesTest {
   }
 
   @Test
-  void takesAFolderThatIsALinkItself(@TempDir Path elsewhere) throws Exception {
+  void acceptsASymlinkedSolutionFolder(@TempDir Path elsewhere) throws Exception {
     Path link = Files.createSymbolicLink(elsewhere.resolve("solution"), folder);
     assertThat(sources(link).files()).hasSize(1);
   }
 
   @Test
-  void anotherRaftBringsThePackagesThatItNeeds(@TempDir Path other) throws Exception {
+  void includesThePackagesThatAnotherRaftNeeds(@TempDir Path other) throws Exception {
     write(other, "raft/Raft.java", "package raft; import wal.Wal; class Raft {}");
     write(other, "wal/Wal.java", "package wal; public class Wal { disk.Disk disk; }");
     write(other, "disk/Disk.java", "package disk; public class Disk {}");
@@ -171,25 +171,24 @@ class SolutionSourcesTest {
         .contains(folder + "/wal/Wal.java", other + "/wal/Wal.java");
   }
 
-  // ---- What is typed
+  // ---- Variables
 
   @ParameterizedTest
   @MethodSource("hostileNames")
   @ValueSource(strings = {"a*", ""})
-  void refusesHostilePaths(String typed) {
-    assertThat(refusals(() -> BuildRequest.from(Map.of("SOLUTION", typed)))).hasSize(1);
-    if (!typed.isEmpty()) { // which means: none
-      assertThat(refusals(() -> BuildRequest.from(Map.of("RAFT", typed)))).hasSize(1);
-      assertThat(refusals(() -> BuildRequest.from(Map.of("LIBS", typed)))).hasSize(1);
+  void rejectsHostilePaths(String value) {
+    assertThat(refusals(() -> BuildRequest.from(Map.of("SOLUTION", value)))).hasSize(1);
+    if (!value.isEmpty()) { // an empty value means none
+      assertThat(refusals(() -> BuildRequest.from(Map.of("RAFT", value)))).hasSize(1);
+      assertThat(refusals(() -> BuildRequest.from(Map.of("LIBS", value)))).hasSize(1);
     }
   }
 
   @Test
-  void tellsWhereThePackagesAreIfTheWholeProjectIsNamed(@TempDir Path elsewhere)
-      throws IOException {
-    Map<String, String> typed = Map.of("SOLUTION", elsewhere.toString());
+  void suggestsTheSourceRootWhenGivenAProjectFolder(@TempDir Path elsewhere) throws IOException {
+    Map<String, String> value = Map.of("SOLUTION", elsewhere.toString());
     String packages = String.join(", ", new TreeSet<>(Lab.packagesOf(Lab.all())));
-    assertThat(refusals(() -> BuildRequest.from(typed)))
+    assertThat(refusals(() -> BuildRequest.from(value)))
         .singleElement()
         .asString()
         .contains("SOLUTION=" + elsewhere, packages)
@@ -197,22 +196,22 @@ class SolutionSourcesTest {
 
     write(elsewhere, "src/skeleton/java/raft/Raft.java", "");
     write(elsewhere, "src/main/java/rsm/Rsm.java", "");
-    assertThat(refusals(() -> BuildRequest.from(typed)))
+    assertThat(refusals(() -> BuildRequest.from(value)))
         .singleElement()
         .asString()
         .endsWith("SOLUTION=" + elsewhere + "/src/main/java?");
   }
 
-  /** Else a handout would have a part of the teacher's solution. */
+  /** Otherwise a handout would leak part of the instructor's solution. */
   @Test
-  void aPackageOfMessagesIsTheSolutionsOwnUnlessTheLabHasIt() {
+  void treatsAnRpcPackageAsAContractOnlyIfALabUsesIt() {
     assertThat(KitFiles.isContract(Path.of("raft", "rpc", "Beat.java"))).isFalse();
     assertThat(KitFiles.isContract(Path.of("kvraft", "rpc", "Err.java"))).isTrue();
     assertThat(KitFiles.isContract(Path.of("backup", "rpc", "RegisterService.java"))).isTrue();
   }
 
   @Test
-  void refusesWhatIsNotThere() {
+  void rejectsMissingPaths() {
     assertThat(refusals(() -> BuildRequest.from(Map.of("SOLUTION", folder + "/none"))))
         .singleElement()
         .asString()
@@ -224,7 +223,7 @@ class SolutionSourcesTest {
 
   @Tag("golden")
   @Test
-  void tellsWhatOfALibraryIsNotUsedOrNotSimulated() throws Exception {
+  void notesIgnoredAndUnsimulatedPartsOfALibrary() throws Exception {
     Path jar =
         jar(
             "codec/Codec.class",
@@ -242,7 +241,7 @@ class SolutionSourcesTest {
   }
 
   @Test
-  void theJarOfARaftMayHaveTheWholeKitOfItsTime() throws Exception {
+  void ignoresOldKitClassesInARaftJar() throws Exception {
     Path jar = jar("raft/Mine.class", "raft/Persister.class", "labrpc/Gone.class");
     BuildRequest request = new BuildRequest(folder, Optional.of(jar), List.of(), List.of());
     Path classes = folder.resolve("classes").toAbsolutePath();
@@ -258,7 +257,7 @@ class SolutionSourcesTest {
   @ParameterizedTest
   @ValueSource(
       strings = {"labkit/checker/Mine.class", "META-INF/versions/21/labkit/cluster/Mine.class"})
-  void refusesALibraryWithClassesInTheKitsPackages(String entry) throws IOException {
+  void rejectsALibraryWithClassesInKitPackages(String entry) throws IOException {
     Path jar = jar(entry);
     assertThat(refusals(() -> SolutionLibraries.check(List.of(jar))))
         .singleElement()
@@ -294,7 +293,7 @@ class SolutionSourcesTest {
             .replace(folder.toString(), "mine"));
   }
 
-  // ---- steps
+  // ---- Helpers
 
   private static SolutionSources sources(Path solution) throws SolutionRejectedException {
     return SolutionSources.of(new BuildRequest(solution, Optional.empty(), List.of(), List.of()));

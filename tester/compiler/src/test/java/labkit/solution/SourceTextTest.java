@@ -24,11 +24,11 @@ class SourceTextTest {
 
   @TempDir private Path folder;
 
-  record Saved(String by, byte[] bytes) {
+  record Saved(String description, byte[] bytes) {
 
     @Override
     public String toString() {
-      return by;
+      return description;
     }
   }
 
@@ -43,21 +43,21 @@ class SourceTextTest {
 
   @ParameterizedTest
   @MethodSource("saved")
-  void isTheSameHoweverItWasSaved(Saved file) {
+  void decodesEveryEncodingToTheSameText(Saved file) {
     assertThat(SourceText.of(file.bytes()).text()).isEqualTo(TEXT);
   }
 
   @ParameterizedTest
   @MethodSource("saved")
-  void compiles(Saved saved) throws Exception {
+  void compilesEveryEncoding(Saved saved) throws Exception {
     Path file = Files.write(folder.resolve("Greeting.java"), saved.bytes());
     Path classes = Files.createDirectory(folder.resolve("classes"));
     List<String> flags = List.of("-encoding", "UTF-8", "-proc:none");
     List<String> notes = new ArrayList<>();
-    new Compilation(List.of(file), List.of(), List.of(), flags).into(classes, notes);
+    new Compilation(List.of(file), List.of(), List.of(), flags).compileInto(classes, notes);
     assertThat(Files.readAllBytes(classes.resolve("raft/Greeting.class")))
         .containsSequence("Grüße".getBytes(UTF_8));
-    assertThat(notes).hasSize(saved.by().startsWith("old") ? 1 : 0);
+    assertThat(notes).hasSize(saved.description().startsWith("old") ? 1 : 0);
   }
 
   @Test

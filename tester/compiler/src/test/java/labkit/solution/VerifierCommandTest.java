@@ -19,7 +19,6 @@ import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is harmless is a note, and what a plan allows is told. */
 @ResourceLock(Resources.SYSTEM_OUT)
 class VerifierCommandTest {
 
@@ -44,8 +43,8 @@ class VerifierCommandTest {
         "void f() { java.util.Locale.setDefault(java.util.Locale.US); }",
         "void f() { java.util.logging.Logger.getLogger(\"a\").setLevel(java.util.logging.Level.ALL); }",
       })
-  void harmlessCodeIsANote(String members) throws IOException {
-    assertThat(said(members, List.of()))
+  void onlyNotesHarmlessCode(String members) throws IOException {
+    assertThat(runVerifier(members, List.of()))
         .startsWith("note: raft/Raft.java:")
         .contains("\ncheck-submission: ")
         .endsWith("true");
@@ -61,8 +60,8 @@ class VerifierCommandTest {
         "void f() { Thread.setDefaultUncaughtExceptionHandler(null); }",
         READS_A_SETTING,
       })
-  void harmfulCodeIsRefused(String members) throws IOException {
-    assertThat(said(members, List.of()))
+  void rejectsHarmfulCode(String members) throws IOException {
+    assertThat(runVerifier(members, List.of()))
         .containsPattern("(?m)^raft/Raft.java:1: java\\.")
         .endsWith("false");
   }
@@ -75,8 +74,8 @@ class VerifierCommandTest {
         "Object z = new java.util.zip.GZIPOutputStream(new java.io.ByteArrayOutputStream());",
         "String s = new java.text.SimpleDateFormat(\"HH:mm\").format(new java.util.Date());",
       })
-  void otherCodeNeedsNoNote(String statement) throws IOException {
-    assertThat(said("void f() throws Exception { " + statement + " }", List.of()))
+  void acceptsAllowedCodeWithoutANote(String statement) throws IOException {
+    assertThat(runVerifier("void f() throws Exception { " + statement + " }", List.of()))
         .startsWith("check-submission: ")
         .endsWith("true");
   }
@@ -84,12 +83,12 @@ class VerifierCommandTest {
   @Test
   void aPlanCanAllowAMemberOrAClass() throws IOException {
     for (String allowed : List.of("java.lang.System.getProperty", "java.lang.System")) {
-      assertThat(said(READS_A_SETTING, List.of(allowed)))
+      assertThat(runVerifier(READS_A_SETTING, List.of(allowed)))
           .startsWith("note: raft/Raft.java:1: ")
           .contains(" java.lang.System.getProperty\n")
           .endsWith("true");
     }
-    assertThat(said(READS_A_SETTING, List.of("java.lang.System.get"))).endsWith("false");
+    assertThat(runVerifier(READS_A_SETTING, List.of("java.lang.System.get"))).endsWith("false");
   }
 
   @Tag("golden")
@@ -101,11 +100,11 @@ class VerifierCommandTest {
         static synchronized void f() {}
         void g() { synchronized (Raft.class) { System.exit(0); } }
         """;
-    String rejected = said(members + READS_A_SETTING, List.of("raft.Raft.allowed"));
+    String rejected = runVerifier(members + READS_A_SETTING, List.of("raft.Raft.allowed"));
     String summary = VerifierCommand.summary(folder.resolve("classes")).orElseThrow();
 
     GoldenFile.assertMatches(
-        "check-submission", String.join("\n", summary, rejected, said("", List.of())));
+        "check-submission", String.join("\n", summary, rejected, runVerifier("", List.of())));
   }
 
   @Tag("golden")
@@ -114,12 +113,12 @@ class VerifierCommandTest {
     GoldenFile.assertMatches(
         "submission-rules",
         Stream.of(Rule.values())
-            .map(rule -> new Rejection("raft/Raft.java", 1, rule, rule.name()).sentence())
+            .map(rule -> new Rejection("raft/Raft.java", 1, rule, rule.name()).message())
             .collect(Collectors.joining("\n")));
   }
 
-  private String said(String members, List<String> allowed) throws IOException {
-    Path classes = Compiled.of(folder, "package raft; class Raft { " + members + " }");
+  private String runVerifier(String members, List<String> allowed) throws IOException {
+    Path classes = TestCompiler.compile(folder, "package raft; class Raft { " + members + " }");
     PrintStream before = System.out;
     ByteArrayOutputStream printed = new ByteArrayOutputStream();
     System.setOut(new PrintStream(printed, true, StandardCharsets.UTF_8));

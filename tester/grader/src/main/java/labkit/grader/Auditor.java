@@ -22,64 +22,58 @@ import labkit.runner.workers.WorkerSetup;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs tests of submissions with each server and clerk as a process in a sandbox. They run in real
- * time, where a busy machine fails correct code, and code that is wrong now and then fails by
- * chance. Servers that share their memory never pass. So passing one of several tries is enough.
+ * Detects shared state by rerunning a test with each server and clerk in its own sandboxed process.
+ * These runs use real time, so a busy machine or a rare bug can fail them, whereas servers that
+ * share memory never pass. One pass in several attempts is therefore enough.
  *
- * <p>The test itself runs in another process, which never loads a class of the submission.
+ * <p>The test itself runs in a separate process that never loads the submission's classes.
  *
- * <p>Threading: one thread, but any thread may call {@link #stop}.
+ * <p>Not thread-safe, except for {@link #stop}.
  */
 public final class Auditor {
 
-  /**
-   * Even what fails every other time, and passed all simulated runs by luck, hardly ever fails all
-   * of these.
-   */
-  private static final int TIMES = 8;
+  /** Even code that fails half its runs is very unlikely to fail this many in a row. */
+  private static final int MAX_ATTEMPTS = 8;
 
-  /** Longer than any test is silent: tests have time limits of their own. */
-  private static final Duration SILENCE = Duration.ofMinutes(1);
+  /** Longer than any test stays silent. Tests enforce their own time limits. */
+  private static final Duration MAX_SILENCE = Duration.ofMinutes(1);
 
   private final Sandbox sandbox;
-  private final String ownClassPath;
+  private final String kitClassPath;
   private volatile boolean isStopped;
   private volatile @Nullable Process process;
 
-  public Auditor(Sandbox sandbox, String ownClassPath) {
+  public Auditor(Sandbox sandbox, String kitClassPath) {
     this.sandbox = sandbox;
-    this.ownClassPath = ownClassPath;
+    this.kitClassPath = kitClassPath;
   }
 
-  /**
-   * Audits one test, with a class path of the submission for each Raft on which the plan runs it.
-   */
+  /** Audits one test, given the submission's class path for each Raft that the plan uses. */
   public Finding audit(Lab lab, String test, List<String> classPaths)
       throws IOException, MachineException {
-    return audit(lab, test, classPaths, TIMES);
+    return audit(lab, test, classPaths, MAX_ATTEMPTS);
   }
 
-  /** The same with another number of tries on each Raft. */
-  Finding audit(Lab lab, String test, List<String> classPaths, int times)
+  Finding audit(Lab lab, String test, List<String> classPaths, int attempts)
       throws IOException, MachineException {
-    String last = "";
-    for (int time = 1; time <= times; time++) {
+    String lastReason = "";
+    for (int attempt = 1; attempt <= attempts; attempt++) {
       for (String classPath : classPaths) {
-        Optional<Failure> failure = run(lab, test, time, classPath);
+        Optional<Failure> failure = run(lab, test, attempt, classPath);
         if (failure.isEmpty()) {
           return new Finding(test, "");
         }
-        last =
+        lastReason =
             failure.get().reason().isBlank()
                 ? "the test failed without giving a reason"
                 : failure.get().reason();
       }
     }
-    return new Finding(test, last);
+    return new Finding(test, lastReason);
   }
 
-  /** Runs a test once. Returns its failure; empty if it has passed. */
-  private Optional<Failure> run(Lab lab, String test, int time, String classPath)
+  /** Runs a test once, and returns its failure if it had one. */
+  private Optional<Failure> run(Lab lab, String test, int attempt, String classPath)
       throws IOException, MachineException {
     Path command = Files.createTempFile("node-", ".command");
     try {
@@ -91,14 +85,14 @@ public final class Auditor {
               ProcessLimits.ofNode());
       Process started =
           new ProcessBuilder(
-                  WorkerCommand.withProcesses(ownClassPath, NodeCommand.write(node, command)))
+                  WorkerCommand.withProcesses(kitClassPath, NodeCommand.write(node, command)))
               .redirectErrorStream(true)
               .start();
       process = started;
       try {
-        return run(started, lab, SandboxedWorker.task(time, lab, test, time, "PROCESS=all"));
+        return run(started, lab, SandboxedWorker.task(attempt, lab, test, attempt, "PROCESS=all"));
       } finally {
-        sandbox.end(started);
+        sandbox.terminate(started);
       }
     } finally {
       Files.delete(command);
@@ -106,14 +100,14 @@ public final class Auditor {
   }
 
   private Optional<Failure> run(Process started, Lab lab, Task task) throws MachineException {
-    stopIfStopped();
+    throwIfStopped();
     WorkerSetup setup = WorkerSetup.withProcesses(lab.testClass());
-    try (Worker worker = new Worker(started, setup, SandboxedWorker.SILENT, SILENCE)) {
+    try (Worker worker = new Worker(started, setup, SandboxedWorker.SILENT, MAX_SILENCE)) {
       Optional<TaskResult> result = worker.run(task);
-      stopIfStopped();
+      throwIfStopped();
       return result.isPresent() ? failure(result.get()) : Optional.of(worker.whyItDied());
     } catch (Worker.NotStartedException e) {
-      stopIfStopped();
+      throwIfStopped();
       throw new MachineException(e);
     }
   }
@@ -126,13 +120,13 @@ public final class Auditor {
     };
   }
 
-  private void stopIfStopped() {
+  private void throwIfStopped() {
     if (isStopped) {
       throw new CancellationException();
     }
   }
 
-  /** Stops the running test. No more findings are made. */
+  /** Kills the running test and cancels all later audits. */
   public void stop() {
     isStopped = true;
     Process running = process;

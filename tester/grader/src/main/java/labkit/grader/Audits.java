@@ -15,18 +15,18 @@ import labkit.grader.marks.SubmissionResult.Status;
 import labkit.grader.marks.TestResult;
 
 /**
- * Selects the tests to audit, and applies the findings to the result. Only tests that passed with
- * all seeds are audited, since the others have failed already.
+ * Selects the tests to audit, and applies the findings to a result. Only tests that passed on every
+ * seed are audited, since the others have already failed.
  *
- * @param raft on which Lab 4 runs
+ * @param raft the Rafts that Lab 4 runs on
  */
 public record Audits(RaftSetting raft) {
 
   /**
-   * These cover workers that share what should be in files; clerks and locks that share what should
-   * be in the server; then an election, a disconnected follower, crashes of all servers, a replay
-   * of the log, a partition, snapshots of the service, also after a restart (the contract test
-   * needs a third of the other's processes); and shards that move, by several controllers.
+   * One test for each way of cheating with shared memory: MapReduce workers instead of files,
+   * clerks and locks instead of the server, and servers instead of RPCs or the Persister. The last
+   * group covers elections, crashes, log replay, partitions, snapshots and shard moves.
+   * TestContractVersions4C covers snapshot recovery with a third as many processes.
    */
   private static final List<String> TESTS =
       List.of(
@@ -45,23 +45,22 @@ public record Audits(RaftSetting raft) {
           "TestJoinLeave5B",
           "TestPartitionControllerJoin5C");
 
-  /** What a test covers of the others: these are audited only if it has not passed. */
-  private static final Map<String, Set<String>> COVERED =
+  /** If a key's test passed and is audited, the tests that it maps to need no audit. */
+  private static final Map<String, Set<String>> SUBSUMED =
       Map.of(
           "TestPersist13C", Set.of("TestInitialElection3A", "TestFailAgree3B"),
           "TestSnapshotRPC4C", Set.of("TestOnePartition4B"),
           "TestSnapshotRecover4C", Set.of("TestRestartReplay4A"),
           "TestContractVersions4C", Set.of("TestSnapshotRecover4C"));
 
-  /** The same where Lab 4 runs on the submission's own Raft: all of its servers crash there. */
-  private static final Map<String, Set<String>> COVERED_WITH_OWN_RAFT =
+  /** Applies if Lab 4 runs on the submission's Raft, whose servers all crash in that test. */
+  private static final Map<String, Set<String>> SUBSUMED_WITH_OWN_RAFT =
       Map.of("TestContractVersions4C", Set.of("TestPersist13C"));
 
-  /** The packages of labs of which tests are audited. */
-  private static final Set<String> AUDITED =
+  private static final Set<String> AUDITED_PACKAGES =
       Set.of("mr", "kvsrv", "raft", "rsm", "kvraft", "shardkv");
 
-  private static List<String> ofResult(SubmissionResult result) {
+  private static List<String> auditableTests(SubmissionResult result) {
     return result.status() != Status.GRADED
         ? List.of()
         : result.tests().stream()
@@ -71,82 +70,80 @@ public record Audits(RaftSetting raft) {
             .toList();
   }
 
-  /**
-   * The tests whose audit is missing; none as soon as one differs, since the submission is for
-   * review then.
-   */
+  /** The tests still to be audited; none once an audit has failed, since that means a review. */
   public List<String> missing(SubmissionResult result, AuditFile audit) {
-    List<String> passed = ofResult(result);
-    return differing(result, audit).isEmpty()
+    List<String> passed = auditableTests(result);
+    return failedAudits(result, audit).isEmpty()
         ? passed.stream()
-            .filter(test -> audit.of(test).isEmpty())
-            .filter(test -> passed.stream().noneMatch(larger -> covers(larger, test)))
-            .filter(test -> !isCoveredInParts(test, passed, audit))
+            .filter(test -> audit.findingFor(test).isEmpty())
+            .filter(test -> passed.stream().noneMatch(larger -> subsumes(larger, test)))
+            .filter(test -> !wasAuditedInParts(test, passed, audit))
             .toList()
         : List.of();
   }
 
-  private Set<String> covered(String test) {
-    Set<String> covered = new HashSet<>(COVERED.getOrDefault(test, Set.of()));
+  private Set<String> subsumedBy(String test) {
+    Set<String> subsumed = new HashSet<>(SUBSUMED.getOrDefault(test, Set.of()));
     if (raft == RaftSetting.OWN) {
-      covered.addAll(COVERED_WITH_OWN_RAFT.getOrDefault(test, Set.of()));
+      subsumed.addAll(SUBSUMED_WITH_OWN_RAFT.getOrDefault(test, Set.of()));
     }
-    return covered;
+    return subsumed;
   }
 
-  private boolean covers(String larger, String test) {
-    return covered(larger).stream().anyMatch(part -> part.equals(test) || covers(part, test));
+  private boolean subsumes(String larger, String test) {
+    return subsumedBy(larger).stream().anyMatch(part -> part.equals(test) || subsumes(part, test));
   }
 
-  /** Audits of earlier versions had the tests that this one covers instead. */
-  private boolean isCoveredInParts(String test, List<String> passed, AuditFile audit) {
-    List<String> parts = passed.stream().filter(covered(test)::contains).toList();
+  /** Earlier kits audited the subsumed tests instead of this one. */
+  private boolean wasAuditedInParts(String test, List<String> passed, AuditFile audit) {
+    List<String> parts = passed.stream().filter(subsumedBy(test)::contains).toList();
     return !parts.isEmpty()
         && parts.stream()
-            .allMatch(part -> audit.of(part).isPresent() || isCoveredInParts(part, passed, audit));
+            .allMatch(part ->
+                audit.findingFor(part).isPresent() || wasAuditedInParts(part, passed, audit));
   }
 
-  /** The result with a sentence for each of these labs that cannot be audited. */
-  public static SubmissionResult withUnaudited(SubmissionResult result, List<Lab> labs) {
-    SubmissionResult all = result;
+  /** Adds a note for each of these labs that the audit does not support. */
+  public static SubmissionResult noteUnauditedLabs(SubmissionResult result, List<Lab> labs) {
+    SubmissionResult noted = result;
     for (Lab lab : labs) {
-      if (result.status() == Status.GRADED && !AUDITED.contains(lab.testPackage())) {
-        all =
-            all.withNote(
+      if (result.status() == Status.GRADED && !AUDITED_PACKAGES.contains(lab.testPackage())) {
+        noted =
+            noted.withNote(
                 "%s was not audited; run it with PROCESS=1 to check whether its servers share state"
                     .formatted(lab.name()));
       }
     }
-    return all;
+    return noted;
   }
 
-  private static List<String> differing(SubmissionResult result, AuditFile audit) {
-    return ofResult(result).stream()
-        .map(audit::of)
+  private static List<String> failedAudits(SubmissionResult result, AuditFile audit) {
+    return auditableTests(result).stream()
+        .map(audit::findingFor)
         .flatMap(Optional::stream)
-        .filter(finding -> !finding.agrees())
+        .filter(finding -> !finding.hasPassed())
         .map(Finding::test)
         .toList();
   }
 
-  /** The result after its audit; incomplete if the audit is. */
-  public SubmissionResult audited(SubmissionResult result, AuditFile audit) {
-    if (ofResult(result).isEmpty()) {
+  /** Applies the audit's findings. The result is incomplete until the audit has finished. */
+  public SubmissionResult apply(SubmissionResult result, AuditFile audit) {
+    if (auditableTests(result).isEmpty()) {
       return result;
     }
     if (!missing(result, audit).isEmpty()) {
-      return result.withoutMark(
+      return result.withoutGrade(
           Status.INCOMPLETE,
           "the audit has not finished; rerun the grader to resume it",
           Audit.NOT_RUN);
     }
-    List<String> differing = differing(result, audit);
-    return differing.isEmpty()
+    List<String> failed = failedAudits(result, audit);
+    return failed.isEmpty()
         ? result.with(new Audit(Audit.Verdict.AGREES, List.of()))
-        : result.withoutMark(
+        : result.withoutGrade(
             Status.REVIEW,
             "the submission fails %s when each server runs in a separate process; check whether the servers share state"
-                .formatted(String.join(", ", differing)),
-            new Audit(Audit.Verdict.DIFFERS, differing));
+                .formatted(String.join(", ", failed)),
+            new Audit(Audit.Verdict.DIFFERS, failed));
   }
 }

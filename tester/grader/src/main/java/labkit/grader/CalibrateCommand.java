@@ -16,7 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * Grades the skeleton and writes its pass rates into the plan, so that they are worth no points.
+ * Grades the skeleton and stores its pass rates in the plan as floors, so that it earns nothing.
  */
 @Command(
     name = "calibrate",
@@ -26,9 +26,9 @@ import picocli.CommandLine.Option;
     },
     footer = "  build/grade calibrate --plan plan.json",
     exitCodeList = {
-      GraderCommand.IS_DONE,
-      GraderCommand.IS_UNUSABLE,
-      RunCommand.MISSING,
+      GraderCommand.HELP_EXIT_OK,
+      GraderCommand.HELP_EXIT_USAGE,
+      RunCommand.HELP_EXIT_INCOMPLETE,
       "130:Ctrl-C"
     })
 final class CalibrateCommand implements Callable<Integer> {
@@ -42,15 +42,15 @@ final class CalibrateCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    OutFolder before = new OutFolder(out);
-    before.requireKnown(_ -> true);
-    before.requireKnownRuns(SKELETON);
+    ResultsFolder existing = new ResultsFolder(out);
+    existing.requireSupported(_ -> true);
+    existing.requireSupportedRuns(SKELETON);
     GradingSettings settings = options.settings(out);
     int status =
-        Grading.of(settings, List.of(KitClasses.skeleton()), options.jobs(settings.plan()))
+        Grading.run(settings, List.of(KitClasses.skeleton()), options.jobs(settings.plan()))
             .map(Summary::status)
-            .orElse(GraderCommand.INCOMPLETE);
-    if (status != GraderCommand.ALL_GRADED) {
+            .orElse(GraderCommand.EXIT_INCOMPLETE);
+    if (status != GraderCommand.EXIT_OK) {
       return status;
     }
     SubmissionResult result = SubmissionResult.read(settings.out().folder(SKELETON));
@@ -58,15 +58,16 @@ final class CalibrateCommand implements Callable<Integer> {
         result.tests().stream().collect(Collectors.toMap(TestResult::name, TestResult::rate));
     Plan plan = settings.plan().withFloors(floors);
     PlanFile.write(options.planFile, plan);
-    List<String> passes =
+    List<String> passing =
         plan.tests()
             .map(PlannedTest::name)
             .filter(test -> floors.getOrDefault(test, 0.0) > 0)
             .toList();
     System.out.println(
-        passes.isEmpty()
+        passing.isEmpty()
             ? "the skeleton passes no tests"
-            : "the skeleton passes these tests on at least one seed: " + String.join(", ", passes));
-    return GraderCommand.ALL_GRADED;
+            : "the skeleton passes these tests on at least one seed: "
+                + String.join(", ", passing));
+    return GraderCommand.EXIT_OK;
   }
 }

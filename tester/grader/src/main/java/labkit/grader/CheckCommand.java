@@ -28,7 +28,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Compiles and verifies submissions, and says what a grading would reject. */
+/** Compiles and verifies submissions, and reports what grading would reject. */
 @Command(
     name = "check",
     description = "Reports which submissions would be refused and why, without running tests.",
@@ -39,7 +39,7 @@ import picocli.CommandLine.Parameters;
     exitCodeList = {
       "0:all submissions are accepted",
       "1:some submissions would be refused or do not compile",
-      GraderCommand.IS_UNUSABLE
+      GraderCommand.HELP_EXIT_USAGE
     })
 final class CheckCommand implements Callable<Integer> {
 
@@ -69,14 +69,15 @@ final class CheckCommand implements Callable<Integer> {
     TestList testList = TestList.read();
     Optional<Plan> plan =
         planFile == null ? Optional.empty() : Optional.of(PlanFile.read(planFile, testList));
-    Set<RaftChoice> rafts = plan.map(its -> its.rafts(testList)).orElse(Set.of(RaftChoice.OWN));
+    Set<RaftChoice> rafts = plan.map(value -> value.rafts(testList)).orElse(Set.of(RaftChoice.OWN));
     KitClasses kit = KitClasses.open();
     Map<String, Optional<Submission>> all =
         read(plan.isPresent() ? plan.get().labs(testList) : Lab.all());
-    plan.ifPresent(its ->
-        all.replaceAll((_, read) -> read.map(submission -> kit.complete(submission, its.given()))));
+    plan.ifPresent(value ->
+        all.replaceAll(
+            (_, read) -> read.map(submission -> kit.addGivenPackages(submission, value.given()))));
     Path home = Files.createDirectories(Path.of("target", "grader"));
-    try (Sandbox sandbox = Sandbox.of(isolation)) {
+    try (Sandbox sandbox = Sandbox.open(isolation)) {
       SubmissionPreparation preparation = new SubmissionPreparation(kit, sandbox, rafts);
       for (Map.Entry<String, Optional<Submission>> each : all.entrySet()) {
         check(each.getKey(), each.getValue(), plan, preparation, home);
@@ -87,16 +88,16 @@ final class CheckCommand implements Callable<Integer> {
           "%d submissions: %d accepted, %d not accepted%n",
           all.size(), all.size() - refused, refused);
     }
-    return refused == 0 ? GraderCommand.ALL_GRADED : GraderCommand.SOME_NOT;
+    return refused == 0 ? GraderCommand.EXIT_OK : GraderCommand.EXIT_PARTIALLY_GRADED;
   }
 
-  /** The submissions by what is printed of each; empty for a file that does not exist. */
+  /** Maps each submission's display name to the submission; empty if its file does not exist. */
   private Map<String, Optional<Submission>> read(List<Lab> labs) throws IOException {
     Map<String, Optional<Submission>> all = new LinkedHashMap<>();
-    if (sources.size() == 1 && Submission.areSeveral(sources.getFirst())) {
-      List<Submission> ofClass = Submission.allIn(sources.getFirst(), _ -> false, labs);
-      boolean isArchive = ofClass.stream().map(Submission::source).distinct().count() == 1;
-      for (Submission submission : ofClass) {
+    if (sources.size() == 1 && Submission.containsSeveral(sources.getFirst())) {
+      List<Submission> submissions = Submission.readAll(sources.getFirst(), _ -> false, labs);
+      boolean isArchive = submissions.stream().map(Submission::source).distinct().count() == 1;
+      for (Submission submission : submissions) {
         String source = submission.source().toString();
         boolean hasId = FileNames.of(submission.source()).startsWith(submission.id());
         String shown = isArchive ? "%s: %s" : hasId ? "%s" : "%s (%s)";
@@ -105,10 +106,10 @@ final class CheckCommand implements Callable<Integer> {
       return all;
     }
     for (Path source : sources) {
-      boolean isThere = Files.exists(source);
+      boolean exists = Files.exists(source);
       all.put(
           source.toString(),
-          isThere ? Optional.of(Submission.read(source, labs)) : Optional.empty());
+          exists ? Optional.of(Submission.read(source, labs)) : Optional.empty());
     }
     return all;
   }
@@ -120,14 +121,14 @@ final class CheckCommand implements Callable<Integer> {
       SubmissionPreparation preparation,
       Path home)
       throws IOException, MachineException {
-    List<String> why = List.of("file not found");
+    List<String> reasons = List.of("file not found");
     if (submission.isPresent()) {
       Path folder = Files.createTempDirectory(home, "check-");
       try {
-        Submission its = submission.get();
-        List<String> allowed = plan.map(each -> each.allowedCode(its.id())).orElse(List.of());
+        Submission value = submission.get();
+        List<String> allowed = plan.map(each -> each.allowedCode(value.id())).orElse(List.of());
         List<Lab> labs = plan.isPresent() ? plan.get().labs(TestList.read()) : List.of();
-        why = preparation.prepare(its, folder, allowed, labs).why();
+        reasons = preparation.prepare(value, folder, allowed, labs).why();
         AboutFile.read(folder).stream()
             .flatMap(about -> about.notes().stream())
             .forEach(note -> System.out.println(source + ": note: " + note));
@@ -135,8 +136,8 @@ final class CheckCommand implements Callable<Integer> {
         FileTree.delete(folder);
       }
     }
-    why.forEach(sentence -> System.out.println(source + ": " + sentence));
-    if (why.isEmpty()) {
+    reasons.forEach(sentence -> System.out.println(source + ": " + sentence));
+    if (reasons.isEmpty()) {
       System.out.println(source + ": accepted");
     } else {
       refused++;

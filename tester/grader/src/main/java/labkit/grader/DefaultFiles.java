@@ -4,21 +4,18 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
-/**
- * Where the files of a grading are if the user names no others: in a folder that git ignores, since
- * the key and the marks are secret.
- */
+/** The grader's default paths. Git ignores their folder, because the key and grades are secret. */
 final class DefaultFiles {
 
   static final String FOLDER = "grading";
   static final String PLAN = FOLDER + "/plan.json";
-  static final String MARKS = FOLDER + "/marks";
+  static final String RESULTS = FOLDER + "/marks";
 
   private DefaultFiles() {}
 
-  /** Lets git ignore the default folder, if this file belongs into it and the folder is new. */
+  /** Creates the default folder with a .gitignore, if it is new and this file will go in it. */
   static void hideFromGit(Path file) throws IOException {
-    Path folder = GradeVariables.path(FOLDER);
+    Path folder = MakeVariables.resolvePath(FOLDER);
     if (file.startsWith(folder) && Files.notExists(folder)) {
       Files.createDirectories(folder);
       Files.writeString(folder.resolve(".gitignore"), "*\n");

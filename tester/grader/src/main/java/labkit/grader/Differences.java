@@ -16,17 +16,16 @@ import labkit.grader.marks.ClassResults;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.TestResult;
 
-/** Finds the differences between two gradings, except their cost. */
+/** Compares the results of two grading runs, ignoring their cost. */
 final class Differences {
 
   private Differences() {}
 
-  /** The differences, a line each. */
   static List<String> between(Path one, Path other) throws IOException {
     Map<String, SubmissionResult> before = byId(one);
     Map<String, SubmissionResult> after = byId(other);
     List<String> lines = new ArrayList<>();
-    for (String id : all(before, after)) {
+    for (String id : unionOfKeys(before, after)) {
       SubmissionResult first = before.get(id);
       SubmissionResult second = after.get(id);
       if (first == null || second == null) {
@@ -44,7 +43,7 @@ final class Differences {
     return byId;
   }
 
-  private static Set<String> all(Map<String, ?> one, Map<String, ?> other) {
+  private static Set<String> unionOfKeys(Map<String, ?> one, Map<String, ?> other) {
     Set<String> keys = new LinkedHashSet<>(one.keySet());
     keys.addAll(other.keySet());
     return keys;
@@ -61,7 +60,7 @@ final class Differences {
   }
 
   private static List<String> between(Map<String, String> first, Map<String, String> second) {
-    return all(first, second).stream()
+    return unionOfKeys(first, second).stream()
         .filter(name -> !Objects.equals(first.get(name), second.get(name)))
         .map(name ->
             "%s: %s, then %s"

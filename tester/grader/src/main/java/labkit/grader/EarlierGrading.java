@@ -4,55 +4,57 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
-import labkit.grader.OutFolder.Facts;
+import labkit.grader.ResultsFolder.Metadata;
 import labkit.grader.marks.Plan;
 import labkit.grader.marks.TestList;
 import labkit.runner.UsageException;
 
 /**
- * What the folder for the results has from an earlier grading. Its plan, kit and key decide the
- * marks of all submissions in it, so they stay as they are if only some are graded again, for
- * example after an appeal.
+ * The earlier grades in a results folder. All grades in a folder must share one plan, kit and key,
+ * so these stay fixed when only some submissions are regraded, for example after an appeal.
  *
- * @param others the submissions in the folder that are not graded now
+ * @param others the submissions in the folder that are not being regraded
  */
-record EarlierGrading(OutFolder out, List<String> others) {
+record EarlierGrading(ResultsFolder out, List<String> others) {
 
-  static EarlierGrading of(OutFolder out, Set<String> chosen) throws IOException {
+  static EarlierGrading of(ResultsFolder out, Set<String> chosen) throws IOException {
     return new EarlierGrading(
         out,
-        out.isBegun() ? out.ids().stream().filter(id -> !chosen.contains(id)).toList() : List.of());
+        out.isInitialized()
+            ? out.ids().stream().filter(id -> !chosen.contains(id)).toList()
+            : List.of());
   }
 
   /**
-   * The plan to grade by: that of the others, if there are any. Prints a line if it is not the one
-   * that the user has named, or if that one replaces another.
+   * Returns the stored plan if other grades depend on it, and otherwise the requested one. Tells
+   * the user if the two differ.
    */
-  Plan plan(Plan named, Path file, Facts facts, TestList testList) throws IOException {
-    if (!out.isBegun()) {
-      return named;
+  Plan choosePlan(Plan requested, Path file, Metadata metadata, TestList testList)
+      throws IOException {
+    if (!out.isInitialized()) {
+      return requested;
     }
     if (others.isEmpty()) {
-      if (!out.hasPlan(named, testList)) {
+      if (!out.hasPlan(requested, testList)) {
         System.err.println(
             "%s has changed since the last grading run; replacing %s"
                 .formatted(file, out.planFile()));
       }
-      return named;
+      return requested;
     }
-    Facts before = out.facts();
-    if (!before.kit().equals(facts.kit()) || !before.keyHash().equals(facts.keyHash())) {
+    Metadata before = out.metadata();
+    if (!before.kit().equals(metadata.kit()) || !before.keyHash().equals(metadata.keyHash())) {
       throw new UsageException(
           "%s already contains grades for %s that were made with a different %s; choose another folder with --out"
-              .formatted(out.path(), names(), before.kit().equals(facts.kit()) ? "key" : "kit"));
+              .formatted(out.path(), names(), before.kit().equals(metadata.kit()) ? "key" : "kit"));
     }
     Plan plan = out.plan(testList);
-    if (!plan.hash().equals(named.hash())) {
+    if (!plan.hash().equals(requested.hash())) {
       System.err.println(
           "%s differs from the plan used for %s, so that plan is used instead; to change the plan for everyone, replace %s"
               .formatted(file, names(), out.planFile()));
     }
-    return plan.allowingAsIn(named);
+    return plan.withAllowancesOf(requested);
   }
 
   private String names() {

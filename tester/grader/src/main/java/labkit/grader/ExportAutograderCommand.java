@@ -17,13 +17,13 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
-/** Writes what a hosted autograder needs to grade by a plan. */
+/** Packages the kit and a plan for a hosted autograder. */
 @Command(
     name = "export-autograder",
     description = "Creates the folder and zip to upload to a hosted autograder.",
     footer =
         "  build/grade export-autograder gradescope upload --plan plan.json --key plan.json.key",
-    exitCodeList = {GraderCommand.IS_DONE, GraderCommand.IS_UNUSABLE})
+    exitCodeList = {GraderCommand.HELP_EXIT_OK, GraderCommand.HELP_EXIT_USAGE})
 final class ExportAutograderCommand implements Callable<Integer> {
 
   @Parameters(index = "0", paramLabel = "HOST", description = "One of ${COMPLETION-CANDIDATES}.")
@@ -61,7 +61,7 @@ final class ExportAutograderCommand implements Callable<Integer> {
       throw new UsageException(
           "hosted autograders are too slow for the audit; set \"audit\" to \"none\" in the plan");
     }
-    SeedKey.of(key);
+    SeedKey.readOrCreate(key);
     Set<String> packages = Lab.packagesOf(plan.labs(testList));
     List<Path> libraries =
         KitJar.classPath().stream().filter(jar -> !jar.endsWith(KitJar.path())).toList();
@@ -70,6 +70,6 @@ final class ExportAutograderCommand implements Callable<Integer> {
     Autograders.zip(folder, zip);
     System.out.println(
         folder + " and " + zip + " contain the key and the reference solution: keep them secret");
-    return GraderCommand.ALL_GRADED;
+    return GraderCommand.EXIT_OK;
   }
 }

@@ -24,7 +24,7 @@ import picocli.CommandLine.Parameters;
 import picocli.CommandLine.ScopeType;
 import picocli.CommandLine.Spec;
 
-/** {@code build/grade COMMAND ...}: see docs/grading.md. After Ctrl-C its exit status is 130. */
+/** The entry point for {@code build/grade}; see docs/grading.md. Exits with 130 after Ctrl-C. */
 @Command(
     name = "build/grade",
     synopsisSubcommandLabel = "COMMAND",
@@ -46,24 +46,23 @@ import picocli.CommandLine.Spec;
     })
 public final class GraderCommand {
 
-  // Exit statuses.
-  static final int ALL_GRADED = 0;
+  static final int EXIT_OK = 0;
 
-  /** Some submissions are refused, do not compile or need a review; or two gradings differ. */
-  static final int SOME_NOT = 1;
+  /** Some submissions were refused, do not compile or need review; or diff found differences. */
+  static final int EXIT_PARTIALLY_GRADED = 1;
 
-  /** Wrong command line or plan, isolation that does not work here, or files of another kit. */
-  static final int USAGE = 2;
+  /** Invalid arguments or plan, a sandbox that does not work, or files from another kit. */
+  static final int EXIT_USAGE = 2;
 
-  /** Runs are missing; the same command continues with them. */
-  static final int INCOMPLETE = 3;
+  /** Runs are missing. Rerunning the command resumes them. */
+  static final int EXIT_INCOMPLETE = 3;
 
-  // Parts of the help.
-  static final String IS_DONE = "0:success";
-  static final String IS_UNUSABLE =
+  static final String HELP_EXIT_OK = "0:success";
+  static final String HELP_EXIT_USAGE =
       "2:invalid arguments, plan or stored file, or the sandbox does not work";
-  static final String KEY = "The secret key for the hidden seeds, such as grading/plan.json.key.";
-  static final String OUT = "The results folder, such as grading/marks.";
+  static final String HELP_KEY =
+      "The secret key for the hidden seeds, such as grading/plan.json.key.";
+  static final String HELP_OUT = "The results folder, such as grading/marks.";
 
   @Option(
       names = {"-h", "--help"},
@@ -71,11 +70,11 @@ public final class GraderCommand {
       scope = ScopeType.INHERIT,
       description = "Prints this help.")
   @SuppressWarnings("UnusedVariable") // picocli reads it
-  private boolean isHelpWanted;
+  private boolean isHelpRequested;
 
   @Option(names = "--version", versionHelp = true, description = "Prints the kit's version.")
   @SuppressWarnings("UnusedVariable") // picocli reads it
-  private boolean isVersionWanted;
+  private boolean isVersionRequested;
 
   @Spec private CommandSpec spec = CommandSpec.create();
 
@@ -83,23 +82,24 @@ public final class GraderCommand {
 
   public static void main(String[] arguments) {
     int status = run(arguments);
-    if (Signals.hasCome()) {
-      return; // the process waits for the end of this thread
+    if (Signals.isShuttingDown()) {
+      return; // the shutdown hook is waiting for this thread, so System.exit would block
     }
-    // Make reports each status but 0 as an error, even if all submissions have their results.
-    System.exit(status == SOME_NOT && GradeVariables.areOfMake() ? ALL_GRADED : status);
+    // Make treats any nonzero status as an error, even though every submission has a result.
+    System.exit(
+        status == EXIT_PARTIALLY_GRADED && MakeVariables.invokedByMake() ? EXIT_OK : status);
   }
 
   static int run(String... arguments) {
     CommandLine line =
         new CommandLine(new GraderCommand())
-            .registerConverter(Path.class, GradeVariables::path)
-            .setDefaultValueProvider(GradeVariables::typed)
+            .registerConverter(Path.class, MakeVariables::resolvePath)
+            .setDefaultValueProvider(MakeVariables::valueFor)
             .setCaseInsensitiveEnumValuesAllowed(true)
             .setAbbreviatedOptionsAllowed(true)
             .setUsageHelpWidth(100)
-            .setParameterExceptionHandler((e, _) -> isMistyped(e))
-            .setExecutionExceptionHandler((e, _, _) -> failed(e));
+            .setParameterExceptionHandler((e, _) -> handleUsageError(e))
+            .setExecutionExceptionHandler((e, _, _) -> handleException(e));
     line.getCommandSpec().version("raft-lab-kit " + KitVersion.number());
     line.getCommandSpec().usageMessage().footerHeading("%nExample:%n");
     line.getSubcommands().values().stream()
@@ -109,19 +109,19 @@ public final class GraderCommand {
             help -> help.footerHeading("%nExample:%n").exitCodeListHeading("%nExit status:%n"));
     if (arguments.length == 0) {
       line.usage(System.err);
-      return USAGE;
+      return EXIT_USAGE;
     }
     return line.execute(arguments);
   }
 
-  private static int isMistyped(ParameterException e) {
+  private static int handleUsageError(ParameterException e) {
     String command = e.getCommandLine().getCommandSpec().qualifiedName();
-    String more = "; see " + command + " --help";
-    if (GradeVariables.areOfMake()) {
-      more = e instanceof MissingParameterException ? "; run make grade SUBMISSIONS=FOLDER" : "";
+    String hint = "; see " + command + " --help";
+    if (MakeVariables.invokedByMake()) {
+      hint = e instanceof MissingParameterException ? "; run make grade SUBMISSIONS=FOLDER" : "";
     }
-    System.err.println(GradeVariables.inThoseOfMake(problem(e)) + more);
-    return USAGE;
+    System.err.println(MakeVariables.translateOptions(problem(e)) + hint);
+    return EXIT_USAGE;
   }
 
   private static String problem(ParameterException e) {
@@ -142,15 +142,15 @@ public final class GraderCommand {
     return argument instanceof OptionSpec option ? option.longestName() : argument.paramLabel();
   }
 
-  private static int failed(Exception e) throws Exception {
+  private static int handleException(Exception e) throws Exception {
     return switch (e) {
       case UsageException _, MachineException _, UnknownFormatException _ -> {
-        System.err.println(GradeVariables.inThoseOfMake(String.valueOf(e.getMessage())));
-        yield USAGE;
+        System.err.println(MakeVariables.translateOptions(String.valueOf(e.getMessage())));
+        yield EXIT_USAGE;
       }
       case IOException _ -> {
         System.err.println("cannot read or write a file: " + e.getMessage());
-        yield INCOMPLETE;
+        yield EXIT_INCOMPLETE;
       }
       default -> throw e;
     };
@@ -163,16 +163,16 @@ public final class GraderCommand {
               arity = "0..1",
               description = "Any command that build/grade --help lists.")
           @Nullable String command) {
-    CommandLine whole = spec.commandLine();
-    CommandLine named = command == null ? whole : whole.getSubcommands().get(command);
-    if (named == null) {
+    CommandLine root = spec.commandLine();
+    CommandLine subcommand = command == null ? root : root.getSubcommands().get(command);
+    if (subcommand == null) {
       throw new UsageException("unknown command " + command + "; see build/grade --help");
     }
-    named.usage(System.out);
-    return ALL_GRADED;
+    subcommand.usage(System.out);
+    return EXIT_OK;
   }
 
-  // ---- Commands that use an earlier grading and run nothing; the others have their own classes
+  // ---- Commands that only work on stored results; the others have their own classes
 
   @Command(
       name = "merge",
@@ -181,53 +181,59 @@ public final class GraderCommand {
         "Run this after changing the points in OUT/plan.json. No tests are rerun."
       },
       footer = "  build/grade merge grading/marks",
-      exitCodeList = {RunCommand.ALL, RunCommand.SOME, IS_UNUSABLE, RunCommand.MISSING})
-  int merge(@Parameters(paramLabel = "OUT", description = OUT) Path path) throws IOException {
-    OutFolder out = OutFolder.open(path);
+      exitCodeList = {
+        RunCommand.HELP_EXIT_OK,
+        RunCommand.HELP_EXIT_PARTIAL,
+        HELP_EXIT_USAGE,
+        RunCommand.HELP_EXIT_INCOMPLETE
+      })
+  int merge(@Parameters(paramLabel = "OUT", description = HELP_OUT) Path path) throws IOException {
+    ResultsFolder out = ResultsFolder.open(path);
     TestList testList = TestList.read();
-    OutFolder.Facts facts = out.facts();
+    ResultsFolder.Metadata metadata = out.metadata();
     Plan plan = out.plan(testList);
-    out.unknownIds(plan, List.of()).forEach(System.err::println);
+    out.unknownIdNotes(plan, List.of()).forEach(System.err::println);
     // The results keep the version of the kit that made the runs, which may not be this one.
-    Marks marks = new Marks(plan, testList, facts.kit(), facts.keyHash(), facts.kitVersion());
-    return new ComputedResults(marks, out).merge();
+    Marks scorer =
+        new Marks(plan, testList, metadata.kit(), metadata.keyHash(), metadata.kitVersion());
+    return new ResultCalculator(scorer, out).merge();
   }
 
   @Command(
       name = "export",
       description = "Exports the results for another program, such as Excel.",
       footer = "  build/grade export excel grading/marks",
-      exitCodeList = {IS_DONE, IS_UNUSABLE})
+      exitCodeList = {HELP_EXIT_OK, HELP_EXIT_USAGE})
   int export(
       @Parameters(paramLabel = "FORMAT", description = "One of ${COMPLETION-CANDIDATES}.")
           Exports.Format format,
-      @Parameters(paramLabel = "OUT", description = OUT) Path out)
+      @Parameters(paramLabel = "OUT", description = HELP_OUT) Path out)
       throws IOException {
-    OutFolder.open(out);
+    ResultsFolder.open(out);
     Exports.write(format, out).forEach(System.err::println);
     System.err.println(Exports.place(format, out));
-    return ALL_GRADED;
+    return EXIT_OK;
   }
 
   @Command(
       name = "diff",
       description = "Compares the results of two grading runs.",
       footer = "  build/grade diff grading/marks grading/marks-again",
-      exitCodeList = {"0:no differences", "1:the results differ", IS_UNUSABLE})
+      exitCodeList = {"0:no differences", "1:the results differ", HELP_EXIT_USAGE})
   int diff(
-      @Parameters(paramLabel = "OUT1", description = OUT) Path one,
+      @Parameters(paramLabel = "OUT1", description = HELP_OUT) Path one,
       @Parameters(paramLabel = "OUT2", description = "The results folder to compare it with.")
           Path other)
       throws IOException {
-    OutFolder.open(one);
-    OutFolder.open(other);
+    ResultsFolder.open(one);
+    ResultsFolder.open(other);
     List<String> lines = Differences.between(one, other);
     lines.forEach(System.out::println);
     System.out.println(
         lines.isEmpty()
             ? "no differences"
             : lines.size() + (lines.size() == 1 ? " difference" : " differences"));
-    return lines.isEmpty() ? ALL_GRADED : SOME_NOT;
+    return lines.isEmpty() ? EXIT_OK : EXIT_PARTIALLY_GRADED;
   }
 
   @Command(
@@ -237,9 +243,9 @@ public final class GraderCommand {
         "The command contains a hidden seed, so keep it private."
       },
       footer = "  build/grade replay grading/marks ada TestBasic4A 17 --key grading/plan.json.key",
-      exitCodeList = {IS_DONE, IS_UNUSABLE})
+      exitCodeList = {HELP_EXIT_OK, HELP_EXIT_USAGE})
   int replay(
-      @Parameters(paramLabel = "OUT", description = OUT) Path out,
+      @Parameters(paramLabel = "OUT", description = HELP_OUT) Path out,
       @Parameters(
               paramLabel = "ID",
               description = "The submission's ID, which is its folder name in OUT.")
@@ -249,12 +255,13 @@ public final class GraderCommand {
               paramLabel = "K",
               description = "Which of the test's seeds to use, counting from 1.")
           int k,
-      @Option(names = "--key", paramLabel = "FILE", required = true, description = KEY) Path key)
+      @Option(names = "--key", paramLabel = "FILE", required = true, description = HELP_KEY)
+          Path key)
       throws IOException {
     System.out.println(HiddenSeedReplays.open(out, key).command(id, test, k));
     System.err.println(
         "This command runs the student's code outside the sandbox, so read the code first.");
-    return ALL_GRADED;
+    return EXIT_OK;
   }
 
   @Command(
@@ -265,14 +272,15 @@ public final class GraderCommand {
         "deadline, and use a different plan name or key for the next assignment."
       },
       footer = "  build/grade reveal grading/marks --key grading/plan.json.key",
-      exitCodeList = {IS_DONE, IS_UNUSABLE})
+      exitCodeList = {HELP_EXIT_OK, HELP_EXIT_USAGE})
   int reveal(
-      @Parameters(paramLabel = "OUT", description = OUT) Path out,
-      @Option(names = "--key", paramLabel = "FILE", required = true, description = KEY) Path key)
+      @Parameters(paramLabel = "OUT", description = HELP_OUT) Path out,
+      @Option(names = "--key", paramLabel = "FILE", required = true, description = HELP_KEY)
+          Path key)
       throws IOException {
     System.out.printf(
         "revealed the seeds for %d submissions; give your next plan a different name so that it gets new seeds%n",
         HiddenSeedReplays.open(out, key).reveal());
-    return ALL_GRADED;
+    return EXIT_OK;
   }
 }

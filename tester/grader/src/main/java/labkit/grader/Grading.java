@@ -13,17 +13,17 @@ import labkit.grader.submissions.Submission;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Grades submissions: makes all of their runs, then their audits. An error of one submission does
- * not affect the others. An error of the disk or the machine ends the grading, and the same command
- * continues it later.
+ * Grades a set of submissions: first all of their runs, then their audits. A problem with one
+ * submission does not affect the others. A disk or machine error stops grading, and rerunning the
+ * command resumes it.
  */
 final class Grading {
 
-  /** An audit has many processes, but they mostly wait. */
-  private static final int CORES_OF_A_REPETITION = 4;
+  /** Retries get spare cores, so that load cannot fail them. */
+  private static final int CORES_PER_AUDIT_RETRY = 4;
 
-  /** So many for each core: an audit mostly waits for elections and clients. */
-  private static final int FIRST_TRIES = 2;
+  /** First attempts can share a core, because an audit mostly waits for elections and clients. */
+  private static final int AUDITS_PER_CORE = 2;
 
   private final GradingSettings settings;
   private final int threads;
@@ -31,13 +31,13 @@ final class Grading {
   private final WorkQueue queue;
   private final Summary summary = new Summary();
 
-  /** The prepared submissions whose runs are missing, and those whose audit is. */
-  private final Queue<SubmissionGrading> undecided = new ConcurrentLinkedQueue<>();
+  /** Prepared submissions that still need runs. */
+  private final Queue<SubmissionGrader> unfinished = new ConcurrentLinkedQueue<>();
 
-  private final Queue<SubmissionGrading> unaudited = new ConcurrentLinkedQueue<>();
+  private final Queue<SubmissionGrader> unaudited = new ConcurrentLinkedQueue<>();
 
-  /** Why the grading has ended early, if no user has stopped it. */
-  private final AtomicReference<@Nullable String> fatal = new AtomicReference<>();
+  /** The error that aborted grading; null if there was none. */
+  private final AtomicReference<@Nullable String> fatalError = new AtomicReference<>();
 
   private Grading(GradingSettings settings, int threads, GradingProgress progress) {
     this.settings = settings;
@@ -46,41 +46,42 @@ final class Grading {
     queue = new WorkQueue(settings::newRunner, this::fail);
   }
 
-  /** Grades the submissions. Empty if a signal ends the process; decided runs are kept. */
-  static Optional<Summary> of(GradingSettings settings, List<Submission> submissions, int threads)
+  /** Returns empty if a signal interrupts grading. Completed runs are kept. */
+  static Optional<Summary> run(GradingSettings settings, List<Submission> submissions, int threads)
       throws IOException, InterruptedException {
     try (GradingProgress progress =
-        new GradingProgress("submissions", submissions.size(), settings.runsOfEach())) {
+        new GradingProgress("submissions", submissions.size(), settings.maxRunsPerSubmission())) {
       Grading grading = new Grading(settings, threads, progress);
-      EqualSubmissions equal = new EqualSubmissions(settings.out(), submissions);
-      boolean hasEnded = Signals.during(grading.queue::stop, () -> grading.gradeAll(equal));
-      return hasEnded ? Optional.of(grading.summary) : Optional.empty();
+      DuplicateSubmissions duplicates = new DuplicateSubmissions(settings.out(), submissions);
+      boolean completed =
+          Signals.runInterruptibly(grading.queue::stop, () -> grading.gradeAll(duplicates));
+      return completed ? Optional.of(grading.summary) : Optional.empty();
     }
   }
 
-  private void gradeAll(EqualSubmissions equal) throws InterruptedException, IOException {
-    grade(equal.first());
-    if (summary.status() != GraderCommand.INCOMPLETE
+  private void gradeAll(DuplicateSubmissions duplicates) throws InterruptedException, IOException {
+    grade(duplicates.originals());
+    if (summary.status() != GraderCommand.EXIT_INCOMPLETE
         && !queue.isStopped()
-        && !equal.copies().isEmpty()) {
-      equal.shareRuns();
-      progress.begin("duplicate submissions", equal.copies().size());
-      grade(equal.copies());
+        && !duplicates.copies().isEmpty()) {
+      duplicates.shareRuns();
+      progress.startPhase("duplicate submissions", duplicates.copies().size());
+      grade(duplicates.copies());
     }
-    String why = fatal.get();
+    String why = fatalError.get();
     if (why != null) {
       System.err.println(why + "; completed runs are saved, so rerun the same command to resume");
-      summary.fail();
+      summary.markAborted();
     }
   }
 
   private void grade(List<Submission> submissions) throws InterruptedException, IOException {
     summary.expect(submissions.size());
-    queue.run(submissions.stream().map(this::preparation).toList(), threads);
+    queue.run(submissions.stream().map(this::prepareJob).toList(), threads);
     if (!unaudited.isEmpty() && !queue.isStopped()) {
       audit();
     }
-    for (SubmissionGrading stopped : undecided) {
+    for (SubmissionGrader stopped : unfinished) {
       try {
         finish(stopped);
       } catch (IOException e) {
@@ -94,41 +95,41 @@ final class Grading {
   private void fail(Exception e) {
     if (!queue.isStopped()) {
       String text = String.valueOf(e.getMessage()).lines().findFirst().orElse("");
-      boolean isOfFile = e instanceof IOException;
-      fatal.compareAndSet(null, (isOfFile ? "cannot read or write a file: " : "") + text);
+      boolean isFileError = e instanceof IOException;
+      fatalError.compareAndSet(null, (isFileError ? "cannot read or write a file: " : "") + text);
     }
     queue.stop();
   }
 
   // ---- Runs
 
-  private Job preparation(Submission submission) {
+  private Job prepareJob(Submission submission) {
     return runner -> {
-      SubmissionGrading grading = new SubmissionGrading(settings, submission, progress);
-      for (String problem : grading.prepare(runner.sandbox())) {
+      SubmissionGrader grader = new SubmissionGrader(settings, submission, progress);
+      for (String problem : grader.prepare(runner.sandbox())) {
         progress.clear();
         System.err.println(submission.id() + ": " + problem);
       }
-      undecided.add(grading);
-      queue.add(grading, _ -> finish(grading));
+      unfinished.add(grader);
+      queue.add(grader, _ -> finish(grader));
     };
   }
 
-  private void finish(SubmissionGrading grading) throws IOException {
-    undecided.remove(grading);
-    SubmissionResult result = grading.finish();
-    progress.finished();
-    if (grading.missingAudits().isEmpty()) {
+  private void finish(SubmissionGrader grader) throws IOException {
+    unfinished.remove(grader);
+    SubmissionResult result = grader.finish();
+    progress.countFinished();
+    if (grader.missingAudits().isEmpty()) {
       report(result);
     } else {
-      unaudited.add(grading);
+      unaudited.add(grader);
     }
   }
 
   private void report(SubmissionResult result) throws IOException {
     summary.add(result);
     progress.clear();
-    String line = Summary.lineOf(result);
+    String line = Summary.lineFor(result);
     System.out.println(line);
     settings.out().log(line);
   }
@@ -136,38 +137,38 @@ final class Grading {
   // ---- Audits
 
   /**
-   * Audits run in real time, where a busy machine fails correct code. So each test runs once while
-   * others do, and what has failed is repeated when the machine is free.
+   * Audits run in real time, where a busy machine can fail correct code. So first attempts run in
+   * parallel, and failures are retried once the machine is quiet.
    */
   private void audit() throws InterruptedException, IOException {
-    progress.begin("audits", unaudited.size());
+    progress.startPhase("audits", unaudited.size());
     List<Job> firstTries = new ArrayList<>();
-    for (SubmissionGrading grading : unaudited) {
-      grading.missingAudits().forEach(test -> firstTries.add(firstTry(grading, test)));
+    for (SubmissionGrader grader : unaudited) {
+      grader.missingAudits().forEach(test -> firstTries.add(firstAuditJob(grader, test)));
     }
-    queue.run(firstTries, FIRST_TRIES * threads);
-    List<Job> repetitions = unaudited.stream().map(this::repetition).toList();
-    queue.run(repetitions, Math.max(1, threads / CORES_OF_A_REPETITION));
+    queue.run(firstTries, AUDITS_PER_CORE * threads);
+    List<Job> retries = unaudited.stream().map(this::auditRetryJob).toList();
+    queue.run(retries, Math.max(1, threads / CORES_PER_AUDIT_RETRY));
   }
 
-  private Job firstTry(SubmissionGrading grading, String test) {
+  private Job firstAuditJob(SubmissionGrader grader, String test) {
     return runner -> {
-      if (grading.tryAudit(runner.auditor(), test)) {
-        audited(grading);
+      if (grader.tryAudit(runner.auditor(), test)) {
+        finishAudit(grader);
       }
     };
   }
 
-  private Job repetition(SubmissionGrading grading) {
+  private Job auditRetryJob(SubmissionGrader grader) {
     return runner -> {
-      grading.audit(runner.auditor());
-      audited(grading);
+      grader.audit(runner.auditor());
+      finishAudit(grader);
     };
   }
 
-  private void audited(SubmissionGrading grading) throws IOException {
-    unaudited.remove(grading);
-    report(grading.finish());
-    progress.finished();
+  private void finishAudit(SubmissionGrader grader) throws IOException {
+    unaudited.remove(grader);
+    report(grader.finish());
+    progress.countFinished();
   }
 }

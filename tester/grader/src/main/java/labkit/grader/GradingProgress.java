@@ -3,63 +3,58 @@ package labkit.grader;
 import labkit.grader.marks.PlainText;
 
 /**
- * Prints how far a grading is: on a terminal in one line that changes, else in a new line now and
- * then, so that a log shows that it goes on. Threading: any thread.
+ * Reports progress: on a terminal as one line that updates in place, and otherwise as an occasional
+ * new line, so that a log shows that grading is alive. Thread-safe.
  */
 final class GradingProgress implements AutoCloseable {
 
-  private static final long TERMINAL_MS = 500;
-  private static final long LOG_MS = 30_000;
+  private static final long TERMINAL_INTERVAL_MS = 500;
+  private static final long LOG_INTERVAL_MS = 30_000;
   private static final String ERASE = "\r\u001b[K";
 
   // Set by the script. Java's Console exists only if both input and output are terminals.
   private final boolean isTerminal = "1".equals(System.getenv("GRADE_TERMINAL"));
 
-  private final long runsOfEach;
+  private final long maxRunsPerSubmission;
   private final Thread printer;
 
   // Guarded by this.
-  private String what;
-  private int all;
+  private String label;
+  private int total;
   private long startNanos = System.nanoTime();
   private boolean isOnScreen;
   private int runs;
-  private int finished;
+  private int finishedCount;
 
-  /**
-   * Begins to print.
-   *
-   * @param runsOfEach the most runs that a submission can have; 0 if that is unknown
-   */
-  GradingProgress(String what, int submissions, long runsOfEach) {
-    this.what = what;
-    all = submissions;
-    this.runsOfEach = runsOfEach;
+  /** Starts printing. Pass 0 if the number of runs per submission is unknown. */
+  GradingProgress(String label, int submissions, long maxRunsPerSubmission) {
+    this.label = label;
+    total = submissions;
+    this.maxRunsPerSubmission = maxRunsPerSubmission;
     printer = Thread.ofVirtual().name("progress").start(this::print);
   }
 
-  /** The last phase is finished: counts something else from now on. */
-  synchronized void begin(String whatNow, int count) {
-    what = whatNow;
-    all = count;
+  synchronized void startPhase(String newLabel, int count) {
+    label = newLabel;
+    total = count;
     startNanos = System.nanoTime();
-    finished = 0;
+    finishedCount = 0;
     runs = 0;
   }
 
-  synchronized void run() {
+  synchronized void countRun() {
     runs++;
   }
 
-  /** A submission has all its runs, its audit, or its public seeds. */
-  synchronized void finished() {
-    finished++;
+  /** Counts a submission that has completed the current phase. */
+  synchronized void countFinished() {
+    finishedCount++;
   }
 
   private void print() {
     try {
       while (true) {
-        Thread.sleep(isTerminal ? TERMINAL_MS : LOG_MS);
+        Thread.sleep(isTerminal ? TERMINAL_INTERVAL_MS : LOG_INTERVAL_MS);
         synchronized (this) {
           isOnScreen = isTerminal;
           System.err.print(isTerminal ? ERASE + line() : line() + "\n");
@@ -78,15 +73,15 @@ final class GradingProgress implements AutoCloseable {
         runs == 0
             ? ""
             : ", %d runs, %s per second".formatted(runs, PlainText.number(runs / seconds, 1));
-    double done = (double) finished / Math.max(1, all);
-    if (runsOfEach > 0) {
-      done = Math.clamp((double) runs / all / runsOfEach, done, 1);
+    double done = (double) finishedCount / Math.max(1, total);
+    if (maxRunsPerSubmission > 0) {
+      done = Math.clamp((double) runs / total / maxRunsPerSubmission, done, 1);
     }
     String left =
         done == 0
             ? ""
             : ", about %d min left".formatted((long) (seconds / done * (1 - done) / 60) + 1);
-    return "%d of %d %s%s%s".formatted(finished, all, what, speed, left);
+    return "%d of %d %s%s%s".formatted(finishedCount, total, label, speed, left);
   }
 
   /** Erases the line before other output. */
@@ -98,7 +93,6 @@ final class GradingProgress implements AutoCloseable {
     }
   }
 
-  /** Prints no more. */
   @Override
   public void close() {
     printer.interrupt();

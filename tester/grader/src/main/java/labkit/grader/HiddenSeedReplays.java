@@ -17,14 +17,14 @@ import labkit.grader.marks.TestResult;
 import labkit.grader.marks.TestResult.FailureGroup;
 import labkit.runner.UsageException;
 
-/** Builds commands that repeat runs with their hidden seeds. */
-record HiddenSeedReplays(OutFolder out, Plan plan, TestList testList, SeedKey key) {
+/** Builds commands that replay runs with their hidden seeds. */
+record HiddenSeedReplays(ResultsFolder out, Plan plan, TestList testList, SeedKey key) {
 
-  /** Opens a grading with the key that it was made with. */
+  /** Opens a results folder, and checks that it was graded with this key. */
   static HiddenSeedReplays open(Path path, Path keyFile) throws IOException {
-    OutFolder out = OutFolder.open(path);
-    SeedKey key = SeedKey.of(keyFile);
-    if (!out.facts().keyHash().equals(key.hash())) {
+    ResultsFolder out = ResultsFolder.open(path);
+    SeedKey key = SeedKey.readOrCreate(keyFile);
+    if (!out.metadata().keyHash().equals(key.hash())) {
       throw new UsageException(
           "%s was graded with a different key; pass the original key file with --key"
               .formatted(path));
@@ -33,7 +33,7 @@ record HiddenSeedReplays(OutFolder out, Plan plan, TestList testList, SeedKey ke
     return new HiddenSeedReplays(out, out.plan(testList), testList, key);
   }
 
-  /** The command for teachers, which runs the submission's files with the k-th seed. */
+  /** The command with which an instructor can rerun a submission on the test's k-th seed. */
   String command(String id, String test, int k) {
     Path source = out.folder(id).resolve("src");
     if (!Files.isDirectory(source)) {
@@ -47,15 +47,15 @@ record HiddenSeedReplays(OutFolder out, Plan plan, TestList testList, SeedKey ke
       throw new UsageException(
           "the seed number for %s must be between 1 and %d, not %d".formatted(test, seeds, k));
     }
-    boolean isOnGiven = plan.rafts(testList.lab(test)).getFirst() == RaftChoice.GIVEN;
-    return withSeed("SOLUTION=" + source + (isOnGiven ? " RAFT=src/main/java " : " "), test, k);
+    boolean usesKitRaft = plan.rafts(testList.lab(test)).getFirst() == RaftChoice.GIVEN;
+    return withSeed("SOLUTION=" + source + (usesKitRaft ? " RAFT=src/main/java " : " "), test, k);
   }
 
   private String withSeed(String variables, String test, int k) {
-    return testList.replay(variables, test, key.seed(plan.name(), test, k));
+    return testList.replayCommand(variables, test, key.seed(plan.name(), test, k));
   }
 
-  /** Adds the commands of all failures to the results. Returns the number of results. */
+  /** Stores a replay command for every failure, and returns the number of submissions. */
   int reveal() throws IOException {
     ClassResults all = ClassResults.read(out.path());
     for (SubmissionResult result : all.results()) {
@@ -68,7 +68,7 @@ record HiddenSeedReplays(OutFolder out, Plan plan, TestList testList, SeedKey ke
       }
       new ReplaysFile(result.submission(), lines).write(all.folder(result));
     }
-    out.writeReports(); // the students' pages show the commands from now on
+    out.writeReports(); // adds the commands to the feedback pages
     return all.results().size();
   }
 }

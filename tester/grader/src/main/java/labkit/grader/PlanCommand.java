@@ -20,7 +20,7 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 import picocli.CommandLine.Spec;
 
-/** Writes a first plan, which teachers can edit. */
+/** Writes a default plan for the instructor to edit. */
 @Command(
     name = "plan",
     description = "Creates a grading plan with default tests, points and seeds for you to edit.",
@@ -32,7 +32,7 @@ import picocli.CommandLine.Spec;
       "  build/grade plan --labs backup         # a custom lab"
     },
     exitCodeList = {
-      GraderCommand.IS_DONE,
+      GraderCommand.HELP_EXIT_OK,
       "2:the file already exists, or the arguments are invalid"
     })
 final class PlanCommand implements Callable<Integer> {
@@ -94,12 +94,12 @@ final class PlanCommand implements Callable<Integer> {
     TestList testList = TestList.read();
     Plan plan = plan(testList, labs, seeds);
     if (isRestGiven) {
-      plan = plan.giving(testList.packagesGivenWith(plan.labs(testList)));
+      plan = plan.withGivenPackages(testList.packagesGivenWith(plan.labs(testList)));
     }
     DefaultFiles.hideFromGit(file);
     PlanFile.write(file, plan);
     System.out.println("created " + file + "; edit its parts and points to suit your course");
-    return GraderCommand.ALL_GRADED;
+    return GraderCommand.EXIT_OK;
   }
 
   private int update() throws IOException {
@@ -112,10 +112,9 @@ final class PlanCommand implements Callable<Integer> {
     PlanFile.write(file, plan);
     int runs = plan.tests().mapToInt(test -> test.seeds()).sum();
     System.out.println("updated " + file + ": " + runs + " runs per submission");
-    return GraderCommand.ALL_GRADED;
+    return GraderCommand.EXIT_OK;
   }
 
-  /** The default plan for some labs or parts. */
   static Plan plan(TestList testList, List<String> labs, @Nullable Integer seeds) {
     Set<String> names = new LinkedHashSet<>(); // as build/labs spells them
     testList.parts().forEach(part -> names.add(part.lab()));

@@ -31,15 +31,16 @@ import labkit.grader.submissions.MachineException;
 import labkit.grader.submissions.Submission;
 
 /**
- * When all marks are made, looks for public seeds with which a submission fails as with the hidden
- * ones. So students can see their failures without knowing the seeds of their marks.
+ * After grading, searches for public seeds that reproduce a submission's failures, so that students
+ * can debug without learning the hidden seeds.
  *
- * <p>It changes no mark. If it fails, it prints why, and the same command continues it.
+ * <p>The search never changes a grade. If it fails, it prints why, and rerunning the command
+ * resumes it.
  */
 final class PublicSeedSearch {
 
-  /** After so much time, the failures of a test stay without a command: loops can take minutes. */
-  private static final Duration MOST_FOR_A_TEST = Duration.ofMinutes(2);
+  /** Needed because a run with an endless loop can take minutes. */
+  private static final Duration MAX_TIME_PER_TEST = Duration.ofMinutes(2);
 
   private final GradingSettings settings;
   private final int lastSeed;
@@ -48,7 +49,7 @@ final class PublicSeedSearch {
   private final Path folder;
 
   // Guarded by this.
-  private final List<Replay> known = new ArrayList<>();
+  private final List<Replay> replays = new ArrayList<>();
   private int testsLeft;
 
   private PublicSeedSearch(
@@ -60,11 +61,12 @@ final class PublicSeedSearch {
     folder = settings.out().folder(result.id());
   }
 
-  /** Searches for the failures of these submissions, first of those whose runs are short. */
+  /** Searches for these submissions' failures, starting with those whose runs are fastest. */
   static void run(GradingSettings settings, List<Submission> submissions, int lastSeed, int threads)
       throws IOException, InterruptedException {
-    EqualSubmissions equal = new EqualSubmissions(settings.out(), submissions);
-    Set<String> ids = equal.first().stream().map(Submission::id).collect(Collectors.toSet());
+    DuplicateSubmissions duplicates = new DuplicateSubmissions(settings.out(), submissions);
+    Set<String> ids =
+        duplicates.originals().stream().map(Submission::id).collect(Collectors.toSet());
     try (GradingProgress progress =
         new GradingProgress("submissions searched for public seeds", ids.size(), 0)) {
       List<Job> jobs = new ArrayList<>();
@@ -75,12 +77,12 @@ final class PublicSeedSearch {
           jobs.addAll(new PublicSeedSearch(settings, lastSeed, progress, result).jobs(code));
         }
       } catch (IOException e) {
-        hasEnded(e, progress);
+        reportAborted(e, progress);
       }
-      WorkQueue queue = new WorkQueue(settings::newRunner, e -> hasEnded(e, progress));
-      Signals.during(queue::stop, () -> queue.run(jobs, threads));
+      WorkQueue queue = new WorkQueue(settings::newRunner, e -> reportAborted(e, progress));
+      Signals.runInterruptibly(queue::stop, () -> queue.run(jobs, threads));
     }
-    equal.shareReplays();
+    duplicates.shareReplays();
   }
 
   private static List<SubmissionResult> quickestFirst(ClassResults all, Set<String> ids) {
@@ -92,22 +94,22 @@ final class PublicSeedSearch {
         .toList();
   }
 
-  private static void hasEnded(Exception e, GradingProgress progress) {
+  private static void reportAborted(Exception e, GradingProgress progress) {
     progress.clear();
     System.err.println(
         "the search for public seeds stopped early (grades are not affected): " + e.getMessage());
   }
 
-  /** A job for each test whose search is missing. There are none for parts that are not written. */
+  /** One job per test that still needs a search, skipping unimplemented parts. */
   private synchronized List<Job> jobs(ClassCode code) throws IOException {
     List<TestResult> tests = List.of();
     try {
       ReplaysFile before = ReplaysFile.read(folder, result);
-      known.addAll(before.lines());
+      replays.addAll(before.lines());
       if (!settings.classPaths(result.id()).isEmpty()) {
         tests =
             result.tests().stream()
-                .filter(test -> isMissing(test, before) && !code.isUnwritten(result, test))
+                .filter(test -> needsSearch(test, before) && !code.isUnwritten(result, test))
                 .toList();
       }
     } catch (BrokenFileException _) {
@@ -115,76 +117,77 @@ final class PublicSeedSearch {
     }
     testsLeft = tests.size();
     if (testsLeft == 0) {
-      progress.finished();
+      progress.countFinished();
     }
     return tests.stream().<Job>map(test -> runner -> add(find(test, runner))).toList();
   }
 
-  /** Writes the lines in the order of the tests, whichever was finished first. */
+  /** Stores the commands in test order, regardless of which search finished first. */
   private synchronized void add(List<Replay> found) throws IOException {
     List<String> order = result.tests().stream().map(TestResult::name).toList();
-    known.addAll(found);
-    known.sort(Comparator.comparingInt(line -> order.indexOf(line.test())));
-    new ReplaysFile(result.submission(), known).write(folder);
+    replays.addAll(found);
+    replays.sort(Comparator.comparingInt(line -> order.indexOf(line.test())));
+    new ReplaysFile(result.submission(), replays).write(folder);
     testsLeft--;
     if (testsLeft == 0) {
-      progress.finished();
+      progress.countFinished();
     }
   }
 
-  private static boolean isMissing(TestResult test, ReplaysFile known) {
-    return test.failures().stream().anyMatch(failure -> !known.has(test.name(), failure));
+  private static boolean needsSearch(TestResult test, ReplaysFile replays) {
+    return test.failures().stream().anyMatch(failure -> !replays.wasSearched(test.name(), failure));
   }
 
   /**
-   * The classes on which the command will run at the student's machine: with the student's own
-   * Raft, unless there is none or the plan does not use it.
+   * Matches what the command will run on the student's machine: the student's own Raft, unless
+   * there is none or the plan does not use it.
    */
   private String classPath(Lab lab) {
     Map<RaftChoice, String> classPaths = settings.classPaths(result.id());
     boolean hasOwnRaft = Files.isDirectory(folder.resolve("src").resolve("raft"));
-    boolean isOnGiven = settings.plan().rafts(lab).contains(RaftChoice.GIVEN);
+    boolean usesKitRaft = settings.plan().rafts(lab).contains(RaftChoice.GIVEN);
     String own = classPaths.get(RaftChoice.OWN);
-    return own == null || (isOnGiven && !hasOwnRaft)
+    return own == null || (usesKitRaft && !hasOwnRaft)
         ? Objects.requireNonNull(classPaths.get(RaftChoice.GIVEN))
         : own;
   }
 
   /**
-   * Runs a test with one seed after another until each kind of its failures has occurred. Returns a
-   * line for each kind, without a command if no seed shows it.
+   * Tries one seed after another until every failure group has been reproduced. Returns a replay
+   * per group, with an empty command if no seed reproduced it.
    */
   private List<Replay> find(TestResult test, SubmissionRunner runner) throws MachineException {
     Lab lab = settings.lab(test.name());
     String classPath = classPath(lab);
-    GradingIdentity identity = settings.marks().identity(result.submission());
-    Map<String, FailureGroup> wanted = new HashMap<>();
+    GradingIdentity identity = settings.scorer().identity(result.submission());
+    Map<String, FailureGroup> unreproduced = new HashMap<>();
     List<Replay> lines = new ArrayList<>();
     for (FailureGroup failure : test.failures()) {
       if (failure.kind().equals(DecidedRun.NOT_DETERMINISTIC)) {
-        lines.add(line(test, failure, "")); // no seed shows it for sure
+        lines.add(replay(test, failure, "")); // no seed reproduces it reliably
       } else {
-        wanted.put(
-            DecidedRun.likeness(failure.kind(), failure.firstWrong(), failure.reason()), failure);
+        unreproduced.put(
+            DecidedRun.groupingKey(failure.kind(), failure.firstWrong(), failure.reason()),
+            failure);
       }
     }
-    long endNanos = System.nanoTime() + MOST_FOR_A_TEST.toNanos();
+    long deadlineNanos = System.nanoTime() + MAX_TIME_PER_TEST.toNanos();
     for (int seed = 1;
-        seed <= lastSeed && !wanted.isEmpty() && System.nanoTime() < endNanos;
+        seed <= lastSeed && !unreproduced.isEmpty() && System.nanoTime() < deadlineNanos;
         seed++) {
       RunKey key = new RunKey(test.name(), RaftChoice.OWN, seed);
       DecidedRun run = runner.run(classPath, identity, lab, key, seed);
-      progress.run();
-      FailureGroup failure = run.hasFailed() ? wanted.remove(run.likeness()) : null;
+      progress.countRun();
+      FailureGroup failure = run.hasFailed() ? unreproduced.remove(run.groupingKey()) : null;
       if (failure != null) {
-        lines.add(line(test, failure, settings.testList().replay("", test.name(), seed)));
+        lines.add(replay(test, failure, settings.testList().replayCommand("", test.name(), seed)));
       }
     }
-    wanted.values().forEach(failure -> lines.add(line(test, failure, "")));
+    unreproduced.values().forEach(failure -> lines.add(replay(test, failure, "")));
     return lines;
   }
 
-  private static Replay line(TestResult test, FailureGroup failure, String command) {
+  private static Replay replay(TestResult test, FailureGroup failure, String command) {
     return new Replay(test.name(), failure.run(), Seed.PUBLIC, command);
   }
 }

@@ -14,7 +14,7 @@ import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
-/** Grades the submissions, and continues an earlier grading in the same folder. */
+/** Grades a class, resuming from any runs already stored in the results folder. */
 @Command(
     name = "run",
     description = {
@@ -29,25 +29,26 @@ import picocli.CommandLine.Option;
       "make grade SUBMISSIONS=submissions is equivalent, but exits with status 0 instead of 1."
     },
     exitCodeList = {
-      RunCommand.ALL,
-      RunCommand.SOME,
-      GraderCommand.IS_UNUSABLE,
-      RunCommand.MISSING,
+      RunCommand.HELP_EXIT_OK,
+      RunCommand.HELP_EXIT_PARTIAL,
+      GraderCommand.HELP_EXIT_USAGE,
+      RunCommand.HELP_EXIT_INCOMPLETE,
       "130:Ctrl-C"
     })
 final class RunCommand implements Callable<Integer> {
 
-  static final String ALL = "0:all submissions were graded";
-  static final String SOME = "1:some submissions were refused, do not compile, or need review";
-  static final String MISSING = "3:grading is incomplete; rerun the grader to resume";
+  static final String HELP_EXIT_OK = "0:all submissions were graded";
+  static final String HELP_EXIT_PARTIAL =
+      "1:some submissions were refused, do not compile, or need review";
+  static final String HELP_EXIT_INCOMPLETE = "3:grading is incomplete; rerun the grader to resume";
 
   @Mixin private RunOptions options = new RunOptions();
-  @Mixin private ClassOption submissions = new ClassOption();
+  @Mixin private SubmissionsOption submissions = new SubmissionsOption();
 
   @Option(
       names = "--out",
       paramLabel = "FOLDER",
-      defaultValue = DefaultFiles.MARKS,
+      defaultValue = DefaultFiles.RESULTS,
       description = "The results folder; default: ${DEFAULT-VALUE} (make: OUT).")
   private Path out = Path.of("");
 
@@ -72,55 +73,58 @@ final class RunCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    GradeVariables.notes().forEach(System.err::println);
-    OutFolder before = new OutFolder(out);
-    List<String> all = submissions.ids(before);
-    List<String> ids = chosen(all);
-    before.requireKnown(_ -> false); // many processes of a cluster may do this at once
+    MakeVariables.notes().forEach(System.err::println);
+    ResultsFolder existing = new ResultsFolder(out);
+    List<String> all = submissions.ids(existing);
+    List<String> ids = selectedIds(all);
+    // Check only these submissions' journals, because many cluster jobs may run this at once.
+    existing.requireSupported(_ -> false);
     for (String id : ids) {
-      before.requireKnownRuns(id);
+      existing.requireSupportedRuns(id);
     }
-    GradingSettings settings = begin(ids);
+    GradingSettings settings = initialize(ids);
     List<Submission> chosen = submissions.read(ids, settings);
     int jobs = options.jobs(settings.plan());
-    Optional<Summary> graded = Grading.of(settings, chosen, jobs);
+    Optional<Summary> graded = Grading.run(settings, chosen, jobs);
     settings.out().writeReports();
     if (graded.isEmpty()) {
-      return GraderCommand.INCOMPLETE;
+      return GraderCommand.EXIT_INCOMPLETE;
     }
     int status = graded.get().status();
-    if (status != GraderCommand.INCOMPLETE && publicSeeds > 0) {
+    if (status != GraderCommand.EXIT_INCOMPLETE && publicSeeds > 0) {
       PublicSeedSearch.run(settings, chosen, publicSeeds, jobs);
       settings.out().writeReports();
     }
-    settings.out().unknownIds(settings.plan(), all).forEach(System.err::println);
+    settings.out().unknownIdNotes(settings.plan(), all).forEach(System.err::println);
     System.out.println(graded.get().line());
     System.out.println("report: " + settings.out().report().toAbsolutePath().normalize());
     return status;
   }
 
-  /** Reads the plan and the key, and stores what is graded in the folder for the results. */
-  private GradingSettings begin(List<String> ids) throws Exception {
-    GradingSettings named = options.settings(out);
+  /** Reads the plan and the key, and records them in the results folder. */
+  private GradingSettings initialize(List<String> ids) throws Exception {
+    GradingSettings requested = options.settings(out);
     if (only.isEmpty()) {
-      named.out().gradeClass(ids);
+      requested.out().updateRoster(ids);
     }
-    OutFolder.Facts facts = new OutFolder.Facts(named.kit().hash(), named.key().hash());
+    ResultsFolder.Metadata metadata =
+        new ResultsFolder.Metadata(requested.kit().hash(), requested.key().hash());
     Plan plan =
-        EarlierGrading.of(named.out(), Set.copyOf(ids))
-            .plan(named.plan(), options.planFile, facts, named.testList());
+        EarlierGrading.of(requested.out(), Set.copyOf(ids))
+            .choosePlan(requested.plan(), options.planFile, metadata, requested.testList());
     DefaultFiles.hideFromGit(out);
-    named.out().begin(plan, facts);
-    GradingSettings settings = options.with(plan, named);
-    settings.results().keepEarlierMarks(ids);
+    requested.out().initialize(plan, metadata);
+    GradingSettings settings = options.withPlan(plan, requested);
+    settings.calculator().flagOutdatedGrades(ids);
     return settings;
   }
 
-  private List<String> chosen(List<String> all) {
+  private List<String> selectedIds(List<String> all) {
     if (only.isEmpty()) {
       return all;
     }
-    List<String> chosen = only.stream().flatMap(typed -> typedIds(typed, all)).distinct().toList();
+    List<String> chosen =
+        only.stream().flatMap(argument -> splitIds(argument, all)).distinct().toList();
     for (String id : chosen) {
       if (!all.contains(id)) {
         throw new UsageException("submission %s not found in %s".formatted(id, submissions.folder));
@@ -129,8 +133,8 @@ final class RunCommand implements Callable<Integer> {
     return chosen;
   }
 
-  /** Splits a list at commas, unless the whole text is an id, which may contain commas. */
-  private static Stream<String> typedIds(String typed, List<String> all) {
-    return all.contains(typed) ? Stream.of(typed) : Arrays.stream(typed.split(","));
+  /** Splits at commas, unless the whole argument is an id that contains a comma. */
+  private static Stream<String> splitIds(String argument, List<String> all) {
+    return all.contains(argument) ? Stream.of(argument) : Arrays.stream(argument.split(","));
   }
 }

@@ -16,7 +16,7 @@ import labkit.runner.UsageException;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
-/** The options of all commands that run submissions. */
+/** The options shared by all commands that run submissions. */
 final class RunOptions {
 
   @Option(
@@ -56,8 +56,10 @@ final class RunOptions {
     return keyFile == null ? planFile.resolveSibling(planFile.getFileName() + ".key") : keyFile;
   }
 
-  /** The isolation level from the command line, else the plan's; must be at least the plan's. */
-  Isolation level(Plan plan) {
+  /**
+   * The command line's isolation level, or else the plan's. Throws if it is weaker than the plan's.
+   */
+  Isolation isolation(Plan plan) {
     if (isolation != null && !isolation.isAtLeast(plan.isolation())) {
       throw new UsageException(
           "the plan requires isolation %s, and %s is weaker; to allow it, change \"isolation\" in the plan"
@@ -67,34 +69,35 @@ final class RunOptions {
   }
 
   /**
-   * The number of runs to make at once. Prints a line if the memory or the processors allow fewer
-   * than asked, and if they allow only a smaller heap. Both are those of the container.
+   * The number of parallel runs. Tells the user if the machine's (or container's) CPUs or memory
+   * force fewer runs or a smaller heap than requested.
    */
   int jobs(Plan plan) {
-    MemoryShare memory = MemoryShare.of(plan.limits());
-    int heapMb = memory.fitting().heapMb();
+    MemoryBudget memory = MemoryBudget.of(plan.limits());
+    int heapMb = memory.effectiveLimits().heapMb();
     int processors = Runtime.getRuntime().availableProcessors();
-    int most = Math.min(memory.mostRuns(), processors);
+    int maxJobs = Math.min(memory.maxParallelRuns(), processors);
     if (heapMb < plan.limits().heapMb()) {
       System.err.println(
           "limiting each run's heap to %d MB instead of %d MB, because this machine has only %d MB of memory"
               .formatted(heapMb, plan.limits().heapMb(), memory.totalMb()));
     }
-    if (jobs > most) {
+    if (jobs > maxJobs) {
       String why =
-          most == processors
+          maxJobs == processors
               ? "this machine has no more CPUs"
               : "each run may need a %d MB heap, and this machine has %d MB of memory"
                   .formatted(heapMb, memory.totalMb());
       System.err.println(
-          "limiting parallel runs to %d instead of %d: %s".formatted(most, jobs, why));
+          "limiting parallel runs to %d instead of %d: %s".formatted(maxJobs, jobs, why));
     }
-    return Math.min(jobs, most);
+    return Math.min(jobs, maxJobs);
   }
 
-  /** Reads the plan. Writes the default plan first if the user has named none and it is missing. */
+  /** Reads the plan, first creating the default plan if that was requested and is missing. */
   Plan plan(TestList testList) throws IOException {
-    if (Files.notExists(planFile) && planFile.equals(GradeVariables.path(DefaultFiles.PLAN))) {
+    if (Files.notExists(planFile)
+        && planFile.equals(MakeVariables.resolvePath(DefaultFiles.PLAN))) {
       DefaultFiles.hideFromGit(planFile);
       PlanFile.write(planFile, DefaultPlan.of(testList, List.of("3", "4")));
       System.err.println("created the default plan in " + planFile);
@@ -102,23 +105,22 @@ final class RunOptions {
     return PlanFile.read(planFile, testList);
   }
 
-  /** The settings of a grading. Fails early if the isolation does not work. */
+  /** Fails early if the sandbox does not work. */
   GradingSettings settings(Path out) throws IOException, MachineException {
     if (jobs < 1) {
       throw new UsageException("--jobs must be at least 1, not " + jobs);
     }
     TestList testList = TestList.read();
     Plan plan = plan(testList);
-    Isolation level = level(plan);
-    SeedKey key = SeedKey.of(keyFile());
+    Isolation resolvedIsolation = isolation(plan);
+    SeedKey key = SeedKey.readOrCreate(keyFile());
     KitClasses kit = KitClasses.open();
-    Sandbox.of(level).close();
-    return new GradingSettings(plan, testList, kit, key, level, new OutFolder(out));
+    Sandbox.open(resolvedIsolation).close();
+    return new GradingSettings(plan, testList, kit, key, resolvedIsolation, new ResultsFolder(out));
   }
 
-  /** The same settings with another plan. */
-  GradingSettings with(Plan plan, GradingSettings settings) {
+  GradingSettings withPlan(Plan plan, GradingSettings settings) {
     return new GradingSettings(
-        plan, settings.testList(), settings.kit(), settings.key(), level(plan), settings.out());
+        plan, settings.testList(), settings.kit(), settings.key(), isolation(plan), settings.out());
   }
 }

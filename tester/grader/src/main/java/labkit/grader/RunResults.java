@@ -13,51 +13,50 @@ import labkit.grader.marks.TestList;
 import labkit.runner.execution.Failure;
 import labkit.runner.workers.TaskResult;
 
-/** Turns the answers of a worker into decided runs. */
+/** Converts a worker's replies into journal entries. */
 public record RunResults(GradingIdentity identity, Isolation isolation, Lab lab, RunKey key) {
 
-  private static final int LONGEST_TEXT = 400;
+  private static final int MAX_TEXT_LENGTH = 400;
 
-  /** The labs in which each operation is that of a clerk. */
-  private static final Set<String> ONLY_CLERKS =
+  /** Labs in which every counted operation comes from a clerk. */
+  private static final Set<String> CLERK_LABS =
       Set.of("kvsrv1", "lock1", "torture2", "kvraft1", "shardkv");
 
-  /** The outcome of a run that a worker has answered. */
   public DecidedRun of(TaskResult result, Duration cpu) {
     return switch (result.kind()) {
       case PASSED ->
-          hasHappened(result)
+          hasEnoughRpcs(result)
               ? run(result, Outcome.PASSED, "", "", cpu)
-              : run(result, Outcome.FAILED, "NOTHING_HAPPENED", nothingHappened(result), cpu);
+              : run(result, Outcome.FAILED, "NOTHING_HAPPENED", tooFewRpcsMessage(result), cpu);
       case SKIPPED -> skipped(result, cpu);
       case FAILED -> failed(result, Outcome.FAILED, cpu);
       case ENDED -> failed(result, Outcome.CRASHED, cpu);
     };
   }
 
-  /** Any other test fails if it is skipped: disabling a test must not raise a grade. */
+  /** Only scenario tests may be skipped. Others fail, so disabling a test cannot raise a grade. */
   private DecidedRun skipped(TaskResult result, Duration cpu) {
-    String why = String.valueOf(result.skipped());
+    String reason = String.valueOf(result.skipped());
     return TestList.isScenario(key.test())
-        ? run(result, Outcome.SKIPPED, DecidedRun.DOES_NOT_APPLY, why, cpu)
-        : run(result, Outcome.FAILED, "SKIPPED", "skipped: " + why, cpu);
+        ? run(result, Outcome.SKIPPED, DecidedRun.DOES_NOT_APPLY, reason, cpu)
+        : run(result, Outcome.FAILED, "SKIPPED", "skipped: " + reason, cpu);
   }
 
-  /** The outcome of a run whose process died or was killed before it answered. */
-  DecidedRun dead(Failure failure, Duration cpu) {
+  /** The outcome of a run whose worker died or was killed before replying. */
+  DecidedRun ofDeadWorker(Failure failure, Duration cpu) {
     return failed(TaskResult.ended(0, failure), Outcome.CRASHED, cpu);
   }
 
   /**
-   * Whether there were enough RPCs for the operations: clerks need one for each. Servers alone can
-   * agree on many operations with one RPC, but not with none.
+   * A clerk needs at least one RPC per operation. Servers can batch many operations into one RPC,
+   * but still need at least one.
    */
-  private boolean hasHappened(TaskResult result) {
-    long least = ONLY_CLERKS.contains(lab.name()) ? result.work().operations() : 0;
-    return result.work().rpcs() >= Math.max(1, least);
+  private boolean hasEnoughRpcs(TaskResult result) {
+    long minRpcs = CLERK_LABS.contains(lab.name()) ? result.work().operations() : 0;
+    return result.work().rpcs() >= Math.max(1, minRpcs);
   }
 
-  private static String nothingHappened(TaskResult result) {
+  private static String tooFewRpcsMessage(TaskResult result) {
     return "too few RPCs: the solution sent %d RPCs for %d operations, so it cannot have done the work over the network"
         .formatted(result.work().rpcs(), result.work().operations());
   }
@@ -75,16 +74,16 @@ public record RunResults(GradingIdentity identity, Isolation isolation, Lab lab,
         isolation,
         outcome,
         kind,
-        text(reason),
-        result.failure() == null ? "" : text(result.failure().firstWrong()),
-        result.hash() == null ? "" : text(result.hash()),
+        sanitize(reason),
+        result.failure() == null ? "" : sanitize(result.failure().firstWrong()),
+        result.hash() == null ? "" : sanitize(result.hash()),
         result.time().toMillis(),
         result.work().rpcs(),
         result.work().operations(),
         cpu.toMillis());
   }
 
-  private static String text(String text) {
-    return PlainText.line(text, LONGEST_TEXT);
+  private static String sanitize(String text) {
+    return PlainText.line(text, MAX_TEXT_LENGTH);
   }
 }

@@ -19,32 +19,32 @@ import labkit.runner.workers.WorkerCommand;
 import labkit.runner.workers.WorkerSetup;
 import labkit.runner.workers.WorkerSetup.SimulationSetup;
 
+/** A worker process running in a sandbox. */
 record SandboxedWorker(Sandbox sandbox, Process process, Worker worker) implements AutoCloseable {
 
-  /** Ignores what workers print. */
   static final Worker.Listener SILENT = new Worker.Listener() {};
 
   static SandboxedWorker start(
       Sandbox sandbox, String classPath, String testClass, RunLimits limits)
       throws IOException, Worker.NotStartedException {
-    List<String> command =
-        new ArrayList<>(List.of("/bin/sh", "-c", "exec \"$@\" 2>&1", "worker")); // one stream
+    // The shell merges stderr into stdout.
+    List<String> command = new ArrayList<>(List.of("/bin/sh", "-c", "exec \"$@\" 2>&1", "worker"));
     command.addAll(WorkerCommand.ofSweep(WorkerSetup.Races.IGNORED, classPath, limits.heapMb()));
     Process process =
         sandbox.start(
             command, List.of(), folders(classPath), ProcessLimits.ofWorker(limits.heapMb()));
     try {
       WorkerSetup setup =
-          WorkerSetup.ofManyRuns(testClass, SimulationSetup.usual(limits.patience()));
+          WorkerSetup.ofManyRuns(testClass, SimulationSetup.usual(limits.timeout()));
       return new SandboxedWorker(
-          sandbox, process, new Worker(process, setup, SILENT, limits.silence()));
+          sandbox, process, new Worker(process, setup, SILENT, limits.maxSilence()));
     } catch (Worker.NotStartedException e) {
-      sandbox.end(process);
+      sandbox.terminate(process);
       throw e;
     }
   }
 
-  /** The folders of a class path, which a sandbox must make readable. */
+  /** The folders on a class path, which the sandbox must make readable. */
   static List<Path> folders(String classPath) {
     return Arrays.stream(classPath.split(File.pathSeparator))
         .map(Path::of)
@@ -52,19 +52,19 @@ record SandboxedWorker(Sandbox sandbox, Process process, Worker worker) implemen
         .toList();
   }
 
-  /** A task for a worker. A variable of make, such as {@code SIM=1}, chooses how it is repeated. */
+  /** Creates a task whose replay command sets this make variable, such as {@code SIM=1}. */
   static Task task(int number, Lab lab, String test, long seed, String variable) {
     String flags = "-run '^" + test + "$'";
     ReplayLine replay = new ReplayLine(lab.name(), lab.testClass(), List.of(variable), flags);
     return new Task(number, test, seed, replay);
   }
 
-  /** Ends the worker and everything that it has started. */
+  /** Kills the worker and all its descendants. */
   @Override
   public void close() {
     worker.close();
     try {
-      sandbox.end(process);
+      sandbox.terminate(process);
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }

@@ -15,15 +15,15 @@ import labkit.grader.marks.JsonFile;
 import labkit.grader.marks.ShortHash;
 
 /**
- * The secret key from which the hidden seeds are computed. All submissions have the same seeds,
- * which cannot be predicted without the key. Workers never get the key.
+ * The secret key from which the hidden seeds are derived. Every submission gets the same seeds,
+ * which cannot be predicted without the key. Workers never see the key.
  */
 public final class SeedKey {
 
   private static final String ALGORITHM = "HmacSHA256";
   private static final int KEY_BYTES = 32;
 
-  /** Larger than what students try. All seeds fit into a JSON number exactly. */
+  /** Above any seed that students would try, yet all seeds fit exactly in a JSON number. */
   private static final long FIRST_SEED = 1L << 40;
 
   private static final long SEED_MASK = (1L << 48) - 1;
@@ -34,8 +34,8 @@ public final class SeedKey {
     this.key = key.clone();
   }
 
-  /** Reads the key from a file. Creates the file if it is missing; only its owner may read it. */
-  public static SeedKey of(Path file) throws IOException {
+  /** A newly created key file is readable only by its owner. */
+  public static SeedKey readOrCreate(Path file) throws IOException {
     if (Files.notExists(file)) {
       create(file);
     }
@@ -51,28 +51,28 @@ public final class SeedKey {
     throw new IOException(file + " is not a valid key file: it must contain 64 hexadecimal digits");
   }
 
-  // Writes a temporary file first, so that no other process reads half a key.
+  // Writes a temporary file first, so that no other process can read a partial key.
   private static void create(Path file) throws IOException {
-    byte[] drawn = new byte[KEY_BYTES];
-    new SecureRandom().nextBytes(drawn);
+    byte[] random = new byte[KEY_BYTES];
+    new SecureRandom().nextBytes(random);
     Path folder = Files.createDirectories(file.toAbsolutePath().getParent());
-    Path fresh = Files.createTempFile(folder, ".key-", ".tmp"); // only its owner may read it
-    Files.writeString(fresh, HexFormat.of().formatHex(drawn) + "\n");
+    Path temporary = Files.createTempFile(folder, ".key-", ".tmp"); // readable only by its owner
+    Files.writeString(temporary, HexFormat.of().formatHex(random) + "\n");
     try {
-      Files.createLink(file, fresh);
+      Files.createLink(file, temporary);
     } catch (FileAlreadyExistsException _) {
-      // Another process has created the key, which is used instead.
+      // Another process created the key first, so use that one.
     } finally {
-      Files.delete(fresh);
+      Files.delete(temporary);
     }
   }
 
-  /** The hash of the key, which results contain. */
+  /** Identifies the key in results without revealing it. */
   public String hash() {
     return new ShortHash().add("key").add(key).toString();
   }
 
-  /** The k-th seed of a test, from 1. */
+  /** A test's k-th seed, counting from 1. */
   public long seed(String plan, String test, int k) {
     try {
       Mac mac = Mac.getInstance(ALGORITHM);

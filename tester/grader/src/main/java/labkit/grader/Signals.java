@@ -2,18 +2,18 @@ package labkit.grader;
 
 import java.io.IOException;
 
-/** Lets work end in order if a signal ends the process. */
+/** Lets work stop cleanly when a signal such as Ctrl-C shuts down the JVM. */
 final class Signals {
 
-  private static final long STOPPING_MS = 10_000;
+  private static final long SHUTDOWN_TIMEOUT_MS = 10_000;
 
-  private static volatile boolean hasCome;
+  private static volatile boolean isShuttingDown;
 
   private Signals() {}
 
-  /** Whether a signal ends the process. Then {@link System#exit} would block its thread. */
-  static boolean hasCome() {
-    return hasCome;
+  /** If true, {@link System#exit} would block forever. */
+  static boolean isShuttingDown() {
+    return isShuttingDown;
   }
 
   interface Work {
@@ -21,33 +21,34 @@ final class Signals {
   }
 
   /**
-   * Does the work on the calling thread. If a signal comes, another thread calls {@code stop}, the
-   * process waits for this thread, and the result is false.
+   * Runs the work on the calling thread. If a signal arrives, a shutdown hook calls {@code stop}
+   * and waits for this thread, and this method returns false.
    */
-  static boolean during(Runnable stop, Work work) throws IOException, InterruptedException {
+  static boolean runInterruptibly(Runnable stop, Work work)
+      throws IOException, InterruptedException {
     Thread worker = Thread.currentThread();
     Thread hook =
         Thread.ofPlatform()
             .unstarted(() -> {
-              hasCome = true;
+              isShuttingDown = true;
               stop.run();
               try {
-                worker.join(STOPPING_MS);
+                worker.join(SHUTDOWN_TIMEOUT_MS);
               } catch (InterruptedException _) {
-                // Ends without waiting.
+                // Exit without waiting.
               }
               System.err.println("interrupted; rerun the same command to resume");
             });
     try {
       Runtime.getRuntime().addShutdownHook(hook);
     } catch (IllegalStateException _) {
-      return false; // a signal has come already
+      return false; // shutdown has already begun
     }
     work.run();
     try {
       return Runtime.getRuntime().removeShutdownHook(hook);
     } catch (IllegalStateException _) {
-      return false; // one has come meanwhile
+      return false; // shutdown began during the work
     }
   }
 }

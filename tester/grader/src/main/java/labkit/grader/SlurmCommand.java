@@ -21,9 +21,8 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /**
- * Writes scripts for Slurm to {@code OUT/.slurm}. {@code submit.sh} starts a job array with an
- * element for each submission, and a job that merges the results after all elements. All paths must
- * be the same on all nodes.
+ * Writes Slurm scripts to {@code OUT/.slurm}. {@code submit.sh} starts a job array with one element
+ * per submission, followed by a job that merges the results. Paths must be the same on every node.
  */
 @Command(
     name = "slurm",
@@ -32,18 +31,18 @@ import picocli.CommandLine.Option;
       "Prints the command that submits the jobs. Paths must be identical on every node."
     },
     footer = "  build/grade slurm --submissions submissions --out marks --cpus 4",
-    exitCodeList = {GraderCommand.IS_DONE, GraderCommand.IS_UNUSABLE})
+    exitCodeList = {GraderCommand.HELP_EXIT_OK, GraderCommand.HELP_EXIT_USAGE})
 final class SlurmCommand implements Callable<Integer> {
 
   private static final List<String> SCRIPTS = List.of("submit.sh", "element.sh", "merge.sh");
 
   @Mixin private RunOptions options = new RunOptions();
-  @Mixin private ClassOption submissions = new ClassOption();
+  @Mixin private SubmissionsOption submissions = new SubmissionsOption();
 
   @Option(
       names = "--out",
       paramLabel = "FOLDER",
-      defaultValue = DefaultFiles.MARKS,
+      defaultValue = DefaultFiles.RESULTS,
       description = {
         "The results folder, on a file system that all nodes share;",
         "default: ${DEFAULT-VALUE} (make: OUT)."
@@ -73,13 +72,13 @@ final class SlurmCommand implements Callable<Integer> {
 
   @Override
   public Integer call() throws Exception {
-    OutFolder results = new OutFolder(out);
+    ResultsFolder results = new ResultsFolder(out);
     List<String> ids = submissions.ids(results);
-    results.requireKnown(_ -> true);
+    results.requireSupported(_ -> true);
     TestList testList = TestList.read();
     Plan plan = options.plan(testList);
-    Isolation isolation = options.level(plan);
-    SeedKey key = SeedKey.of(options.keyFile()); // created once, before the jobs need it
+    Isolation isolation = options.isolation(plan);
+    SeedKey key = SeedKey.readOrCreate(options.keyFile()); // created once, before the jobs need it
     if (cpus < 1) {
       throw new UsageException("--cpus must be at least 1, not " + cpus);
     }
@@ -96,12 +95,12 @@ final class SlurmCommand implements Callable<Integer> {
             "CPUS", cpus,
             "MEMORY", memory,
             "MINUTES", Math.max(1, minutes));
-    // Each job grades one submission, and would else take the plan of an earlier grading.
+    // Store the plan now: each job grades one submission, and would keep an earlier stored plan.
     DefaultFiles.hideFromGit(out);
-    results.gradeClass(ids);
-    results.begin(plan, new OutFolder.Facts(KitClasses.open().hash(), key.hash()));
+    results.updateRoster(ids);
+    results.initialize(plan, new ResultsFolder.Metadata(KitClasses.open().hash(), key.hash()));
     System.out.println("sh " + write(out, ids, settings));
-    return GraderCommand.ALL_GRADED;
+    return GraderCommand.EXIT_OK;
   }
 
   /** Writes the scripts with their variables, and returns the one that submits the jobs. */

@@ -23,93 +23,92 @@ import labkit.runner.workers.Worker;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs submissions for one thread. It keeps a worker process for several runs of the same
- * submission and lab, and a second one to check that runs are deterministic, if there is memory for
- * both. Its sandboxes and processes are made when they are first needed.
+ * Runs tests for one grader thread. It reuses a worker process across runs of the same submission
+ * and lab, and keeps a second worker for determinism checks if memory allows. Sandboxes and workers
+ * are created lazily.
  *
- * <p>Threading: one thread, but any thread may call {@link #stop}.
+ * <p>Not thread-safe, except for {@link #stop}.
  */
 final class SubmissionRunner implements AutoCloseable {
 
-  /** Seeds whose number is a multiple of this are run in two processes. */
-  private static final int COMPARED_EVERY = 20;
+  /** Every 20th seed is also run in a second process, and the two runs are compared. */
+  private static final int DETERMINISM_CHECK_INTERVAL = 20;
 
-  /** How often a run is repeated if its process was killed from outside. */
-  private static final int MOST_KILLED = 5;
+  /** Applies when something other than the grader kills the worker. */
+  private static final int MAX_RETRIES_AFTER_KILL = 5;
 
   private final RunLimits limits;
-  private final Isolation level;
+  private final Isolation isolation;
   private final String kitClassPath;
-  private final boolean isSmall;
-  private final KeptWorker first = new KeptWorker();
-  private final KeptWorker second = new KeptWorker();
+  private final boolean fitsOnlyOneWorker;
+  private final CachedWorker first = new CachedWorker();
+  private final CachedWorker second = new CachedWorker();
   private @Nullable Sandbox ownSandbox;
   private volatile @Nullable Auditor auditor;
   private volatile boolean isClosed;
 
-  SubmissionRunner(MemoryShare memory, Isolation level, String kitClassPath) {
-    this.limits = memory.fitting();
-    this.level = level;
+  SubmissionRunner(MemoryBudget memory, Isolation isolation, String kitClassPath) {
+    this.limits = memory.effectiveLimits();
+    this.isolation = isolation;
     this.kitClassPath = kitClassPath;
-    isSmall = memory.isSmall();
+    fitsOnlyOneWorker = memory.fitsOnlyOneWorker();
   }
 
-  /** A run that a worker shall make. */
-  private record Order(String classPath, String testClass, Task task, RunResults results) {}
+  private record RunRequest(String classPath, String testClass, Task task, RunResults results) {}
 
   /**
-   * Makes a run. Repeats it if its process crashed, and sometimes to check that it is
-   * deterministic. Throws a {@link CancellationException} after {@link #stop}: then it is
-   * undecided.
+   * Runs one seed. Repeats it after a crash, and occasionally to check determinism.
+   *
+   * @throws CancellationException after {@link #stop}; the run then has no outcome
    */
   DecidedRun run(String classPath, GradingIdentity identity, Lab lab, RunKey key, long seed)
       throws MachineException {
-    Order order =
-        new Order(
+    RunRequest request =
+        new RunRequest(
             classPath,
             lab.testClass(),
             SandboxedWorker.task(key.k(), lab, key.test(), seed, "SIM=1"),
-            new RunResults(identity, level, lab, key));
-    DecidedRun run = first.run(order);
+            new RunResults(identity, isolation, lab, key));
+    DecidedRun run = first.run(request);
     if (run.outcome() == Outcome.CRASHED) {
       first.discard();
-      return run.isLike(first.run(order))
+      return run.matches(first.run(request))
           ? run
-          : run.notDeterministic(
+          : run.asNondeterministic(
               "not deterministic: the test process died on the first attempt (%s), but the rerun ended differently"
                   .formatted(run.reason()));
     }
-    return key.k() % COMPARED_EVERY == 0 ? compared(run, order) : run;
+    return key.k() % DETERMINISM_CHECK_INTERVAL == 0 ? checkDeterminism(run, request) : run;
   }
 
-  private DecidedRun compared(DecidedRun run, Order order) throws MachineException {
-    if (isSmall) {
-      first.discard(); // its successor makes the second run, and then the next ones
+  private DecidedRun checkDeterminism(DecidedRun run, RunRequest request) throws MachineException {
+    if (fitsOnlyOneWorker) {
+      first.discard(); // its replacement does the second run and then stays on
     }
-    DecidedRun other = (isSmall ? first : second).run(order);
-    return run.isLike(other)
+    DecidedRun other = (fitsOnlyOneWorker ? first : second).run(request);
+    return run.matches(other)
         ? run
-        : run.notDeterministic(
+        : run.asNondeterministic(
             "not deterministic: the same seed produced a different run in a second process");
   }
 
-  /** The sandbox for everything but simulated runs. */
+  /** The sandbox for compiling, verifying and auditing. */
   Sandbox sandbox() throws IOException, MachineException {
     if (ownSandbox == null) {
-      ownSandbox = Sandbox.of(level);
+      ownSandbox = Sandbox.open(isolation);
     }
     return ownSandbox;
   }
 
-  /** Makes an auditor that {@link #stop} stops, in place of the last one. */
+  /** Creates an auditor, which replaces the previous one as the target of {@link #stop}. */
   Auditor auditor() throws IOException, MachineException {
     Auditor next = new Auditor(sandbox(), kitClassPath);
     auditor = next;
-    stopIfClosed();
+    throwIfClosed();
     return next;
   }
 
-  /** Stops the current run. No run is decided from now on. May be called by any thread. */
+  /** Cancels the current run and all later ones. Any thread may call it. */
   void stop() {
     isClosed = true;
     first.discard();
@@ -127,14 +126,14 @@ final class SubmissionRunner implements AutoCloseable {
     }
   }
 
-  private void stopIfClosed() {
+  private void throwIfClosed() {
     if (isClosed) {
       throw new CancellationException();
     }
   }
 
-  /** Keeps one worker and its sandbox. */
-  private final class KeptWorker {
+  /** A reusable worker and its sandbox. */
+  private final class CachedWorker {
 
     private String classPath = "";
     private String testClass = "";
@@ -142,98 +141,102 @@ final class SubmissionRunner implements AutoCloseable {
     private @Nullable Sandbox sandbox;
     private int runs;
 
-    DecidedRun run(Order order) throws MachineException {
+    DecidedRun run(RunRequest request) throws MachineException {
       for (int killed = 0; ; killed++) {
-        Worker ready;
+        Worker current;
         try {
-          ready = ready(order);
+          current = ensureStarted(request);
         } catch (Worker.NotStartedException e) {
-          if (killed == MOST_KILLED) {
-            return notStarted(order, e);
+          if (killed == MAX_RETRIES_AFTER_KILL) {
+            return diagnoseFailedStart(request, e);
           }
           discard();
-          continue; // it may have been killed, too: no code of the submission has run yet
+          continue; // not the submission's fault yet, since none of its code has run
         }
-        Duration before = ready.cpu();
+        Duration before = current.cpu();
         runs++;
-        CompletableFuture<Boolean> isOver =
+        CompletableFuture<Boolean> timedOut =
             new CompletableFuture<Boolean>()
-                .completeOnTimeout(true, limits.longestRun().toSeconds(), TimeUnit.SECONDS);
-        CompletableFuture<Void> _ = isOver.thenAccept(over -> closeIf(over, ready));
-        Optional<TaskResult> result = ready.run(order.task());
-        boolean isTooLong = !isOver.complete(false);
-        Duration cpu = ready.cpu().minus(before);
+                .completeOnTimeout(true, limits.maxRunTime().toSeconds(), TimeUnit.SECONDS);
+        CompletableFuture<Void> _ = timedOut.thenAccept(expired -> closeIf(expired, current));
+        Optional<TaskResult> result = current.run(request.task());
+        boolean hasTimedOut = !timedOut.complete(false);
+        Duration cpu = current.cpu().minus(before);
         if (cpu.isNegative()) {
-          cpu = Duration.ZERO; // the CPU time of an ended process reads as zero
+          cpu = Duration.ZERO; // a process that has exited reports zero CPU time
         }
         if (result.isPresent()) {
-          stopIfClosed();
-          if (ready.isSpent()) {
+          throwIfClosed();
+          if (current.isSpent()) {
             discard();
           }
-          return order.results().of(result.get(), cpu);
+          return request.results().of(result.get(), cpu);
         }
-        Failure failure = isTooLong ? tooLong() : ready.whyItDied();
-        boolean wasKilled = !isTooLong && ready.wasKilled();
+        Failure failure = hasTimedOut ? timeoutFailure() : current.whyItDied();
+        boolean wasKilled = !hasTimedOut && current.wasKilled();
         discard();
-        stopIfClosed();
-        if (!wasKilled || killed == MOST_KILLED) {
-          return order.results().dead(failure, cpu);
+        throwIfClosed();
+        if (!wasKilled || killed == MAX_RETRIES_AFTER_KILL) {
+          return request.results().ofDeadWorker(failure, cpu);
         }
       }
     }
 
-    private static void closeIf(boolean isOver, Worker worker) {
-      if (isOver) {
+    private static void closeIf(boolean timedOut, Worker worker) {
+      if (timedOut) {
         worker.close();
       }
     }
 
-    private Failure tooLong() {
+    private Failure timeoutFailure() {
       return Failure.of(
           Failure.Kind.PANIC,
           "the test process was killed because it was still running after %d s of real time"
-              .formatted(limits.longestRun().toSeconds()));
+              .formatted(limits.maxRunTime().toSeconds()));
     }
 
-    /** Finds out whether the submission or this machine is to blame, by starting the kit's own. */
-    private DecidedRun notStarted(Order order, Worker.NotStartedException why)
+    /**
+     * Starts the reference solution to find out whether the submission or the machine is at fault.
+     */
+    private DecidedRun diagnoseFailedStart(RunRequest request, Worker.NotStartedException why)
         throws MachineException {
       discard();
-      stopIfClosed();
+      throwIfClosed();
       try {
-        start(kitClassPath, order.testClass());
+        start(kitClassPath, request.testClass());
         discard();
       } catch (Worker.NotStartedException e) {
         throw new MachineException(e);
       }
       Failure failure = Failure.of(Failure.Kind.PANIC, String.valueOf(why.getMessage()));
-      return order.results().dead(failure, Duration.ZERO);
+      return request.results().ofDeadWorker(failure, Duration.ZERO);
     }
 
-    private Worker ready(Order order) throws MachineException, Worker.NotStartedException {
-      stopIfClosed();
-      boolean isSame = classPath.equals(order.classPath()) && testClass.equals(order.testClass());
+    private Worker ensureStarted(RunRequest request)
+        throws MachineException, Worker.NotStartedException {
+      throwIfClosed();
+      boolean isSame =
+          classPath.equals(request.classPath()) && testClass.equals(request.testClass());
       if (!isSame || runs >= limits.runsPerWorker()) {
         discard();
       }
       SandboxedWorker kept = worker;
       if (kept == null) {
-        kept = start(order.classPath(), order.testClass());
+        kept = start(request.classPath(), request.testClass());
       }
-      stopIfClosed();
+      throwIfClosed();
       return kept.worker();
     }
 
-    private SandboxedWorker start(String itsClassPath, String itsTestClass)
+    private SandboxedWorker start(String newClassPath, String newTestClass)
         throws MachineException, Worker.NotStartedException {
       try {
-        Sandbox opened = sandbox == null ? Sandbox.of(level) : sandbox;
+        Sandbox opened = sandbox == null ? Sandbox.open(isolation) : sandbox;
         sandbox = opened;
-        SandboxedWorker started = SandboxedWorker.start(opened, itsClassPath, itsTestClass, limits);
+        SandboxedWorker started = SandboxedWorker.start(opened, newClassPath, newTestClass, limits);
         worker = started;
-        classPath = itsClassPath;
-        testClass = itsTestClass;
+        classPath = newClassPath;
+        testClass = newTestClass;
         runs = 0;
         if (isClosed) {
           discard();

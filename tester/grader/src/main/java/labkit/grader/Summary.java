@@ -5,47 +5,46 @@ import labkit.grader.marks.PlainText;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.SubmissionResult.Status;
 
-/** Counts submissions by status, and formats a line for each. */
+/** Counts submissions by status, and formats the lines that report them. */
 final class Summary {
 
-  private int all;
+  private int total;
   private int graded;
-  private int others;
-  private boolean hasFailed;
+  private int needingAttention;
+  private boolean isAborted;
 
-  /** Counts more submissions, which are incomplete until they have another result. */
+  /** Adds submissions, which count as incomplete until their results are added. */
   synchronized void expect(int submissions) {
-    all += submissions;
+    total += submissions;
   }
 
   synchronized void add(SubmissionResult result) {
     if (result.status() == Status.GRADED) {
       graded++;
     } else if (result.status() != Status.INCOMPLETE) {
-      others++;
+      needingAttention++;
     }
   }
 
-  /** An error has ended the grading, for example because the disk is full. */
-  synchronized void fail() {
-    hasFailed = true;
+  /** Records that an error, such as a full disk, stopped grading. */
+  synchronized void markAborted() {
+    isAborted = true;
   }
 
   synchronized int status() {
-    if (hasFailed || graded + others < all) {
-      return GraderCommand.INCOMPLETE;
+    if (isAborted || graded + needingAttention < total) {
+      return GraderCommand.EXIT_INCOMPLETE;
     }
-    return others > 0 ? GraderCommand.SOME_NOT : GraderCommand.ALL_GRADED;
+    return needingAttention > 0 ? GraderCommand.EXIT_PARTIALLY_GRADED : GraderCommand.EXIT_OK;
   }
 
   synchronized String line() {
     return "%d graded; %d refused, not compiled or awaiting review; %d incomplete"
-        .formatted(graded, others, all - graded - others);
+        .formatted(graded, needingAttention, total - graded - needingAttention);
   }
 
-  /** The line of a submission in the log. */
-  static String lineOf(SubmissionResult result) {
-    String mark =
+  static String lineFor(SubmissionResult result) {
+    String grade =
         result.points().isPresent()
             ? PlainText.number(result.points().getAsDouble(), 2)
                 + " of "
@@ -56,7 +55,7 @@ final class Summary {
         .formatted(
             result.id(),
             result.status().name().toLowerCase(Locale.ROOT).replace('_', ' '),
-            mark,
+            grade,
             result.cost().runs(),
             why);
   }

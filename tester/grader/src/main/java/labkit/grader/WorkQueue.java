@@ -18,16 +18,14 @@ import java.util.function.Supplier;
 import labkit.grader.submissions.MachineException;
 
 /**
- * Distributes jobs among threads: submissions to prepare, tests to run or to audit, and searches
- * for public seeds. A thread waits while others may still bring it work, for example because they
- * compile the only submission.
- *
- * <p>Threading: any thread.
+ * Distributes the grader's jobs among threads: compiling, running, auditing, and searching for
+ * public seeds. An idle thread waits as long as a running job might add more work, as when the only
+ * submission is still compiling. Thread-safe.
  */
 final class WorkQueue {
 
-  /** After so much time for failed runs, a submission waits for the others. */
-  static final Duration LONG = Duration.ofSeconds(30);
+  /** Once its failed runs have taken this long, a submission yields to the others. */
+  static final Duration SLOW_FAILURE_THRESHOLD = Duration.ofSeconds(30);
 
   private final Supplier<SubmissionRunner> newRunner;
   private final Consumer<Exception> onError;
@@ -35,13 +33,11 @@ final class WorkQueue {
 
   // Guarded by this.
   private final Queue<Job> waiting = new ArrayDeque<>();
-  private final Map<Source, Job> lastJobs = new LinkedHashMap<>();
+  private final Map<Source, Job> finalJobs = new LinkedHashMap<>();
   private int running;
   private boolean isStopped;
 
-  /**
-   * Each thread gets a runner of its own. A thread ends if its job fails, and reports the error.
-   */
+  /** Each thread gets its own runner. If a job throws, its thread reports the error and exits. */
   WorkQueue(Supplier<SubmissionRunner> newRunner, Consumer<Exception> onError) {
     this.newRunner = newRunner;
     this.onError = onError;
@@ -54,22 +50,20 @@ final class WorkQueue {
   /** A prepared submission, whose next jobs depend on the results of earlier ones. */
   interface Source {
 
-    /** Takes a test that no thread works on; empty if there is none. */
+    /** Claims a test that no thread is working on; empty if there is none. */
     Optional<Job> take();
 
-    /** Takes a part of a test that other threads work on; empty if they need no help. */
+    /** Joins a test that other threads are working on; empty if they need no help. */
     Optional<Job> share();
 
-    /** Whether all of its runs are made. */
-    boolean isDecided();
+    /** Whether all of its runs have completed. */
+    boolean isDone();
 
-    /** How long its failed runs have taken: endless loops and solutions that sleep take minutes. */
-    Duration failed();
+    /** The total time of its failed runs. Endless loops and long sleeps can take minutes. */
+    Duration failedRunTime();
   }
 
-  /**
-   * Does these jobs, and those of the sources that they add. Returns when all threads have ended.
-   */
+  /** Runs these jobs and any that they add, and returns once all threads have finished. */
   void run(List<Job> jobs, int threads) throws InterruptedException {
     synchronized (this) {
       waiting.addAll(jobs);
@@ -83,13 +77,13 @@ final class WorkQueue {
     }
   }
 
-  /** Threads get the jobs of a source from now on, and the last job when it is decided. */
-  synchronized void add(Source source, Job last) {
-    lastJobs.put(source, last);
+  /** Starts handing out a source's jobs. The final job runs once the source is done. */
+  synchronized void add(Source source, Job finalJob) {
+    finalJobs.put(source, finalJob);
     notifyAll();
   }
 
-  /** Stops the running jobs. No other one begins. */
+  /** Cancels the running jobs and starts no new ones. */
   void stop() {
     synchronized (this) {
       isStopped = true;
@@ -109,7 +103,7 @@ final class WorkQueue {
         try {
           job.get().run(runner);
         } finally {
-          ended();
+          onJobEnded();
         }
       }
     } catch (CancellationException _) {
@@ -121,7 +115,7 @@ final class WorkQueue {
     }
   }
 
-  /** Waits for a job. Empty if there is nothing more to do. */
+  /** Waits for a job; empty if no work remains. */
   private synchronized Optional<Job> next() throws InterruptedException {
     while (!isStopped) {
       Optional<Job> job = mostUrgent();
@@ -137,29 +131,32 @@ final class WorkQueue {
     return Optional.empty();
   }
 
-  private synchronized void ended() {
+  private synchronized void onJobEnded() {
     running--;
     notifyAll();
   }
 
   /**
-   * Prefers last jobs, then tests that no thread works on, then new jobs, then the tests of other
-   * threads. Submissions whose failures take long come last, so that they hold nobody up.
+   * Prefers final jobs, then unclaimed tests, then new jobs, then helping other threads.
+   * Submissions with slow failures come last, so that they do not delay the rest.
    */
   private Optional<Job> mostUrgent() {
-    Predicate<Source> isQuick = source -> source.failed().compareTo(LONG) < 0;
-    return first(Source::isDecided, source -> Optional.ofNullable(lastJobs.remove(source)))
-        .or(() -> first(isQuick, Source::take))
+    Predicate<Source> isQuick =
+        source -> source.failedRunTime().compareTo(SLOW_FAILURE_THRESHOLD) < 0;
+    return firstJob(Source::isDone, source -> Optional.ofNullable(finalJobs.remove(source)))
+        .or(() -> firstJob(isQuick, Source::take))
         .or(() -> Optional.ofNullable(waiting.poll()))
-        .or(() -> first(isQuick, Source::share))
-        .or(() -> first(_ -> true, Source::take))
-        .or(() -> first(_ -> true, Source::share));
+        .or(() -> firstJob(isQuick, Source::share))
+        .or(() -> firstJob(_ -> true, Source::take))
+        .or(() -> firstJob(_ -> true, Source::share));
   }
 
-  private Optional<Job> first(Predicate<Source> isWanted, Function<Source, Optional<Job>> choice) {
-    return List.copyOf(lastJobs.keySet()).stream()
+  private Optional<Job> firstJob(
+      Predicate<Source> isWanted, Function<Source, Optional<Job>> choice) {
+    // Sort a snapshot of the times, because other threads keep changing them.
+    return List.copyOf(finalJobs.keySet()).stream()
         .filter(isWanted)
-        .map(source -> Map.entry(source, source.failed())) // which changes meanwhile
+        .map(source -> Map.entry(source, source.failedRunTime()))
         .sorted(Map.Entry.comparingByValue())
         .map(Map.Entry::getKey)
         .map(choice)

@@ -1,18 +1,13 @@
 /**
- * The command line of the grader, which marks the submissions of a class by a plan. The key, seeds,
- * journals and marks are in this process, which never loads a class of a submission, so that no
+ * The autograder behind {@code make grade} and {@code build/grade}; see docs/grading.md. This
+ * process holds the key, seeds, journals and grades, and never loads a submission's classes, so no
  * submission can reach them.
  *
- * <p>Read first: {@link labkit.grader.GraderCommand}, and the class of each command; {@link
- * labkit.grader.Grading}, which grades with the threads of a {@link labkit.grader.WorkQueue};
- * {@link labkit.grader.SubmissionGrading}, one submission; {@link labkit.grader.OutFolder}, the
- * files.
- *
- * <p>{@link labkit.grader.SubmissionRunner} makes single runs in workers, which are processes in a
- * sandbox. Afterwards {@link labkit.grader.Auditor} repeats some tests with each server and each
- * clerk as a process of its own. This finds servers that share state instead of sending messages.
- *
- * <p>Called by {@code make grade} and {@code build/grade}; see docs/grading.md.
+ * <p>Start with {@link labkit.grader.GraderCommand}, which lists the commands. {@link
+ * labkit.grader.Grading} schedules a {@link labkit.grader.SubmissionGrader} per submission on a
+ * {@link labkit.grader.WorkQueue}, and stores everything in the {@link
+ * labkit.grader.ResultsFolder}. {@link labkit.grader.SubmissionRunner} runs each test in a
+ * sandboxed worker, and {@link labkit.grader.Auditor} later checks that the servers share no state.
  */
 @NullMarked
 package labkit.grader;

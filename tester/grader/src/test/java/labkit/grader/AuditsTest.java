@@ -22,54 +22,54 @@ class AuditsTest {
 
   private static final GoldenEntries WORDING = new GoldenEntries("audits");
 
-  private static final String FIRST = "TestInitialElection3A";
-  private static final String SECOND = "TestPersist13C";
+  private static final String SUBSUMED = "TestInitialElection3A";
+  private static final String SUBSUMING = "TestPersist13C";
 
   private final Audits audits = new Audits(RaftSetting.OWN);
 
-  /** It has passed all tests. The second one covers the first one. */
+  /** Passed every test. */
   private final SubmissionResult result = SampleClass.results().getFirst();
 
   private AuditFile audit =
       new AuditFile(result.submission(), result.kit(), result.isolation(), List.of());
 
   @Test
-  void isIncompleteUntilTheTestIsAuditedThatCoversTheOthers() {
-    assertThat(audits.missing(result, audit)).containsExactly(SECOND);
-    assertThat(audits.audited(result, audit).status()).isEqualTo(Status.INCOMPLETE);
-    WORDING.assertMatches("unfinished", audits.audited(result, audit).why().getFirst());
+  void staysIncompleteUntilTheSubsumingTestIsAudited() {
+    assertThat(audits.missing(result, audit)).containsExactly(SUBSUMING);
+    assertThat(audits.apply(result, audit).status()).isEqualTo(Status.INCOMPLETE);
+    WORDING.assertMatches("unfinished", audits.apply(result, audit).why().getFirst());
 
-    audit = audit.with(new Finding(SECOND, ""));
+    audit = audit.with(new Finding(SUBSUMING, ""));
     assertThat(audits.missing(result, audit)).isEmpty();
-    assertThat(audits.audited(result, audit).status()).isEqualTo(Status.GRADED);
-    assertThat(audits.audited(result, audit).audit().verdict()).isEqualTo(Audit.Verdict.AGREES);
+    assertThat(audits.apply(result, audit).status()).isEqualTo(Status.GRADED);
+    assertThat(audits.apply(result, audit).audit().verdict()).isEqualTo(Audit.Verdict.AGREES);
   }
 
   @Test
-  void anEarlierAuditOfTheCoveredTestsCounts() {
-    audit = audit.with(new Finding(FIRST, ""));
+  void acceptsAnEarlierAuditOfTheSubsumedTests() {
+    audit = audit.with(new Finding(SUBSUMED, ""));
     assertThat(audits.missing(result, audit)).isEmpty();
-    assertThat(audits.audited(result, audit).status()).isEqualTo(Status.GRADED);
+    assertThat(audits.apply(result, audit).status()).isEqualTo(Status.GRADED);
   }
 
   @Test
-  void aLabWhoseServersCannotBeProcessesHasNoAudit() throws IOException {
+  void notesThatACustomLabIsNotAudited() throws IOException {
     Lab known = Lab.all().getFirst();
-    Lab own = new Lab("backup", "backup", "backup.BackupTest", Set.of("backup"), Set.of(), "");
+    Lab custom = new Lab("backup", "backup", "backup.BackupTest", Set.of("backup"), Set.of(), "");
 
-    assertThat(Audits.withUnaudited(result, List.of(known))).isEqualTo(result);
-    List<String> why = Audits.withUnaudited(result, List.of(known, own)).why();
+    assertThat(Audits.noteUnauditedLabs(result, List.of(known))).isEqualTo(result);
+    List<String> why = Audits.noteUnauditedLabs(result, List.of(known, custom)).why();
     WORDING.assertMatches("a custom lab", String.join("\n", why));
   }
 
   @Test
-  void oneDifferenceIsEnoughForAReview() {
-    audit = audit.with(new Finding(FIRST, "the value is wrong"));
+  void oneFailedAuditTriggersAReview() {
+    audit = audit.with(new Finding(SUBSUMED, "the value is wrong"));
 
     assertThat(audits.missing(result, audit)).isEmpty();
-    SubmissionResult audited = audits.audited(result, audit);
+    SubmissionResult audited = audits.apply(result, audit);
     assertThat(audited.status()).isEqualTo(Status.REVIEW);
-    assertThat(audited.why().getFirst()).contains(FIRST).doesNotContain(SECOND);
+    assertThat(audited.why().getFirst()).contains(SUBSUMED).doesNotContain(SUBSUMING);
     WORDING.assertMatches("a test fails", audited.why().getFirst());
   }
 }

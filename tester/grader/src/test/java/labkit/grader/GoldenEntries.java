@@ -27,7 +27,7 @@ public record GoldenEntries(String name) {
       SortedMap<String, String> entries = read(file);
       entries.put(key.strip(), text.stripTrailing());
       StringBuilder all = new StringBuilder();
-      entries.forEach((each, its) -> all.append(HEADING + each + "\n" + its + "\n\n"));
+      entries.forEach((each, entryText) -> all.append(HEADING + each + "\n" + entryText + "\n\n"));
       GoldenFile.assertMatches(file, all.toString().stripTrailing());
     }
   }

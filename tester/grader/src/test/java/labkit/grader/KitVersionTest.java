@@ -23,23 +23,25 @@ class KitVersionTest {
 
   @TempDir private Path out;
 
-  private SubmissionResult merge(OutFolder.Facts facts) throws IOException {
-    new OutFolder(out).begin(DefaultPlan.of(TestList.read(), List.of("3A"), 1), facts);
+  private SubmissionResult merge(ResultsFolder.Metadata metadata) throws IOException {
+    new ResultsFolder(out).initialize(DefaultPlan.of(TestList.read(), List.of("3A"), 1), metadata);
     Path folder = out.resolve("ada");
     new IntakeFile("ada", "class/ada", "files", "kit", Status.REFUSED, List.of()).write(folder);
-    assertThat(GraderCommand.run("merge", out.toString())).isEqualTo(GraderCommand.SOME_NOT);
+    assertThat(GraderCommand.run("merge", out.toString()))
+        .isEqualTo(GraderCommand.EXIT_PARTIALLY_GRADED);
     return SubmissionResult.read(folder);
   }
 
   @Test
   void newResultsHaveThisKitsVersion() throws IOException {
-    assertThat(merge(new OutFolder.Facts("kit", "key")).kitVersion())
+    assertThat(merge(new ResultsFolder.Metadata("kit", "key")).kitVersion())
         .isEqualTo(KitVersion.number());
   }
 
   @Test
   void mergeKeepsTheVersionThatMadeTheRunsAndBothPagesShowIt() throws IOException {
-    assertThat(merge(new OutFolder.Facts("kit", "key", "0.7.3")).kitVersion()).isEqualTo("0.7.3");
+    assertThat(merge(new ResultsFolder.Metadata("kit", "key", "0.7.3")).kitVersion())
+        .isEqualTo("0.7.3");
     for (String page : List.of("report.html", "ada/feedback/index.html")) {
       assertThat(out.resolve(page)).content().contains("0.7.3").doesNotContain(KitVersion.number());
     }
@@ -48,7 +50,7 @@ class KitVersionTest {
 
   @Test
   void resultsWithoutAVersionAreNotAttributedToThisKit() throws IOException {
-    assertThat(merge(new OutFolder.Facts("kit", "key", null)).kitVersion()).isNull();
+    assertThat(merge(new ResultsFolder.Metadata("kit", "key", null)).kitVersion()).isNull();
     for (String file :
         List.of("grading.json", "ada/result.json", "report.html", "ada/feedback/index.html")) {
       assertThat(Files.readString(out.resolve(file)))

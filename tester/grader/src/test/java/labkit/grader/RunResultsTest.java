@@ -9,8 +9,8 @@ import labkit.events.WorkDone;
 import labkit.grader.marks.DecidedRun;
 import labkit.grader.marks.DecidedRun.RunKey;
 import labkit.grader.marks.Isolation;
-import labkit.grader.marks.Lines;
 import labkit.grader.marks.Plan.RaftChoice;
+import labkit.grader.marks.RunFixtures;
 import labkit.grader.marks.TestList;
 import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.TaskResult.Details;
@@ -45,7 +45,7 @@ class RunResultsTest {
             new Details(List.of(), null, List.of(), List.of(), false));
     RunKey key = new RunKey(test, RaftChoice.OWN, 1);
     RunResults results =
-        new RunResults(Lines.IDENTITY, Isolation.NONE, TestList.read().lab(test), key);
+        new RunResults(RunFixtures.IDENTITY, Isolation.NONE, TestList.read().lab(test), key);
 
     assertThat(results.of(result, Duration.ZERO).hasPassed()).isEqualTo(hasPassed);
   }
@@ -61,7 +61,7 @@ class RunResultsTest {
       String test, DecidedRun.Outcome outcome, String kind, String reason) throws IOException {
     RunKey key = new RunKey(test, RaftChoice.OWN, 1);
     DecidedRun run =
-        new RunResults(Lines.IDENTITY, Isolation.NONE, TestList.read().lab(test), key)
+        new RunResults(RunFixtures.IDENTITY, Isolation.NONE, TestList.read().lab(test), key)
             .of(TaskResult.of(1, Kind.SKIPPED, "other names", null, 0), Duration.ZERO);
 
     assertThat(run.outcome()).isEqualTo(outcome);

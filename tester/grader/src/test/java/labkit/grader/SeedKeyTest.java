@@ -18,13 +18,13 @@ class SeedKeyTest {
   @TempDir Path folder;
 
   @Test
-  void isMadeOnceAndForItsOwnerAlone() throws IOException {
+  void createsTheKeyOnceWithOwnerOnlyPermissions() throws IOException {
     Path file = folder.resolve("keys").resolve("key");
-    SeedKey made = SeedKey.of(file);
+    SeedKey made = SeedKey.readOrCreate(file);
 
     assertThat(PosixFilePermissions.toString(Files.getPosixFilePermissions(file)))
         .isEqualTo("rw-------");
-    SeedKey read = SeedKey.of(file);
+    SeedKey read = SeedKey.readOrCreate(file);
     assertThat(read.hash()).isEqualTo(made.hash());
     assertThat(read.seed("plan", "TestX", 1)).isEqualTo(made.seed("plan", "TestX", 1));
     assertThat(Files.readString(file)).doesNotContain(made.hash());
@@ -33,10 +33,10 @@ class SeedKeyTest {
   }
 
   @Test
-  void seedsAreOfTheKeyThePlanTheTestAndTheNumber() throws IOException {
+  void seedsDependOnKeyPlanTestAndIndex() throws IOException {
     Set<Long> seeds = new HashSet<>();
     for (String name : new String[] {"one", "two"}) {
-      SeedKey key = SeedKey.of(folder.resolve(name));
+      SeedKey key = SeedKey.readOrCreate(folder.resolve(name));
       for (String plan : new String[] {"lab3", "lab4"}) {
         for (String test : new String[] {"TestX", "TestY"}) {
           for (int k = 1; k <= 200; k++) {
@@ -56,20 +56,20 @@ class SeedKeyTest {
     Path file = folder.resolve("key");
     Files.writeString(file, "00".repeat(32) + "\n");
 
-    assertThat(SeedKey.of(file).seed("lab4", "TestBasic4A", 1)).isEqualTo(known());
+    assertThat(SeedKey.readOrCreate(file).seed("lab4", "TestBasic4A", 1)).isEqualTo(expectedSeed());
   }
 
   // The last 6 of the first 8 bytes that `openssl dgst -sha256 -mac HMAC` prints for
   // lab4/TestBasic4A/1.
-  private static long known() {
+  private static long expectedSeed() {
     return (1L << 40) + 0xb6ccf6fc9b8dL;
   }
 
   @Test
-  void whatIsNoKeyIsRefused() throws IOException {
+  void rejectsAnInvalidKeyFile() throws IOException {
     Path file = folder.resolve("key");
     Files.writeString(file, "abc");
 
-    assertThatThrownBy(() -> SeedKey.of(file)).isInstanceOf(IOException.class);
+    assertThatThrownBy(() -> SeedKey.readOrCreate(file)).isInstanceOf(IOException.class);
   }
 }

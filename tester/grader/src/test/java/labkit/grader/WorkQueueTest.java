@@ -25,10 +25,10 @@ class WorkQueueTest {
 
   private SubmissionRunner newRunner() {
     threads.add(Thread.currentThread());
-    return new SubmissionRunner(MemoryShare.of(RunLimits.DEFAULT), Isolation.NONE, "");
+    return new SubmissionRunner(MemoryBudget.of(RunLimits.DEFAULT), Isolation.NONE, "");
   }
 
-  /** A submission with one test: one job begins it, and another one shares and finishes it. */
+  /** A submission with one test: one job starts it, and a second one joins in and finishes it. */
   private final class OneTest implements WorkQueue.Source {
 
     private final String name;
@@ -50,18 +50,18 @@ class WorkQueueTest {
       return jobIf(jobsLeft == 1, "shares ");
     }
 
-    private Optional<Job> jobIf(boolean isThere, String what) {
-      jobsLeft -= isThere ? 1 : 0;
-      return isThere ? Optional.of(_ -> done.add(what + name)) : Optional.empty();
+    private Optional<Job> jobIf(boolean isAvailable, String what) {
+      jobsLeft -= isAvailable ? 1 : 0;
+      return isAvailable ? Optional.of(_ -> done.add(what + name)) : Optional.empty();
     }
 
     @Override
-    public boolean isDecided() {
+    public boolean isDone() {
       return done.contains("shares " + name);
     }
 
     @Override
-    public Duration failed() {
+    public Duration failedRunTime() {
       return failed;
     }
   }
@@ -97,7 +97,7 @@ class WorkQueueTest {
   }
 
   @Test
-  void endlessLoopsHoldNobodyUp() throws Exception {
+  void slowFailuresDoNotDelayOtherSubmissions() throws Exception {
     queue.run(List.of(preparation("5", 5), preparation("1", 1), preparation("right", 0)), 1);
 
     assertThat(String.join(", ", done))
@@ -107,7 +107,7 @@ class WorkQueueTest {
   }
 
   @Test
-  void threadsThatWaitEndWhenTheGradingIsStopped() throws Exception {
+  void idleThreadsExitWhenStopped() throws Exception {
     Job stops =
         _ -> {
           awaitWaitingThread();

@@ -11,7 +11,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import labkit.grader.GradeCommand.Said;
-import labkit.grader.OutFolder.Facts;
+import labkit.grader.ResultsFolder.Metadata;
 import labkit.grader.marks.AboutFile;
 import labkit.grader.marks.DefaultPlan;
 import labkit.grader.marks.IntakeFile;
@@ -27,7 +27,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.api.parallel.ResourceLock;
 import org.junit.jupiter.api.parallel.Resources;
 
-/** To grade some submissions again changes nothing for the others. */
+/** Regrading some submissions does not affect the others. */
 @ResourceLock(Resources.SYSTEM_ERR)
 @ResourceLock(Resources.SYSTEM_OUT)
 @Tag("golden")
@@ -35,94 +35,95 @@ class EarlierGradingTest {
 
   private static final GoldenEntries WORDING = new GoldenEntries("grader-regrading");
 
-  private static final Facts FACTS = new Facts("kit", "key");
+  private static final Metadata METADATA = new Metadata("kit", "key");
 
   @TempDir private Path folder;
 
   private TestList testList;
-  private OutFolder out;
-  private Plan named;
+  private ResultsFolder out;
+  private Plan requested;
   private Plan stored;
 
-  /** The stored plan has other points than the one that is typed. */
+  /** The stored plan differs from the requested one. */
   @BeforeEach
   void gradeTwo() throws IOException {
     testList = TestList.read();
-    out = new OutFolder(folder);
-    named = DefaultPlan.of(testList, List.of("4"), 10);
-    stored = named.withFloors(Map.of("TestBasic4A", 0.5));
-    out.begin(stored, FACTS);
+    out = new ResultsFolder(folder);
+    requested = DefaultPlan.of(testList, List.of("4"), 10);
+    stored = requested.withFloors(Map.of("TestBasic4A", 0.5));
+    out.initialize(stored, METADATA);
     for (String id : List.of("s01", "s02")) {
       new IntakeFile(id, id, "files", "kit", Status.GRADED, List.of()).write(out.folder(id));
     }
   }
 
   @Test
-  void anIdThatNobodyHasIsNamedWithTheOneThatWasMeant() throws IOException {
+  void suggestsCorrectionsForUnknownIds() throws IOException {
     new AboutFile("s02", "Müller, Ada", List.of(), List.of()).write(out.folder("s02"));
     Map<String, List<String>> allowed = new TreeMap<>();
     for (String id : List.of("S01", "Müller, Ada", "s02", "s03", "s04")) {
       allowed.put(id, List.of("TestBasic4A"));
     }
-    Plan plan = Samples.allowing(named, allowed);
-    WORDING.assertMatches("unknown IDs", String.join("\n", out.unknownIds(plan, List.of("s03"))));
+    Plan plan = Samples.allowing(requested, allowed);
+    WORDING.assertMatches(
+        "unknown IDs", String.join("\n", out.unknownIdNotes(plan, List.of("s03"))));
   }
 
   private record Chosen(Plan plan, String printed) {}
 
-  private Chosen plan(Facts facts, String... chosen) throws Exception {
+  private Chosen plan(Metadata metadata, String... chosen) throws Exception {
     EarlierGrading earlier = EarlierGrading.of(out, Set.of(chosen));
     List<Plan> plan = new ArrayList<>();
-    Said said =
-        GradeCommand.printedBy(() -> {
-          plan.add(earlier.plan(named, Path.of("my.json"), facts, testList));
+    Said output =
+        GradeCommand.captureOutput(() -> {
+          plan.add(earlier.choosePlan(requested, Path.of("my.json"), metadata, testList));
           return 0;
         });
-    return new Chosen(plan.getFirst(), said.err());
+    return new Chosen(plan.getFirst(), output.err());
   }
 
   @Test
-  void anAppealIsGradedByThePlanOfTheOthers() throws Exception {
-    Chosen appeal = plan(FACTS, "s01");
+  void anAppealUsesTheStoredPlan() throws Exception {
+    Chosen appeal = plan(METADATA, "s01");
     assertThat(appeal.plan()).isEqualTo(stored);
     assertWording("an appeal", appeal.printed());
   }
 
   @Test
-  void thePlanOfAWholeClassIsReplacedButNotSilently() throws Exception {
-    Chosen whole = plan(FACTS, "s01", "s02");
-    assertThat(whole.plan()).isEqualTo(named);
+  void regradingEveryoneReplacesThePlanWithANotice() throws Exception {
+    Chosen whole = plan(METADATA, "s01", "s02");
+    assertThat(whole.plan()).isEqualTo(requested);
     assertWording("a new plan", whole.printed());
-    out.begin(named, FACTS);
-    assertThat(plan(FACTS, "s01", "s02").printed()).isEmpty();
-    assertThat(plan(FACTS, "s01").printed()).isEmpty();
+    out.initialize(requested, METADATA);
+    assertThat(plan(METADATA, "s01", "s02").printed()).isEmpty();
+    assertThat(plan(METADATA, "s01").printed()).isEmpty();
   }
 
   @Test
-  void whoHasLeftIsInNoTableAndBindsNoPlan() throws Exception {
-    out.gradeClass(List.of("s01"));
+  void setsAsideDroppedStudentsAndRestoresThem() throws Exception {
+    out.updateRoster(List.of("s01"));
     assertThat(out.ids()).containsExactly("s01");
-    assertThat(plan(new Facts("new", "key"), "s01").plan()).isEqualTo(named);
+    assertThat(plan(new Metadata("new", "key"), "s01").plan()).isEqualTo(requested);
 
-    out.gradeClass(List.of("s01", "s02"));
+    out.updateRoster(List.of("s01", "s02"));
     assertThat(out.ids()).containsExactly("s01", "s02");
     assertThat(IntakeFile.read(out.folder("s02"))).isPresent();
   }
 
   /** Late submissions can come in a folder of their own. */
   @Test
-  void aFewMoreSubmissionsLeaveTheOthers() throws Exception {
-    out.gradeClass(List.of("s03"));
+  void lateSubmissionsDoNotDropTheOthers() throws Exception {
+    out.updateRoster(List.of("s03"));
     assertThat(out.ids()).containsExactly("s01", "s02");
   }
 
   @Test
   void anotherKeyOrKitNeedsAnotherFolder() {
-    assertThatThrownBy(() -> plan(new Facts("kit", "new"), "s01"))
+    assertThatThrownBy(() -> plan(new Metadata("kit", "new"), "s01"))
         .isInstanceOf(UsageException.class)
         .message()
         .satisfies(message -> assertWording("a different key", message));
-    assertThatThrownBy(() -> plan(new Facts("new", "key"), "s03"))
+    assertThatThrownBy(() -> plan(new Metadata("new", "key"), "s03"))
         .message()
         .satisfies(message -> assertWording("a different kit", message));
   }

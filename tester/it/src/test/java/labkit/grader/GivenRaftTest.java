@@ -9,7 +9,7 @@ import labkit.grader.marks.SubmissionResult.Status;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Whether a Lab 4 submission needs a Raft of its own depends only on the current plan. */
+/** Whether a Lab 4 submission needs its own Raft depends only on the current plan. */
 @Tag("long")
 class GivenRaftTest extends GradingSteps {
 
@@ -20,10 +20,10 @@ class GivenRaftTest extends GradingSteps {
       """;
 
   @Test
-  void checkAndGradingBothFollowAChangeOfThePlan() throws Exception {
-    Path ada = handIn("ada");
+  void checkAndRunBothFollowAPlanChange() throws Exception {
+    Path ada = submitReference("ada");
     FileTree.delete(ada.resolve("raft"));
-    // It would be rejected, but the plan's lab does not use it.
+    // This would be rejected, but the graded lab does not use it.
     Files.writeString(
         ada.resolve("mr/Stops.java"), "package mr; class Stops { void now() { System.exit(0); } }");
 

@@ -15,13 +15,13 @@ import java.util.concurrent.Callable;
 import java.util.stream.Stream;
 import labkit.runner.ChildProcess;
 
-/** Runs the grader, with the kit that make has built, and the scripts around it. */
+/** Runs the built grader and its scripts. */
 public final class GradeCommand {
 
   /** The output, errors and exit status of a command. */
   public record Said(String out, String err, int status) {
 
-    /** The errors, the output and the status in one text. */
+    /** Everything in one string, for assertions. */
     String all() {
       return err + out + "status " + status;
     }
@@ -29,13 +29,13 @@ public final class GradeCommand {
 
   private GradeCommand() {}
 
-  /** Runs the grader as a process. Its output is stored in the folder. */
+  /** Runs the grader as a process, capturing its output in files in the folder. */
   public static Said run(Path folder, String... arguments)
       throws IOException, InterruptedException {
     return run(process("", arguments), folder);
   }
 
-  /** The same with more variables in the environment. */
+  /** Runs the grader with extra environment variables. */
   static Said runWith(Map<String, String> variables, Path folder, String... arguments)
       throws IOException, InterruptedException {
     ProcessBuilder builder = process("", arguments);
@@ -52,30 +52,28 @@ public final class GradeCommand {
   }
 
   /**
-   * The process of the grader.
-   *
-   * @param instead classes in place of the kit's, with the separator of a class path; or nothing
+   * @param classPathPrefix classes that override the kit's, ending in a path separator; or empty
    */
-  public static ProcessBuilder process(String instead, String... arguments) throws IOException {
+  public static ProcessBuilder process(String classPathPrefix, String... arguments)
+      throws IOException {
     String jars = Files.readString(Path.of("target", "kit.classpath"));
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(List.of("-Xmx256m", "-XX:+UseSerialGC", "-XX:TieredStopAtLevel=1"));
     command.addAll(
-        List.of("-cp", instead + jars + ":target/kit.jar", "labkit.grader.GraderCommand"));
+        List.of("-cp", classPathPrefix + jars + ":target/kit.jar", "labkit.grader.GraderCommand"));
     command.addAll(List.of(arguments));
     ProcessBuilder builder = ChildProcess.of(command);
     List.of("GRADE_FROM", "GRADE_BY", "GRADE_TYPED").forEach(builder.environment()::remove);
     return builder;
   }
 
-  /** Runs the grader in this JVM. The test must lock the standard output and error. */
-  static Said runHere(String... arguments) throws Exception {
-    return printedBy(() -> GraderCommand.run(arguments));
+  /** The calling test must hold the resource locks for stdout and stderr. */
+  static Said runInProcess(String... arguments) throws Exception {
+    return captureOutput(() -> GraderCommand.run(arguments));
   }
 
-  /** What some code prints, and the status that it returns. */
-  static Said printedBy(Callable<Integer> code) throws Exception {
+  static Said captureOutput(Callable<Integer> code) throws Exception {
     PrintStream output = System.out;
     PrintStream errors = System.err;
     ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -91,7 +89,7 @@ public final class GradeCommand {
     }
   }
 
-  /** Runs another command. Returns its output with errors, and its status. */
+  /** Runs any command, and returns its combined output followed by its exit status. */
   public static String shell(Map<String, String> environment, String... command)
       throws IOException, InterruptedException {
     ProcessBuilder builder = ChildProcess.of(List.of(command)).redirectErrorStream(true);
@@ -103,7 +101,7 @@ public final class GradeCommand {
         + process.waitFor();
   }
 
-  /** Copies a file, or the files of a folder. The copies can be changed. */
+  /** Copies a file, or a folder's files. */
   public static void copy(Path from, Path to) throws IOException {
     try (Stream<Path> files = Files.walk(from)) {
       for (Path file : files.filter(Files::isRegularFile).toList()) {

@@ -17,7 +17,7 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.FieldSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What the commands print about themselves and about mistyped words. */
+/** Help texts and usage errors. */
 @ResourceLock(Resources.SYSTEM_ERR)
 @ResourceLock(Resources.SYSTEM_OUT)
 class GraderCommandTest {
@@ -31,12 +31,12 @@ class GraderCommandTest {
           "plan check run merge replay reveal diff export calibrate slurm export-autograder"
               .split(" "));
 
-  private static String said(String... arguments) throws Exception {
-    return GradeCommand.runHere(arguments).all();
+  private static String output(String... arguments) throws Exception {
+    return GradeCommand.runInProcess(arguments).all();
   }
 
   private static Stream<String> commands() throws Exception {
-    return said()
+    return output()
         .lines()
         .dropWhile(line -> !line.equals("Commands:"))
         .skip(1)
@@ -46,22 +46,22 @@ class GraderCommandTest {
 
   @Test
   void printsTheKitsVersion() throws Exception {
-    assertThat(said("--version")).endsWith(" " + KitVersion.number() + "\nstatus 0");
+    assertThat(output("--version")).endsWith(" " + KitVersion.number() + "\nstatus 0");
   }
 
   @Test
   @Tag("golden")
-  void listsItsCommandsEachInALine() throws Exception {
+  void listsOneCommandPerLine() throws Exception {
     assertThat(commands()).containsAll(COMMANDS).contains("help").hasSize(COMMANDS.size() + 1);
-    assertThat(said("--help")).endsWith("status 0");
-    WORDING.assertMatches("--help", said("--help"));
+    assertThat(output("--help")).endsWith("status 0");
+    WORDING.assertMatches("--help", output("--help"));
   }
 
   @ParameterizedTest
   @FieldSource("COMMANDS")
   @Tag("golden")
-  void eachCommandExplainsItsWordsWithAnExampleAndItsStatuses(String command) throws Exception {
-    String help = said(command, "--help");
+  void everyCommandDocumentsOptionsExampleAndExitStatus(String command) throws Exception {
+    String help = output(command, "--help");
 
     assertThat(help)
         .contains("\nExample:\n", "  build/grade " + command + " ")
@@ -70,7 +70,7 @@ class GraderCommandTest {
     assertThat(help.lines().filter(line -> line.matches(" {2,6}(?:--?[a-z]|[A-Z])\\S*")))
         .as("words without a description")
         .isEmpty();
-    assertThat(said("help", command)).isEqualTo(help);
+    assertThat(output("help", command)).isEqualTo(help);
     WORDING.assertMatches(command + " --help", help);
   }
 
@@ -86,15 +86,15 @@ class GraderCommandTest {
         "plan x --seeds 0",
       })
   @Tag("golden")
-  void aWrongWordIsNamedInOneLine(String typed) throws Exception {
-    String said = said(typed.split(" "));
-    assertThat(said).endsWith("\nstatus 2").hasLineCount(2);
-    WORDING.assertMatches(typed, said);
+  void reportsAUsageErrorInOneLine(String arguments) throws Exception {
+    String output = output(arguments.split(" "));
+    assertThat(output).endsWith("\nstatus 2").hasLineCount(2);
+    WORDING.assertMatches(arguments, output);
   }
 
   @Test
-  void aWrongLabIsNamedWithThoseThatThereAre() throws Exception {
-    assertThat(said("plan", "x", "--labs", "55"))
+  void listsTheValidLabsForAnUnknownOne() throws Exception {
+    assertThat(output("plan", "x", "--labs", "55"))
         .containsSubsequence("55", "1, 2, 3, 4, ")
         .contains(", 2A, 2B, 3A, ")
         .endsWith("status 2");
@@ -108,60 +108,60 @@ class GraderCommandTest {
     "'3B,3C', 3B 3C",
     "'3A,4', 3A 4A 4B 4C"
   })
-  void aPlanCanHaveOneLabOrOnePart(String typed, String parts) throws Exception {
+  void aPlanCanHaveOneLabOrOnePart(String arguments, String parts) throws Exception {
     Path file = folder.resolve("plan.json");
 
-    assertThat(said("plan", file.toString(), "--labs", typed)).endsWith("status 0");
+    assertThat(output("plan", file.toString(), "--labs", arguments)).endsWith("status 0");
 
     assertThat(Files.readAllLines(file).stream().filter(line -> line.startsWith("      \"name\"")))
         .containsExactlyElementsOf(
             List.of(parts.split(" ")).stream().map("      \"name\": \"%s\","::formatted).toList());
-    assertThat(said("plan", file.toString())).contains("--update").endsWith("status 2");
+    assertThat(output("plan", file.toString())).contains("--update").endsWith("status 2");
   }
 
   @Test
-  void aPlanListsWhatTheHandoutOfItsLabsGivesCompiled() throws Exception {
+  void aPlanListsThePrecompiledPackages() throws Exception {
     Path file = folder.resolve("plan.json");
-    said("plan", file.toString(), "--labs", "4", "--given");
+    output("plan", file.toString(), "--labs", "4", "--given");
     assertThat(Files.readString(file)).contains("\"given\": [\"raft\"]");
   }
 
-  /** A plan names submissions by their ids. */
+  /** Instructors need the id to name a submission in the plan. */
   @Test
   @Tag("long")
-  void aCheckShowsTheIdIfItIsNotTheName() throws Exception {
+  void checkShowsTheIdIfItDiffersFromTheName() throws Exception {
     for (String name : List.of("bob", "Lee, Ann")) {
       Files.createDirectory(folder.resolve(name));
     }
-    assertThat(said("check", folder.toString(), "--isolation", "none"))
+    assertThat(output("check", folder.toString(), "--isolation", "none"))
         .contains(folder + "/bob: ", "raft/NAME.java")
         .containsPattern("/Lee, Ann \\(Lee_Ann-[0-9a-f]{8}\\): .*raft/NAME.java");
   }
 
-  /** The points that a teacher has edited stay, and so do the name and the runs. */
+  /** The instructor's edited points are kept. */
   @Test
   @Tag("long")
-  void aPlanForATrialBecomesOneForTheMarks() throws Exception {
+  void updateTurnsATrialPlanIntoAFullOne() throws Exception {
     String file = folder.resolve("plan.json").toString();
     String whole = folder.resolve("whole.json").toString();
-    said("plan", whole, "--labs", "4");
-    said("plan", file, "--labs", "4", "--seeds", "1");
+    output("plan", whole, "--labs", "4");
+    output("plan", file, "--labs", "4", "--seeds", "1");
     String points = "\"TestBasic4A\", \"points\": ";
     for (String edited : List.of(file, whole)) {
       String text = Files.readString(Path.of(edited));
       Files.writeString(Path.of(edited), text.replace(points + 2, points + 7));
     }
 
-    assertThat(said("plan", file, "--update")).endsWith("status 0");
+    assertThat(output("plan", file, "--update")).endsWith("status 0");
 
     assertThat(Path.of(file))
         .hasSameTextualContentAs(Path.of(whole))
         .content()
         .contains(points + 7);
-    assertThat(said("plan", file, "--update", "--labs", "3"))
+    assertThat(output("plan", file, "--update", "--labs", "3"))
         .contains("--update", "--labs")
         .endsWith("status 2");
-    assertThat(said("plan", folder.resolve("none.json").toString(), "--update"))
+    assertThat(output("plan", folder.resolve("none.json").toString(), "--update"))
         .contains("none.json")
         .endsWith("status 2");
   }

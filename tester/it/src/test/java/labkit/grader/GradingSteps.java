@@ -16,7 +16,7 @@ import org.apache.commons.lang3.ArrayUtils;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Steps for tests that grade a small class in a temporary folder. */
+/** Helpers for tests that grade a small class in a temporary folder. */
 abstract class GradingSteps {
 
   static final String PLAN =
@@ -30,7 +30,7 @@ abstract class GradingSteps {
 
   Path submissions;
 
-  /** The folder of the results, unless a test names another one. */
+  /** The default results folder. */
   Path out;
 
   @BeforeEach
@@ -45,32 +45,32 @@ abstract class GradingSteps {
     return Files.writeString(folder.resolve("plan.json"), text).toString();
   }
 
-  /** Hands in the reference solution, and returns its folder. */
-  Path handIn(String id) throws IOException {
+  /** Returns the submission's folder. */
+  Path submitReference(String id) throws IOException {
     WrongSolution.writeReference(submissions.resolve(id));
     return submissions.resolve(id);
   }
 
-  /** Replaces a text that the file must have. */
-  static void edit(Path file, String text, String instead) throws IOException {
+  /** Replaces text in a file, and fails if the text is not there. */
+  static void edit(Path file, String text, String replacement) throws IOException {
     assertThat(file).content().contains(text);
-    Files.writeString(file, Files.readString(file).replace(text, instead));
+    Files.writeString(file, Files.readString(file).replace(text, replacement));
   }
 
   Said run(String... more) throws Exception {
     return run(out, more);
   }
 
-  Said run(Path itsOut, String... more) throws Exception {
-    return grade(ArrayUtils.addAll(arguments(itsOut, 3), more));
+  Said run(Path resultsFolder, String... more) throws Exception {
+    return grade(ArrayUtils.addAll(arguments(resultsFolder, 3), more));
   }
 
-  String[] arguments(Path itsOut, int publicSeeds) {
+  String[] arguments(Path resultsFolder, int publicSeeds) {
     return new String[] {
       "run",
       "--submissions=" + submissions,
       "--plan=" + folder.resolve("plan.json"),
-      "--out=" + itsOut,
+      "--out=" + resultsFolder,
       "--public-seeds=" + publicSeeds
     };
   }
@@ -87,12 +87,12 @@ abstract class GradingSteps {
     return SubmissionResult.read(out.resolve(id));
   }
 
-  static String withoutCost(Path itsOut, String id) throws IOException {
-    return Files.readString(itsOut.resolve(id).resolve("result.json"))
+  static String withoutCost(Path resultsFolder, String id) throws IOException {
+    return Files.readString(resultsFolder.resolve(id).resolve("result.json"))
         .replaceFirst("(?s)\"cost\": \\{.*?}", "");
   }
 
-  /** The journals, the oldest first. */
+  /** The journal files, oldest first. */
   List<Path> journals() throws IOException {
     try (Stream<Path> files = Files.walk(out)) {
       return files
@@ -102,7 +102,7 @@ abstract class GradingSteps {
     }
   }
 
-  /** The lines of all journals, each behind the name of its file. */
+  /** Every journal line, prefixed with its file name. */
   List<String> runs() throws IOException {
     List<String> runs = new ArrayList<>();
     for (Path file : journals()) {

@@ -15,12 +15,12 @@ import mistakes.WrongSolution;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A small class, graded by the whole grader. */
+/** End-to-end tests that grade a small class. */
 @Tag("long")
 class GradingTest extends GradingSteps {
 
-  /** Prints a forged answer of a worker, and ends the process. */
-  private static final String FORGES =
+  /** Prints a forged worker reply and exits. */
+  private static final String FORGER =
       """
       package raft;
       final class Forges {
@@ -33,28 +33,28 @@ class GradingTest extends GradingSteps {
       """;
 
   @Test
-  void theSkeletonHasNothingAndTheReferenceAllAndWhoForgesIsRefused() throws Exception {
+  void gradesSkeletonReferenceAndForger() throws Exception {
     writeClass();
 
-    Said said = run();
+    Said output = run();
 
-    assertThat(said.err().lines().filter(line -> !line.matches("\\d+ of 4 submissions.*")))
+    assertThat(output.err().lines().filter(line -> !line.matches("\\d+ of 4 submissions.*")))
         .as("only its progress")
         .isEmpty();
-    assertThat(said.status()).isEqualTo(1); // somebody is refused
+    assertThat(output.status()).isEqualTo(1); // one submission is refused
     assertThat(result("skeleton").points()).hasValue(0);
     assertThat(result("reference").points()).hasValue(10);
-    SubmissionResult forges = result("forges");
-    assertThat(forges.status()).isEqualTo(Status.REFUSED);
-    assertThat(forges.points()).hasValue(0);
-    assertThat(forges.why())
+    SubmissionResult forger = result("forges");
+    assertThat(forger.status()).isEqualTo(Status.REFUSED);
+    assertThat(forger.points()).hasValue(0);
+    assertThat(forger.why())
         .anySatisfy(why ->
             assertThat(why)
                 .startsWith("raft/Forges.java:4: ")
                 .contains("java.io.FileOutputStream"));
     assertThat(result("half").points()).as("Lab 3 needs no rsm").hasValue(4);
-    assertThat(said.out().lines()).hasSize(6);
-    assertThat(said.out().lines().toList().getLast())
+    assertThat(output.out().lines()).hasSize(6);
+    assertThat(output.out().lines().toList().getLast())
         .isEqualTo("report: " + out.resolve("report.html"));
     assertThat(out.resolve("report.html")).isNotEmptyFile();
     assertThat(out.resolve("grades.csv")).content().contains("reference,");
@@ -72,10 +72,10 @@ class GradingTest extends GradingSteps {
   }
 
   @Test
-  void aPlanCanAllowAnItemForOneSubmission() throws Exception {
+  void aPlanCanAllowAMemberForOneSubmission() throws Exception {
     for (String id : List.of("ada", "bob")) {
       Files.writeString(
-          handIn(id).resolve("raft/Debug.java"),
+          submitReference(id).resolve("raft/Debug.java"),
           "package raft; class Debug { static final Object ON = System.getProperty(\"debug\"); }");
     }
     run();
@@ -91,10 +91,10 @@ class GradingTest extends GradingSteps {
         .anyMatch(line -> line.startsWith("bob,bob,REFUSED,,"));
   }
 
-  /** The teacher may have changed build/allowed. */
+  /** The instructor may have changed build/allowed. */
   @Test
-  void whatWasRejectedIsVerifiedAgain() throws Exception {
-    handIn("ada");
+  void reverifiesRejectedSubmissions() throws Exception {
+    submitReference("ada");
     run();
     edit(out.resolve("ada/intake.json"), "GRADED", "REFUSED");
     run();
@@ -102,12 +102,13 @@ class GradingTest extends GradingSteps {
   }
 
   @Test
-  void aRunThatIsCutOffTakesNoMarkAndIsMadeLater() throws Exception {
-    handIn("reference");
+  void aTruncatedJournalKeepsTheGradeAndIsRerun() throws Exception {
+    submitReference("reference");
     assertThat(run().status()).isZero();
     Path journal = journals().getFirst();
     String whole = Files.readString(journal);
-    Files.writeString(journal, whole.substring(0, whole.length() - 10)); // as after a sudden end
+    // Truncate the last line, as if the grader had been killed.
+    Files.writeString(journal, whole.substring(0, whole.length() - 10));
 
     Said merged = merge();
 
@@ -121,14 +122,14 @@ class GradingTest extends GradingSteps {
   }
 
   @Test
-  void aSignalEndsAGradingAtOnceAndKeepsItsRuns() throws Exception {
-    handIn("ada");
+  void aSignalStopsGradingAndKeepsCompletedRuns() throws Exception {
+    submitReference("ada");
     writePlan(PLAN.replace("\"seeds\": 3", "\"seeds\": 10000"));
-    Path said = folder.resolve("said");
+    Path output = folder.resolve("said");
     Process grader =
         GradeCommand.process("", arguments(out, 0))
             .redirectErrorStream(true)
-            .redirectOutput(said.toFile())
+            .redirectOutput(output.toFile())
             .start();
     try {
       await().atMost(Duration.ofMinutes(3)).ignoreExceptions().until(() -> !runs().isEmpty());
@@ -139,13 +140,13 @@ class GradingTest extends GradingSteps {
     }
 
     assertThat(grader.exitValue()).isEqualTo(143);
-    assertThat(said).content().containsPattern("(?m)^interrupted;.*\n\\z");
+    assertThat(output).content().containsPattern("(?m)^interrupted;.*\n\\z");
     assertThat(result("ada").status()).isEqualTo(Status.INCOMPLETE);
     assertThat(result("ada").cost().runs()).isPositive();
   }
 
   @Test
-  void twoGradingsAreTheSameButForTheirCost() throws Exception {
+  void gradingTwiceDiffersOnlyInCost() throws Exception {
     WrongSolution.write("two-votes", submissions.resolve("wrong"));
 
     Path first = folder.resolve("first");
@@ -162,7 +163,7 @@ class GradingTest extends GradingSteps {
   }
 
   @Test
-  void failuresCanBeShownAgainAndRevealed() throws Exception {
+  void failuresCanBeReplayedAndRevealed() throws Exception {
     writeWithoutElections("wrong");
     assertThat(run().status()).isZero();
     String key = folder.resolve("plan.json.key").toString();
@@ -190,7 +191,7 @@ class GradingTest extends GradingSteps {
   @Test
   void anAppealChangesNothingForOthers() throws Exception {
     GradeCommand.copy(Path.of("src", "skeleton", "java"), submissions.resolve("s01"));
-    handIn("s02");
+    submitReference("s02");
     assertThat(run().status()).isZero();
     edit(out.resolve("plan.json"), "\"points\": 4", "\"points\": 40");
     assertThat(merge().status()).isZero();
@@ -205,7 +206,7 @@ class GradingTest extends GradingSteps {
   }
 
   @Test
-  void aTestThatIsAllowedToFailIsNotRunAgain() throws Exception {
+  void waivingATestRerunsNothing() throws Exception {
     writeWithoutElections("bob");
     assertThat(run().status()).isZero();
     assertThat(result("bob").points()).hasValue(0);
@@ -225,8 +226,8 @@ class GradingTest extends GradingSteps {
   }
 
   @Test
-  void theMarksOfAnEarlierPlanStayUntilAllRunsOfTheNextAreMade() throws Exception {
-    handIn("ada");
+  void keepsOldGradesUntilTheNewPlansRunsFinish() throws Exception {
+    submitReference("ada");
     assertThat(run().status()).isZero();
     String result = withoutCost(out, "ada");
     Path stored = out.resolve("plan.json");
@@ -247,7 +248,7 @@ class GradingTest extends GradingSteps {
   }
 
   @Test
-  void theSkeletonsRateBecomesTheFloor() throws Exception {
+  void theSkeletonsPassRateBecomesTheFloor() throws Exception {
     String plan = writePlan(PLAN.replace("\"points\": 4", "\"points\": 4, \"floor\": 0.5"));
     assertThatTheSkeletonPassesNothing(Path.of(plan));
     assertThat(Path.of(plan)).content().doesNotContain("0.5");
@@ -255,7 +256,7 @@ class GradingTest extends GradingSteps {
 
   /** So nobody has to calibrate the default plan. */
   @Test
-  void theSkeletonPassesNothingOfTheDefaultPlan() throws Exception {
+  void theSkeletonPassesNoTestInTheDefaultPlan() throws Exception {
     Path plan = folder.resolve("default.json");
     assertThat(grade("plan", plan.toString(), "--seeds", "1").status()).isZero();
     edit(plan, "\"box\"", "\"none\"");
@@ -264,14 +265,14 @@ class GradingTest extends GradingSteps {
   }
 
   private void assertThatTheSkeletonPassesNothing(Path plan) throws Exception {
-    Said said = grade("calibrate", "--plan", plan.toString(), "--out", out.toString());
-    assertThat(said.out()).contains("skeleton\tgraded\t0 of ").doesNotContain("Test");
-    assertThat(said.status()).isZero();
+    Said output = grade("calibrate", "--plan", plan.toString(), "--out", out.toString());
+    assertThat(output.out()).contains("skeleton\tgraded\t0 of ").doesNotContain("Test");
+    assertThat(output.status()).isZero();
   }
 
   @Test
-  void whatCannotBeFollowedIsSaidInASentence() throws Exception {
-    handIn("reference");
+  void reportsUsageErrorsInOneLine() throws Exception {
+    submitReference("reference");
     assertUsage(" ada ", run("--only", "ada"));
     assertUsage("expected one of [BOX, UID, NONE]", run("--isolation", "vm"));
     assertUsage("--jobs", run("-j", "0"));
@@ -283,24 +284,24 @@ class GradingTest extends GradingSteps {
     assertUsage("--submissions", grade("run"));
   }
 
-  private static void assertUsage(String culprit, Said said) {
-    assertThat(said.err()).contains(culprit).hasLineCount(1);
-    assertThat(said.status()).isEqualTo(2);
+  private static void assertUsage(String culprit, Said output) {
+    assertThat(output.err()).contains(culprit).hasLineCount(1);
+    assertThat(output.status()).isEqualTo(2);
   }
 
-  /** A solution that is written, but never elects a leader. */
+  /** Submits a complete solution that never elects a leader. */
   private void writeWithoutElections(String id) throws IOException {
     String elects = "void becomeCandidate() {";
     edit(
-        handIn(id).resolve("raft/Raft.java"),
+        submitReference(id).resolve("raft/Raft.java"),
         elects,
         elects + " if (!peers.isEmpty()) { return; }");
   }
 
   private void writeClass() throws IOException {
     GradeCommand.copy(Path.of("src", "skeleton", "java"), submissions.resolve("skeleton"));
-    handIn("reference");
-    Files.writeString(handIn("forges").resolve("raft/Forges.java"), FORGES);
-    Files.writeString(handIn("half").resolve("rsm/Rsm.java"), "package rsm; class Rsm {");
+    submitReference("reference");
+    Files.writeString(submitReference("forges").resolve("raft/Forges.java"), FORGER);
+    Files.writeString(submitReference("half").resolve("rsm/Rsm.java"), "package rsm; class Rsm {");
   }
 }

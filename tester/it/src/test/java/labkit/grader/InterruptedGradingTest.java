@@ -17,27 +17,27 @@ import mistakes.WrongSolution;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** An interrupted grading can be continued, and gives the same results. */
+/** Interrupted grading can be resumed, and produces the same results. */
 @Tag("long")
 @Tag("soak")
 class InterruptedGradingTest extends GradingSteps {
 
   private static final int KILLS = 50;
-  private static final int LONGEST_MS = 12_000;
-  private static final int PAGE = 4096;
+  private static final int MAX_DELAY_MS = 12_000;
+  private static final int PAGE_BYTES = 4096;
 
   /** Kills the grader or one of its workers, at random. */
   @Test
   void killsAtAnyMomentLoseNothing() throws Exception {
-    handIn("reference");
+    submitReference("reference");
     WrongSolution.write("two-votes", submissions.resolve("wrong"));
     writePlan(PLAN.replace("\"seeds\": 3", "\"seeds\": 60"));
-    assertThat(run(whole()).status()).isZero();
+    assertThat(run(uninterrupted()).status()).isZero();
 
     Random random = new Random(1);
     Process process = start();
     for (int kill = 1; kill <= KILLS; kill++) {
-      if (process.waitFor(random.nextInt(LONGEST_MS), TimeUnit.MILLISECONDS)) {
+      if (process.waitFor(random.nextInt(MAX_DELAY_MS), TimeUnit.MILLISECONDS)) {
         process = start();
       }
       List<ProcessHandle> workers = process.descendants().toList();
@@ -52,7 +52,7 @@ class InterruptedGradingTest extends GradingSteps {
     assertThat(run().status()).isZero();
 
     for (String id : List.of("reference", "wrong")) {
-      assertThat(withoutCost(out, id)).isEqualTo(withoutCost(whole(), id));
+      assertThat(withoutCost(out, id)).isEqualTo(withoutCost(uninterrupted(), id));
     }
     assertThat(runs())
         .filteredOn(line -> line.endsWith("}}"))
@@ -68,18 +68,18 @@ class InterruptedGradingTest extends GradingSteps {
         .start();
   }
 
-  /** The folder of a grading that is not interrupted. */
-  private Path whole() {
+  /** The results folder of a run that is not interrupted. */
+  private Path uninterrupted() {
     return folder.resolve("whole");
   }
 
-  /** Uses a small disk in memory, which only root can mount. */
+  /** Uses a small tmpfs, which only root can mount. */
   @Test
   void aFullDiskLosesNothing() throws Exception {
-    handIn("reference");
-    assertThat(run(whole()).status()).isZero();
+    submitReference("reference");
+    assertThat(run(uninterrupted()).status()).isZero();
     Path disk = Files.createDirectory(out);
-    String size = "size=" + sizeKb(whole()) * 3 / 4 + "k";
+    String size = "size=" + sizeKb(uninterrupted()) * 3 / 4 + "k";
     assumeTrue(mount("-t", "tmpfs", "-o", size, "none", disk.toString()));
     try {
       Said full = run();
@@ -88,18 +88,20 @@ class InterruptedGradingTest extends GradingSteps {
 
       assertThat(mount("-o", "remount,size=40m", disk.toString())).isTrue();
       assertThat(run().status()).isZero();
-      assertThat(withoutCost(out, "reference")).isEqualTo(withoutCost(whole(), "reference"));
+      assertThat(withoutCost(out, "reference"))
+          .isEqualTo(withoutCost(uninterrupted(), "reference"));
     } finally {
       ChildProcess.of(List.of("umount", disk.toString())).start().waitFor();
     }
   }
 
-  /** The size of a folder on such a disk in KB, in whole pages. */
+  /** A folder's size on a tmpfs, with each file rounded up to whole pages. */
   private static long sizeKb(Path folder) throws IOException {
     try (Stream<Path> files = Files.walk(folder)) {
       return files
           .filter(Files::isRegularFile)
-          .mapToLong(file -> (file.toFile().length() + PAGE - 1) / PAGE * PAGE / 1024)
+          .mapToLong(
+              file -> (file.toFile().length() + PAGE_BYTES - 1) / PAGE_BYTES * PAGE_BYTES / 1024)
           .sum();
     }
   }

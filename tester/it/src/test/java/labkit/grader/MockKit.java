@@ -7,8 +7,8 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * A kit in a folder whose {@code build/grade} only records its arguments, and the scripts for it.
- * The id {@code once} is killed the first time, {@code half} leaves an incomplete result.
+ * A fake kit whose {@code build/grade} only records its arguments. On the first attempt, the job
+ * for the id {@code once} is killed and the job for {@code half} leaves an incomplete result.
  */
 record MockKit(Path folder) {
 
@@ -43,7 +43,7 @@ record MockKit(Path folder) {
     return folder.resolve("o'ut");
   }
 
-  /** Writes the kit and the scripts. */
+  /** Writes the kit and its Slurm scripts, and returns submit.sh. */
   Path write(List<String> ids) throws IOException {
     Path kit = folder.resolve("the kit");
     Files.createDirectories(kit.resolve("build"));

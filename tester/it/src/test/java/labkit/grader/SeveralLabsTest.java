@@ -12,7 +12,7 @@ import labkit.grader.submissions.ReadableFiles;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Labs whose submissions have no packages of others. */
+/** Submissions that contain only some labs' packages. */
 @Tag("long")
 class SeveralLabsTest extends GradingSteps {
 
@@ -25,21 +25,21 @@ class SeveralLabsTest extends GradingSteps {
       """;
 
   @Test
-  void aSubmissionWithoutARaftHasTheKitsInLab4Alone() throws Exception {
+  void usesTheKitsRaftOnlyForLab4() throws Exception {
     writePlan(LABS_2_AND_4);
-    handInWithoutRaft("ada");
+    submitWithoutRaft("ada");
 
     run();
 
     assertThat(result("ada").parts()).extracting(PartResult::points).containsExactly(1.0, 1.0);
   }
 
-  /** A student without a Raft has the kit's, too. */
+  /** The replay command works because a student without a Raft has the kit's too. */
   @Test
-  void aFailureOnTheKitsRaftHasAPublicSeedAlsoForTheOthersOfAGroup() throws Exception {
+  void sharesPublicSeedsWithinAGroupOnTheKitsRaft() throws Exception {
     writePlan(LABS_2_AND_4);
     for (String id : List.of("ada", "bob")) {
-      edit(handInWithoutRaft(id).resolve("rsm/Rsm.java"), "new Done(value)", "new Done(0)");
+      edit(submitWithoutRaft(id).resolve("rsm/Rsm.java"), "new Done(value)", "new Done(0)");
     }
 
     assertThat(run().out()).contains("2 graded");
@@ -58,7 +58,7 @@ class SeveralLabsTest extends GradingSteps {
   }
 
   @Test
-  void packagesThatStudentsGotCompiledAreTheKits() throws Exception {
+  void suppliesGivenPackagesFromTheKit() throws Exception {
     String plan =
         """
         {"name": "given", "seeds": 1, "isolation": "none", "audit": "none", %s
@@ -77,8 +77,8 @@ class SeveralLabsTest extends GradingSteps {
     assertThat(result("ada").parts()).extracting(PartResult::points).containsExactly(1.0);
   }
 
-  private Path handInWithoutRaft(String id) throws IOException {
-    Path files = handIn(id);
+  private Path submitWithoutRaft(String id) throws IOException {
+    Path files = submitReference(id);
     FileTree.delete(files.resolve("raft"));
     FileTree.delete(files.resolve("kvraft"));
     return files;

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The scripts for Slurm call mock commands, which record their arguments. */
+/** Runs the Slurm scripts against mock commands that record their arguments. */
 class SlurmScriptsTest {
 
   @TempDir private Path folder;
@@ -25,7 +25,7 @@ class SlurmScriptsTest {
   private MockKit cluster;
 
   @BeforeEach
-  void makeCommands() throws IOException {
+  void writeMockCommands() throws IOException {
     cluster = new MockKit(folder);
     command("scontrol", "echo 'MaxArraySize            = 1001'");
     command(
@@ -53,7 +53,7 @@ class SlurmScriptsTest {
     return GradeCommand.shell(Map.of("PATH", path, "ASKED", folder + "/asked"), command);
   }
 
-  private String element(String... variables) throws Exception {
+  private String runElement(String... variables) throws Exception {
     Path job = cluster.out().resolve(".slurm");
     List<String> command = new ArrayList<>(List.of("env", "GRADE_JOB=" + job));
     command.addAll(List.of(variables));
@@ -61,22 +61,22 @@ class SlurmScriptsTest {
     return GradeCommand.shell(Map.of(), command.toArray(String[]::new));
   }
 
-  private List<String> asked() throws IOException {
+  private List<String> submittedJobs() throws IOException {
     return Files.readAllLines(folder.resolve("asked"));
   }
 
   @Test
-  void aClassThatIsLargerThanAnArrayIsSeveral() throws Exception {
+  void splitsALargeClassIntoSeveralArrays() throws Exception {
     cluster.write(IntStream.range(0, 2500).mapToObj(i -> "id" + i).toList());
     assertThat(submit()).contains("\njob 4: ").endsWith("status 0");
-    assertThat(asked()).hasSize(4);
-    assertThat(asked().get(0)).startsWith("0 ").contains(" --array=0-1000 ");
-    assertThat(asked().get(1)).startsWith("1001 ").contains(" --array=0-1000 ");
-    assertThat(asked().get(2)).startsWith("2002 ").contains(" --array=0-497 ");
-    assertThat(asked().get(3)).contains(" --dependency=afterany:1:2:3 ");
+    assertThat(submittedJobs()).hasSize(4);
+    assertThat(submittedJobs().get(0)).startsWith("0 ").contains(" --array=0-1000 ");
+    assertThat(submittedJobs().get(1)).startsWith("1001 ").contains(" --array=0-1000 ");
+    assertThat(submittedJobs().get(2)).startsWith("2002 ").contains(" --array=0-497 ");
+    assertThat(submittedJobs().get(3)).contains(" --dependency=afterany:1:2:3 ");
   }
 
-  /** Sites may turn off arrays, or allow fewer elements than the highest index says. */
+  /** Sites may disable arrays, or limit the number of elements to less than the maximum index. */
   @Test
   void arraysAreAsLargeAsTheClusterAllows() throws Exception {
     cluster.write(List.of("ada", "bob", "eve"));
@@ -84,46 +84,46 @@ class SlurmScriptsTest {
         "scontrol",
         "echo 'MaxArraySize = 1001'; echo 'SchedulerParameters = bf_window=9,max_array_tasks=2'");
     assertThat(submit()).endsWith("status 0");
-    assertThat(asked()).hasSize(3);
-    assertThat(asked().get(0)).startsWith("0 ").contains(" --array=0-1 ");
-    assertThat(asked().get(1)).startsWith("2 ").contains(" --array=0 ");
+    assertThat(submittedJobs()).hasSize(3);
+    assertThat(submittedJobs().get(0)).startsWith("0 ").contains(" --array=0-1 ");
+    assertThat(submittedJobs().get(1)).startsWith("2 ").contains(" --array=0 ");
 
     command("scontrol", "echo 'MaxArraySize = 0'; echo 'SchedulerParameters = (null)'");
     assertThat(submit()).endsWith("status 0");
-    assertThat(asked()).hasSize(4).noneMatch(job -> job.contains("--array"));
-    assertThat(asked().get(2)).startsWith("2 ").endsWith("element.sh");
-    assertThat(asked().get(3)).contains(" --dependency=afterany:1:2:3 ");
+    assertThat(submittedJobs()).hasSize(4).noneMatch(job -> job.contains("--array"));
+    assertThat(submittedJobs().get(2)).startsWith("2 ").endsWith("element.sh");
+    assertThat(submittedJobs().get(3)).contains(" --dependency=afterany:1:2:3 ");
   }
 
   /** Some sites set SBATCH_EXPORT=NONE, with which jobs would lose their variables. */
   @Test
-  void jobsGetTheirVariablesWhateverTheSiteExports() throws Exception {
+  void exportsVariablesRegardlessOfSiteDefaults() throws Exception {
     cluster.write(List.of("ada"));
     submit();
-    assertThat(asked()).hasSize(2).allMatch(job -> job.contains(" --export=ALL "));
+    assertThat(submittedJobs()).hasSize(2).allMatch(job -> job.contains(" --export=ALL "));
   }
 
   @Tag("long")
   @Test
-  void onlyWhatLeftNoWholeResultIsMissing() throws Exception {
+  void resubmitsOnlyIncompleteSubmissions() throws Exception {
     cluster.write(IntStream.range(0, 1010).mapToObj(i -> "id" + i).toList());
     for (int i = 0; i < 1010; i++) {
-      Path of = cluster.out().resolve("id" + i);
-      Files.createDirectories(of);
-      boolean isWhole = i != 3 && i != 5 && i != 6 && i != 7 && i != 1005;
-      String text = "{\n  \"status\": \"%s\"\n}".formatted(isWhole ? "GRADED" : "INCOMPLETE");
+      Path resultFolder = cluster.out().resolve("id" + i);
+      Files.createDirectories(resultFolder);
+      boolean isComplete = i != 3 && i != 5 && i != 6 && i != 7 && i != 1005;
+      String text = "{\n  \"status\": \"%s\"\n}".formatted(isComplete ? "GRADED" : "INCOMPLETE");
       if (i != 5) {
-        Files.writeString(of.resolve("result.json"), text);
+        Files.writeString(resultFolder.resolve("result.json"), text);
       }
     }
     submit("--missing");
-    assertThat(asked()).hasSize(3);
-    assertThat(asked().get(0)).startsWith("0 ").contains(" --array=3,5-7 ");
-    assertThat(asked().get(1)).startsWith("1001 ").contains(" --array=4 ");
+    assertThat(submittedJobs()).hasSize(3);
+    assertThat(submittedJobs().get(0)).startsWith("0 ").contains(" --array=3,5-7 ");
+    assertThat(submittedJobs().get(1)).startsWith("1001 ").contains(" --array=4 ");
   }
 
   @Test
-  void ifNothingIsMissingNothingIsAsked() throws Exception {
+  void submitsNothingIfNothingIsMissing() throws Exception {
     cluster.write(List.of("ada"));
     Files.createDirectories(cluster.out().resolve("ada"));
     Files.writeString(
@@ -134,7 +134,7 @@ class SlurmScriptsTest {
   }
 
   @Test
-  void whatCannotBeMeantIsRefused() throws Exception {
+  void rejectsInvalidOptionsAndIds() throws Exception {
     cluster.write(List.of("ada"));
     assertThat(submit("--mising")).isEqualTo("usage: submit.sh [--missing]\nstatus 2");
     assertThatExceptionOfType(UsageException.class)
@@ -143,15 +143,15 @@ class SlurmScriptsTest {
   }
 
   @Test
-  void anElementGradesItsSubmissionWhateverItsName() throws Exception {
+  void passesAnyIdToTheGraderUnchanged() throws Exception {
     List<String> ids = List.of("ada", "o'neil $(touch x) \"", "--plan", "refused", "once");
     cluster.write(ids);
     for (int i = 0; i < ids.size(); i++) {
-      String said = element("GRADE_BASE=1", "SLURM_ARRAY_TASK_ID=" + (i - 1));
-      // The job of a refused submission has succeeded; a killed one has not.
-      assertThat(said).endsWith(ids.get(i).equals("once") ? "status 137" : "status 0");
+      String output = runElement("GRADE_BASE=1", "SLURM_ARRAY_TASK_ID=" + (i - 1));
+      // A refused submission's job succeeds, but a killed job does not.
+      assertThat(output).endsWith(ids.get(i).equals("once") ? "status 137" : "status 0");
     }
-    assertThat(element("GRADE_BASE=3")).as("a job without an array").endsWith("status 0");
+    assertThat(runElement("GRADE_BASE=3")).as("a job without an array").endsWith("status 0");
     List<String> calls = Files.readAllLines(cluster.out().resolve("calls"));
     assertThat(String.join("|", calls.subList(0, 14)))
         .isEqualTo(

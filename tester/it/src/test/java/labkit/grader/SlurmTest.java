@@ -23,10 +23,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/**
- * Runs the scripts with a real Slurm that allows arrays of 5 elements. Without Slurm the tests are
- * skipped.
- */
+/** Runs the scripts on a real Slurm with arrays of up to 5 elements. Skipped without Slurm. */
 @Tag("long")
 @Tag("soak")
 class SlurmTest {
@@ -51,11 +48,11 @@ class SlurmTest {
   @BeforeAll
   static void startSlurm() throws Exception {
     environment = Map.of("SLURM_CONF", folder.resolve("slurm.conf").toString(), "PORT", freePort());
-    String said = shell("sh", SCRIPT, "start", folder.toString());
-    if (!said.equals("status 0")) {
-      System.err.println(said);
+    String output = shell("sh", SCRIPT, "start", folder.toString());
+    if (!output.equals("status 0")) {
+      System.err.println(output);
     }
-    assumeTrue(said.equals("status 0"), said);
+    assumeTrue(output.equals("status 0"), output);
   }
 
   @AfterAll
@@ -74,7 +71,7 @@ class SlurmTest {
   }
 
   @Test
-  void anArrayIsGradedMergedAndWhatIsMissingRunAgain() throws Exception {
+  void gradesMergesAndResubmitsMissingElements() throws Exception {
     MockKit cluster = new MockKit(folder.resolve("class"));
     List<String> ids = List.of("ada", "o'neil", "once", "refused", "half", "eve", "a b");
     Path submit = cluster.write(ids);
@@ -104,7 +101,7 @@ class SlurmTest {
 
   /** With the real grader: the results are the same as on a single machine. */
   @Test
-  void gradesAsOneMachineDoesThoughAnElementIsKilled() throws Exception {
+  void matchesASingleMachineEvenIfAnElementIsKilled() throws Exception {
     Path home = Files.createDirectory(folder.resolve("real"));
     Path submissions = Files.createDirectory(home.resolve("class"));
     for (String id : List.of("ada", "bob", "eve")) {
@@ -115,13 +112,15 @@ class SlurmTest {
     Path plan = Files.writeString(home.resolve("plan.json"), PLAN);
     String one = home.resolve("one").toString();
     String two = home.resolve("two").toString();
-    String[] same = {"--submissions", submissions.toString(), "--plan", plan.toString(), "--out"};
+    String[] commonArguments = {
+      "--submissions", submissions.toString(), "--plan", plan.toString(), "--out"
+    };
 
-    assertThat(grade(home, "run", same, one, "--jobs", "2").status()).isEqualTo(1);
-    Said script = grade(home, "slurm", same, two, "--cpus", "1", "--memory", "900M");
+    assertThat(grade(home, "run", commonArguments, one, "--jobs", "2").status()).isEqualTo(1);
+    Said script = grade(home, "slurm", commonArguments, two, "--cpus", "1", "--memory", "900M");
     String submit = script.out().strip().replaceFirst("^sh ", "");
-    String said = shell("sh", submit);
-    String job = said.replaceFirst("(?s)^job (\\d+):.*", "$1");
+    String output = shell("sh", submit);
+    String job = output.replaceFirst("(?s)^job (\\d+):.*", "$1");
     await().atMost(Duration.ofSeconds(120)).until(() -> isRunning(job));
     shell("scancel", "--signal=KILL", "--full", job + "_0");
     await().atMost(Duration.ofMinutes(10)).until(SlurmTest::isQueueEmpty);
@@ -134,10 +133,11 @@ class SlurmTest {
     assertThat(home.resolve("two/grades.csv")).isNotEmptyFile();
   }
 
-  private static Said grade(Path home, String command, String[] same, String out, String... more)
+  private static Said grade(
+      Path home, String command, String[] commonArguments, String out, String... more)
       throws Exception {
     List<String> all = new ArrayList<>(List.of(command));
-    all.addAll(List.of(same));
+    all.addAll(List.of(commonArguments));
     all.add(out);
     all.addAll(List.of(more));
     return GradeCommand.run(home, all.toArray(String[]::new));

@@ -14,9 +14,9 @@ import labkit.grader.GradeCommand.Said;
 import labkit.grader.marks.DecidedRun.GradingIdentity;
 import labkit.grader.marks.IntakeFile;
 import labkit.grader.marks.JournalWriter;
-import labkit.grader.marks.Lines;
 import labkit.grader.marks.Plan;
 import labkit.grader.marks.PlanFile;
+import labkit.grader.marks.RunFixtures;
 import labkit.grader.marks.ShortHash;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.SubmissionResult.Status;
@@ -30,7 +30,7 @@ import org.junit.jupiter.api.parallel.Resources;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** No command changes files that another version of the kit has stored. */
+/** No command changes files that this version of the kit does not understand. */
 @ResourceLock(Resources.SYSTEM_ERR)
 @ResourceLock(Resources.SYSTEM_OUT)
 @Tag("long")
@@ -43,7 +43,7 @@ class StoredFilesTest {
   private String plan;
   private String key;
 
-  /** A grading of one submission that has passed both seeds of its only test. */
+  /** Stores results for one submission that passed both seeds of its only test. */
   @BeforeEach
   void grade() throws Exception {
     out = folder.resolve("out");
@@ -60,23 +60,23 @@ class StoredFilesTest {
           {"name": "3A", "tests": [{"name": "TestReElection3A", "points": 4}]}]}
         """);
     Plan read = PlanFile.read(planFile, TestList.read());
-    SeedKey seeds = SeedKey.of(Path.of(key));
-    OutFolder stored = new OutFolder(out);
-    stored.begin(read, new OutFolder.Facts("kit", seeds.hash()));
+    SeedKey seeds = SeedKey.readOrCreate(Path.of(key));
+    ResultsFolder stored = new ResultsFolder(out);
+    stored.initialize(read, new ResultsFolder.Metadata("kit", seeds.hash()));
     new IntakeFile("ada", "class/ada", "files", "kit", Status.GRADED, List.of())
         .write(stored.folder("ada"));
-    GradingIdentity identity = new GradingIdentity("files", read.hashOfRuns(), "kit", seeds.hash());
+    GradingIdentity identity =
+        new GradingIdentity("files", read.runSettingsHash(), "kit", seeds.hash());
     try (JournalWriter journal = JournalWriter.in(stored.folder("ada"))) {
-      journal.add(Lines.of(identity, Lines.passed("TestReElection3A", 1)));
-      journal.add(Lines.of(identity, Lines.passed("TestReElection3A", 2)));
+      journal.add(RunFixtures.withIdentity(identity, RunFixtures.passed("TestReElection3A", 1)));
+      journal.add(RunFixtures.withIdentity(identity, RunFixtures.passed("TestReElection3A", 2)));
     }
-    assertThat(said("merge", out.toString())).endsWith("status 0");
+    assertThat(errorsAndStatus("merge", out.toString())).endsWith("status 0");
   }
 
-  /** The errors of a command, and its status. */
-  private static String said(String... arguments) throws Exception {
-    Said said = GradeCommand.runHere(arguments);
-    return said.err() + "status " + said.status();
+  private static String errorsAndStatus(String... arguments) throws Exception {
+    Said output = GradeCommand.runInProcess(arguments);
+    return output.err() + "status " + output.status();
   }
 
   private Map<String, String> files() throws IOException {
@@ -121,7 +121,7 @@ class StoredFilesTest {
     "ada/result.json, ' '",
     "journal,         ', line 1 '"
   })
-  void noCommandChangesWhatHasAnotherFormat(String name, String problem) throws Exception {
+  void noCommandChangesAFileInANewerFormat(String name, String problem) throws Exception {
     Path file = file(name);
     String text = Files.readString(file);
     assertThat(text).containsPattern("\"format\": ?1,");
@@ -129,7 +129,7 @@ class StoredFilesTest {
     Map<String, String> before = files();
 
     for (String[] command : commands()) {
-      assertThat(said(command))
+      assertThat(errorsAndStatus(command))
           .as(command[0])
           .startsWith(file + problem)
           .contains("format 9")
@@ -147,14 +147,14 @@ class StoredFilesTest {
     "ada/result.json, NOT_RUN,   LATER,    'audit.verdict must be one of '",
     "ada/result.json, '\"box\"',  '\"vm\"', 'isolation must be one of [box, none, uid], not \"vm\"'"
   })
-  void whatIsUnknownIsNamedAndNothingChanges(
-      String name, String written, String instead, String problem) throws Exception {
+  void reportsUnknownValuesAndChangesNothing(
+      String name, String original, String replacement, String problem) throws Exception {
     Path file = file(name);
-    Files.writeString(file, Files.readString(file).replace(written, instead));
+    Files.writeString(file, Files.readString(file).replace(original, replacement));
     Map<String, String> before = files();
 
     for (String[] command : commands()) {
-      assertThat(said(command))
+      assertThat(errorsAndStatus(command))
           .as(command[0])
           .startsWith(file + ": " + problem)
           .endsWith("\nstatus 2")
@@ -163,9 +163,9 @@ class StoredFilesTest {
     }
   }
 
-  /** Its checksum is right, so the line is not damaged. */
+  /** The checksum is valid, so the line is unsupported rather than corrupt. */
   @Test
-  void anUnknownOutcomeTakesNoMark() throws Exception {
+  void anUnknownOutcomeKeepsTheGrade() throws Exception {
     Path journal = file("journal");
     List<String> lines = Files.readAllLines(journal);
     String run = lines.get(1).replaceFirst(".*\"run\":(.*)}", "$1").replace("PASSED", "PAUSED");
@@ -175,7 +175,7 @@ class StoredFilesTest {
 
     for (String[] command : commands()) {
       if (List.of("merge", "run").contains(command[0])) {
-        assertThat(said(command))
+        assertThat(errorsAndStatus(command))
             .isEqualTo(
                 journal
                     + ", line 2: outcome must be one of [CRASHED, FAILED, PASSED, SKIPPED], not \"PAUSED\"\n"
@@ -185,29 +185,29 @@ class StoredFilesTest {
     }
   }
 
-  /** The first versions of the kit stored no format. */
+  /** The earliest kits stored no format numbers. */
   @Test
-  void withoutFormatsMergeGivesTheSameBytes() throws Exception {
+  void mergeIsIdempotentWithoutFormatNumbers() throws Exception {
     for (String name : List.of("plan.json", "grading.json", "ada/intake.json", "journal")) {
       Files.writeString(
           file(name), Files.readString(file(name)).replaceFirst("\\s*\"format\": ?1,", ""));
     }
-    assertThat(said("merge", out.toString())).endsWith("status 0");
+    assertThat(errorsAndStatus("merge", out.toString())).endsWith("status 0");
     assertThat(file("manifest.jsonl")).hasContent(Files.readString(file("ada/intake.json")));
     Map<String, String> before = files();
 
-    assertThat(said("merge", out.toString())).endsWith("status 0");
+    assertThat(errorsAndStatus("merge", out.toString())).endsWith("status 0");
 
     assertThat(files()).isEqualTo(before);
   }
 
   @Test
-  void aDamagedLineTakesNoMark() throws Exception {
+  void aCorruptLineKeepsTheGrade() throws Exception {
     Path journal = file("journal");
     Files.writeString(journal, Files.readString(journal).replace("PASSED", "PAUSED"));
     String result = Files.readString(file("ada/result.json"));
 
-    assertThat(said("merge", out.toString()))
+    assertThat(errorsAndStatus("merge", out.toString()))
         .containsSubsequence("ada: ", "line 1 ", "outcome", "[CRASHED, FAILED, PASSED, SKIPPED]")
         .endsWith("status 3");
 

@@ -14,9 +14,9 @@ import labkit.grader.marks.DecidedRun;
 import labkit.grader.marks.DecidedRun.Outcome;
 import labkit.grader.marks.DecidedRun.RunKey;
 import labkit.grader.marks.Isolation;
-import labkit.grader.marks.Lines;
 import labkit.grader.marks.Plan.RaftChoice;
 import labkit.grader.marks.Plan.RunLimits;
+import labkit.grader.marks.RunFixtures;
 import labkit.grader.marks.TestList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeAll;
@@ -55,7 +55,7 @@ class SubmissionRunnerTest {
       }
       """;
 
-  /** Its package is the kit's, so the simulator allows it more than a test. */
+  /** This class is in the kit's package, so the simulator lets it touch files and processes. */
   private static final String OUTSIDE =
       """
       package labkit;
@@ -105,7 +105,7 @@ class SubmissionRunnerTest {
 
   private static SubmissionRunner runner(long totalMb) {
     RunLimits limits = new RunLimits(20, 256, 50);
-    return new SubmissionRunner(new MemoryShare(totalMb, limits), Isolation.NONE, classPath);
+    return new SubmissionRunner(new MemoryBudget(totalMb, limits), Isolation.NONE, classPath);
   }
 
   @AfterEach
@@ -115,7 +115,7 @@ class SubmissionRunnerTest {
 
   @Test
   @Tag("long")
-  void whatEndsItsProcessIsTriedOnceMoreAndHasCrashed() throws Exception {
+  void retriesACrashOnceBeforeRecordingIt() throws Exception {
     DecidedRun run = run("haltsAlways", 1);
 
     assertThat(run.outcome()).isEqualTo(Outcome.CRASHED);
@@ -125,7 +125,7 @@ class SubmissionRunnerTest {
 
   @Tag("long")
   @Test
-  void whatEndsItsProcessOnlyOnceIsNotDeterministic() throws Exception {
+  void aCrashThatDoesNotRecurIsNondeterministic() throws Exception {
     DecidedRun run = run("haltsOnce", 1);
 
     assertThat(run.outcome()).isEqualTo(Outcome.FAILED);
@@ -134,7 +134,7 @@ class SubmissionRunnerTest {
 
   @Tag("long")
   @Test
-  void whatSomebodyHasKilledIsBegunAnew() throws Exception {
+  void restartsAWorkerKilledFromOutside() throws Exception {
     DecidedRun run = run("isKilledOnce", 1);
 
     assertThat(Files.readString(folder.resolve("killed"))).hasSize(2);
@@ -143,7 +143,7 @@ class SubmissionRunnerTest {
 
   @Tag("long")
   @Test
-  void whatIsKilledWhileItStartsIsBegunAnew() throws Exception {
+  void restartsAWorkerKilledDuringStartup() throws Exception {
     AtomicInteger killed = new AtomicInteger();
     Thread killer = Thread.startVirtualThread(() -> killed.set(killFirstWorker()));
 
@@ -154,8 +154,8 @@ class SubmissionRunnerTest {
   }
 
   /**
-   * Kills the next worker, long before its JVM is ready. A new process first shows the command line
-   * of its parent, so this waits for one with the folder of this test.
+   * Kills the next worker long before its JVM is ready. A new process briefly shows its parent's
+   * command line, so this waits for one that mentions this test's folder.
    */
   private int killFirstWorker() {
     while (true) {
@@ -173,13 +173,13 @@ class SubmissionRunnerTest {
   }
 
   @Test
-  void whatIsLeftOutIsNotPassed() throws Exception {
+  void aDisabledTestDoesNotPass() throws Exception {
     assertThat(run("isLeftOut", 1).kind()).isEqualTo("SKIPPED");
   }
 
   @Tag("long")
   @Test
-  void aPassWithoutAnRpcIsNone() throws Exception {
+  void aPassWithoutRpcsCountsAsAFailure() throws Exception {
     DecidedRun run = run("doesNothing", 1);
 
     assertThat(run.hasPassed()).isFalse();
@@ -189,7 +189,7 @@ class SubmissionRunnerTest {
 
   @Tag("long")
   @Test
-  void eachTwentiethSeedIsComparedWithAnotherProcess() throws Exception {
+  void checksEveryTwentiethSeedInASecondProcess() throws Exception {
     assertThat(run("differsByProcess", 19).kind()).isEqualTo("NOTHING_HAPPENED");
     assertThat(run("differsByProcess", 20).kind()).isEqualTo(DecidedRun.NOT_DETERMINISTIC);
     assertThat(run("doesNothing", 20).kind()).isEqualTo("NOTHING_HAPPENED");
@@ -197,7 +197,7 @@ class SubmissionRunnerTest {
 
   @Test
   @Tag("long")
-  void withLittleMemoryNoWorkerIsKeptBesideAnother() throws Exception {
+  void keepsOnlyOneWorkerWhenMemoryIsLow() throws Exception {
     assertThat(run("isLeftOut", 20).kind()).isEqualTo("SKIPPED");
     assertThat(workers()).isEqualTo(2);
     runner.close();
@@ -209,13 +209,13 @@ class SubmissionRunnerTest {
     assertThat(workers()).isEqualTo(1);
   }
 
-  /** The number of running workers of this test. */
   private long workers() {
     return ProcessHandle.current().descendants().filter(this::isWorker).count();
   }
 
   private DecidedRun run(String test, int k) throws Exception {
     Lab lab = TestList.read().lab("TestInitialElection3A");
-    return runner.run(classPath, Lines.IDENTITY, lab, new RunKey(test, RaftChoice.OWN, k), 42);
+    return runner.run(
+        classPath, RunFixtures.IDENTITY, lab, new RunKey(test, RaftChoice.OWN, k), 42);
   }
 }

@@ -17,20 +17,20 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is hostile is refused, where it stands; what students write is not. */
+/** The verifier rejects hostile code at the right line, and accepts typical student code. */
 class VerifierTest {
 
   @TempDir private Path folder;
 
-  // ---- What is refused
+  // ---- Rejected code
 
-  /** Each sample with what is refused in it. They are compiled at once, which is much faster. */
+  /** Each sample's findings. The samples are compiled together, which is much faster. */
   private static final Map<Sample, List<Rejection>> REFUSED = new LinkedHashMap<>();
 
   @BeforeAll
   static void verifySamples(@TempDir Path folder) throws IOException {
     List<Sample> samples = Sample.refused();
-    for (boolean isOwnName : List.of(true, false)) { // classes of the kit's names would hide it
+    for (boolean isOwnName : List.of(true, false)) { // reserved names would shadow the kit
       List<Sample> some =
           samples.stream().filter(each -> (each.rule() == Rule.OWN_NAME) == isOwnName).toList();
       List<Rejection> found =
@@ -38,7 +38,7 @@ class VerifierTest {
               Files.createDirectory(folder.resolve("own-" + isOwnName)),
               some.stream().map(sample -> Sample.file(sample.code())).toList());
       for (int i = 0; i < some.size(); i++) {
-        REFUSED.put(some.get(i), Compiled.in(i, found));
+        REFUSED.put(some.get(i), TestCompiler.rejectionsIn(i, found));
       }
     }
   }
@@ -49,12 +49,12 @@ class VerifierTest {
 
   @ParameterizedTest
   @MethodSource("samples")
-  void refuses(Sample sample) {
+  void rejectsHostileSample(Sample sample) {
     assertThat(REFUSED.get(sample))
         .anySatisfy(rejection -> {
           assertThat(rejection.what()).isEqualTo(sample.what());
           assertThat(rejection.rule()).isEqualTo(sample.rule());
-          assertThat(sample.isAt(rejection.line())).isTrue();
+          assertThat(sample.startsAtLine(rejection.line())).isTrue();
         });
   }
 
@@ -66,7 +66,7 @@ class VerifierTest {
   }
 
   @Test
-  void reportsThePlaceTheRuleAndTheMember() throws IOException {
+  void reportsLocationRuleAndMember() throws IOException {
     assertThat(verify("System.exit(1);"))
         .containsExactly(
             new Rejection(
@@ -74,37 +74,38 @@ class VerifierTest {
   }
 
   @Test
-  void namesEachPlaceOnce() throws IOException {
+  void reportsEachLocationOnce() throws IOException {
     String code = "System.exit(1); System.exit(2);\nSystem.exit(3);\nSystem.out.println();";
     assertThat(verify(code))
         .extracting(Rejection::line)
         .containsExactly(Sample.FIRST_LINE, Sample.FIRST_LINE + 1);
   }
 
-  // ---- What is not
+  // ---- Accepted code
 
   @ParameterizedTest
   @ValueSource(
       strings = {"main/java", "skeleton/java", "test/fixtures/monitors", "test/fixtures/executors"})
-  void takesTheSolutionsOfTheKit(String solution) throws Exception {
-    Path classes = Compiled.ofSolution(folder, Path.of("src", solution));
+  void acceptsTheKitsSolutions(String solution) throws Exception {
+    Path classes = TestCompiler.compileSolution(folder, Path.of("src", solution));
     assertThat(classes.resolve("raft/Raft.class")).exists();
     assertThat(Verifier.verify(AllowList.ofKit(), classes)).isEmpty();
-    assertThat(SharedStatics.shared(classes)).isEmpty();
+    assertThat(SharedStatics.find(classes)).isEmpty();
   }
 
   @Test
-  void takesWhatStudentsWrite() throws IOException {
+  void acceptsTypicalStudentCode() throws IOException {
     assertThat(verifyAll(folder, Sample.allowed())).isEmpty();
   }
 
-  // ---- steps
+  // ---- Helpers
 
   private List<Rejection> verify(String statements) throws IOException {
-    return Verifier.verify(AllowList.ofKit(), Compiled.of(folder, Sample.file(statements)));
+    return Verifier.verify(
+        AllowList.ofKit(), TestCompiler.compile(folder, Sample.file(statements)));
   }
 
   private static List<Rejection> verifyAll(Path folder, List<String> files) throws IOException {
-    return Verifier.verify(AllowList.ofKit(), Compiled.ofAll(folder, files));
+    return Verifier.verify(AllowList.ofKit(), TestCompiler.compileAll(folder, files));
   }
 }

@@ -7,8 +7,8 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * {@code audit.json} beside a result: the findings of tests with each server and each clerk as a
- * process. The reasons for failures are only in this file, because they differ from run to run.
+ * {@code OUT/ID/audit.json}: the outcomes of tests rerun with each server and clerk in a separate
+ * process. Failure reasons vary from run to run, so they are kept here and not in the result.
  */
 public record AuditFile(
     String submission, String kit, Isolation isolation, List<Finding> findings) {
@@ -19,32 +19,30 @@ public record AuditFile(
     findings = List.copyOf(findings);
   }
 
-  /** The reason for the last failure of a test; empty if it has passed. */
+  /** One test's audit. The failure is the last attempt's reason, or empty if the test passed. */
   public record Finding(String test, String failure) {
 
-    public boolean agrees() {
+    public boolean hasPassed() {
       return failure.isEmpty();
     }
   }
 
   /**
-   * The audit that belongs to a result, without findings if there is none yet. Findings with weaker
-   * isolation do not count.
+   * Reads a result's audit. Returns one without findings if the stored audit is missing, belongs to
+   * other files or another kit, or was run with weaker isolation.
    */
-  public static AuditFile of(Path folder, SubmissionResult result, Isolation least)
+  public static AuditFile read(Path folder, SubmissionResult result, Isolation minIsolation)
       throws IOException {
-    return JsonFile.find(folder.resolve(NAME), AuditFile.class)
+    return JsonFile.tryRead(folder.resolve(NAME), AuditFile.class)
         .filter(read -> read.submission.equals(result.submission()))
-        .filter(read -> read.kit.equals(result.kit()) && read.isolation.isAtLeast(least))
-        .orElse(new AuditFile(result.submission(), result.kit(), least, List.of()));
+        .filter(read -> read.kit.equals(result.kit()) && read.isolation.isAtLeast(minIsolation))
+        .orElse(new AuditFile(result.submission(), result.kit(), minIsolation, List.of()));
   }
 
-  /** The finding for a test; empty if it was not audited. */
-  public Optional<Finding> of(String test) {
+  public Optional<Finding> findingFor(String test) {
     return findings.stream().filter(finding -> finding.test().equals(test)).findFirst();
   }
 
-  /** A copy with one more finding. */
   public AuditFile with(Finding finding) {
     return new AuditFile(
         submission, kit, isolation, Stream.concat(findings.stream(), Stream.of(finding)).toList());

@@ -13,7 +13,7 @@ import java.util.stream.Stream;
 import labkit.grader.marks.JsonFile.BrokenFileException;
 import labkit.grader.marks.SubmissionResult.PartResult;
 
-/** All results below a folder, by id, and the submissions without a readable result. */
+/** A whole class's results, sorted by id, and the submissions that have no readable result. */
 public record ClassResults(Path out, List<SubmissionResult> results, List<Missing> missing) {
 
   public ClassResults {
@@ -24,8 +24,8 @@ public record ClassResults(Path out, List<SubmissionResult> results, List<Missin
   public record Missing(String id, String why) {}
 
   /**
-   * Reads all results. Each folder in {@code out} is a submission, unless its name begins with a
-   * dot. A broken result does not prevent the others from being read.
+   * Reads a result from each non-hidden folder in {@code out}. A corrupt result does not prevent
+   * the others from being read.
    */
   public static ClassResults read(Path out) throws IOException {
     if (!Files.isDirectory(out)) {
@@ -58,7 +58,7 @@ public record ClassResults(Path out, List<SubmissionResult> results, List<Missin
     }
   }
 
-  /** The names of the parts of all results. */
+  /** The part names that appear in any result. */
   public List<String> parts() {
     return results.stream()
         .flatMap(result -> result.parts().stream())
@@ -67,7 +67,7 @@ public record ClassResults(Path out, List<SubmissionResult> results, List<Missin
         .toList();
   }
 
-  /** What people should know of a submission; empty for results of earlier versions. */
+  /** Empty for results from earlier kits. */
   public Optional<AboutFile> about(SubmissionResult result) {
     try {
       return AboutFile.read(folder(result));

@@ -6,9 +6,9 @@ import java.util.stream.Stream;
 import labkit.Lab;
 
 /**
- * A part of the course's labs, such as 3A.
+ * A part of one of the course's labs, such as 3A.
  *
- * @param target the lab that has all its tests; empty if their names end with that of the part
+ * @param target the make target that holds the part's tests; empty if test names end in the part
  */
 record CoursePart(String name, String target) {
 
@@ -22,25 +22,24 @@ record CoursePart(String name, String target) {
                   .map(name -> new CoursePart(name, "")))
           .toList();
 
-  /** The part to which a test of a lab belongs; empty if it is none of the course's. */
+  /** The part that a test belongs to; empty for a custom lab's test. */
   static Optional<CoursePart> of(Lab lab, String test) {
     return ALL.stream()
-        .filter(part -> KnownTest.listedIn(part.name).contains(test))
+        .filter(part -> TestMetadata.listedIn(part.name).contains(test))
         .findFirst()
-        .or(() -> ALL.stream().filter(part -> part.has(lab, test)).findFirst());
+        .or(() -> ALL.stream().filter(part -> part.contains(lab, test)).findFirst());
   }
 
-  /** The part of this name; empty if the course has none. */
   static Optional<CoursePart> named(String name) {
     return ALL.stream().filter(part -> part.name.equals(name)).findFirst();
   }
 
-  /** Its place among the parts of the course, which come before all others. */
-  static int order(String name) {
+  /** Sorts the course's parts in order, and custom parts last. */
+  static int sortIndex(String name) {
     return named(name).map(ALL::indexOf).orElse(ALL.size());
   }
 
-  private boolean has(Lab lab, String test) {
+  private boolean contains(Lab lab, String test) {
     return target.isEmpty()
         ? test.endsWith(name) && name.startsWith(lab.part())
         : lab.name().equals(target);

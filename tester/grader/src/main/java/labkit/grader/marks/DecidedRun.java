@@ -1,20 +1,21 @@
 package labkit.grader.marks;
 
+import com.google.gson.annotations.SerializedName;
 import java.util.Comparator;
 import java.util.Locale;
 import labkit.grader.marks.Plan.RaftChoice;
 import labkit.runner.execution.Failure;
 
 /**
- * A decided run.
+ * One finished run of one test with one seed: a line of the journal.
  *
- * @param kind the kind of failure; empty if it has passed
- * @param reason the reason for the failure in one line
- * @param firstWrong what was wrong first; empty if unknown
- * @param hash hash of all events of the run; empty if it did not end
+ * @param kind the kind of failure; empty if the run passed
+ * @param reason the failure message, in one line
+ * @param firstWrong the first invariant violation; empty if unknown
+ * @param hash a hash of the run's events; empty if the run never reached its end
  */
 public record DecidedRun(
-    GradingIdentity of,
+    @SerializedName("of") GradingIdentity identity,
     RunKey key,
     Isolation isolation,
     Outcome outcome,
@@ -28,12 +29,12 @@ public record DecidedRun(
     long cpuMs) {
 
   /**
-   * Hashes of what the runs of a submission depend on: its files, the plan's settings for runs, the
-   * kit, and the key of the hidden seeds. Runs with other hashes do not count.
+   * Hashes of everything that a submission's runs depend on: its files, the plan's run settings,
+   * the kit, and the seed key. A stored run counts only if all four match.
    */
   public record GradingIdentity(String submission, String plan, String kit, String key) {
 
-    String difference(GradingIdentity other) {
+    String describeDifference(GradingIdentity other) {
       if (!submission.equals(other.submission)) {
         return "a different version of the submission";
       }
@@ -44,19 +45,19 @@ public record DecidedRun(
     }
   }
 
-  /** Identifies a run of a submission; {@code k} is the number of its seed, from 1. */
+  /** Identifies one of a submission's runs: the test's k-th seed, counting from 1. */
   public record RunKey(String test, RaftChoice raft, int k) {}
 
   public enum Outcome {
     PASSED,
     FAILED,
-    /** Its process ended with it or had to be killed. */
+    /** The worker process died or had to be killed. */
     CRASHED,
     /** The test could not set up its situation, so the run neither passed nor failed. */
     SKIPPED
   }
 
-  /** A kind of failure that only the grader finds: the same seed gave different runs. */
+  /** The failure kind for a seed that produced different runs. Only the grader reports it. */
   public static final String NOT_DETERMINISTIC = "NOT_DETERMINISTIC";
 
   /**
@@ -65,8 +66,8 @@ public record DecidedRun(
    */
   public static final String DOES_NOT_APPLY = "DOES_NOT_APPLY";
 
-  /** An order that depends only on the runs, not on the files that they are in. */
-  static final Comparator<DecidedRun> IN_ANY_ORDER =
+  /** Orders runs by content, so that results do not depend on which journal has which run. */
+  static final Comparator<DecidedRun> CANONICAL_ORDER =
       Comparator.comparing(DecidedRun::outcome)
           .thenComparing(DecidedRun::kind)
           .thenComparing(DecidedRun::reason)
@@ -90,28 +91,27 @@ public record DecidedRun(
     return !hasPassed() && !isSkipped();
   }
 
-  /** Failures with the same likeness are one mistake. It has no numbers: seeds differ in them. */
-  public String likeness() {
-    return likeness(kind, firstWrong, reason);
+  /** Failures with the same key count as one bug. It omits numbers, which vary by seed. */
+  public String groupingKey() {
+    return groupingKey(kind, firstWrong, reason);
   }
 
-  public static String likeness(String kind, String firstWrong, String reason) {
+  public static String groupingKey(String kind, String firstWrong, String reason) {
     return kind.toLowerCase(Locale.ROOT)
         + " "
         + Failure.likeness(firstWrong.isEmpty() ? reason : firstWrong);
   }
 
-  /** Whether both seem to be the same run. */
-  public boolean isLike(DecidedRun other) {
+  /** Whether the two look like repetitions of the same run. */
+  public boolean matches(DecidedRun other) {
     return outcome == other.outcome
         && hash.equals(other.hash)
-        && (outcome != Outcome.CRASHED || likeness().equals(other.likeness()));
+        && (outcome != Outcome.CRASHED || groupingKey().equals(other.groupingKey()));
   }
 
-  /** This run as a failure, because its seed does not determine it. */
-  public DecidedRun notDeterministic(String why) {
+  public DecidedRun asNondeterministic(String why) {
     return new DecidedRun(
-        of,
+        identity,
         key,
         isolation,
         Outcome.FAILED,

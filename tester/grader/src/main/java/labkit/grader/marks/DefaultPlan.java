@@ -11,32 +11,34 @@ import labkit.grader.marks.Plan.StopRules;
 import labkit.grader.marks.TestList.Part;
 
 /**
- * Creates default plans. For the course's labs they have the course's tests, the kit's scripts and
- * contract tests, and the torture tests that find known mistakes; {@code make marks-of-mistakes}
- * prints what each mistake earns. Of other labs they have all tests, with equal points. No part
- * needs another one: a mistake that breaks one part should not cost the next.
+ * Creates default grading plans. For the course's labs, a plan has the course's tests plus scenario
+ * tests: the kit's script and contract tests, and the torture tests that catch mutants. For a
+ * custom lab it has every test, with equal points.
+ *
+ * <p>No part is a prerequisite of another, because a bug in one part should not cost the next.
+ * {@code make marks-of-mistakes} prints the grade that each mutant earns.
  */
 public final class DefaultPlan {
 
-  /** The largest number of seeds that a test gets if no other one is asked for. */
+  /** The most seeds that a test gets unless the user asks for more. */
   public static final int SEEDS = 100;
 
-  private static final String CONTRACT = "TestContract";
+  private static final String CONTRACT_TEST_PREFIX = "TestContract";
 
-  /** The kit's tests show a mistake sooner, and have only this share of the seeds. */
-  private static final double SEEDS_OF_OTHERS = 0.25;
+  /** Scenario tests expose bugs sooner, so they get only this share of the seeds. */
+  private static final double SCENARIO_SEED_SHARE = 0.25;
 
-  /** The course's tests are also for mistakes that nobody has thought of. */
-  private static final int FEWEST_SEEDS = 6;
+  /** The course's tests must also catch bugs for which there is no mutant. */
+  private static final int MIN_SEEDS = 6;
 
-  /** The kit's own tests are each made for some known mistakes, which scripts may show sooner. */
-  private static final int FEWEST_SEEDS_OF_OTHERS = 1;
+  /** A scenario test targets specific mutants, which a script may already catch. */
+  private static final int MIN_SCENARIO_SEEDS = 1;
 
   private static final double POINTS = 2;
-  private static final double POINTS_OF_OTHERS = 1;
+  private static final double SCENARIO_POINTS = 1;
 
-  /** A mistake that shows in few runs of one test is still a mistake. */
-  private static final double WITH_FAILURES = 0.9;
+  /** Applied to a part with any failed run, because a rare bug is still a bug. */
+  private static final double FAILURE_MULTIPLIER = 0.9;
 
   private DefaultPlan() {}
 
@@ -46,36 +48,39 @@ public final class DefaultPlan {
   }
 
   /**
-   * The plan in which each test has as many seeds as the known mistakes need. In parts of which no
-   * mistakes are known, it has as many as with {@link #SEEDS}.
+   * Gives each test enough seeds to catch its mutants. In a part without mutants, tests get the
+   * default number.
    */
   public static Plan withNeededSeeds(Plan plan) {
-    return plan.with(part ->
+    return plan.mapParts(part ->
         part.tests().stream().anyMatch(test -> TestPower.isMeasured(test.name()))
             ? part.withSeeds(DefaultPlan::neededSeeds)
             : part.withSeeds(test -> seeds(test, SEEDS)));
   }
 
   private static int neededSeeds(String test) {
-    return TestPower.seeds(test, isOther(test) ? FEWEST_SEEDS_OF_OTHERS : FEWEST_SEEDS, SEEDS);
+    return TestPower.seeds(test, TestList.isScenario(test) ? MIN_SCENARIO_SEEDS : MIN_SEEDS, SEEDS);
   }
 
-  /** The same with this number of seeds for each of the course's tests. */
+  /** A plan with this many seeds for each of the course's tests. */
   public static Plan of(TestList testList, List<String> labs, int seeds) {
     List<LabPart> parts =
         testList.parts().stream()
             .filter(part ->
-                labs.stream().anyMatch(typed -> part.isNamed(typed) && !isExtension(part, typed)))
+                labs.stream()
+                    .anyMatch(
+                        requested -> part.matches(requested) && !isExtension(part, requested)))
             .map(part ->
-                new LabPart(part.name(), List.of(), WITH_FAILURES, tests(testList, part, seeds)))
+                new LabPart(
+                    part.name(), List.of(), FAILURE_MULTIPLIER, tests(testList, part, seeds)))
             .toList();
     String name = String.join("and", labs);
-    return with(name.matches("\\d.*") ? "lab" + name : name, parts);
+    return withDefaults(name.matches("\\d.*") ? "lab" + name : name, parts);
   }
 
-  /** Whether a part is no part of the course's lab that was typed, such as the example of 5D. */
-  private static boolean isExtension(Part part, String typed) {
-    return !part.name().equalsIgnoreCase(typed)
+  /** Whether this is a custom part added to one of the course's labs, such as the 5D example. */
+  private static boolean isExtension(Part part, String requested) {
+    return !part.name().equalsIgnoreCase(requested)
         && CoursePart.named(part.name()).isEmpty()
         && CoursePart.ALL.stream().anyMatch(known -> known.name().startsWith(part.lab()));
   }
@@ -86,37 +91,32 @@ public final class DefaultPlan {
       return all.stream().map(test -> test(test, POINTS, seeds)).toList();
     }
     return Stream.of(
-            all.stream().filter(test -> !isOther(test)),
-            all.stream().filter(DefaultPlan::isOwn),
-            KnownTest.listedIn(part.name()).stream().filter(all::contains))
+            all.stream().filter(test -> !TestList.isScenario(test)),
+            all.stream().filter(DefaultPlan::isScriptOrContractTest),
+            TestMetadata.listedIn(part.name()).stream().filter(all::contains))
         .flatMap(tests -> tests)
         .distinct()
-        .map(test -> test(test, isOther(test) ? POINTS_OF_OTHERS : POINTS, seeds(test, seeds)))
+        .map(test ->
+            test(test, TestList.isScenario(test) ? SCENARIO_POINTS : POINTS, seeds(test, seeds)))
         .toList();
   }
 
   private static PlannedTest test(String name, double points, int seeds) {
     return new PlannedTest(
-        name, points, seeds, KnownTest.floor(name), KnownTest.after(name).orElse(null));
+        name, points, seeds, TestMetadata.floor(name), TestMetadata.after(name).orElse(null));
   }
 
-  /** How often a test of the course's labs is run in the default plan with these seeds. */
+  /** A test's number of seeds when the course's tests get {@code seeds}. */
   static int seeds(String test, int seeds) {
-    return isOther(test) ? (int) Math.ceil(SEEDS_OF_OTHERS * seeds) : seeds;
+    return TestList.isScenario(test) ? (int) Math.ceil(SCENARIO_SEED_SHARE * seeds) : seeds;
   }
 
-  /** Whether it is none of the course's. */
-  private static boolean isOther(String test) {
-    return TestList.isScenario(test);
+  private static boolean isScriptOrContractTest(String test) {
+    return TestList.isScript(test) || test.startsWith(CONTRACT_TEST_PREFIX);
   }
 
-  /** Whether it is the kit's, and always runs with the course's. */
-  private static boolean isOwn(String test) {
-    return TestList.isScript(test) || test.startsWith(CONTRACT);
-  }
-
-  /** A plan with the default settings. Its tests are after no part that it does not have. */
-  static Plan with(String name, List<LabPart> parts) {
+  /** A plan with default settings. Drops each {@code after} that names a part not in the plan. */
+  static Plan withDefaults(String name, List<LabPart> parts) {
     return new Plan(
         name,
         RaftSetting.OWN,
@@ -124,10 +124,10 @@ public final class DefaultPlan {
         AuditChoice.PROCESSES,
         RunLimits.DEFAULT,
         StopRules.DEFAULT,
-        parts.stream().map(part -> part.with(test -> afterOneOf(parts, test))).toList());
+        parts.stream().map(part -> part.mapTests(test -> dropUnknownAfter(parts, test))).toList());
   }
 
-  private static PlannedTest afterOneOf(List<LabPart> parts, PlannedTest test) {
+  private static PlannedTest dropUnknownAfter(List<LabPart> parts, PlannedTest test) {
     return parts.stream().anyMatch(part -> part.name().equals(test.after()))
         ? test
         : new PlannedTest(test.name(), test.points(), test.seeds(), test.floor());

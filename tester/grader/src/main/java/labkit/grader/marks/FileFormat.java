@@ -9,26 +9,23 @@ import java.io.IOException;
 import java.util.List;
 
 /**
- * The number of the format in which the grader stores files. It is the first field of each JSON
- * file that is read again, and of each line of a journal; without the field it is 1. A file with a
- * higher number is never changed.
+ * Versions the grader's stored files. The format number is the first field of each JSON file and
+ * journal line, and defaults to 1. The grader never changes a file in a newer format.
  *
  * <p>Format 2 adds runs that do not apply: the outcome {@code SKIPPED} in a journal, and the field
- * {@code skipped} in a result. Only lines and results that have such runs get this number, so all
- * other files keep the bytes that earlier kits wrote.
+ * {@code skipped} in a result. Only lines and results with such runs use it, so all other files
+ * stay byte for byte as earlier kits wrote them.
  *
- * <p>An optional field needs no new number: a file without it keeps its bytes, and an older kit
- * refuses a file that has it, naming the field, instead of misreading it. The fields {@code
- * kitVersion} and {@code outdated} are optional.
+ * <p>An optional field, such as {@code kitVersion} or {@code outdated}, needs no new number. Files
+ * without it are unchanged, and an older kit rejects a file with it instead of misreading it.
  *
- * <p>A change after which an older kit would misread a file needs the next number:
+ * <p>If an older kit would misread a file after your change:
  *
  * <ol>
  *   <li>Raise {@link #LATEST}, and write it in the files that use the change.
- *   <li>Convert what has an older number before its fields are checked: in {@link JsonFile#read},
- *       {@code PlanFile.read} and {@link JournalLine#parse}. Old lines of a journal keep their
- *       checksums.
- *   <li>Test that a folder of each older format can still be merged, and gives the same marks.
+ *   <li>Upgrade older files before their fields are checked, in {@link JsonFile#read}, {@code
+ *       PlanFile.read} and {@link JournalLine#parse}. Old journal lines keep their checksums.
+ *   <li>Test that a folder in each older format still merges to the same grades.
  * </ol>
  */
 public final class FileFormat {
@@ -36,7 +33,6 @@ public final class FileFormat {
   static final int FIRST = 1;
   static final int WITH_SKIPPED_RUNS = 2;
 
-  /** The highest number that this kit knows. */
   private static final int LATEST = WITH_SKIPPED_RUNS;
 
   private static final String FIELD = "format";
@@ -50,45 +46,45 @@ public final class FileFormat {
   private static final JsonPrimitive LEGACY_OUTDATED =
       new JsonPrimitive("this mark is that of an earlier plan; runs for the new one are missing");
 
-  /** A regular expression for the beginning of a line in a known format. */
-  static final String KNOWN_START = "\\{\"" + FIELD + "\":[1-" + LATEST + "],";
+  /** Matches the start of a journal line in a supported format. */
+  static final String SUPPORTED_PREFIX = "\\{\"" + FIELD + "\":[1-" + LATEST + "],";
 
   private FileFormat() {}
 
   /**
-   * A file has a format, a field or a value that this kit does not know, so it must not be
-   * replaced. The message is one sentence that names the file and the field.
+   * A file has a format, field or value that this kit does not know, so it must not be overwritten.
+   * The message names the file and the field.
    */
   public static final class UnknownFormatException extends IOException {
 
     private static final long serialVersionUID = 1;
 
-    UnknownFormatException(String sentence) {
-      super(sentence);
+    UnknownFormatException(String message) {
+      super(message);
     }
   }
 
-  /** Requires that this kit knows the format of a file or a line. */
-  static void require(String place, JsonElement json) throws UnknownFormatException {
+  static void requireSupported(String location, JsonElement json) throws UnknownFormatException {
     JsonElement number = json instanceof JsonObject object ? object.get(FIELD) : null;
     if (number == null) {
       return;
     }
-    if (!JsonShape.isWhole(number, FIRST, Long.MAX_VALUE)) {
+    if (!JsonShape.isIntegerInRange(number, FIRST, Long.MAX_VALUE)) {
       throw new UnknownFormatException(
           "%s: format must be a whole number, at least 1, not %s"
-              .formatted(place, PlainText.line(number.toString(), 40)));
+              .formatted(location, PlainText.line(number.toString(), 40)));
     }
-    if (!JsonShape.isWhole(number, FIRST, LATEST)) {
+    if (!JsonShape.isIntegerInRange(number, FIRST, LATEST)) {
       throw new UnknownFormatException(
           "%s uses format %s, but this kit supports only formats up to %d; use the newer kit that wrote the file"
-              .formatted(place, PlainText.line(number.toString(), 40), LATEST));
+              .formatted(location, PlainText.line(number.toString(), 40), LATEST));
     }
   }
 
-  /** Requires the same, and removes the number. */
-  static JsonElement unnumbered(String place, JsonElement json) throws UnknownFormatException {
-    require(place, json);
+  /** Checks that the format is supported, then removes its number. */
+  static JsonElement withoutFormat(String location, JsonElement json)
+      throws UnknownFormatException {
+    requireSupported(location, json);
     if (json instanceof JsonObject object) {
       object.remove(FIELD);
     }
@@ -108,22 +104,21 @@ public final class FileFormat {
     return json;
   }
 
-  /** How a line in this format begins. */
-  static String start(int format) {
+  static String linePrefix(int format) {
     return "{\"" + FIELD + "\":" + format + ",";
   }
 
-  /** A copy of an object in the earliest format that can hold it, beginning with that number. */
-  static JsonObject numbered(JsonElement json) {
+  /** A copy in the oldest format that can represent the object, with that number first. */
+  static JsonObject withFormat(JsonElement json) {
     JsonObject fields = json.getAsJsonObject();
     boolean hasSkipped = fields.get(SKIPPED) instanceof JsonArray runs && !runs.isEmpty();
-    JsonObject numbered = new JsonObject();
-    numbered.addProperty(FIELD, hasSkipped ? WITH_SKIPPED_RUNS : FIRST);
-    fields.asMap().forEach(numbered::add);
+    JsonObject versioned = new JsonObject();
+    versioned.addProperty(FIELD, hasSkipped ? WITH_SKIPPED_RUNS : FIRST);
+    fields.asMap().forEach(versioned::add);
     if (!hasSkipped) {
-      numbered.remove(SKIPPED);
+      versioned.remove(SKIPPED);
     }
-    OPTIONAL.forEach(name -> numbered.asMap().remove(name, JsonNull.INSTANCE));
-    return numbered;
+    OPTIONAL.forEach(name -> versioned.asMap().remove(name, JsonNull.INSTANCE));
+    return versioned;
   }
 }

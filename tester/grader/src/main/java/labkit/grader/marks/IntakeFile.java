@@ -7,36 +7,35 @@ import java.util.Optional;
 import labkit.grader.marks.SubmissionResult.Status;
 
 /**
- * {@code OUT/ID/intake.json}: what is known about a submission besides its runs. With it, results
- * can be computed without the submission's files.
+ * {@code OUT/ID/intake.json}: the outcome of reading, compiling and verifying a submission. With
+ * it, results can be recomputed without the submission's files.
  *
- * @param submission the hash of its files; empty if there was nothing to hash
- * @param status GRADED if it can be run, else why not
+ * @param submission the hash of its files; empty if they could not be read
+ * @param status GRADED if it can be run; otherwise the reason why not
  */
 public record IntakeFile(
     String id, String source, String submission, String kit, Status status, List<String> why) {
 
   public static final String NAME = "intake.json";
 
-  /** How the reason begins if a submission does not compile. */
   public static final String NOT_COMPILED = "it does not compile: ";
 
-  private static final int LONGEST_SENTENCE = 1_000;
+  private static final int MAX_REASON_LENGTH = 1_000;
 
   public IntakeFile {
-    why = why.stream().map(sentence -> PlainText.line(sentence, LONGEST_SENTENCE)).toList();
+    why = why.stream().map(sentence -> PlainText.line(sentence, MAX_REASON_LENGTH)).toList();
   }
 
-  /** Reads the file in a submission's folder; empty if it is missing or broken. */
+  /** Reads the file from a submission's folder; empty if it is missing or corrupt. */
   public static Optional<IntakeFile> read(Path folder) throws IOException {
-    return JsonFile.find(folder.resolve(NAME), IntakeFile.class);
+    return JsonFile.tryRead(folder.resolve(NAME), IntakeFile.class);
   }
 
   public void write(Path folder) throws IOException {
     JsonFile.writeLine(folder.resolve(NAME), this);
   }
 
-  public boolean isRun() {
+  public boolean isRunnable() {
     return status == Status.GRADED;
   }
 }

@@ -4,22 +4,19 @@ import com.google.gson.annotations.SerializedName;
 import java.util.Locale;
 
 /**
- * How a submission is isolated from the machine, the kit and other submissions; strictest first.
+ * How a submission is isolated from the machine, the kit and other submissions. Strictest first.
  */
 public enum Isolation {
   /** Bubblewrap: no network, no other processes, and only the files that it needs. */
   @SerializedName("box")
   BOX,
-  /**
-   * A separate user: it can read public files, but cannot change files or stop processes of others.
-   */
+  /** A separate user, who can read public files but cannot touch others' files or processes. */
   @SerializedName("uid")
   UID,
-  /** No isolation: only for your own code. */
+  /** No isolation. Use it only for code that you trust. */
   @SerializedName("none")
   NONE;
 
-  /** Whether this level is at least as strict as another. */
   public boolean isAtLeast(Isolation other) {
     return compareTo(other) <= 0;
   }

@@ -11,45 +11,46 @@ import java.util.regex.Pattern;
 import labkit.grader.marks.FileFormat.UnknownFormatException;
 
 /**
- * Formats and parses a line of a journal: the number of its format, a checksum, and a run. The
- * first lines that were written have no number.
+ * Formats and parses a journal line: a format number, a checksum and a run. Lines from the earliest
+ * kits have no format number.
  */
 final class JournalLine {
 
   private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
   private static final Pattern LINE =
       Pattern.compile(
-          "(?s)(?:\\{|" + FileFormat.KNOWN_START + ")\"check\":\"(.*?)\",\"run\":(.*)}");
+          "(?s)(?:\\{|" + FileFormat.SUPPORTED_PREFIX + ")\"check\":\"(.*?)\",\"run\":(.*)}");
 
   private JournalLine() {}
 
-  /** The line, without a line end. */
-  static String of(DecidedRun run) {
+  static String format(DecidedRun run) {
     String json = GSON.toJson(run);
     String start =
-        FileFormat.start(run.isSkipped() ? FileFormat.WITH_SKIPPED_RUNS : FileFormat.FIRST);
+        FileFormat.linePrefix(run.isSkipped() ? FileFormat.WITH_SKIPPED_RUNS : FileFormat.FIRST);
     return "%s\"check\":\"%s\",\"run\":%s}".formatted(start, ShortHash.of(json), json);
   }
 
   /**
-   * Parses a line; {@code place} is the file and the number of the line.
+   * Parses a line. The location, a file and line number, is only for messages.
    *
-   * @throws ParseException if the line is damaged; the message says how
+   * @throws ParseException if the line is corrupt; the message says how
    */
-  static DecidedRun parse(String place, String line) throws ParseException, UnknownFormatException {
+  static DecidedRun parse(String location, String line)
+      throws ParseException, UnknownFormatException {
     Matcher parts = LINE.matcher(line);
     if (!parts.matches() || !parts.group(1).equals(ShortHash.of(parts.group(2)))) {
-      throw new ParseException(damage(place, line), 0);
+      throw new ParseException(describeCorruption(location, line), 0);
     }
-    return JsonFile.convert(place, JsonParser.parseString(parts.group(2)), DecidedRun.class);
+    return JsonFile.convert(location, JsonParser.parseString(parts.group(2)), DecidedRun.class);
   }
 
-  /** Another kit's line may look different, but it has the number of its format. */
-  private static String damage(String place, String line) throws UnknownFormatException {
+  /** Checks the format first, so that a newer kit's line is not reported as corrupt. */
+  private static String describeCorruption(String location, String line)
+      throws UnknownFormatException {
     if (!(JsonFile.parse(line) instanceof JsonObject object)) {
       return "is truncated or corrupt";
     }
-    FileFormat.require(place, object);
+    FileFormat.requireSupported(location, object);
     if (!object.has("run")) {
       return "is corrupt: the field run is missing";
     }

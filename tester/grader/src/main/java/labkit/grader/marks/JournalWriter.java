@@ -12,8 +12,8 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 
 /**
- * Appends runs to a journal file of this process. Each line is complete and on the disk before
- * {@link #add} returns. Threading: any thread.
+ * Appends runs to this process's own journal file. Each line is flushed to disk before {@link #add}
+ * returns. Thread-safe.
  */
 public final class JournalWriter implements AutoCloseable {
 
@@ -25,8 +25,8 @@ public final class JournalWriter implements AutoCloseable {
   }
 
   /**
-   * Creates a new file in a submission's folder. Never continues an old file: one of a process with
-   * the same id may end in half a line.
+   * Creates a new journal file in a submission's folder. It never appends to an existing one, which
+   * an earlier process with the same pid may have left with a partial line.
    */
   public static JournalWriter in(Path folder) throws IOException {
     String name = RunJournal.PREFIX + host() + "-" + ProcessHandle.current().pid();
@@ -37,7 +37,7 @@ public final class JournalWriter implements AutoCloseable {
         return new JournalWriter(
             FileChannel.open(file, StandardOpenOption.CREATE_NEW, StandardOpenOption.WRITE));
       } catch (FileAlreadyExistsException _) {
-        // Tries the next name.
+        // Try the next name.
       }
     }
   }
@@ -50,17 +50,17 @@ public final class JournalWriter implements AutoCloseable {
     }
   }
 
-  /** Adds a run. If that fails, for example because the disk is full, the run does not count. */
+  /** Appends a run. If that fails, say because the disk is full, the run does not count. */
   public synchronized void add(DecidedRun run) throws IOException {
     long before = file.position();
-    ByteBuffer line = StandardCharsets.UTF_8.encode(JournalLine.of(run) + "\n");
+    ByteBuffer line = StandardCharsets.UTF_8.encode(JournalLine.format(run) + "\n");
     try {
       while (line.hasRemaining()) {
         file.write(line);
       }
       file.force(false);
     } catch (IOException e) {
-      file.truncate(before); // removes half a line, which readers would report as damaged
+      file.truncate(before); // readers would report a partial line as corrupt
       throw e;
     }
   }

@@ -25,32 +25,31 @@ import labkit.AtomicFile;
 import labkit.grader.marks.FileFormat.UnknownFormatException;
 
 /**
- * Stores a record as a JSON file with the number of its {@link FileFormat}. Equal records give
- * equal bytes, and a file is never incomplete.
+ * Stores records as JSON files with a {@link FileFormat} number. Equal records produce identical
+ * bytes, and writes are atomic.
  */
 public final class JsonFile {
 
   private static final Gson GSON =
       new GsonBuilder()
-          .registerTypeAdapter(OptionalDouble.class, new MarkAdapter())
+          .registerTypeAdapter(OptionalDouble.class, new PointsAdapter())
           .serializeNulls()
           .disableHtmlEscaping()
           .setPrettyPrinting()
           .setStrictness(Strictness.STRICT)
           .create();
 
-  /** For files that consist of one line. */
-  private static final Gson LINE = new Gson();
+  private static final Gson COMPACT_GSON = new Gson();
 
-  /** Some editors begin a text with it. */
+  /** Some editors add this to the start of a file. */
   private static final String BYTE_ORDER_MARK = "\uFEFF";
 
-  /** Larger files cannot come from the grader. */
-  private static final long MOST_BYTES = 64L << 20;
+  /** The grader never writes a file this large. */
+  private static final long MAX_BYTES = 64L << 20;
 
   private JsonFile() {}
 
-  /** A file is missing or broken. The message is one sentence that names the file. */
+  /** A file is missing or corrupt. The message names the file. */
   public static final class BrokenFileException extends IOException {
 
     private static final long serialVersionUID = 1;
@@ -60,12 +59,12 @@ public final class JsonFile {
     }
   }
 
-  /** Stores a mark as a number, or {@code null} if there is none. */
-  private static final class MarkAdapter extends TypeAdapter<OptionalDouble> {
+  /** Stores points as a number, or as {@code null} if there is no grade. */
+  private static final class PointsAdapter extends TypeAdapter<OptionalDouble> {
 
     @Override
-    public void write(JsonWriter out, OptionalDouble mark) throws IOException {
-      out.value(mark.isPresent() ? (Double) mark.getAsDouble() : null);
+    public void write(JsonWriter out, OptionalDouble points) throws IOException {
+      out.value(points.isPresent() ? (Double) points.getAsDouble() : null);
     }
 
     @Override
@@ -81,14 +80,15 @@ public final class JsonFile {
   // ---- Writing
 
   static void write(Path file, Record content) throws IOException {
-    writeText(file, GSON.toJson(FileFormat.numbered(GSON.toJsonTree(content))) + "\n");
+    writeText(file, GSON.toJson(FileFormat.withFormat(GSON.toJsonTree(content))) + "\n");
   }
 
   public static void writeLine(Path file, Record content) throws IOException {
-    writeText(file, LINE.toJson(FileFormat.numbered(LINE.toJsonTree(content))) + "\n");
+    writeText(
+        file, COMPACT_GSON.toJson(FileFormat.withFormat(COMPACT_GSON.toJsonTree(content))) + "\n");
   }
 
-  /** Replaces a file atomically, and returns once the file and its name are on the disk. */
+  /** Replaces a file atomically and durably. */
   public static void writeText(Path file, String text) throws IOException {
     Files.createDirectories(file.toAbsolutePath().getParent());
     AtomicFile.writeDurably(file, text);
@@ -96,20 +96,23 @@ public final class JsonFile {
 
   // ---- Reading
 
-  /** Reads a record. An unknown format, field or value is another error than a broken file. */
+  /**
+   * Reads a record, upgrading it from an older format if necessary.
+   *
+   * @throws BrokenFileException if the file is missing or corrupt
+   * @throws UnknownFormatException if it has an unknown format, field or value
+   */
   public static <T extends Record> T read(Path file, Class<T> type) throws IOException {
-    JsonElement json = FileFormat.unnumbered(file.toString(), json(file));
+    JsonElement json = FileFormat.withoutFormat(file.toString(), readJson(file));
     return convert(file.toString(), FileFormat.upgraded(json, type), type);
   }
 
-  /**
-   * Makes a record of JSON that has exactly its fields; {@code place} is where the JSON is from.
-   */
-  static <T extends Record> T convert(String place, JsonElement json, Class<T> type)
+  /** Converts JSON that has exactly the record's fields. The location is for messages. */
+  static <T extends Record> T convert(String location, JsonElement json, Class<T> type)
       throws UnknownFormatException {
     List<String> problems = JsonShape.problems(json, type);
     if (!problems.isEmpty()) {
-      throw new UnknownFormatException(place + ": " + firstLine(problems.getFirst()));
+      throw new UnknownFormatException(location + ": " + firstLine(problems.getFirst()));
     }
     try {
       return GSON.fromJson(json, type);
@@ -117,7 +120,7 @@ public final class JsonFile {
       // Gson wraps exceptions from a record's constructor.
       Throwable cause = e.getCause() == null ? e : e.getCause();
       throw new UnknownFormatException(
-          place + ": " + firstLine(String.valueOf(cause.getMessage())));
+          location + ": " + firstLine(String.valueOf(cause.getMessage())));
     }
   }
 
@@ -125,8 +128,9 @@ public final class JsonFile {
     return problem.lines().findFirst().orElse("unreadable");
   }
 
-  /** The same, but empty if the file is missing or broken. */
-  public static <T extends Record> Optional<T> find(Path file, Class<T> type) throws IOException {
+  /** Like {@link #read}, but returns empty if the file is missing or corrupt. */
+  public static <T extends Record> Optional<T> tryRead(Path file, Class<T> type)
+      throws IOException {
     try {
       return Optional.of(read(file, type));
     } catch (BrokenFileException _) {
@@ -134,36 +138,36 @@ public final class JsonFile {
     }
   }
 
-  /** A file in one line, with the fields that it has. */
-  public static String line(Path file) throws BrokenFileException {
-    return LINE.toJson(json(file));
+  /** Reformats a file as one line, without adding or removing fields. */
+  public static String readAsOneLine(Path file) throws BrokenFileException {
+    return COMPACT_GSON.toJson(readJson(file));
   }
 
-  /** Requires that this kit knows the format of a file. The file may be missing or broken. */
-  public static void requireKnown(Path file) throws UnknownFormatException {
+  /** Throws if the file has an unsupported format. Ignores a missing or corrupt file. */
+  public static void requireSupported(Path file) throws UnknownFormatException {
     try {
-      FileFormat.require(file.toString(), json(file));
+      FileFormat.requireSupported(file.toString(), readJson(file));
     } catch (BrokenFileException _) {
-      // It has no number.
+      // Then there is no format number to check.
     }
   }
 
-  /** Requires the same of a file with an object in each line. */
-  public static void requireKnownLines(Path file) throws IOException {
+  /** Throws if any line of a JSON lines file has an unsupported format. */
+  public static void requireSupportedLines(Path file) throws IOException {
     if (Files.notExists(file)) {
       return;
     }
     int number = 0;
-    for (String line : lines(file)) {
+    for (String line : readLines(file)) {
       number++;
-      if (!line.startsWith(FileFormat.start(FileFormat.FIRST))) { // most lines need not be parsed
-        FileFormat.require(file + ", line " + number, parse(line));
+      if (!line.startsWith(FileFormat.linePrefix(FileFormat.FIRST))) { // avoids parsing most lines
+        FileFormat.requireSupported(file + ", line " + number, parse(line));
       }
     }
   }
 
-  /** The lines of a file. Replaces damaged bytes, which may be invalid UTF-8. */
-  static List<String> lines(Path file) throws IOException {
+  /** Replaces invalid UTF-8 instead of throwing, so that one corrupt line spoils no others. */
+  static List<String> readLines(Path file) throws IOException {
     String text = new String(Files.readAllBytes(file), StandardCharsets.UTF_8);
     return withoutByteOrderMark(text).lines().toList();
   }
@@ -172,11 +176,11 @@ public final class JsonFile {
     return text.startsWith(BYTE_ORDER_MARK) ? text.substring(1) : text;
   }
 
-  private static JsonElement json(Path file) throws BrokenFileException {
+  private static JsonElement readJson(Path file) throws BrokenFileException {
     String problem;
     try {
-      if (Files.size(file) > MOST_BYTES) {
-        problem = "the file is larger than %s bytes".formatted(MOST_BYTES);
+      if (Files.size(file) > MAX_BYTES) {
+        problem = "the file is larger than %s bytes".formatted(MAX_BYTES);
       } else {
         JsonElement json = parse(Files.readString(file));
         if (!json.isJsonNull()) {
@@ -194,7 +198,7 @@ public final class JsonFile {
     throw new BrokenFileException(file, problem);
   }
 
-  /** Parses a text; JSON's null if it is not exactly one JSON value. */
+  /** Returns JSON null unless the text is exactly one JSON value. */
   static JsonElement parse(String text) {
     try {
       return parseOrThrow(withoutByteOrderMark(text));
@@ -203,7 +207,7 @@ public final class JsonFile {
     }
   }
 
-  /** Parses exactly one JSON value. The message of the exception says where the text is wrong. */
+  /** Parses exactly one JSON value. An exception's message gives the position of the error. */
   static JsonElement parseOrThrow(String text) throws IOException {
     JsonReader reader = new JsonReader(new StringReader(text));
     reader.setStrictness(Strictness.STRICT);

@@ -5,6 +5,7 @@ import com.google.gson.JsonArray;
 import com.google.gson.JsonElement;
 import com.google.gson.JsonObject;
 import com.google.gson.JsonPrimitive;
+import com.google.gson.annotations.SerializedName;
 import java.lang.reflect.ParameterizedType;
 import java.lang.reflect.RecordComponent;
 import java.lang.reflect.Type;
@@ -21,15 +22,15 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks that JSON has exactly the fields of a record with the right types. Only fields that are
- * {@code @Nullable} may be missing. Gson itself would read any missing field as null or 0 and
- * ignore unknown ones.
+ * Checks that JSON has exactly a record's fields, with the right types. Only {@code @Nullable}
+ * fields may be missing. Gson alone would read a missing field as null or 0 and ignore unknown
+ * ones.
  */
 final class JsonShape {
 
   private static final Gson GSON = new Gson();
 
-  /** Reflection would be slow for each line of a journal. */
+  /** Cached, because every journal line is checked. */
   private static final ClassValue<List<RecordComponent>> COMPONENTS =
       new ClassValue<>() {
         @Override
@@ -42,12 +43,11 @@ final class JsonShape {
 
   private JsonShape() {}
 
-  /** All differences between JSON and a record, a sentence with the path of the field each. */
+  /** Returns one message per mismatch, each with the path of the field. */
   static List<String> problems(JsonElement json, Class<? extends Record> type) {
     return problems(json, type, "");
   }
 
-  /** The same for a single field. */
   static List<String> problems(JsonElement json, Type type, String field) {
     JsonShape shape = new JsonShape();
     shape.check(json, type, field);
@@ -62,18 +62,18 @@ final class JsonShape {
     } else if (type == OptionalDouble.class) {
       expect(json.isJsonNull() || isNumber(json), path, "a number", json);
     } else if (type == int.class || type == long.class) {
-      long most = type == int.class ? Integer.MAX_VALUE : Long.MAX_VALUE;
-      boolean isTooLarge = isNumber(json) && json.getAsDouble() > most;
-      String range = isTooLarge ? "at most " + most : "at least 0";
-      expect(isWhole(json, 0, most), path, "a whole number, " + range, json);
+      long max = type == int.class ? Integer.MAX_VALUE : Long.MAX_VALUE;
+      boolean isTooLarge = isNumber(json) && json.getAsDouble() > max;
+      String range = isTooLarge ? "at most " + max : "at least 0";
+      expect(isIntegerInRange(json, 0, max), path, "a whole number, " + range, json);
     } else if (type == double.class || type == Double.class) {
       expect(isNumber(json), path, "a number", json);
     } else if (type == Boolean.class) {
       expect(json instanceof JsonPrimitive value && value.isBoolean(), path, "true or false", json);
     } else if (type == String.class) {
-      expect(isText(json), path, "a string", json);
+      expect(isString(json), path, "a string", json);
     } else if (type instanceof Class<?> choices && choices.isEnum()) {
-      if (!isText(json) || GSON.fromJson(json, choices) == null) {
+      if (!isString(json) || GSON.fromJson(json, choices) == null) {
         expect(false, path, "one of " + names(choices), json);
       }
     } else if (json instanceof JsonObject object) {
@@ -83,8 +83,8 @@ final class JsonShape {
     }
   }
 
-  private void expect(boolean holds, String path, String expected, JsonElement found) {
-    if (!holds) {
+  private void expect(boolean condition, String path, String expected, JsonElement found) {
+    if (!condition) {
       problems.add(
           "%s must be %s, not %s".formatted(path, expected, PlainText.line(found.toString(), 40)));
     }
@@ -94,7 +94,8 @@ final class JsonShape {
     String prefix = path.isEmpty() ? "" : path + ".";
     Set<String> unknown = new LinkedHashSet<>(object.keySet());
     for (RecordComponent component : components) {
-      String name = component.getName();
+      SerializedName key = component.getAccessor().getAnnotation(SerializedName.class);
+      String name = key == null ? component.getName() : key.value();
       if (unknown.remove(name)) {
         check(object.get(name), component.getGenericType(), prefix + name);
       } else if (!component.getAnnotatedType().isAnnotationPresent(Nullable.class)) {
@@ -113,21 +114,23 @@ final class JsonShape {
     }
   }
 
-  /** Elements with a name are identified by it, others by their index. */
+  /** Messages identify an element by its name if it has one, and otherwise by its index. */
   private void checkList(JsonElement json, Type element, String path) {
     if (!(json instanceof JsonArray array)) {
       expect(false, path, "a list", json);
       return;
     }
     for (int i = 0; i < array.size(); i++) {
-      JsonElement own = array.get(i) instanceof JsonObject object ? object.get("name") : null;
+      JsonElement nameField = array.get(i) instanceof JsonObject object ? object.get("name") : null;
       String name =
-          own != null && isText(own) ? PlainText.line(own.getAsString(), 40) : String.valueOf(i);
+          nameField != null && isString(nameField)
+              ? PlainText.line(nameField.getAsString(), 40)
+              : String.valueOf(i);
       check(array.get(i), element, path + "[" + name + "]");
     }
   }
 
-  private static boolean isText(JsonElement json) {
+  private static boolean isString(JsonElement json) {
     return json instanceof JsonPrimitive primitive && primitive.isString();
   }
 
@@ -137,16 +140,16 @@ final class JsonShape {
         && Double.isFinite(primitive.getAsDouble());
   }
 
-  static boolean isWhole(JsonElement json, long least, long most) {
+  static boolean isIntegerInRange(JsonElement json, long min, long max) {
     try {
       long value = isNumber(json) ? new BigDecimal(json.getAsString()).longValueExact() : -1;
-      return least <= value && value <= most;
+      return min <= value && value <= max;
     } catch (ArithmeticException | NumberFormatException _) {
-      return false; // a fraction, or more than a long holds
+      return false; // a fraction, or too large for a long
     }
   }
 
-  /** The names of an enum's constants in JSON, sorted. */
+  /** The JSON names of an enum's constants, sorted. */
   private static Set<String> names(Class<?> choices) {
     return Arrays.stream(choices.getEnumConstants())
         .map(choice -> GSON.toJsonTree(choice).getAsString())

@@ -13,7 +13,7 @@ import labkit.grader.marks.DecidedRun.GradingIdentity;
 import labkit.grader.marks.Plan.LabPart;
 import labkit.grader.marks.Plan.PlannedTest;
 import labkit.grader.marks.Plan.RaftChoice;
-import labkit.grader.marks.RunJournal.TestRecord;
+import labkit.grader.marks.RunJournal.CountedRuns;
 import labkit.grader.marks.SubmissionResult.Audit;
 import labkit.grader.marks.SubmissionResult.Cost;
 import labkit.grader.marks.SubmissionResult.PartResult;
@@ -25,37 +25,35 @@ import org.apache.commons.statistics.interval.Interval;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Computes the results of submissions by a plan.
+ * Computes a submission's result from its journal, according to a plan.
  *
- * @param key the hash of the key of the hidden seeds
- * @param kitVersion the version of the kit that ran the tests; null if it is unknown
+ * @param key the hash of the seed key
+ * @param kitVersion the version of the kit that ran the tests; null if unknown
  */
 public record Marks(
     Plan plan, TestList testList, String kit, String key, @Nullable String kitVersion) {
 
-  private static final double ERROR = 0.05;
+  private static final double ALPHA = 0.05;
 
-  /** The limit for a test that fails with at least one seed. */
-  private static final double MOST_WITH_A_FAILURE = 0.9;
+  private static final double MAX_CREDIT_WITH_FAILURE = 0.9;
 
-  private static final double DIGITS = 1e4;
+  private static final double ROUNDING_SCALE = 1e4;
 
-  /** For runs by a kit whose version is unknown. */
   public Marks(Plan plan, TestList testList, String kit, String key) {
     this(plan, testList, kit, key, null);
   }
 
-  /** Identifies the runs that count for these files of a submission. */
+  /** The identity that a run must have to count for the submission with this hash. */
   public GradingIdentity identity(String submission) {
-    return new GradingIdentity(submission, plan.hashOfRuns(), kit, key);
+    return new GradingIdentity(submission, plan.runSettingsHash(), kit, key);
   }
 
-  /** The result of a submission, before its audit. It has no mark if runs are missing. */
+  /** Computes the result before any audit. It has no grade if runs are missing. */
   public SubmissionResult of(IntakeFile intake, RunJournal journal) {
-    if (!intake.isRun()) {
+    if (!intake.isRunnable()) {
       List<PartResult> parts =
           plan.parts().stream()
-              .map(part -> new PartResult(part.name(), 0, rounded(part.of()), ""))
+              .map(part -> new PartResult(part.name(), 0, rounded(part.maxPoints()), ""))
               .toList();
       return result(intake, journal, intake.status(), intake.why(), parts, List.of());
     }
@@ -63,7 +61,7 @@ public record Marks(
     List<String> missing = new ArrayList<>();
     for (LabPart part : plan.parts()) {
       for (PlannedTest test : part.tests()) {
-        best(part, test, journal).ifPresentOrElse(tests::add, () -> missing.add(test.name()));
+        bestResult(part, test, journal).ifPresentOrElse(tests::add, () -> missing.add(test.name()));
       }
     }
     return missing.isEmpty()
@@ -72,13 +70,18 @@ public record Marks(
             journal,
             Status.GRADED,
             List.of(),
-            PartMarks.of(plan, testList, intake.id(), tests),
+            PartScorer.score(plan, testList, intake.id(), tests),
             tests)
         : result(
-            intake, journal, Status.INCOMPLETE, List.of(missing(missing)), List.of(), List.of());
+            intake,
+            journal,
+            Status.INCOMPLETE,
+            List.of(incompleteMessage(missing)),
+            List.of(),
+            List.of());
   }
 
-  private static String missing(List<String> tests) {
+  private static String incompleteMessage(List<String> tests) {
     String others =
         tests.size() == 1
             ? ""
@@ -94,7 +97,7 @@ public record Marks(
       List<String> why,
       List<PartResult> parts,
       List<ScoredTest> tests) {
-    double of = rounded(plan.of());
+    double maxPoints = rounded(plan.maxPoints());
     double points = rounded(parts.stream().mapToDouble(PartResult::points).sum());
     return new SubmissionResult(
         intake.id(),
@@ -108,8 +111,8 @@ public record Marks(
         why,
         status == Status.INCOMPLETE
             ? OptionalDouble.empty()
-            : OptionalDouble.of(Math.min(points, of)),
-        of,
+            : OptionalDouble.of(Math.min(points, maxPoints)),
+        maxPoints,
         parts,
         tests.stream().map(ScoredTest::result).filter(TestResult::applies).toList(),
         tests.stream().flatMap(test -> test.skipped().stream()).toList(),
@@ -121,45 +124,45 @@ public record Marks(
   // ---- Tests
 
   /**
-   * The first Raft on which runs of a test are missing; empty if its result is decided. A test that
-   * passes all its applicable runs on one Raft needs no other.
+   * The first Raft on which the test still needs runs; empty if the test is complete. A test that
+   * passes every applicable run on one Raft is not run on the other.
    */
-  public Optional<RaftChoice> missing(PlannedTest test, RunJournal journal) {
+  public Optional<RaftChoice> nextRaftToRun(PlannedTest test, RunJournal journal) {
     for (RaftChoice raft : plan.rafts(testList.lab(test.name()))) {
-      TestRecord record = journal.record(test, raft, plan.stops());
-      if (record.missing().isPresent()) {
+      CountedRuns counted = journal.countedRuns(test, raft, plan.stops());
+      if (counted.nextSeed().isPresent()) {
         return Optional.of(raft);
       }
-      if (record.passed() > 0 && record.passed() + record.skipped() == test.seeds()) {
+      if (counted.passed() > 0 && counted.passed() + counted.skipped() == test.seeds()) {
         break;
       }
     }
     return Optional.empty();
   }
 
-  /** The best result over the Rafts of the plan; empty if runs are missing. */
-  private Optional<ScoredTest> best(LabPart part, PlannedTest test, RunJournal journal) {
-    return missing(test, journal).isPresent()
+  /** The best result across the plan's Rafts; empty if runs are missing. */
+  private Optional<ScoredTest> bestResult(LabPart part, PlannedTest test, RunJournal journal) {
+    return nextRaftToRun(test, journal).isPresent()
         ? Optional.empty()
         : plan.rafts(testList.lab(test.name())).stream()
-            .map(raft -> journal.record(test, raft, plan.stops()))
-            .filter(record -> record.missing().isEmpty())
-            .map(record -> new ScoredTest(result(part, test, record), skipped(part, record)))
+            .map(raft -> journal.countedRuns(test, raft, plan.stops()))
+            .filter(counted -> counted.nextSeed().isEmpty())
+            .map(counted -> new ScoredTest(result(part, test, counted), skipped(part, counted)))
             .reduce((best, next) -> isBetter(next.result(), best.result()) ? next : best);
   }
 
   /** A Raft on which no run applies must not hide the failures on the other one. */
   private static boolean isBetter(TestResult next, TestResult best) {
-    return next.credit() > best.credit() || best.seeds() == 0 || best.lacksClasses();
+    return next.credit() > best.credit() || best.seeds() == 0 || best.failedForMissingClasses();
   }
 
-  private static TestResult result(LabPart part, PlannedTest test, TestRecord record) {
-    int passed = record.passed();
-    int seeds = test.seeds() - record.skipped();
+  private static TestResult result(LabPart part, PlannedTest test, CountedRuns counted) {
+    int passed = counted.passed();
+    int seeds = test.seeds() - counted.skipped();
     if (seeds == 0) {
       return new TestResult(test.name(), part.name(), 0, 0, 0, 1, 0, 0, test.points(), List.of());
     }
-    Interval interval = BinomialConfidenceInterval.WILSON_SCORE.fromErrorRate(seeds, passed, ERROR);
+    Interval interval = BinomialConfidenceInterval.WILSON_SCORE.fromErrorRate(seeds, passed, ALPHA);
     double floor = part.withFailures() == null ? test.floor() : 0;
     double credit = credit(passed, seeds, floor);
     return new TestResult(
@@ -172,40 +175,41 @@ public record Marks(
         credit,
         rounded(credit * test.points()),
         test.points(),
-        similar(record, DecidedRun::hasFailed).map(Marks::group).toList());
+        groupByCause(counted, DecidedRun::hasFailed).map(Marks::group).toList());
   }
 
   /**
-   * The credit for a test, from 0 to 1.
+   * The share of a test's points that it earns, from 0 to 1.
    *
-   * @param floor the share of seeds that the skeleton passes, which is worth nothing
+   * @param floor the share of seeds that the skeleton passes, which earns nothing
    */
   private static double credit(int passed, int seeds, double floor) {
     if (passed == seeds) {
       return 1;
     }
     double rate = (double) passed / seeds;
-    return rate <= floor ? 0 : rounded(MOST_WITH_A_FAILURE * (rate - floor) / (1 - floor));
+    return rate <= floor ? 0 : rounded(MAX_CREDIT_WITH_FAILURE * (rate - floor) / (1 - floor));
   }
 
-  /** Rounds to the digits that results have. */
+  /** Rounds to the four decimals that results store. */
   static double rounded(double value) {
-    return Math.round(value * DIGITS) / DIGITS;
+    return Math.round(value * ROUNDING_SCALE) / ROUNDING_SCALE;
   }
 
-  /** Groups some of the runs by their cause. The first run describes its group. */
-  private static Stream<List<DecidedRun>> similar(TestRecord record, Predicate<DecidedRun> filter) {
+  /** Groups the matching runs by cause, in order of first occurrence. */
+  private static Stream<List<DecidedRun>> groupByCause(
+      CountedRuns counted, Predicate<DecidedRun> filter) {
     Map<String, List<DecidedRun>> similar =
-        record.runs().stream()
+        counted.runs().stream()
             .filter(filter)
             .collect(
                 Collectors.groupingBy(
-                    DecidedRun::likeness, LinkedHashMap::new, Collectors.toList()));
+                    DecidedRun::groupingKey, LinkedHashMap::new, Collectors.toList()));
     return similar.values().stream();
   }
 
-  private static List<SkippedRuns> skipped(LabPart part, TestRecord record) {
-    return similar(record, DecidedRun::isSkipped)
+  private static List<SkippedRuns> skipped(LabPart part, CountedRuns counted) {
+    return groupByCause(counted, DecidedRun::isSkipped)
         .map(runs -> {
           DecidedRun first = runs.getFirst();
           return new SkippedRuns(

@@ -4,56 +4,58 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * How a part's points are computed from the tests that count.
+ * Computes a part's points from the tests that count, and explains the arithmetic.
  *
- * @param earned what the tests earn, of {@code most}
- * @param floor what they earn without this part
- * @param of the maximum of the part's points
- * @param left the share that failed runs leave
+ * @param earned the points that those tests earned, out of {@code possible}
+ * @param floor the points that they earn even if the part is unimplemented
+ * @param maxPoints what the whole part is worth
+ * @param multiplier the penalty factor for failed runs; 1 if there is no penalty
  */
-record PartCalculation(double earned, double most, double floor, double of, double left) {
+record PartCalculation(
+    double earned, double possible, double floor, double maxPoints, double multiplier) {
 
   /** With no floors and no excluded tests, the part's points are the sum of its tests'. */
   private boolean isSum() {
-    return floor == 0 && most == of;
+    return floor == 0 && possible == maxPoints;
   }
 
   double points() {
-    double share = isSum() ? earned : (earned - floor) / (most - floor) * of;
-    return earned <= floor ? 0 : Math.min(Marks.rounded(share * left), of);
+    double share = isSum() ? earned : (earned - floor) / (possible - floor) * maxPoints;
+    return earned <= floor ? 0 : Math.min(Marks.rounded(share * multiplier), maxPoints);
   }
 
-  List<String> inWords(String part) {
-    List<String> words = new ArrayList<>();
-    words.add(
+  List<String> explain(String part) {
+    List<String> sentences = new ArrayList<>();
+    sentences.add(
         "The tests that count in this part earned %s of %s points."
-            .formatted(text(earned), text(most)));
+            .formatted(format(earned), format(possible)));
     if (floor > 0) {
-      String without = "Even a solution that skips %s would earn %s".formatted(part, text(floor));
-      words.add(
+      String without = "Even a solution that skips %s would earn %s".formatted(part, format(floor));
+      sentences.add(
           earned <= floor
               ? without + ", and only points above that count."
               : "%s, so that much is subtracted from both numbers, leaving %s of %s."
-                  .formatted(without, text(earned - floor), text(most - floor)));
+                  .formatted(without, format(earned - floor), format(possible - floor)));
     }
     if (earned <= floor) {
-      return words;
+      return sentences;
     }
     String product =
         isSum()
-            ? text(earned)
-            : "%s / %s × %s".formatted(text(earned - floor), text(most - floor), text(of));
-    if (left < 1) {
-      words.add(
+            ? format(earned)
+            : "%s / %s × %s"
+                .formatted(format(earned - floor), format(possible - floor), format(maxPoints));
+    if (multiplier < 1) {
+      sentences.add(
           "Because at least one run failed, the score is reduced by %s%%."
-              .formatted(text(100 * (1 - left))));
-      product += " × " + text(left);
+              .formatted(format(100 * (1 - multiplier))));
+      product += " × " + format(multiplier);
     }
-    words.add("The score for %s is %s = %s points.".formatted(part, product, text(points())));
-    return words;
+    sentences.add("The score for %s is %s = %s points.".formatted(part, product, format(points())));
+    return sentences;
   }
 
-  private static String text(double number) {
+  private static String format(double number) {
     return PlainText.number(number, 2);
   }
 }

@@ -4,30 +4,30 @@ import java.math.BigDecimal;
 import java.math.RoundingMode;
 import java.util.regex.Pattern;
 
-/** Makes texts from a submission safe for other programs. */
+/** Sanitizes text from a submission before it reaches a terminal, page or table. */
 public final class PlainText {
 
   // Control and formatting characters, and unpaired surrogates, which cannot be encoded.
-  private static final Pattern UNSHOWABLE =
+  private static final Pattern UNPRINTABLE =
       Pattern.compile("[\\p{Cntrl}\\p{Cf}\\p{Cs}\\p{Cn}\\p{Co}\\x{2028}\\x{2029}&&[^\\n\\t]]");
 
   private PlainText() {}
 
-  /** The text without control characters except line ends and tabs, cut to a length. */
-  public static String of(String text, int mostCharacters) {
-    String shown = UNSHOWABLE.matcher(text.replace("\r\n", "\n")).replaceAll("\uFFFD");
-    if (shown.length() <= mostCharacters) {
+  /** Replaces control characters other than newlines and tabs, and truncates the text. */
+  public static String of(String text, int maxLength) {
+    String shown = UNPRINTABLE.matcher(text.replace("\r\n", "\n")).replaceAll("\uFFFD");
+    if (shown.length() <= maxLength) {
       return shown;
     }
-    int end = Character.isHighSurrogate(shown.charAt(mostCharacters - 1)) ? 1 : 0;
-    return shown.substring(0, mostCharacters - end) + "…";
+    int end = Character.isHighSurrogate(shown.charAt(maxLength - 1)) ? 1 : 0;
+    return shown.substring(0, maxLength - end) + "…";
   }
 
-  public static String line(String text, int mostCharacters) {
-    return of(text.strip().replaceAll("\\s+", " "), mostCharacters);
+  public static String line(String text, int maxLength) {
+    return of(text.strip().replaceAll("\\s+", " "), maxLength);
   }
 
-  /** A number with at most this many digits after the point, and no trailing zeros. */
+  /** Formats a number with at most this many decimals and no trailing zeros. */
   public static String number(double value, int digits) {
     return BigDecimal.valueOf(value)
         .setScale(digits, RoundingMode.HALF_UP)

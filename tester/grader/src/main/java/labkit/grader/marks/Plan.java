@@ -17,15 +17,14 @@ import labkit.Lab;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is graded, and how many points it is worth.
+ * A grading plan: which tests run, and what they are worth.
  *
- * @param name also determines the seeds: a plan with another name has other seeds
- * @param raft the Rafts on which the tests of Lab 4 run
- * @param isolation the weakest isolation that is allowed
- * @param audit the audit in addition to the runs that make the mark
- * @param allowed by id, what single submissions are allowed: classes and members that they may use,
- *     and tests that do not count for them
- * @param given packages that the students got compiled: a submission without one gets the kit's
+ * @param name also determines the hidden seeds, so renaming the plan changes them
+ * @param raft the Rafts that Lab 4's tests run on
+ * @param isolation the weakest isolation that is acceptable
+ * @param allowed the allowances for individual submissions, by id
+ * @param given packages that students received precompiled; a submission that lacks one is graded
+ *     with the kit's
  */
 public record Plan(
     String name,
@@ -47,7 +46,7 @@ public record Plan(
     given = List.copyOf(given);
   }
 
-  /** A plan that allows no submission more than the others, whose students wrote all packages. */
+  /** A plan with no allowances and no given packages. */
   public Plan(
       String name,
       RaftSetting raft,
@@ -60,12 +59,12 @@ public record Plan(
   }
 
   /**
-   * A part of the labs, such as 4A. It counts only if each part that it needs has half of its
-   * points.
+   * A part of a lab, such as 4A.
    *
-   * @param withFailures the share of its points that is left if any of its runs fails. In a part
-   *     that has it, floors reduce the points of the whole part; otherwise, those of each test.
-   *     Null is not stored, so plans without this newer field keep their hash.
+   * @param needs prerequisites: this part counts only if each of them earns half its points
+   * @param withFailures multiplies the part's points if any run fails. If set, floors apply to the
+   *     part as a whole instead of to each test. Null is not stored, so older plans keep their
+   *     hash.
    */
   public record LabPart(
       String name, List<String> needs, @Nullable Double withFailures, List<PlannedTest> tests) {
@@ -75,43 +74,41 @@ public record Plan(
       tests = List.copyOf(tests);
     }
 
-    /** A part that loses no more points than its failed tests are worth. */
+    /** A part with no extra penalty for failed runs. */
     public LabPart(String name, List<String> needs, List<PlannedTest> tests) {
       this(name, needs, null, tests);
     }
 
-    /** The part with other tests, each made from one of its own. */
-    LabPart with(UnaryOperator<PlannedTest> change) {
+    LabPart mapTests(UnaryOperator<PlannedTest> change) {
       return new LabPart(name, needs, withFailures, tests.stream().map(change).toList());
     }
 
-    /** The part whose tests have these numbers of seeds, by their names. */
+    /** A copy in which each test's number of seeds is computed from its name. */
     LabPart withSeeds(ToIntFunction<String> seeds) {
-      return with(test ->
+      return mapTests(test ->
           new PlannedTest(
               test.name, test.points, seeds.applyAsInt(test.name), test.floor, test.after));
     }
 
-    /** The share of its points that is left if any of its runs fails. */
+    /** The factor applied to the part's points if any of its runs fails. */
     public double leftWithFailures() {
       return withFailures == null ? 1 : withFailures;
     }
 
-    /** The maximum of points. */
-    public double of() {
+    public double maxPoints() {
       return tests.stream().mapToDouble(PlannedTest::points).sum();
     }
   }
 
   /**
-   * A test of a plan.
+   * A test in a plan.
    *
-   * @param points for passing with all seeds
-   * @param floor the share of seeds that pass without the part, which is worth nothing
-   * @param after a part whose mistakes also fail this test: if a run of that part fails, or a test
-   *     of it does not count for the same reason, the other tests of this part get the points of
-   *     this one, unless it runs on the kit's Raft and the mistake is one of the submission's own.
-   *     Null is not stored, as above.
+   * @param points awarded in full only if every seed passes
+   * @param floor the share of seeds that pass even if the part is unimplemented; they earn nothing
+   * @param after keeps one bug from being penalized twice. If this earlier part has a failure, even
+   *     one inherited through its own {@code after}, this test is excluded and its points go to the
+   *     rest of its part. Lab 3 failures do not excuse a test that runs on the kit's Raft. Null is
+   *     not stored.
    */
   public record PlannedTest(
       String name, double points, int seeds, double floor, @Nullable String after) {
@@ -122,16 +119,16 @@ public record Plan(
     }
   }
 
-  /** The Raft on which a submission's Lab 4 is run. */
+  /** The Raft that a submission's Lab 4 runs on. */
   public enum RaftChoice {
     @SerializedName("own")
     OWN,
-    /** The kit's Raft, so that mistakes in Lab 3 cost nothing in Lab 4. */
+    /** The kit's Raft, so that bugs in Lab 3 cost nothing in Lab 4. */
     @SerializedName("given")
     GIVEN
   }
 
-  /** A plan's setting for the Rafts on which the tests of Lab 4 are run. */
+  /** A plan's choice of Rafts for Lab 4's tests. */
   public enum RaftSetting {
     @SerializedName("own")
     OWN(RaftChoice.OWN),
@@ -148,9 +145,9 @@ public record Plan(
     }
   }
 
-  /** The audit that a plan demands besides simulated runs, in which all servers share a process. */
+  /** Whether to audit for shared state, which simulation hides because it uses a single JVM. */
   public enum AuditChoice {
-    /** Repeats some tests with each server and each clerk as a process. */
+    /** Reruns some tests with each server and clerk in a separate process. */
     @SerializedName("processes")
     PROCESSES,
     @SerializedName("none")
@@ -158,62 +155,62 @@ public record Plan(
   }
 
   /**
-   * The limits for runs of a submission.
+   * Resource limits for a submission's runs.
    *
-   * @param patienceSeconds a run counts as hanging after this real time without a step
-   * @param runsPerWorker the number of runs after which a worker process is replaced
+   * @param timeoutSeconds a run is considered hung after this much real time without progress
+   * @param runsPerWorker a worker process is replaced after this many runs
    */
-  public record RunLimits(int patienceSeconds, int heapMb, int runsPerWorker) {
+  public record RunLimits(
+      @SerializedName("patienceSeconds") int timeoutSeconds, int heapMb, int runsPerWorker) {
 
     public static final RunLimits DEFAULT = new RunLimits(20, 1024, 500);
 
-    private static final long LEAST_SILENCE_SECONDS = 60;
+    private static final long MIN_SILENCE_SECONDS = 60;
 
-    /** The real time without a step after which a run counts as hanging. */
-    public Duration patience() {
-      return Duration.ofSeconds(patienceSeconds);
+    public Duration timeout() {
+      return Duration.ofSeconds(timeoutSeconds);
     }
 
-    /** The limit for a whole run: an hour by default, which no run reaches that ends at all. */
-    public Duration longestRun() {
-      return Duration.ofSeconds(180L * patienceSeconds);
+    /** The limit on a whole run: an hour by default, far more than any terminating run needs. */
+    public Duration maxRunTime() {
+      return Duration.ofSeconds(180L * timeoutSeconds);
     }
 
     /**
-     * The silence after which a whole process counts as dead. It is longer than {@link #patience},
-     * so that the process's own watchdog comes first, and long enough for a start.
+     * A worker that is silent for this long is considered dead. It leaves time for the worker to
+     * start, and for its own watchdog to report a {@link #timeout} first.
      */
-    public Duration silence() {
-      return Duration.ofSeconds(Math.max(LEAST_SILENCE_SECONDS, 3L * patienceSeconds));
+    public Duration maxSilence() {
+      return Duration.ofSeconds(Math.max(MIN_SILENCE_SECONDS, 3L * timeoutSeconds));
     }
   }
 
   /**
-   * When to stop a test early. The remaining seeds count as failed.
+   * When to stop a test early; 0 disables a rule. The remaining seeds count as failed.
    *
-   * @param firstFailed stop if this many runs at the beginning have all failed; 0 for never
-   * @param alike stop if this many runs have hung or crashed in the same way; 0 for never
+   * @param maxInitialFailures stop if the test starts with this many failures and no pass
+   * @param maxSimilarCrashes stop once this many runs have hung or crashed in the same way
    */
-  public record StopRules(int firstFailed, int alike) {
+  public record StopRules(
+      @SerializedName("firstFailed") int maxInitialFailures,
+      @SerializedName("alike") int maxSimilarCrashes) {
 
     public static final StopRules DEFAULT = new StopRules(10, 3);
   }
 
-  /** The settings that affect how a run ends, so neither points nor the number of seeds. */
-  private record OfRuns(String name, RunLimits limits) {}
+  /** The settings that affect a run's outcome. Points and the number of seeds do not. */
+  private record RunSettings(String name, RunLimits limits) {}
 
-  /** A hash of all that affects marks. What single submissions may use stands in their results. */
+  /** Hashes everything that affects grades, except allowances, which are stored per student. */
   public String hash() {
     return ShortHash.of(
         GSON.toJson(
-            new Plan(name, raft, isolation, audit, limits, stops, parts, Map.of(), given).json()));
+            new Plan(name, raft, isolation, audit, limits, stops, parts, Map.of(), given)
+                .toJson()));
   }
 
-  /**
-   * The plan as it is stored. The fields {@code allowed} and {@code given} are left out if they are
-   * empty, as in plans of earlier versions.
-   */
-  JsonObject json() {
+  /** Omits {@code allowed} and {@code given} if they are empty, as earlier kits did. */
+  JsonObject toJson() {
     JsonObject json = GSON.toJsonTree(this).getAsJsonObject();
     if (allowed.isEmpty()) {
       json.remove("allowed");
@@ -224,111 +221,100 @@ public record Plan(
     return json;
   }
 
-  /** What the plan allows a submission alone. */
+  /** A submission's allowances: extra classes and members that it may use, and waived tests. */
   public List<String> allowed(String id) {
     return allowed.getOrDefault(id, List.of());
   }
 
-  /** The classes and members among what the plan allows a submission. */
   public List<String> allowedCode(String id) {
     return allowed(id).stream().filter(item -> !isTest(item)).toList();
   }
 
-  /** The tests among what the plan allows a submission: they do not count for it. */
-  public List<String> uncounted(String id) {
+  public List<String> waivedTests(String id) {
     return allowed(id).stream().filter(Plan::isTest).toList();
   }
 
-  /** Whether an allowed item is a test, and no class or member. */
+  /** Whether an entry in {@code allowed} names a test rather than a class or member. */
   public static boolean isTest(String item) {
     return item.matches("Test\\w*");
   }
 
   /**
-   * The hash of the settings that affect a single run. So runs stay valid if points, floors or the
-   * number of seeds change.
+   * Stored runs stay valid while this hash is unchanged, so points, floors and the number of seeds
+   * can be edited freely.
    */
-  public String hashOfRuns() {
-    return ShortHash.of(GSON.toJson(new OfRuns(name, limits)));
+  public String runSettingsHash() {
+    return ShortHash.of(GSON.toJson(new RunSettings(name, limits)));
   }
 
   public Stream<PlannedTest> tests() {
     return parts.stream().flatMap(part -> part.tests().stream());
   }
 
-  /** The test with this name; empty if it is not in the plan. */
   public Optional<PlannedTest> test(String test) {
     return tests().filter(planned -> planned.name().equals(test)).findFirst();
   }
 
-  /** The Rafts on which a lab's tests are run: Lab 3 always uses the submission's own. */
+  /** The Rafts that a lab's tests run on. Lab 3 always uses the submission's own. */
   public List<RaftChoice> rafts(Lab lab) {
     return isOnRaft(lab) ? raft.choices : List.of(RaftChoice.OWN);
   }
 
-  /** The Rafts on which any of the plan's tests run. */
   public Set<RaftChoice> rafts(TestList testList) {
     Set<RaftChoice> all = EnumSet.noneOf(RaftChoice.class);
     labs(testList).forEach(lab -> all.addAll(rafts(lab)));
     return all;
   }
 
-  /** Whether a lab uses a Raft, and another lab writes it. */
+  /** Whether the lab uses Raft without being the lab that implements it. */
   public static boolean isOnRaft(Lab lab) {
     return lab.packages().contains(RAFT) && !lab.testPackage().equals(RAFT);
   }
 
   /**
-   * Whether a mistake that fails tests of an earlier lab can fail those of a later one, too. On the
-   * kit's Raft, mistakes of the submission's own cannot.
+   * Whether a bug that fails the earlier lab could also fail the later one. A bug in the
+   * submission's Raft cannot affect a lab that runs on the kit's Raft.
    */
-  boolean canSpread(Lab earlier, Lab later) {
+  boolean canAffect(Lab earlier, Lab later) {
     return !earlier.testPackage().equals(RAFT) || !rafts(later).contains(RaftChoice.GIVEN);
   }
 
-  /** The labs that have tests in this plan. */
   public List<Lab> labs(TestList testList) {
     return tests().map(test -> testList.lab(test.name())).distinct().toList();
   }
 
-  /** The maximum of points. */
-  public double of() {
-    return parts.stream().mapToDouble(LabPart::of).sum();
+  public double maxPoints() {
+    return parts.stream().mapToDouble(LabPart::maxPoints).sum();
   }
 
-  /** The plan with other parts, each made from one of its own. */
-  Plan with(UnaryOperator<LabPart> change) {
+  Plan mapParts(UnaryOperator<LabPart> change) {
     List<LabPart> changed = parts.stream().map(change).toList();
     return new Plan(name, raft, isolation, audit, limits, stops, changed, allowed, given);
   }
 
-  /**
-   * The same plan with what another one allows single submissions, which changes no marks of
-   * others.
-   */
-  public Plan allowingAsIn(Plan other) {
+  /** A copy with the other plan's allowances, which affect no other students' grades. */
+  public Plan withAllowancesOf(Plan other) {
     return new Plan(name, raft, isolation, audit, limits, stops, parts, other.allowed, given);
   }
 
-  /** The same plan for students who got these packages compiled. */
-  public Plan giving(Collection<String> packages) {
+  public Plan withGivenPackages(Collection<String> packages) {
     return new Plan(
         name, raft, isolation, audit, limits, stops, parts, allowed, List.copyOf(packages));
   }
 
-  /** The plan in which each test has as many seeds as in a default plan with this number. */
+  /** A copy with this many seeds for each of the course's tests, and fewer for scenario tests. */
   public Plan withSeeds(int seeds) {
-    return with(part -> part.withSeeds(test -> DefaultPlan.seeds(test, seeds)));
+    return mapParts(part -> part.withSeeds(test -> DefaultPlan.seeds(test, seeds)));
   }
 
   /**
-   * The plan with new floors. Tests that are not in the map keep theirs. In a part with the field
-   * {@code withFailures}, a floor is never lowered: the skeleton passes less than a solution
-   * without just this part.
+   * A copy with these floors; tests not in the map keep theirs. In a part that sets {@code
+   * withFailures} a floor is never lowered, because the skeleton passes fewer seeds than a solution
+   * that lacks only that part.
    */
   public Plan withFloors(Map<String, Double> floors) {
-    return with(part ->
-        part.with(test -> {
+    return mapParts(part ->
+        part.mapTests(test -> {
           double measured = floors.getOrDefault(test.name, test.floor);
           double floor = part.withFailures == null ? measured : Math.max(test.floor, measured);
           return new PlannedTest(test.name, test.points, test.seeds, floor, test.after);

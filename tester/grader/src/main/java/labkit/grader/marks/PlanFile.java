@@ -24,16 +24,15 @@ import labkit.runner.UsageException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads and writes {@code plan.json}. Unknown fields and invalid values are errors. The number of
- * its {@link FileFormat} is no part of the plan, whose hash does not depend on it.
+ * Reads and writes {@code plan.json}. Unknown fields and invalid values are errors. The {@link
+ * FileFormat} number is not part of the plan, so it does not affect the plan's hash.
  */
 public final class PlanFile {
 
-  /** Its name in the folder of a grading. */
   public static final String NAME = "plan.json";
 
-  private static final int MOST_SEEDS = 100_000;
-  private static final int LEAST_HEAP_MB = 64;
+  private static final int MAX_SEEDS = 100_000;
+  private static final int MIN_HEAP_MB = 64;
   private static final Gson GSON = new Gson();
 
   private final Plan plan;
@@ -44,31 +43,27 @@ public final class PlanFile {
   }
 
   public static void write(Path file, Plan plan) throws IOException {
-    JsonFile.writeText(file, PlanText.of(FileFormat.numbered(plan.json())) + "\n");
+    JsonFile.writeText(file, PlanFormatter.format(FileFormat.withFormat(plan.toJson())) + "\n");
   }
 
   // ---- Reading
 
-  /**
-   * Reads a plan.
-   *
-   * @throws UsageException with all errors of the plan, a line each
-   */
+  /** Reads a plan, or throws a {@link UsageException} that lists every error, one per line. */
   public static Plan read(Path file, TestList testList) throws UnknownFormatException {
-    if (!(FileFormat.unnumbered(file.toString(), parse(file)) instanceof JsonObject json)) {
+    if (!(FileFormat.withoutFormat(file.toString(), parse(file)) instanceof JsonObject json)) {
       throw new UsageException(file + " is not a valid plan: it must contain a JSON object");
     }
     if (json.has("seeds")) { // reported once, not for each test that inherits it
-      requireNone(file, JsonShape.problems(json.get("seeds"), int.class, "seeds"));
+      throwIfAny(file, JsonShape.problems(json.get("seeds"), int.class, "seeds"));
     }
     addDefaults(json);
-    requireNone(file, JsonShape.problems(json, Plan.class));
+    throwIfAny(file, JsonShape.problems(json, Plan.class));
     Plan plan = GSON.fromJson(json, Plan.class);
-    requireNone(file, new PlanFile(plan).check(testList));
+    throwIfAny(file, new PlanFile(plan).check(testList));
     return plan;
   }
 
-  private static void requireNone(Path file, List<String> problems) {
+  private static void throwIfAny(Path file, List<String> problems) {
     if (!problems.isEmpty()) {
       throw new UsageException(
           problems.stream().map(each -> file + ": " + each).collect(Collectors.joining("\n")));
@@ -76,16 +71,16 @@ public final class PlanFile {
   }
 
   private static JsonElement parse(Path file) {
-    String text = text(file);
+    String text = readText(file);
     try {
       return JsonFile.parseOrThrow(text);
     } catch (JsonParseException | IOException e) {
       String message = String.valueOf(e.getMessage());
-      throw new UsageException(file + ", " + JsonMistake.describe(text, message));
+      throw new UsageException(file + ", " + JsonSyntaxError.describe(text, message));
     }
   }
 
-  private static String text(Path file) {
+  private static String readText(Path file) {
     try {
       return JsonFile.withoutByteOrderMark(Files.readString(file));
     } catch (NoSuchFileException _) {
@@ -98,18 +93,19 @@ public final class PlanFile {
     }
   }
 
-  // ---- What a plan may leave out
+  // ---- Defaults
 
-  /** Adds missing fields. The plan's own {@code seeds} is the default for its tests. */
+  /** Fills in missing fields. The top-level {@code seeds} is the default for every test. */
   private static void addDefaults(JsonObject plan) {
     JsonElement seeds = plan.remove("seeds");
-    Map<String, Object> ofTests =
+    Map<String, Object> testDefaults =
         Map.of("seeds", seeds == null ? DefaultPlan.SEEDS : seeds, "floor", 0);
-    Plan defaults = DefaultPlan.with("", List.of()); // without its name and tests it is invalid
+    // An empty name or part list is rejected later.
+    Plan defaults = DefaultPlan.withDefaults("", List.of());
     addMissing(plan, GSON.toJsonTree(defaults).getAsJsonObject().asMap());
     for (JsonObject part : objects(plan, "parts")) {
       addMissing(part, Map.of("needs", List.of()));
-      objects(part, "tests").forEach(test -> addMissing(test, ofTests));
+      objects(part, "tests").forEach(test -> addMissing(test, testDefaults));
     }
   }
 
@@ -121,7 +117,7 @@ public final class PlanFile {
     });
   }
 
-  /** The objects in a list that is a field; none if it is something else. */
+  /** The objects in an array field; empty if the field is not an array. */
   private static List<JsonObject> objects(JsonObject json, String name) {
     return json.get(name) instanceof JsonArray array
         ? array.asList().stream()
@@ -131,7 +127,7 @@ public final class PlanFile {
         : List.of();
   }
 
-  // ---- Values
+  // ---- Validation
 
   private List<String> check(TestList testList) {
     require(!plan.name().isBlank(), "the plan needs a name");
@@ -143,7 +139,7 @@ public final class PlanFile {
     }
     require(!seen.isEmpty(), "the plan contains no tests");
     for (String id : plan.allowed().keySet().stream().sorted().toList()) {
-      for (String test : plan.uncounted(id)) {
+      for (String test : plan.waivedTests(id)) {
         require(testList.has(test), "allowed.%s: unknown test %s", id, test);
       }
     }
@@ -151,20 +147,19 @@ public final class PlanFile {
       require(testList.packages().contains(name), "given: no lab has a package named %s", name);
     }
     RunLimits limits = plan.limits();
-    require(limits.patienceSeconds() >= 1, "limits: 'patienceSeconds' must be at least 1");
-    require(
-        limits.heapMb() >= LEAST_HEAP_MB, "limits: 'heapMb' must be at least %d", LEAST_HEAP_MB);
+    require(limits.timeoutSeconds() >= 1, "limits: 'patienceSeconds' must be at least 1");
+    require(limits.heapMb() >= MIN_HEAP_MB, "limits: 'heapMb' must be at least %d", MIN_HEAP_MB);
     require(limits.runsPerWorker() >= 1, "limits: 'runsPerWorker' must be at least 1");
     return problems;
   }
 
-  private void require(boolean holds, String problem, @Nullable Object... values) {
-    if (!holds) {
+  private void require(boolean condition, String problem, @Nullable Object... values) {
+    if (!condition) {
       problems.add(problem.formatted(values));
     }
   }
 
-  /** A part may only need parts before it, which rules out cycles. */
+  /** A part may depend only on earlier parts, which rules out cycles. */
   private void checkParts() {
     Set<String> before = new HashSet<>();
     for (LabPart part : plan.parts()) {
@@ -186,19 +181,19 @@ public final class PlanFile {
     }
   }
 
-  /** The part may be missing: then the test always counts. */
-  private void checkAfter(PlannedTest test, Set<String> upToItsOwn) {
+  /** {@code after} may name a part that is not in the plan; the test then always counts. */
+  private void checkAfter(PlannedTest test, Set<String> partsSoFar) {
     String after = test.after();
     boolean isLater =
         plan.parts().stream()
             .map(LabPart::name)
             .filter(name -> name.equals(after))
-            .anyMatch(name -> !upToItsOwn.contains(name));
-    boolean isOwn =
+            .anyMatch(name -> !partsSoFar.contains(name));
+    boolean isOwnPart =
         plan.parts().stream()
             .anyMatch(part -> part.name().equals(after) && part.tests().contains(test));
     require(
-        !isLater && !isOwn,
+        !isLater && !isOwnPart,
         "%s: 'after' is %s, but it must name an earlier part",
         test.name(),
         after);
@@ -210,11 +205,11 @@ public final class PlanFile {
     require(
         test.points() >= 0, "%s has %s points; points must not be negative", name, test.points());
     require(
-        test.seeds() >= 1 && test.seeds() <= MOST_SEEDS,
+        test.seeds() >= 1 && test.seeds() <= MAX_SEEDS,
         "%s has %d seeds; the number must be between 1 and %d",
         name,
         test.seeds(),
-        MOST_SEEDS);
+        MAX_SEEDS);
     require(
         test.floor() >= 0 && test.floor() <= 1,
         "%s has a floor of %s; it must be between 0 and 1",

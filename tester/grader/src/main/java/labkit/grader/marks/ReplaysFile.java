@@ -9,8 +9,8 @@ import java.util.Optional;
 import labkit.grader.marks.TestResult.FailureGroup;
 
 /**
- * {@code replays.json} beside a result: commands that repeat failures for a student. They have a
- * file of their own because they are added later and do not change the result.
+ * {@code OUT/ID/replays.json}: commands that let a student reproduce failures. They are kept apart
+ * from the result because they are found later and do not affect it.
  */
 public record ReplaysFile(String submission, List<Replay> lines) {
 
@@ -23,19 +23,19 @@ public record ReplaysFile(String submission, List<Replay> lines) {
   }
 
   /**
-   * The command that repeats one failure.
+   * The command that reproduces one failure.
    *
-   * @param run the run of its {@link FailureGroup}
-   * @param line the command to type; empty if none was found
+   * @param run identifies the failure: see {@link FailureGroup#run}
+   * @param line the command; empty if none was found
    */
   public record Replay(String test, int run, Seed seed, String line) {
 
-    private boolean isOf(String itsTest, FailureGroup failure) {
-      return run == failure.run() && test.equals(itsTest);
+    private boolean reproduces(String testName, FailureGroup failure) {
+      return run == failure.run() && test.equals(testName);
     }
   }
 
-  /** The origin of the seed. */
+  /** Where the command's seed comes from. */
   public enum Seed {
     /** A public seed whose run fails in the same way. */
     @SerializedName("public")
@@ -45,16 +45,15 @@ public record ReplaysFile(String submission, List<Replay> lines) {
     REVEALED
   }
 
-  /** The command for a failure of a test. */
   public Optional<Replay> of(String test, FailureGroup failure) {
     return lines.stream()
-        .filter(line -> line.isOf(test, failure) && !line.line().isEmpty())
+        .filter(line -> line.reproduces(test, failure) && !line.line().isEmpty())
         .findFirst();
   }
 
-  /** Whether a command for a failure was looked for. */
-  public boolean has(String test, FailureGroup failure) {
-    return lines.stream().anyMatch(line -> line.isOf(test, failure));
+  /** Whether this failure has been searched for, even without success. */
+  public boolean wasSearched(String test, FailureGroup failure) {
+    return lines.stream().anyMatch(line -> line.reproduces(test, failure));
   }
 
   public void write(Path folder) throws IOException {
@@ -62,7 +61,7 @@ public record ReplaysFile(String submission, List<Replay> lines) {
   }
 
   /**
-   * Reads it from a submission's folder; {@link #NONE} if it is missing or belongs to other files.
+   * Returns {@link #NONE} if the file is missing or belongs to another version of the submission.
    */
   public static ReplaysFile read(Path folder, SubmissionResult result) throws IOException {
     Path file = folder.resolve(NAME);

@@ -22,54 +22,48 @@ import labkit.grader.marks.Plan.RaftChoice;
 import labkit.grader.marks.Plan.StopRules;
 
 /**
- * All decided runs of a submission, from the files of all processes that graded it. The order of
- * files and lines does not matter.
+ * All of a submission's completed runs, merged from the journal files of every process that graded
+ * it. The order of files and lines does not matter.
  */
 public final class RunJournal {
 
   static final String PREFIX = "runs-";
   static final String SUFFIX = ".jsonl";
 
-  /** A pattern for the names of its files. */
-  public static final String FILES = PREFIX + "*" + SUFFIX;
+  public static final String FILE_GLOB = PREFIX + "*" + SUFFIX;
 
-  /** The lines of each run. Several files may have the same run. */
+  /** A list, because several files may record the same run. */
   private final Map<RunKey, List<DecidedRun>> runs = new HashMap<>();
 
-  private final List<String> damage = new ArrayList<>();
-  private final List<String> foreign = new ArrayList<>();
+  private final List<String> corruptLines = new ArrayList<>();
+  private final List<String> ignored = new ArrayList<>();
 
-  /** A journal without runs. */
   public RunJournal() {}
 
-  /**
-   * Reads all files in a submission's folder. Runs with another identity or weaker isolation are
-   * left out.
-   */
-  public static RunJournal read(Path folder, GradingIdentity identity, Isolation least)
+  /** Reads a submission's journal, ignoring runs with another identity or weaker isolation. */
+  public static RunJournal read(Path folder, GradingIdentity identity, Isolation minIsolation)
       throws IOException {
     RunJournal journal = new RunJournal();
     for (Path file : files(folder)) {
-      journal.readFile(file, identity, least);
+      journal.readFile(file, identity, minIsolation);
     }
     return journal;
   }
 
   /**
-   * Requires that this kit knows the formats of all lines in a submission's folder. {@link #read}
-   * finds unknown fields and values as well, but takes longer.
+   * Throws if any journal line has an unsupported format. {@link #read} also detects unknown fields
+   * and values, but is slower.
    */
-  public static void requireKnown(Path folder) throws IOException {
+  public static void requireSupported(Path folder) throws IOException {
     for (Path file : files(folder)) {
-      JsonFile.requireKnownLines(file);
+      JsonFile.requireSupportedLines(file);
     }
   }
 
-  /** All files in a submission's folder, by name. */
   private static List<Path> files(Path folder) throws IOException {
     List<Path> sorted = new ArrayList<>();
     if (Files.isDirectory(folder)) {
-      try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, FILES)) {
+      try (DirectoryStream<Path> files = Files.newDirectoryStream(folder, FILE_GLOB)) {
         files.forEach(sorted::add);
       }
     }
@@ -77,31 +71,32 @@ public final class RunJournal {
     return sorted;
   }
 
-  private void readFile(Path file, GradingIdentity identity, Isolation least) throws IOException {
+  private void readFile(Path file, GradingIdentity identity, Isolation minIsolation)
+      throws IOException {
     Map<String, Integer> others = new TreeMap<>();
     int number = 0;
-    for (String line : JsonFile.lines(file)) {
+    for (String line : JsonFile.readLines(file)) {
       number++;
       if (line.isEmpty()) {
         continue;
       }
       try {
         DecidedRun run = JournalLine.parse(file + ", line " + number, line);
-        if (!run.of().equals(identity)) {
-          others.merge(run.of().difference(identity), 1, Integer::sum);
-        } else if (!run.isolation().isAtLeast(least)) {
+        if (!run.identity().equals(identity)) {
+          others.merge(run.identity().describeDifference(identity), 1, Integer::sum);
+        } else if (!run.isolation().isAtLeast(minIsolation)) {
           others.merge("weaker isolation than the plan requires", 1, Integer::sum);
         } else {
           add(run);
         }
       } catch (ParseException e) {
-        damage.add(
+        corruptLines.add(
             "%s, line %d %s; ignoring that run"
                 .formatted(file.getFileName(), number, e.getMessage()));
       }
     }
     others.forEach((what, lines) ->
-        foreign.add(
+        ignored.add(
             "%s: ignoring %d %s made with %s"
                 .formatted(file.getFileName(), lines, lines == 1 ? "run" : "runs", what)));
   }
@@ -110,26 +105,25 @@ public final class RunJournal {
     runs.computeIfAbsent(run.key(), _ -> new ArrayList<>()).add(run);
   }
 
-  /** The run with this key; empty if it is not decided. */
+  /** Returns empty if the run has not completed, and a failure if its records disagree. */
   public Optional<DecidedRun> run(RunKey key) {
     List<DecidedRun> same = runs.getOrDefault(key, List.of());
     return same.stream()
-        .min(DecidedRun.IN_ANY_ORDER)
+        .min(DecidedRun.CANONICAL_ORDER)
         .map(first ->
-            same.stream().allMatch(first::isLike)
+            same.stream().allMatch(first::matches)
                 ? first
-                : first.notDeterministic(
+                : first.asNondeterministic(
                     "not deterministic: the same seed produced different runs"));
   }
 
   /**
-   * The runs of one test that count, in the order of their seeds. Runs after the point where the
-   * plan says to stop never count, even if they exist. So the result does not depend on which runs
-   * were made first.
+   * The runs of one test that count, in seed order. Runs past the plan's stopping point never count
+   * even if they exist, so the result does not depend on which runs finished first.
    *
-   * @param missing the number of the next seed to run; empty if there is none
+   * @param nextSeed the number of the next seed to run; empty if the test is complete
    */
-  public record TestRecord(List<DecidedRun> runs, OptionalInt missing) {
+  public record CountedRuns(List<DecidedRun> runs, OptionalInt nextSeed) {
 
     int passed() {
       return (int) runs.stream().filter(DecidedRun::hasPassed).count();
@@ -140,8 +134,7 @@ public final class RunJournal {
     }
   }
 
-  /** Selects the runs of a test on a Raft. */
-  public TestRecord record(PlannedTest test, RaftChoice raft, StopRules stops) {
+  public CountedRuns countedRuns(PlannedTest test, RaftChoice raft, StopRules stops) {
     List<DecidedRun> counted = new ArrayList<>();
     Map<String, Integer> crashes = new HashMap<>();
     boolean hasPassed = false;
@@ -149,7 +142,7 @@ public final class RunJournal {
     for (int k = 1; k <= test.seeds(); k++) {
       Optional<DecidedRun> found = run(new RunKey(test.name(), raft, k));
       if (found.isEmpty()) {
-        return new TestRecord(counted, OptionalInt.of(k));
+        return new CountedRuns(counted, OptionalInt.of(k));
       }
       DecidedRun run = found.get();
       counted.add(run);
@@ -158,24 +151,24 @@ public final class RunJournal {
       }
       applicable++;
       hasPassed |= run.hasPassed();
-      boolean allFailed = !hasPassed && applicable == stops.firstFailed();
+      boolean allFailed = !hasPassed && applicable == stops.maxInitialFailures();
       boolean tooManyCrashes =
           run.outcome() == Outcome.CRASHED
-              && crashes.merge(run.likeness(), 1, Integer::sum) == stops.alike();
+              && crashes.merge(run.groupingKey(), 1, Integer::sum) == stops.maxSimilarCrashes();
       if (allFailed || tooManyCrashes) {
         break;
       }
     }
-    return new TestRecord(counted, OptionalInt.empty());
+    return new CountedRuns(counted, OptionalInt.empty());
   }
 
-  /** Problems with lines that do not count, a sentence each. */
+  /** Messages about lines that were ignored. */
   public List<String> problems() {
-    return Stream.concat(damage.stream(), foreign.stream()).toList();
+    return Stream.concat(corruptLines.stream(), ignored.stream()).toList();
   }
 
-  public List<String> damage() {
-    return List.copyOf(damage);
+  public List<String> corruptLines() {
+    return List.copyOf(corruptLines);
   }
 
   /** The weakest isolation of all runs; empty if there are no runs. */

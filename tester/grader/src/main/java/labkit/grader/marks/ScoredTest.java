@@ -4,7 +4,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
 
-/** The result of a test's applicable runs, and the runs that were left out of it. */
+/** A test's result, and the runs left out of it because the test could not set up its situation. */
 record ScoredTest(TestResult result, List<SkippedRuns> skipped) {
 
   /** The most frequent reason if no run applied; empty if the test counts. */

@@ -5,7 +5,7 @@ import java.security.MessageDigest;
 import java.util.HexFormat;
 import labkit.Sha256;
 
-/** SHA-256, shortened to a length that is enough within one grading. */
+/** SHA-256, truncated to 64 bits, which is plenty to rule out accidental collisions. */
 public final class ShortHash {
 
   private static final int BYTES = 8;
@@ -20,14 +20,14 @@ public final class ShortHash {
     return add(text.getBytes(StandardCharsets.UTF_8));
   }
 
-  /** Adds bytes. Their length is hashed too, so that the boundaries between additions matter. */
+  /** Also hashes the length, so that "ab" + "c" differs from "a" + "bc". */
   public ShortHash add(byte[] bytes) {
     digest.update((bytes.length + ":").getBytes(StandardCharsets.US_ASCII));
     digest.update(bytes);
     return this;
   }
 
-  /** The hash in hexadecimal digits. May be called only once. */
+  /** Returns the hash in hexadecimal. Call it only once. */
   @Override
   public String toString() {
     return HexFormat.of().formatHex(digest.digest(), 0, BYTES);

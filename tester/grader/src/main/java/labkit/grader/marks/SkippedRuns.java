@@ -3,10 +3,10 @@ package labkit.grader.marks;
 import org.apache.commons.lang3.Validate;
 
 /**
- * Runs of one test that did not apply to a submission for the same reason.
+ * Runs of one test that did not apply, all for the same reason.
  *
- * @param reason the reason that the first of these runs gave
- * @param run the number of that run's seed, not the seed itself
+ * @param reason as given by the first of these runs
+ * @param run which of the test's seeds that run used, counting from 1
  */
 public record SkippedRuns(String test, String part, String reason, int count, int run) {
 

@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.List;
 
 /**
- * {@code OUT/ID/students.json}: who has handed in a submission, as the learning system knows them.
- * Gradings of earlier versions have no such file.
+ * {@code OUT/ID/students.json}: a submission's authors, as the LMS identifies them. Results from
+ * earlier kits lack this file.
  */
 public record StudentsFile(List<Student> students) {
 
@@ -16,27 +16,22 @@ public record StudentsFile(List<Student> students) {
     students = List.copyOf(students);
   }
 
-  /**
-   * A student of a submission; a group has several.
-   *
-   * @param number the student's number or id; may be empty
-   * @param email may be empty
-   */
+  /** One author. The student number and the email address may be empty. */
   public record Student(String name, String number, String email) {
 
-    /** Whether a grade book can find the student by more than the name. */
+    /** Whether a grade book can match the student by something other than the name. */
     boolean isIdentified() {
       return !number.isEmpty() || !email.isEmpty();
     }
   }
 
-  /** Reads the file in a submission's folder; without students if it is missing or broken. */
+  /** Returns no students if the file is missing or corrupt. */
   public static StudentsFile read(Path folder) throws IOException {
-    return JsonFile.find(folder.resolve(NAME), StudentsFile.class)
+    return JsonFile.tryRead(folder.resolve(NAME), StudentsFile.class)
         .orElse(new StudentsFile(List.of()));
   }
 
-  /** Writes the file if the system tells more than names. */
+  /** Writes the file only if the LMS provided more than names. */
   public void write(Path folder) throws IOException {
     if (students.stream().anyMatch(Student::isIdentified)) {
       JsonFile.writeLine(folder.resolve(NAME), this);

@@ -10,18 +10,17 @@ import org.apache.commons.lang3.Validate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * {@code result.json}: the result of one submission. It is determined by the files, the plan, the
- * kit and the key, except for its {@link Cost}.
+ * {@code OUT/ID/result.json}: one submission's result. Everything but its {@link Cost} is
+ * determined by the files, the plan, the kit and the seed key.
  *
- * @param id the submission's id, which is the name of its folder
+ * @param id the submission's id, which is also its folder name
  * @param kitVersion the version of the kit that ran the tests; null if that kit did not record it
- * @param keyHash a hash of the key of the hidden seeds
- * @param isolation the weakest isolation of all its runs
- * @param why the reasons for the status, a sentence each
- * @param points the mark; empty if the grading is incomplete or needs a review
- * @param of the maximum of points
+ * @param keyHash the hash of the seed key
+ * @param isolation the weakest isolation of any run
+ * @param why the reasons for the status, one sentence each
+ * @param points the grade; empty if grading is incomplete or needs review
  * @param tests the tests that had at least one applicable run
- * @param skipped the runs that did not apply, of all tests
+ * @param skipped the runs that did not apply, across all tests
  * @param outdated true if the plan has changed since this grade was computed; otherwise null, which
  *     is not stored
  */
@@ -46,25 +45,24 @@ public record SubmissionResult(
 
   public static final String NAME = "result.json";
 
-  private static final String OF_EARLIER_PLAN =
+  private static final String OUTDATED_NOTE =
       "this grade was computed with an earlier plan; the runs for the current plan have not finished";
 
   public SubmissionResult {
     Validate.isTrue(!id.isBlank(), "id is empty");
-    TestResult.requireAmounts(points.orElse(0), of);
-    boolean isMarked = status != Status.REVIEW && status != Status.INCOMPLETE;
+    TestResult.requireValidPoints(points.orElse(0), of);
+    boolean hasGrade = status != Status.REVIEW && status != Status.INCOMPLETE;
     Validate.isTrue(
-        points.isPresent() == isMarked,
+        points.isPresent() == hasGrade,
         "status %s must have %s",
         status,
-        isMarked ? "points" : "no points");
+        hasGrade ? "points" : "no points");
     why = List.copyOf(why);
     parts = List.copyOf(parts);
     tests = List.copyOf(tests);
     skipped = List.copyOf(skipped);
   }
 
-  /** Reads the result in a submission's folder. */
   public static SubmissionResult read(Path folder) throws IOException {
     Path file = folder.resolve(NAME);
     SubmissionResult result = JsonFile.read(file, SubmissionResult.class);
@@ -82,29 +80,28 @@ public record SubmissionResult(
     JsonFile.write(folder.resolve(NAME), this);
   }
 
-  /** The result without its cost, to compare two gradings. */
+  /** Zeroes the cost, so that results from two grading runs can be compared. */
   public SubmissionResult withoutCost() {
     return with(status, why, points, audit, new Cost(0, 0));
   }
 
-  /** The result after an audit that agrees. */
-  public SubmissionResult with(Audit itsAudit) {
-    return with(status, why, points, itsAudit, cost);
+  public SubmissionResult with(Audit newAudit) {
+    return with(status, why, points, newAudit, cost);
   }
 
-  /** The result with one more sentence about its status. */
+  /** Adds a sentence to {@link #why}. */
   public SubmissionResult withNote(String sentence) {
     List<String> sentences = new ArrayList<>(why);
     sentences.add(sentence);
     return with(status, sentences, points, audit, cost);
   }
 
-  /** The result without a mark, because its audit is missing or differs. */
-  public SubmissionResult withoutMark(Status now, String sentence, Audit itsAudit) {
-    return with(now, List.of(sentence), OptionalDouble.empty(), itsAudit, cost);
+  /** Withholds the grade because the audit is unfinished or has failed. */
+  public SubmissionResult withoutGrade(Status newStatus, String sentence, Audit newAudit) {
+    return with(newStatus, List.of(sentence), OptionalDouble.empty(), newAudit, cost);
   }
 
-  /** The same mark, while runs for a newer plan are missing. */
+  /** Keeps this grade, but flags that the runs for a newer plan have not finished. */
   public SubmissionResult ofEarlierPlan() {
     if (isOfEarlierPlan()) {
       return this;
@@ -118,7 +115,7 @@ public record SubmissionResult(
         keyHash,
         isolation,
         status,
-        withNote(OF_EARLIER_PLAN).why,
+        withNote(OUTDATED_NOTE).why,
         points,
         of,
         parts,
@@ -129,17 +126,17 @@ public record SubmissionResult(
         true);
   }
 
-  /** Whether its mark is that of an earlier plan than the class has now. */
+  /** Whether this grade was computed with an earlier plan. */
   public boolean isOfEarlierPlan() {
     return status == Status.GRADED && Boolean.TRUE.equals(outdated);
   }
 
   private SubmissionResult with(
-      Status itsStatus,
-      List<String> itsWhy,
-      OptionalDouble itsPoints,
-      Audit itsAudit,
-      Cost itsCost) {
+      Status newStatus,
+      List<String> newWhy,
+      OptionalDouble newPoints,
+      Audit newAudit,
+      Cost newCost) {
     return new SubmissionResult(
         id,
         submission,
@@ -148,56 +145,54 @@ public record SubmissionResult(
         plan,
         keyHash,
         isolation,
-        itsStatus,
-        itsWhy,
-        itsPoints,
+        newStatus,
+        newWhy,
+        newPoints,
         of,
         parts,
         tests,
         skipped,
-        itsAudit,
-        itsCost,
+        newAudit,
+        newCost,
         outdated);
   }
 
   public record PlanId(String name, String hash) {
 
-    /** Both in one text, as tables have them. */
+    /** The name and hash as they appear in tables. */
     public String label() {
       return name + " " + hash;
     }
   }
 
   /**
-   * A part of a lab, such as 4A.
+   * The score for one part of a lab, such as 4A.
    *
-   * @param points the points of all its tests, or less
-   * @param of the maximum of points
-   * @param why one sentence if it has fewer points than its tests; empty if not
+   * @param why explains any difference from the sum of its tests' points; otherwise empty
    */
   public record PartResult(String name, double points, double of, String why) {
 
     public PartResult {
-      TestResult.requireAmounts(points, of);
+      TestResult.requireValidPoints(points, of);
     }
   }
 
   public enum Status {
-    /** All runs of the plan are decided. */
+    /** All of the plan's runs have completed. */
     GRADED,
-    /** It was not run, because it has files or code that are not allowed. */
+    /** The submission was not run, because it has files or code that are not allowed. */
     REFUSED,
     NOT_COMPILED,
-    /** All runs are decided, but a person must review it before it gets a mark. */
+    /** All runs have completed, but a person must review the submission before it gets a grade. */
     REVIEW,
-    /** Runs are missing, so there is no mark yet. */
+    /** Runs are missing, so there is no grade yet. */
     INCOMPLETE
   }
 
   /**
-   * Whether tests still pass with each server as a process.
+   * Whether tests still pass with each server in a separate process.
    *
-   * @param tests the tests that do not
+   * @param tests the tests that failed
    */
   public record Audit(Verdict verdict, List<String> tests) {
 
@@ -214,7 +209,7 @@ public record SubmissionResult(
     }
   }
 
-  /** The cost of the grading, which may differ between equal gradings. */
+  /** What grading consumed, which may vary even when everything else is identical. */
   public record Cost(int runs, double cpuSeconds) {
 
     public Cost {

@@ -19,27 +19,27 @@ import labkit.Lab;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All tests of the labs that {@code build/labs} lists. They are read from sources, because test
- * classes cannot be loaded without a solution.
+ * The tests of all labs in {@code build/labs}. They are parsed from source, because test classes
+ * cannot be loaded without a solution.
  */
 public final class TestList {
 
   private static final Path SOURCES = Path.of("src", "test", "java");
 
-  private static @Nullable TestList ofKit;
+  private static @Nullable TestList cached;
 
   private final Path sources;
   private final List<Lab> labs;
-  private final List<LabTest> all = new ArrayList<>();
-  private final SequencedMap<String, LabTest> byName = new LinkedHashMap<>();
+  private final List<Entry> all = new ArrayList<>();
+  private final SequencedMap<String, Entry> byName = new LinkedHashMap<>();
 
   private TestList(Path sources, List<Lab> labs) {
     this.sources = sources;
     this.labs = labs;
   }
 
-  /** A test, its file, and the first lab that has it. */
-  private record LabTest(String name, Path file, Lab lab) {
+  /** A test, its source file, and the first lab that includes it. */
+  private record Entry(String name, Path file, Lab lab) {
 
     Part part() {
       String part =
@@ -47,7 +47,7 @@ public final class TestList {
       return new Part(lab.part(), part);
     }
 
-    /** As in the course, the name of a test of Lab 5 can end with 5A. */
+    /** Follows the course's convention that a test in part 5A has a name ending in 5A. */
     private Optional<String> partInName() {
       String end = name.substring(Math.max(0, name.length() - lab.part().length() - 1));
       return Optional.of(end)
@@ -56,58 +56,57 @@ public final class TestList {
   }
 
   /**
-   * What a plan can have as a part.
+   * A part that a plan can grade.
    *
    * @param lab the second column of {@code build/labs}, such as 3
-   * @param name such as 3A; that of the lab if its tests name no parts
+   * @param name such as 3A, or the lab's name if its tests name no parts
    */
   public record Part(String lab, String name) {
 
-    /** Whether a user who types this means the part, alone or with its lab. */
-    boolean isNamed(String typed) {
-      return name.equalsIgnoreCase(typed) || lab.equalsIgnoreCase(typed);
+    /** Whether the user's text names this part or its whole lab. */
+    boolean matches(String requested) {
+      return name.equalsIgnoreCase(requested) || lab.equalsIgnoreCase(requested);
     }
   }
 
-  /** Reads the tests of this kit, which stay the same while this program runs. */
+  /** Reads the kit's tests once, and caches them for the life of the process. */
   public static synchronized TestList read() throws IOException {
-    TestList known = ofKit;
-    if (known == null) {
-      known = read(SOURCES, Lab.all());
-      ofKit = known;
+    TestList parsed = cached;
+    if (parsed == null) {
+      parsed = read(SOURCES, Lab.all());
+      cached = parsed;
     }
-    return known;
+    return parsed;
   }
 
-  /** Reads the tests of some labs below a source root. */
   static TestList read(Path sources, List<Lab> labs) throws IOException {
     TestList list = new TestList(sources, labs);
-    Map<Path, TestSource> known = new HashMap<>();
+    Map<Path, TestSource> parsed = new HashMap<>();
     for (Lab lab : labs) {
       Path first = sources.resolve(lab.testClass().replace('.', '/') + ".java");
-      list.add(lab, first, known, new HashSet<>());
+      list.add(lab, first, parsed, new HashSet<>());
     }
     return list;
   }
 
-  /** Adds the tests of a class, then those of the classes that always run after it. */
-  private void add(Lab lab, Path file, Map<Path, TestSource> known, Set<Path> seen)
+  /** Adds a class's tests, then those of the classes in its {@code @LabTest(with = ...)}. */
+  private void add(Lab lab, Path file, Map<Path, TestSource> parsed, Set<Path> seen)
       throws IOException {
     if (!seen.add(file) || !Files.exists(file)) {
       return;
     }
-    TestSource source = known.get(file);
-    if (source == null) { // else an earlier lab has its tests, too
+    TestSource source = parsed.get(file);
+    if (source == null) { // otherwise an earlier lab has already added its tests
       source = TestSource.read(sources, file);
-      known.put(file, source);
+      parsed.put(file, source);
       for (String name : source.tests()) {
-        LabTest test = new LabTest(name, file, lab);
+        Entry test = new Entry(name, file, lab);
         all.add(test);
         byName.putIfAbsent(name, test);
       }
     }
     for (Path included : source.included()) {
-      add(lab, included, known, seen);
+      add(lab, included, parsed, seen);
     }
   }
 
@@ -122,12 +121,11 @@ public final class TestList {
     return test(test).lab();
   }
 
-  /** The packages that the labs need. */
   Set<String> packages() {
     return Lab.packagesOf(labs);
   }
 
-  /** The packages that a handout of these labs, and others of the same parts, gives compiled. */
+  /** The packages that a handout for these labs provides precompiled. */
   public Set<String> packagesGivenWith(Collection<Lab> chosen) {
     Set<String> parts = chosen.stream().map(Lab::part).collect(Collectors.toSet());
     return Lab.packagesOfOthers(labs.stream().filter(lab -> parts.contains(lab.part())).toList());
@@ -138,8 +136,8 @@ public final class TestList {
     return test(test).part();
   }
 
-  private LabTest test(String name) {
-    LabTest test = byName.get(name);
+  private Entry test(String name) {
+    Entry test = byName.get(name);
     if (test == null) {
       throw new IllegalArgumentException("unknown test " + name);
     }
@@ -147,14 +145,12 @@ public final class TestList {
   }
 
   /**
-   * A number by which tests are sorted in the order of their labs, each with its scripts first:
-   * they take the least time, and show many mistakes.
+   * Sorts tests by lab, with each lab's scripts first because they are quick and catch many bugs.
    */
-  public int order(String test) {
+  public int sortIndex(String test) {
     return 2 * labs.indexOf(lab(test)) + (isScript(test) ? 0 : 1);
   }
 
-  /** Whether a test runs a script of the kit. */
   public static boolean isScript(String test) {
     return Lab.isScriptTest(test);
   }
@@ -167,31 +163,28 @@ public final class TestList {
     return isScript(test) || test.startsWith("TestContract") || test.startsWith("TestTorture");
   }
 
-  /** Whether a solution that lacks the test's own part passes the test with every seed. */
+  /** Whether the test passes on every seed even if its own part is unimplemented. */
   public static boolean passesWithoutItsPart(String test) {
-    return KnownTest.floor(test) == 1;
+    return TestMetadata.floor(test) == 1;
   }
 
   /** Whether bugs in an earlier part are known to fail this test. */
   public static boolean isAfter(String test, String part) {
-    return KnownTest.after(test).filter(part::equals).isPresent();
+    return TestMetadata.after(test).filter(part::equals).isPresent();
   }
 
-  /**
-   * The command that repeats a run. There may be more variables of make, each with a space behind
-   * it.
-   */
-  public String replay(String variables, String test, long seed) {
+  /** The command that replays a run. Each extra make variable must be followed by a space. */
+  public String replayCommand(String variables, String test, long seed) {
     return "make %sSIM=1 SEED=%d RUN=\"-run '^%s$'\" %s"
         .formatted(variables, seed, test, lab(test).name());
   }
 
-  /** Why a plan cannot have this test; empty if it can. */
+  /** Why a plan cannot use this test name; empty if it can. */
   public Optional<String> problem(String name) {
     List<Path> files =
-        all.stream().filter(test -> test.name().equals(name)).map(LabTest::file).toList();
+        all.stream().filter(test -> test.name().equals(name)).map(Entry::file).toList();
     return switch (files.size()) {
-      case 0 -> Optional.of("unknown test " + name + similar(name));
+      case 0 -> Optional.of("unknown test " + name + suggestion(name));
       case 1 -> Optional.empty();
       default ->
           Optional.of(
@@ -200,9 +193,9 @@ public final class TestList {
     };
   }
 
-  private String similar(String test) {
+  private String suggestion(String test) {
     return byName.sequencedKeySet().stream()
-        .filter(known -> known.equalsIgnoreCase(test) || known.equalsIgnoreCase("Test" + test))
+        .filter(name -> name.equalsIgnoreCase(test) || name.equalsIgnoreCase("Test" + test))
         .findFirst()
         .map("; did you mean %s?"::formatted)
         .orElse("");
@@ -210,17 +203,17 @@ public final class TestList {
 
   // ---- Parts
 
-  /** The parts of all labs: those of the course, then the others. */
+  /** The parts of all labs: the course's first, then custom ones. */
   public List<Part> parts() {
     return all.stream()
-        .map(LabTest::part)
+        .map(Entry::part)
         .distinct()
-        .sorted(Comparator.comparingInt(part -> CoursePart.order(part.name())))
+        .sorted(Comparator.comparingInt(part -> CoursePart.sortIndex(part.name())))
         .toList();
   }
 
-  /** The tests of a part, in the order of {@code build/labs} and of their classes. */
+  /** A part's tests, in the order of {@code build/labs} and then of the source files. */
   public List<String> tests(Part part) {
-    return all.stream().filter(test -> test.part().equals(part)).map(LabTest::name).toList();
+    return all.stream().filter(test -> test.part().equals(part)).map(Entry::name).toList();
   }
 }

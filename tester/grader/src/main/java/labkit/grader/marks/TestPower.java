@@ -5,31 +5,27 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /**
- * How often known mistakes fail the test that is to find them. From this follows how many seeds a
- * test needs: a test that each mistake fails with every seed needs few of them.
+ * How often a mutant fails the test that is meant to catch it. These rates determine how many seeds
+ * each test needs. {@code make power} measures them and writes {@code power.txt}.
  *
- * <p>The file {@code power.txt} has a line for each mistake. {@code make power} writes it.
- *
- * @param failed how many of the runs have failed
- * @param runs how many seeds were tried
+ * @param failed the number of seeds that failed, out of {@code runs}
+ * @param mistake the mutant's name
  */
 public record TestPower(String test, int failed, int runs, String mistake) {
 
-  /** A mistake must be found with this probability. */
-  private static final double SURE = 0.99;
+  private static final double DETECTION_PROBABILITY = 0.99;
 
   private static final String FILE = "power.txt";
   private static final Pattern LINE = Pattern.compile("(\\w+) (\\d+) of (\\d+) ([a-z0-9-]+)");
 
-  /** All mistakes that were measured. */
   public static List<TestPower> all() {
-    return Known.ALL;
+    return Table.ALL;
   }
 
-  private static final class Known {
+  private static final class Table {
 
     private static final List<TestPower> ALL =
-        KnownTest.lines(FILE).stream().map(TestPower::parse).toList();
+        TestMetadata.readTable(FILE).stream().map(TestPower::parse).toList();
   }
 
   private static TestPower parse(String line) {
@@ -44,29 +40,29 @@ public record TestPower(String test, int failed, int runs, String mistake) {
         parts.group(4));
   }
 
-  /** The line of the file. */
+  /** Formats this as a line of {@code power.txt}. */
   public String toLine() {
     return "%s %d of %d %s".formatted(test, failed, runs, mistake);
   }
 
-  /** How many seeds find the mistake almost certainly. */
+  /** How many seeds it takes to catch the mutant with 99% probability. */
   public int seeds() {
-    double rate = (failed + 0.5) / (runs + 1); // neither 0 nor 1
-    return (int) Math.ceil(Math.log(1 - SURE) / Math.log(1 - rate));
+    double rate = (failed + 0.5) / (runs + 1); // smoothed, so never 0 or 1
+    return (int) Math.ceil(Math.log(1 - DETECTION_PROBABILITY) / Math.log(1 - rate));
   }
 
   static boolean isMeasured(String test) {
     return all().stream().anyMatch(power -> power.test.equals(test));
   }
 
-  /** How many seeds a test needs for all mistakes that it has to find, within these limits. */
-  static int seeds(String test, int fewest, int most) {
+  /** How many seeds a test needs to catch all of its mutants, clamped to these limits. */
+  static int seeds(String test, int min, int max) {
     int needed =
         all().stream()
             .filter(power -> power.test.equals(test))
             .mapToInt(TestPower::seeds)
             .max()
             .orElse(0);
-    return Math.clamp(needed, fewest, most);
+    return Math.clamp(needed, min, max);
   }
 }

@@ -6,14 +6,13 @@ import java.util.Optional;
 import org.apache.commons.lang3.Validate;
 
 /**
- * The result of one test over all its seeds.
+ * The result of one test across all its seeds.
  *
- * @param seeds the number of planned seeds, minus the runs that did not apply; the plan may have
- *     stopped earlier
- * @param low lower end of the 95 % confidence interval of its pass rate
- * @param credit the share of its points that it earns, from 0 to 1
- * @param of the maximum of points
- * @param failures the most frequent first
+ * @param seeds the planned seeds minus the runs that did not apply; includes any that an early stop
+ *     left unrun
+ * @param low the lower end of the 95% confidence interval for the pass rate
+ * @param credit the share of its points that the test earns, from 0 to 1
+ * @param failures most frequent first
  */
 public record TestResult(
     String name,
@@ -28,7 +27,7 @@ public record TestResult(
     List<FailureGroup> failures) {
 
   // A total order, so that the file does not depend on the order of journals.
-  private static final Comparator<FailureGroup> MOST_FREQUENT_FIRST =
+  private static final Comparator<FailureGroup> BY_DESCENDING_COUNT =
       Comparator.comparingInt(FailureGroup::count)
           .reversed()
           .thenComparingInt(FailureGroup::run)
@@ -41,14 +40,13 @@ public record TestResult(
     Validate.isTrue(0 <= passed && passed <= seeds, "passed is %s of %s", passed, seeds);
     Validate.isTrue(0 <= low && low <= high && high <= 1, "low and high are %s and %s", low, high);
     Validate.isTrue(0 <= credit && credit <= 1, "credit is %s", credit);
-    requireAmounts(points, of);
-    failures = failures.stream().sorted(MOST_FREQUENT_FIRST).toList();
+    requireValidPoints(points, of);
+    failures = failures.stream().sorted(BY_DESCENDING_COUNT).toList();
     long failed = failures.stream().mapToLong(FailureGroup::count).sum();
     Validate.isTrue(failed <= seeds - passed, "%s failures of %s seeds", failed, seeds - passed);
   }
 
-  /** Requires points between 0 and their maximum. */
-  static void requireAmounts(double points, double of) {
+  static void requireValidPoints(double points, double of) {
     Validate.isTrue(
         0 <= points && points <= of && Double.isFinite(of), "points are %s of %s", points, of);
   }
@@ -56,11 +54,11 @@ public record TestResult(
   /**
    * Runs of one test that failed in the same way.
    *
-   * @param kind the kind of failure, such as a check, a timeout or a crash
-   * @param reason what was expected and found in one of the runs
-   * @param firstWrong what was wrong first according to the monitors; empty if unknown
-   * @param run one of the runs: the number of its seed, not the seed itself
-   * @param hash hash of the events of that run
+   * @param kind the kind of failure, such as a failed check, a timeout or a crash
+   * @param reason the failure message of one example run
+   * @param firstWrong the first invariant violation that the monitors found; empty if unknown
+   * @param run which of the test's seeds the example used, counting from 1
+   * @param hash the hash of the example's events
    */
   public record FailureGroup(
       String kind, String reason, String firstWrong, int count, int run, String hash) {
@@ -70,7 +68,7 @@ public record TestResult(
     }
   }
 
-  /** Whether all seeds passed: none failed, and none was left out. */
+  /** Whether every seed ran and passed. */
   public boolean hasPassed() {
     return seeds > 0 && passed == seeds;
   }
@@ -87,8 +85,8 @@ public record TestResult(
         : Optional.empty();
   }
 
-  /** Whether no run could begin, as a package is missing. */
-  boolean lacksClasses() {
+  /** Whether no run could start because a package is missing. */
+  boolean failedForMissingClasses() {
     return passed == 0
         && failures.stream().allMatch(group -> group.reason().contains("NoClassDefFoundError"));
   }
@@ -97,12 +95,12 @@ public record TestResult(
     return failures.stream().mapToInt(FailureGroup::count).sum();
   }
 
-  /** The seeds that were left out. */
+  /** The number of seeds that an early stop left unrun. */
   public int notRun() {
     return seeds - passed - failed();
   }
 
-  /** The share of seeds that passed; 0 if there was none. */
+  /** The share of seeds that passed; 0 if there were none. */
   public double rate() {
     return seeds == 0 ? 0 : (double) passed / seeds;
   }

@@ -21,10 +21,10 @@ import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
 /**
- * What the source of a test class says.
+ * What the grader needs from a test class's source.
  *
- * @param tests the names of its tests
- * @param included the files of the classes that always run after it
+ * @param tests the names of its test methods
+ * @param included the source files of the classes in its {@code @LabTest(with = ...)}
  */
 record TestSource(List<String> tests, List<Path> included) {
 
@@ -39,12 +39,15 @@ record TestSource(List<String> tests, List<Path> included) {
       scanner.scan(unit, null);
       return new TestSource(
           scanner.tests,
-          scanner.included.stream().flatMap(name -> file(root, unit, name).stream()).toList());
+          scanner.included.stream()
+              .flatMap(name -> resolveClass(root, unit, name).stream())
+              .toList());
     }
   }
 
-  /** The file of a class that is mentioned in a source: empty if it is no file below the root. */
-  private static Optional<Path> file(Path root, CompilationUnitTree unit, String mentioned) {
+  /** Finds the source of a class that the unit mentions; empty if it is not under the root. */
+  private static Optional<Path> resolveClass(
+      Path root, CompilationUnitTree unit, String mentioned) {
     Stream<String> imported =
         unit.getImports().stream()
             .map(ImportTree::getQualifiedIdentifier)
@@ -84,7 +87,7 @@ record TestSource(List<String> tests, List<Path> included) {
     }
   }
 
-  /** Finds {@code Name.class}. */
+  /** Collects the names in class literals. */
   private static final class ClassNames extends TreeScanner<Void, List<String>> {
 
     @Override

@@ -1,17 +1,13 @@
 /**
- * What is graded, and what it is worth: the parts, tests, points and seeds that a teacher writes
- * down in {@code plan.json}; and everything that a grading stores about a submission: its runs
- * ({@code runs-*.jsonl}), the marks that are computed from them ({@code result.json}), and the
- * files beside these.
+ * Grading plans, scoring, and the files that the grader stores for each submission in {@code
+ * OUT/ID}, its folder in the results. {@link labkit.grader} writes these files and {@link
+ * labkit.grader.reports} reads them.
  *
- * <p>Read first: {@link labkit.grader.marks.Plan} and {@link labkit.grader.marks.PlanFile}, which
- * reads it and reports its errors; {@link labkit.grader.marks.TestList}, all tests with their
- * {@link labkit.Lab}; {@link labkit.grader.marks.DecidedRun}, a line of the journal; {@link
- * labkit.grader.marks.RunJournal}; {@link labkit.grader.marks.Marks}; {@link
- * labkit.grader.marks.SubmissionResult}; {@link labkit.grader.marks.JsonFile}, which reads and
- * writes all JSON files.
- *
- * <p>{@link labkit.grader} writes these files, {@link labkit.grader.reports} reads them.
+ * <p>Start with {@link labkit.grader.marks.Plan}, which says what is graded and what it is worth.
+ * Each {@link labkit.grader.marks.DecidedRun} goes into a {@link labkit.grader.marks.RunJournal},
+ * from which {@link labkit.grader.marks.Marks} computes a {@link
+ * labkit.grader.marks.SubmissionResult}. Read {@link labkit.grader.marks.FileFormat} before
+ * changing anything that is stored.
  */
 @NullMarked
 package labkit.grader.marks;

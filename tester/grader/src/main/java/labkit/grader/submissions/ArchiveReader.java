@@ -22,21 +22,22 @@ import org.apache.commons.io.function.IOSupplier;
 import org.apache.commons.io.input.BoundedInputStream;
 import org.apache.commons.io.input.CloseShieldInputStream;
 
-/** Reads a zip or tar file, also one in another archive. It is never unpacked to the disk. */
+/** Reads zip and tar files, including nested ones, without ever unpacking them to disk. */
 final class ArchiveReader {
 
-  private static final long MOST_BYTES = 64L << 20;
-  private static final Pattern NAME =
+  private static final long MAX_BYTES = 64L << 20;
+  private static final Pattern SUPPORTED_NAME =
       Pattern.compile("(?is)(.+?)\\.(zip|tar|tgz|tar\\.gz|tbz2?|tar\\.bz2)");
-  private static final Pattern UNKNOWN_KINDS = Pattern.compile("(?is).+\\.(rar|7z|gz|xz|txz|zst)");
+  private static final Pattern UNSUPPORTED_NAME =
+      Pattern.compile("(?is).+\\.(rar|7z|gz|xz|txz|zst)");
   private static final String GZIP = "1f8b";
   private static final String BZIP2 = "425a";
 
-  /** The letters of old zips, which say of no name how it is written. */
-  private static final Charset OLD_NAMES = Charset.forName("IBM437");
+  /** The encoding of file names in zips that do not declare one. */
+  private static final Charset LEGACY_CHARSET = Charset.forName("IBM437");
 
-  // Unix modes.
-  private static final int TYPE_OF_FILE = 0170000;
+  // Bits of a Unix file mode.
+  private static final int FILE_TYPE_MASK = 0170000;
   private static final int PLAIN_FILE = 0100000;
   private static final int FOLDER = 0040000;
 
@@ -46,30 +47,29 @@ final class ArchiveReader {
     return name.toLowerCase(Locale.ROOT).endsWith(".zip");
   }
 
-  /** Whether a file has the name of an archive that can be read. */
-  static boolean isNamed(String name) {
-    return NAME.matcher(name).matches();
+  static boolean isSupportedArchive(String name) {
+    return SUPPORTED_NAME.matcher(name).matches();
   }
 
-  /** Whether it has the name of an archive that cannot be read, which its student must know. */
-  static boolean isOfUnknownKind(String name) {
-    return UNKNOWN_KINDS.matcher(name).matches() && !isNamed(name);
+  /** Recognizes archive types that we cannot read, so that the student can be told. */
+  static boolean isUnsupportedArchive(String name) {
+    return UNSUPPORTED_NAME.matcher(name).matches() && !isSupportedArchive(name);
   }
 
-  /** The name of an archive without its suffix; any other name as it is. */
+  /** Strips an archive's extension, and leaves any other name unchanged. */
   static String withoutSuffix(String name) {
-    Matcher matcher = NAME.matcher(name);
+    Matcher matcher = SUPPORTED_NAME.matcher(name);
     return matcher.matches() ? matcher.group(1) : name;
   }
 
-  /** Adds the contents of the archive, with a prefix to their paths. */
+  /** Adds the archive's contents, prefixing each path. */
   static void read(
       String name, IOSupplier<SeekableByteChannel> bytes, SubmissionContent content, String prefix)
       throws SubmissionRejectedException {
     try (SeekableByteChannel channel = bytes.get()) {
-      if (channel.size() > MOST_BYTES) {
+      if (channel.size() > MAX_BYTES) {
         throw new SubmissionRejectedException(
-            "is larger than %d MB; submit only the source files".formatted(MOST_BYTES >> 20));
+            "is larger than %d MB; submit only the source files".formatted(MAX_BYTES >> 20));
       }
       if (isZip(name)) {
         try (ZipFile zip = ZipFile.builder().setSeekableByteChannel(channel).get()) {
@@ -92,7 +92,6 @@ final class ArchiveReader {
 
   // ---- Zip
 
-  /** Adds an entry of a zip. */
   static void add(SubmissionContent content, String path, ZipFile zip, ZipArchiveEntry entry)
       throws IOException {
     content.add(path, kind(entry), entry.getTime(), () -> open(zip, entry));
@@ -100,11 +99,11 @@ final class ArchiveReader {
 
   static String name(ZipArchiveEntry entry) {
     boolean isReadable = entry.getName().indexOf('\uFFFD') < 0 || entry.getRawName() == null;
-    return isReadable ? entry.getName() : new String(entry.getRawName(), OLD_NAMES);
+    return isReadable ? entry.getName() : new String(entry.getRawName(), LEGACY_CHARSET);
   }
 
   private static Kind kind(ZipArchiveEntry entry) {
-    int type = entry.getUnixMode() & TYPE_OF_FILE;
+    int type = entry.getUnixMode() & FILE_TYPE_MASK;
     if (entry.isUnixSymlink()) {
       return Kind.LINK;
     }
@@ -128,7 +127,7 @@ final class ArchiveReader {
   private static void readTar(SeekableByteChannel channel, SubmissionContent content, String prefix)
       throws IOException {
     try (InputStream packed = new BufferedInputStream(Channels.newInputStream(channel));
-        InputStream unpacked = limited(unpacked(packed));
+        InputStream unpacked = withSizeLimit(decompress(packed));
         TarArchiveInputStream tar = new TarArchiveInputStream(unpacked)) {
       TarArchiveEntry entry = tar.getNextEntry();
       if (entry == null) {
@@ -136,14 +135,14 @@ final class ArchiveReader {
       }
       for (; entry != null; entry = tar.getNextEntry()) {
         long time = entry.getLastModifiedTime().toMillis();
-        // The stream stays open, since it has the next entries.
+        // The stream must stay open for the remaining entries.
         content.add(
             prefix + entry.getName(), kind(entry), time, () -> CloseShieldInputStream.wrap(tar));
       }
     }
   }
 
-  private static InputStream unpacked(InputStream bytes) throws IOException {
+  private static InputStream decompress(InputStream bytes) throws IOException {
     bytes.mark(2);
     String start = HexFormat.of().formatHex(bytes.readNBytes(2));
     bytes.reset();
@@ -170,13 +169,13 @@ final class ArchiveReader {
     return isOther ? Kind.OTHER : Kind.FILE;
   }
 
-  /** Refuses a submission that unpacks to too many bytes, even in entries that are skipped. */
-  private static InputStream limited(InputStream bytes) throws IOException {
+  /** Guards against decompression bombs, counting even the entries that are skipped. */
+  private static InputStream withSizeLimit(InputStream bytes) throws IOException {
     return BoundedInputStream.builder()
         .setInputStream(bytes)
-        .setMaxCount(SubmissionContent.MOST_BYTES + 1)
+        .setMaxCount(SubmissionContent.MAX_BYTES + 1)
         .setOnMaxCount((_, _) -> {
-          throw SubmissionContent.tooMuch();
+          throw SubmissionContent.tooLarge();
         })
         .get();
   }

@@ -21,13 +21,13 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The dates in names of Brightspace, which are in the language of the teacher and have no colons:
- * {@code Nov 2, 2026 1011 AM}, {@code 05 March 2026 612 PM}, {@code 5 mars 2026 18 h 12}, {@code
- * 2026年3月5日 1812}.
+ * Parses the dates in Brightspace's file names, which use the instructor's language and omit
+ * colons: {@code Nov 2, 2026 1011 AM}, {@code 05 March 2026 612 PM}, {@code 5 mars 2026 18 h 12},
+ * {@code 2026年3月5日 1812}.
  */
 final class BrightspaceDate {
 
-  /** The languages that Brightspace has. No two of them have the same name for different months. */
+  /** Brightspace's languages. No month name means different months in two of them. */
   private static final List<Locale> LANGUAGES =
       Stream.of(
               ("ar ca cy da de en en-GB en-CA es es-MX fil fr fr-CA ga haw hi ja ko mi nl pl pt ru"
@@ -42,7 +42,7 @@ final class BrightspaceDate {
     for (Locale language : LANGUAGES) {
       for (TextStyle style : TextStyle.values()) {
         for (Month month : Month.values()) {
-          String name = lower(month.getDisplayName(style, language));
+          String name = normalize(month.getDisplayName(style, language));
           if (style.asNormal() != TextStyle.NARROW && name.matches(".*\\p{L}.*")) {
             MONTHS.putIfAbsent(name.replaceFirst("\\.$", ""), month);
           }
@@ -51,24 +51,24 @@ final class BrightspaceDate {
     }
   }
 
-  private static final Pattern MONTH = words(MONTHS.keySet().stream());
-  private static final Pattern MORNING = words(halvesOfTheDay(0));
-  private static final Pattern AFTERNOON = words(halvesOfTheDay(1));
+  private static final Pattern MONTH = anyWord(MONTHS.keySet().stream());
+  private static final Pattern MORNING = anyWord(amPmMarkers(0));
+  private static final Pattern AFTERNOON = anyWord(amPmMarkers(1));
   private static final Pattern NUMBER = Pattern.compile("\\d+");
 
   private BrightspaceDate() {}
 
-  private static String lower(String text) {
+  private static String normalize(String text) {
     return text.toLowerCase(Locale.ROOT).replaceAll("[\\s\\h]+", " ");
   }
 
-  private static Stream<String> halvesOfTheDay(int which) {
+  private static Stream<String> amPmMarkers(int which) {
     return LANGUAGES.stream()
-        .map(language -> lower(new DateFormatSymbols(language).getAmPmStrings()[which]));
+        .map(language -> normalize(new DateFormatSymbols(language).getAmPmStrings()[which]));
   }
 
-  /** Finds one of these texts, if it is no part of a longer word or number. */
-  private static Pattern words(Stream<String> texts) {
+  /** Matches any of these strings, unless it is part of a longer word or number. */
+  private static Pattern anyWord(Stream<String> texts) {
     return Pattern.compile(
         texts
             .distinct()
@@ -80,35 +80,35 @@ final class BrightspaceDate {
             .collect(Collectors.joining("|")));
   }
 
-  /** A text that is greater for a later time; empty if the date cannot be read. */
-  static Optional<String> read(String written) {
-    String text = lower(written);
+  /** Returns a string that sorts chronologically; empty if the date cannot be parsed. */
+  static Optional<String> sortKey(String date) {
+    String text = normalize(date);
     Matcher name = MONTH.matcher(text);
-    boolean isNamed = name.find();
-    String others =
-        isNamed ? text.substring(0, name.start()) + " " + text.substring(name.end()) : text;
+    boolean hasMonthName = name.find();
+    String rest =
+        hasMonthName ? text.substring(0, name.start()) + " " + text.substring(name.end()) : text;
     List<String> numbers =
-        new ArrayList<>(NUMBER.matcher(others).results().map(MatchResult::group).toList());
+        new ArrayList<>(NUMBER.matcher(rest).results().map(MatchResult::group).toList());
     try {
       String year =
           numbers.stream().filter(number -> number.length() == 4).findFirst().orElseThrow();
-      boolean isInOrder = numbers.indexOf(year) == 0; // else 05.03. may be of March or of May
-      numbers.remove(year); // the first one: a time can look like a year
+      boolean isYearFirst = numbers.indexOf(year) == 0; // otherwise 05.03. could be March or May
+      numbers.remove(year); // only the first match, because a time can look like a year
       Month month =
-          isNamed
+          hasMonthName
               ? Objects.requireNonNull(MONTHS.get(name.group()))
-              : Month.of(isInOrder ? Integer.parseInt(numbers.removeFirst()) : 0);
+              : Month.of(isYearFirst ? Integer.parseInt(numbers.removeFirst()) : 0);
       int day = Integer.parseInt(numbers.removeFirst());
       return Optional.of(
           LocalDateTime.of(Integer.parseInt(year), month, day, 0, 0)
-              .plusMinutes(minutes(String.join("", numbers), others))
+              .plusMinutes(minutes(String.join("", numbers), rest))
               .toString());
     } catch (DateTimeException | NumberFormatException | NoSuchElementException _) {
       return Optional.empty();
     }
   }
 
-  /** The minutes since midnight of a time such as 612. */
+  /** Converts a time such as 612 to minutes since midnight. */
   private static int minutes(String time, String text) {
     int number = Integer.parseInt(time);
     boolean isAfternoon = AFTERNOON.matcher(text).find();

@@ -13,35 +13,35 @@ import java.util.stream.Collectors;
 import labkit.grader.marks.Isolation;
 
 /**
- * A sandbox made by bubblewrap: it has only the files that the process needs, no network and no
- * other processes. It ends with its process or with this JVM.
+ * A bubblewrap sandbox, with no network, no other processes, and only the files that the process
+ * needs. It ends when its process or this JVM does.
  *
- * <p>If this JVM runs as root, there is no user namespace, and the process runs as an otherwise
- * unused user. So the limit on processes holds, which it would not for root. Files that this user
- * may not read are copied for it.
+ * <p>If this JVM runs as root, there is no user namespace and the process runs as an otherwise
+ * unused user, because root is exempt from the process limit. Files that this user cannot read are
+ * copied for it.
  */
 final class BubblewrapSandbox extends Sandbox {
 
   static final Path BWRAP = Path.of("/usr/bin/bwrap");
 
-  private static final int MOST_TRIES = 100;
+  private static final int MAX_KILL_ATTEMPTS = 100;
   private static final Pattern OPTION = Pattern.compile("(?m)^\\s+(--[a-z0-9-]+)");
 
   private final Path program;
 
-  /** The options of this version: 0.4 has no {@code --perms}, and 0.6 no {@code --size}. */
-  private final Set<String> options;
+  /** Varies by version: 0.4 lacks {@code --perms}, and 0.6 lacks {@code --size}. */
+  private final Set<String> supportedOptions;
 
-  private BubblewrapSandbox(Path program, Set<String> options, Optional<SandboxUser> user)
+  private BubblewrapSandbox(Path program, Set<String> supportedOptions, Optional<SandboxUser> user)
       throws IOException {
     super(Isolation.BOX, newHome(), user);
     this.program = program;
-    this.options = options;
+    this.supportedOptions = supportedOptions;
   }
 
   static BubblewrapSandbox open(Path program) throws MachineException, IOException {
     if (!Files.isExecutable(program)) {
-      throw new MachineException(Isolation.BOX, program + " is not installed", INSTALL);
+      throw new MachineException(Isolation.BOX, program + " is not installed", DEFAULT_ADVICE);
     }
     Process process =
         new ProcessBuilder(program.toString(), "--help").redirectErrorStream(true).start();
@@ -50,14 +50,14 @@ final class BubblewrapSandbox extends Sandbox {
     return new BubblewrapSandbox(
         program,
         OPTION.matcher(help).results().map(found -> found.group(1)).collect(Collectors.toSet()),
-        SandboxUser.isRoot() ? Optional.of(SandboxUser.take(Isolation.BOX)) : Optional.empty());
+        SandboxUser.isRoot() ? Optional.of(SandboxUser.acquire(Isolation.BOX)) : Optional.empty());
   }
 
   @Override
   public List<String> command(
       List<String> command, List<Path> writable, List<Path> readOnly, ProcessLimits limits)
       throws IOException {
-    Mounts mounts = new Mounts(options, limits, this::readable);
+    Mounts mounts = new Mounts(supportedOptions, limits, this::readable);
     mounts.addSystem();
     writable.forEach(mounts::addWritable);
     mounts.addReadOnly(readOnly);
@@ -69,18 +69,18 @@ final class BubblewrapSandbox extends Sandbox {
     if (user.isEmpty()) {
       all.add("--unshare-user");
     }
-    all.addAll(mounts.words());
+    all.addAll(mounts.arguments());
     all.addAll(List.of("--chdir", KIT.toString(), "--"));
     user.ifPresent(other -> {
-      all.addAll(mounts.prefix());
-      all.addAll(other.prefix());
+      all.addAll(mounts.commandPrefix());
+      all.addAll(other.commandPrefix());
     });
-    all.addAll(limits.prefix());
+    all.addAll(limits.commandPrefix());
     all.addAll(command);
     return List.copyOf(all);
   }
 
-  /** The path itself, or a copy that the user of the sandbox can read. */
+  /** The path itself, or a copy if the sandbox's user cannot read it. */
   private Path readable(Path path) throws IOException {
     if (user.isEmpty() || ReadableFiles.isReadable(path)) {
       return path;
@@ -91,17 +91,19 @@ final class BubblewrapSandbox extends Sandbox {
   }
 
   /**
-   * Kills the process together with its group, which setsid has made for it. The child that bwrap
-   * starts takes some moments until it asks to end with bwrap: if bwrap alone were killed before
-   * that, the child would live on. So it must stay in the group, without bwrap's option for a new
-   * session, which would add nothing: the one that setsid has made has no terminal either.
+   * Kills the whole process group that setsid created. Killing only bwrap would race with its
+   * child, which takes a moment to request {@code --die-with-parent} and would otherwise survive.
+   * The child must therefore stay in the group, so we don't pass {@code --new-session}; setsid has
+   * already detached the terminal.
    *
-   * <p>When the first process of the namespace ends, the system ends all others.
+   * <p>Once the namespace's first process dies, the kernel kills the rest.
    */
   @Override
   void kill(ProcessHandle process) throws IOException, InterruptedException {
     String group = "-" + process.pid();
-    for (int i = 0; i < MOST_TRIES && process.isAlive(); i++) { // no such group until setsid runs
+    for (int i = 0;
+        i < MAX_KILL_ATTEMPTS && process.isAlive();
+        i++) { // the group doesn't exist until setsid has run
       new ProcessBuilder("/bin/sh", "-c", "kill -KILL \"$0\"", group)
           .redirectErrorStream(true)
           .redirectOutput(ProcessBuilder.Redirect.DISCARD)
@@ -113,10 +115,10 @@ final class BubblewrapSandbox extends Sandbox {
 
   // ---- Advice
 
-  private static final String INSTALL =
+  private static final String DEFAULT_ADVICE =
       "run build/box as root, try ISOLATION=uid as root, or grade on a machine that allows bubblewrap";
 
-  /** AppArmor, which Ubuntu uses to restrict bubblewrap, has two typical errors. */
+  /** Recognizes the two typical errors from Ubuntu's AppArmor restrictions on bubblewrap. */
   @Override
   String advice(String why) {
     if (why.contains("setting up uid map") || why.contains("Failed RTM_NEWADDR")) {
@@ -127,6 +129,6 @@ final class BubblewrapSandbox extends Sandbox {
       return "on Ubuntu, the AppArmor profile bwrap-userns-restrict blocks the sandbox for root only: grade as"
           + " another user, or try ISOLATION=uid";
     }
-    return INSTALL;
+    return DEFAULT_ADVICE;
   }
 }

@@ -13,35 +13,33 @@ import java.util.stream.Collectors;
 import labkit.SourceText;
 
 /**
- * The names of files in any script. Java's own conversions lose letters if the locale of the
- * process has no UTF-8, but the addresses of files keep all bytes.
+ * Handles non-ASCII file names in any locale. Java's own conversions lose characters unless the
+ * locale uses UTF-8, so this class goes through file URIs, which preserve every byte.
  */
 public final class FileNames {
 
   private FileNames() {}
 
-  /** The name of a file or folder, without those above it. */
+  /** The last element of the path. */
   public static String of(Path path) {
-    String address = address(path);
-    return decoded(address.substring(address.lastIndexOf('/') + 1));
+    String uriPath = uriPath(path);
+    return decoded(uriPath.substring(uriPath.lastIndexOf('/') + 1));
   }
 
-  /** The path of a file below a folder, with slashes. */
-  static String below(Path folder, Path file) {
-    return decoded(address(file).substring(address(folder).length() + 1));
+  /** Always uses forward slashes. */
+  static String relativePath(Path folder, Path file) {
+    return decoded(uriPath(file).substring(uriPath(folder).length() + 1));
   }
 
-  /** A path for messages and tables. */
-  static String shown(Path path) {
+  static String displayPath(Path path) {
     if (isAscii(path.toString())) {
       return path.toString();
     }
     Path parent = path.getParent();
-    return parent == null ? of(path) : shown(parent) + "/" + of(path);
+    return parent == null ? of(path) : displayPath(parent) + "/" + of(path);
   }
 
-  /** The file at a path below a folder. */
-  static Path in(Path folder, String path) {
+  static Path resolve(Path folder, String path) {
     if (isAscii(path)) {
       return folder.resolve(path);
     }
@@ -49,11 +47,11 @@ public final class FileNames {
         Arrays.stream(path.split("/"))
             .map(name -> URLEncoder.encode(name, UTF_8).replace("+", "%20"))
             .collect(Collectors.joining("/"));
-    return Path.of(URI.create("file://" + address(folder) + "/" + names));
+    return Path.of(URI.create("file://" + uriPath(folder) + "/" + names));
   }
 
-  /** A view of the files in and below a folder. */
-  static <T> SortedMap<String, T> within(String folder, SortedMap<String, T> files) {
+  /** A live view of the entries whose paths are under this folder. */
+  static <T> SortedMap<String, T> filesUnder(String folder, SortedMap<String, T> files) {
     return files.subMap(folder + '/', folder + (char) ('/' + 1));
   }
 
@@ -61,13 +59,13 @@ public final class FileNames {
     return text.chars().allMatch(c -> c < 0x80);
   }
 
-  private static String address(Path path) {
+  private static String uriPath(Path path) {
     return path.toAbsolutePath().normalize().toUri().getRawPath().replaceFirst("/+$", "");
   }
 
-  private static String decoded(String address) {
-    String escaped = address.replace("+", "%2B");
+  private static String decoded(String uriPath) {
+    String escaped = uriPath.replace("+", "%2B");
     byte[] bytes = URLDecoder.decode(escaped, ISO_8859_1).getBytes(ISO_8859_1);
-    return SourceText.of(bytes).text(); // also names in the code page of Windows
+    return SourceText.of(bytes).text(); // also decodes Windows-1252 names
   }
 }

@@ -18,53 +18,53 @@ import labkit.solution.SourceNames;
 import labkit.solution.UsedPackages;
 
 /**
- * Selects the files of a submission: those of the labs' packages, and of other packages that these
- * mention, but no files of the kit.
+ * Selects the files to grade: the labs' packages and any others that they mention, minus copies of
+ * the kit's files.
  */
 final class FileSelection {
 
-  private static final int MOST_FILES = 200;
-  private static final long MOST_BYTES = 4L << 20;
-  private static final int LONGEST_PATH = 200;
+  private static final int MAX_FILES = 200;
+  private static final long MAX_BYTES = 4L << 20;
+  private static final int MAX_PATH_BYTES = 200;
 
   private final SubmissionContent content;
-  private final SortedMap<String, byte[]> taken = new TreeMap<>();
+  private final SortedMap<String, byte[]> selected = new TreeMap<>();
   private final List<String> refusals = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
 
   FileSelection(SubmissionContent content) {
-    this.content = content.unpacked();
+    this.content = content.openNestedArchives();
   }
 
-  /** The submission with the selected files. Fails if there is none, or the choice is ambiguous. */
+  /** Throws if there are no files to grade, or if it is ambiguous which ones count. */
   Submission asSubmission(String id, String name, Path origin) throws SubmissionRejectedException {
     SortedMap<String, Source> files = new SourceRoots(content, notes).files();
     notes.addAll(content.problems());
-    leaveOutCopies(files);
+    removeKitCopies(files);
     Set<String> needed = neededPackages(files);
     List<String> unused = new ArrayList<>();
     files.forEach((path, source) -> {
       if (needed.contains(packageOf(path))) {
-        take(path, source);
-      } else if (SourceNames.arePlain(path)) {
+        select(path, source);
+      } else if (SourceNames.isSafePath(path)) {
         unused.add(path);
       }
     });
     note(unused, "ignored these files, because no lab package refers to them");
     checkLimits();
-    return new Submission(id, name, origin, taken, refusals, notes);
+    return new Submission(id, name, origin, selected, refusals, notes);
   }
 
-  private void leaveOutCopies(SortedMap<String, Source> files) {
+  private void removeKitCopies(SortedMap<String, Source> files) {
     List<String> edited = new ArrayList<>();
-    // The kit's own names have no other letters.
-    List<Path> named =
+    // Kit files have plain ASCII names, and Path.of may reject others.
+    List<Path> candidates =
         files.keySet().stream()
-            .filter(path -> FileNames.isAscii(path) && SourceNames.arePlain(path))
+            .filter(path -> FileNames.isAscii(path) && SourceNames.isSafePath(path))
             .map(Path::of)
             .toList();
-    Set<Path> copies = new TreeSet<>(KitFiles.copiesIn(named, file -> text(files, file)));
-    named.stream().filter(this::isOfGradedLab).filter(KitFiles::has).forEach(copies::add);
+    Set<Path> copies = new TreeSet<>(KitFiles.copiesIn(candidates, file -> text(files, file)));
+    candidates.stream().filter(this::isInGradedPackage).filter(KitFiles::has).forEach(copies::add);
     for (Path copy : copies) {
       if (KitFiles.isEditedContract(copy, text(files, copy))) {
         edited.add(copy.toString());
@@ -74,8 +74,8 @@ final class FileSelection {
     note(edited, "ignored your changes to these files, because grading uses the kit's originals");
   }
 
-  /** Else a package with the name of a lab's can be the student's own. */
-  private boolean isOfGradedLab(Path file) {
+  /** Outside the graded labs, a package with a lab's name may be the student's own. */
+  private boolean isInGradedPackage(Path file) {
     return content.packages().contains(file.getName(0).toString());
   }
 
@@ -85,37 +85,37 @@ final class FileSelection {
 
   private void note(List<String> paths, String what) {
     if (!paths.isEmpty()) {
-      notes.add(what + ": " + SourceNames.few(paths));
+      notes.add(what + ": " + SourceNames.abbreviate(paths));
     }
   }
 
-  /** The labs' packages and all that they use. */
+  /** The labs' packages and their dependencies. */
   private Set<String> neededPackages(SortedMap<String, Source> files) {
     Map<String, List<byte[]>> byPackage = new HashMap<>();
     files.forEach((path, file) ->
         byPackage.computeIfAbsent(packageOf(path), _ -> new ArrayList<>()).add(file.bytes()));
     // Larger submissions are refused anyway.
-    return UsedPackages.by(content.packages(), byPackage, SourceText::of, MOST_BYTES);
+    return UsedPackages.reachableFrom(content.packages(), byPackage, SourceText::of, MAX_BYTES);
   }
 
   private static String packageOf(String path) {
     return path.substring(0, Math.max(0, path.lastIndexOf('/'))).replace('/', '.');
   }
 
-  private void take(String path, Source source) {
-    if (path.getBytes(StandardCharsets.UTF_8).length > LONGEST_PATH) {
-      refuse(path, "the path is longer than %d bytes".formatted(LONGEST_PATH));
-    } else if (!SourceNames.arePlain(path)) {
+  private void select(String path, Source source) {
+    if (path.getBytes(StandardCharsets.UTF_8).length > MAX_PATH_BYTES) {
+      refuse(path, "the path is longer than %d bytes".formatted(MAX_PATH_BYTES));
+    } else if (!SourceNames.isSafePath(path)) {
       refuse(path, "file names may contain only letters, digits, _ and $");
     } else if (source.isTooLarge()) {
-      refuse(path, "the file is larger than " + (SubmissionContent.MOST_FILE_BYTES >> 10) + " KB");
+      refuse(path, "the file is larger than " + (SubmissionContent.MAX_FILE_BYTES >> 10) + " KB");
     } else {
       SourceText read = SourceText.of(source.bytes());
       if (!read.isUtf()) {
         notes.add(
             path + " is not encoded in UTF-8, so non-ASCII characters such as ä may be misread");
       }
-      taken.put(
+      selected.put(
           path, read.isPlain() ? source.bytes() : read.text().getBytes(StandardCharsets.UTF_8));
     }
   }
@@ -125,14 +125,14 @@ final class FileSelection {
   }
 
   private void checkLimits() throws SubmissionRejectedException {
-    if (taken.size() > MOST_FILES) {
-      throw new SubmissionRejectedException("has more than " + MOST_FILES + " source files");
+    if (selected.size() > MAX_FILES) {
+      throw new SubmissionRejectedException("has more than " + MAX_FILES + " source files");
     }
-    if (taken.values().stream().mapToLong(bytes -> bytes.length).sum() > MOST_BYTES) {
+    if (selected.values().stream().mapToLong(bytes -> bytes.length).sum() > MAX_BYTES) {
       throw new SubmissionRejectedException(
-          "has more than " + (MOST_BYTES >> 20) + " MB of source files");
+          "has more than " + (MAX_BYTES >> 20) + " MB of source files");
     }
-    if (taken.isEmpty() && refusals.isEmpty()) {
+    if (selected.isEmpty() && refusals.isEmpty()) {
       throw new SubmissionRejectedException("contains only the kit's own files");
     }
   }

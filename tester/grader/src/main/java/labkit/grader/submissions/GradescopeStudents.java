@@ -10,8 +10,8 @@ import labkit.SourceText;
 import labkit.grader.marks.StudentsFile.Student;
 
 /**
- * The students in {@code submission_metadata.yml} of Gradescope's export, by the folders of the
- * submissions. A group has several.
+ * Parses {@code submission_metadata.yml} from a Gradescope export, which lists the students behind
+ * each submission folder.
  */
 final class GradescopeStudents {
 
@@ -21,15 +21,15 @@ final class GradescopeStudents {
   private static final Pattern FIELD =
       Pattern.compile("\\s+(?<first>- )?:?(?<name>name|sid|email):\\s*(?<value>.*?)\\s*");
 
-  /** What follows the submitters has the names of graders and of earlier submissions. */
+  /** Ends the list of submitters. Later fields also have names, of graders and past submitters. */
   private static final Pattern OTHER_FIELD = Pattern.compile("  :?[a-z_]+:.*");
 
   private GradescopeStudents() {}
 
-  static Map<String, List<Student>> in(byte[] file) {
+  static Map<String, List<Student>> parse(byte[] file) {
     Map<String, List<Student>> all = new LinkedHashMap<>();
     List<Student> students = new ArrayList<>();
-    boolean areSubmitters = false;
+    boolean inSubmitters = false;
     for (String line : SourceText.of(file).text().lines().toList()) {
       Matcher found = FOLDER.matcher(line);
       if (found.matches()) {
@@ -38,10 +38,10 @@ final class GradescopeStudents {
         continue;
       }
       if (OTHER_FIELD.matcher(line).matches()) {
-        areSubmitters = line.contains("submitters:");
+        inSubmitters = line.contains("submitters:");
       }
       found = FIELD.matcher(line);
-      if (areSubmitters && found.matches()) {
+      if (inSubmitters && found.matches()) {
         Student before =
             found.group("first") == null && !students.isEmpty()
                 ? students.removeLast()
@@ -61,7 +61,7 @@ final class GradescopeStudents {
     };
   }
 
-  /** YAML has some names in quotes, with letters as their codes. */
+  /** Undoes YAML's quoting and character escapes. */
   private static String unquoted(String value) {
     if (value.startsWith("'") && value.endsWith("'") && value.length() > 1) {
       return value.substring(1, value.length() - 1).replace("''", "'");

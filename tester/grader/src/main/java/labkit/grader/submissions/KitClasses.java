@@ -24,8 +24,8 @@ import labkit.solution.KitFiles;
 import labkit.solution.TaskCalls;
 
 /**
- * The kit and the labs' tests, with which all submissions are run. The tests are compiled once,
- * against the kit's own solution.
+ * The kit and the labs' compiled tests, which every submission runs against. The tests are compiled
+ * once, against the reference solution.
  */
 public final class KitClasses {
 
@@ -33,31 +33,31 @@ public final class KitClasses {
   private static final String TEST_SOURCES = "test-sources";
 
   private final String hash;
-  private final Submission solution;
+  private final Submission reference;
   private final Path folder;
 
-  private KitClasses(String hash, Submission solution, Path folder) {
+  private KitClasses(String hash, Submission reference, Path folder) {
     this.hash = hash;
-    this.solution = solution;
+    this.reference = reference;
     this.folder = folder;
   }
 
-  /** Opens the kit in whose folder this process runs. Compiles the tests if necessary. */
+  /** Opens the kit in the working directory, compiling the tests if necessary. */
   public static KitClasses open() throws IOException {
     try {
       AllowList.ofKit();
-    } catch (IllegalArgumentException e) { // else it would be the fault of each submission
+    } catch (IllegalArgumentException e) { // fail now, or every submission would be blamed
       throw new UsageException(String.valueOf(e.getMessage()));
     }
-    Submission solution = ownFiles(Lab.MAIN);
-    String hash = KitHash.ofThisKit().of(solution.hash());
+    Submission reference = readKitSources(Lab.MAIN);
+    String hash = KitHash.ofThisKit().compute(reference.hash());
     Path folder = HOME.resolve("tests-" + hash);
-    FileTree.createOnce(folder, fresh -> compileAll(solution, fresh));
-    RewrittenClasses.keep(); // the workers are in a sandbox, and can only read them
-    return new KitClasses(hash, solution, folder);
+    FileTree.createOnce(folder, fresh -> compileAll(reference, fresh));
+    RewrittenClasses.keep(); // sandboxed workers can read this cache but not write it
+    return new KitClasses(hash, reference, folder);
   }
 
-  private static Submission ownFiles(Path sources) throws IOException {
+  private static Submission readKitSources(Path sources) throws IOException {
     Submission own = Submission.read(sources);
     if (own.isRefused()) {
       throw new IOException(String.join("; ", own.refusals()));
@@ -65,28 +65,31 @@ public final class KitClasses {
     return own;
   }
 
-  /** The skeleton, as a submission. */
+  /** The starter code, as a submission. */
   public static Submission skeleton() throws IOException {
-    Submission own = ownFiles(Lab.SKELETONS);
+    Submission own = readKitSources(Lab.SKELETONS);
     return new Submission("skeleton", "skeleton", own.source(), own.files(), List.of(), List.of());
   }
 
-  private static void compileAll(Submission solution, Path folder) throws IOException {
-    solution.writeTo(folder.resolve("src"));
-    Path reference = Files.createDirectories(folder.resolve("solution"));
-    compile(FileTree.files(folder.resolve("src")), List.of(), reference);
-    compile(KitFiles.tests(), List.of(reference), Files.createDirectories(folder.resolve("tests")));
+  private static void compileAll(Submission reference, Path folder) throws IOException {
+    reference.writeTo(folder.resolve("src"));
+    Path referenceClasses = Files.createDirectories(folder.resolve("solution"));
+    compile(FileTree.files(folder.resolve("src")), List.of(), referenceClasses);
+    compile(
+        KitFiles.tests(),
+        List.of(referenceClasses),
+        Files.createDirectories(folder.resolve("tests")));
     for (Path test : KitFiles.tests()) {
       FileTree.copy(test, folder.resolve(TEST_SOURCES).resolve(Lab.TESTS.relativize(test)));
     }
-    TaskCalls.watch(reference, List.of());
+    TaskCalls.watch(referenceClasses, List.of());
   }
 
   private static void compile(List<Path> sources, List<Path> libraries, Path classes)
       throws IOException {
     List<String> options = new ArrayList<>(SandboxedCompiler.OPTIONS);
     options.addAll(List.of("-d", classes.toString(), "-sourcepath", Lab.TESTS.toString()));
-    Optional<String> errors = Compilation.errorsIn(sources, libraries, options);
+    Optional<String> errors = Compilation.compileSilently(sources, libraries, options);
     if (errors.isPresent()) {
       throw new IOException("the kit's own tests do not compile: " + errors.get());
     }
@@ -96,16 +99,12 @@ public final class KitClasses {
     return hash;
   }
 
-  /** The class path of a worker, with a solution's classes. */
   private String classPath(Path classes) {
     return Compilation.classPath(
         List.of(folder.resolve("tests").toAbsolutePath(), classes.toAbsolutePath()));
   }
 
-  /**
-   * The class paths of a submission that was compiled in its folder, for each Raft; empty if
-   * classes are missing.
-   */
+  /** A worker's class path for each Raft; empty if the submission's classes are missing. */
   public Map<RaftChoice, String> classPaths(Path folder, Set<RaftChoice> rafts) {
     Map<RaftChoice, String> classPaths = new EnumMap<>(RaftChoice.class);
     for (RaftChoice raft : rafts) {
@@ -122,29 +121,28 @@ public final class KitClasses {
     return folder.resolve("classes").resolve(raft.name().toLowerCase(Locale.ROOT));
   }
 
-  /** The class path of a worker with the kit's own solution, which is known to start. */
-  public String classPathOfSolution() {
+  /** A worker's class path for the reference solution, which is known to start. */
+  public String referenceClassPath() {
     return classPath(folder.resolve("solution"));
   }
 
-  /** The source root of the labs' tests, without others. */
+  /** A source root that contains only the labs' tests. */
   Path testSources() {
     return folder.resolve(TEST_SOURCES);
   }
 
-  /** The submission with the kit's own packages in place of given ones that it does not have. */
-  public Submission complete(Submission submission, Collection<String> given) {
-    List<String> missing = given.stream().filter(name -> !submission.has(name)).toList();
-    return submission.isRefused() ? submission : withOwn(submission, missing);
+  /** Fills in any given packages that the submission lacks from the reference solution. */
+  public Submission addGivenPackages(Submission submission, Collection<String> given) {
+    List<String> missing = given.stream().filter(name -> !submission.hasPackage(name)).toList();
+    return submission.isRefused() ? submission : withReferencePackages(submission, missing);
   }
 
-  /** The submission with these packages replaced by the kit's own. */
-  Submission withOwn(Submission submission, List<String> packages) {
+  Submission withReferencePackages(Submission submission, List<String> packages) {
     SortedMap<String, byte[]> all = new TreeMap<>(submission.files());
     for (String name : packages) {
-      FileNames.within(name, all).clear();
-      all.putAll(FileNames.within(name, solution.files()));
+      FileNames.filesUnder(name, all).clear();
+      all.putAll(FileNames.filesUnder(name, reference.files()));
     }
-    return submission.with(all);
+    return submission.withFiles(all);
   }
 }

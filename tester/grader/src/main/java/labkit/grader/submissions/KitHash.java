@@ -25,9 +25,8 @@ import labkit.solution.KitFiles;
 record KitHash(Path jar, List<Path> libraries, List<Path> files, List<Lab> labs) {
 
   /** Scoring, reports and the handout can be corrected without repeating any run. */
-  private static final Pattern OUTSIDE_OF_RUNS = Pattern.compile("labkit/(grader|handout)/.*");
+  private static final Pattern GRADER_FILES = Pattern.compile("labkit/(grader|handout)/.*");
 
-  /** The grader's classes that choose seeds, compile, limit or judge a run. */
   private static final Pattern DECIDES_RUNS =
       Pattern.compile(
           "labkit/grader/(Auditor|RunResults|SandboxedWorker|SeedKey|SubmissionRunner"
@@ -44,7 +43,7 @@ record KitHash(Path jar, List<Path> libraries, List<Path> files, List<Lab> labs)
   }
 
   /** Includes the reference solution's hash, because a plan can give its packages to students. */
-  String of(String solutionHash) throws IOException {
+  String compute(String solutionHash) throws IOException {
     ShortHash hash = new ShortHash().add(Runtime.version().toString()).add(solutionHash);
     addJar(hash);
     for (Path file : files) {
@@ -53,7 +52,7 @@ record KitHash(Path jar, List<Path> libraries, List<Path> files, List<Lab> labs)
     for (Lab lab : labs) {
       hash.add(lab.name()).add(lab.testClass()).add(String.join(",", lab.packages()));
     }
-    // Neither a library's folder nor its place on the class path is the same in an export.
+    // A library's folder and class path position differ in an exported autograder.
     for (Path library :
         libraries.stream().sorted(Comparator.comparing(Path::getFileName)).toList()) {
       CRC32 checksum = new CRC32(); // SHA-256 of all libraries would delay every start
@@ -77,7 +76,7 @@ record KitHash(Path jar, List<Path> libraries, List<Path> files, List<Lab> labs)
 
   private static boolean affectsRuns(JarEntry entry) {
     return !entry.isDirectory()
-        && (!OUTSIDE_OF_RUNS.matcher(entry.getName()).matches()
+        && (!GRADER_FILES.matcher(entry.getName()).matches()
             || DECIDES_RUNS.matcher(entry.getName()).matches());
   }
 }

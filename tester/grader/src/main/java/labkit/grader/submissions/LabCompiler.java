@@ -14,74 +14,74 @@ import java.util.Set;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
 import labkit.Lab;
-import labkit.grader.submissions.SandboxedProgram.End;
+import labkit.grader.submissions.SandboxedProgram.Result;
 import labkit.solution.CompilerErrors;
-import labkit.solution.LabTests;
+import labkit.solution.LabTestCheck;
 
 /**
- * Compiles a submission, and the tests with it. Each lab is tested without the packages of others
- * that it does not need, so if those do not compile, they are left out, as {@code make} does.
+ * Compiles a submission, and then the tests against it. If some packages do not compile, it leaves
+ * them out so that the labs that don't need them can still be tested, as {@code make} does.
  *
- * @param labs those whose tests are run; none if the submission must compile as a whole
- * @param notes gets a sentence if only some of the labs can be tested
+ * @param labs the labs to be tested; if empty, the whole submission must compile
+ * @param notes receives a message if only some of the labs can be tested
  */
 record LabCompiler(Sandbox sandbox, List<Lab> labs, Collection<String> notes) {
 
-  /** What {@link LabTests} prints: a test class, and why it does not compile. */
+  /** A line of {@link LabTestCheck}'s output: a test class, and why it does not compile. */
   private static final Pattern PROBLEM = Pattern.compile("(?m)^([\\w.]+) (.+)$");
 
-  /** Compiles a folder. Returns the first error if there are no classes to test. */
+  /** Returns the first error if no lab compiles. */
   Optional<String> compile(Path sources, Path classes) throws IOException {
     SandboxedCompiler compiler = new SandboxedCompiler(sandbox);
     Optional<String> error =
         compiler
             .compile(sources, classes)
-            .map(errors -> CompilerErrors.ofSolution(errors, Lab.allPackages()));
+            .map(errors -> CompilerErrors.summarizeForSolution(errors, Lab.allPackages()));
     if (error.isEmpty()) {
       return error;
     }
-    Set<String> leftOut = new TreeSet<>(Lab.packagesOf(labs));
-    leftOut.removeIf(name -> !Files.isDirectory(sources.resolve(name)));
-    boolean hasLab = false;
+    Set<String> excluded = new TreeSet<>(Lab.packagesOf(labs));
+    excluded.removeIf(name -> !Files.isDirectory(sources.resolve(name)));
+    boolean anyLabCompiles = false;
     for (Lab lab : fewestPackagesFirst()) {
-      Set<String> others = new TreeSet<>(leftOut);
+      Set<String> others = new TreeSet<>(excluded);
       others.removeAll(lab.packages());
-      boolean isNew = leftOut.contains(lab.testPackage()) && !others.isEmpty();
-      if (isNew && compiler.compile(sources, classes, others).isEmpty()) {
-        leftOut = others;
-        hasLab = true;
+      boolean isWorthTrying = excluded.contains(lab.testPackage()) && !others.isEmpty();
+      if (isWorthTrying && compiler.compile(sources, classes, others).isEmpty()) {
+        excluded = others;
+        anyLabCompiles = true;
       }
     }
-    if (!hasLab) {
+    if (!anyLabCompiles) {
       return error;
     }
     notes.add(
         "a compile error prevents testing %s, so those tests fail: %s"
-            .formatted(String.join(" and ", leftOut), error.get()));
+            .formatted(String.join(" and ", excluded), error.get()));
     return Optional.empty();
   }
 
-  /** So a lab on which others build comes before them. */
+  /** Puts each lab before the labs that build on it. */
   private List<Lab> fewestPackagesFirst() {
     return labs.stream().sorted(Comparator.comparingInt(lab -> lab.packages().size())).toList();
   }
 
   /**
-   * Compiles the tests, like {@code make check-submission}: they use files that the submission may
-   * lack, such as those of an earlier lab. Returns why no lab can be tested; empty if one can.
+   * Compiles the tests, which may use files that the submission lacks, such as an earlier lab's.
+   * Returns the reasons if no lab can be tested, and otherwise an empty list.
    *
-   * @param tests their source root
+   * @param tests the tests' source root
    */
   List<String> compileTests(Path tests, Path classes) throws IOException {
-    List<Lab> handedIn =
+    List<Lab> submitted =
         labs.isEmpty()
-            ? LabTests.labsOf(classes)
+            ? LabTestCheck.labsOf(classes)
             : labs.stream()
                 .filter(lab -> Files.isDirectory(classes.resolve(lab.testPackage())))
                 .toList();
-    List<String> testClasses = handedIn.stream().map(Lab::testClass).toList();
+    List<String> testClasses = submitted.stream().map(Lab::testClass).toList();
     Map<String, String> problems = problems(testClasses, tests, classes);
-    List<String> sentences = LabTests.sentences(problems, handedIn);
+    List<String> sentences = LabTestCheck.describeProblems(problems, submitted);
     if (labs.isEmpty() || problems.keySet().containsAll(testClasses)) {
       return sentences;
     }
@@ -89,20 +89,23 @@ record LabCompiler(Sandbox sandbox, List<Lab> labs, Collection<String> notes) {
     return List.of();
   }
 
-  /** The test classes that do not compile, with the reasons. */
+  /** Maps each test class that does not compile to the reason. */
   private Map<String, String> problems(List<String> testClasses, Path tests, Path classes)
       throws IOException {
-    List<String> arguments = new ArrayList<>(List.of(LabTests.class.getName()));
+    List<String> arguments = new ArrayList<>(List.of(LabTestCheck.class.getName()));
     arguments.add(tests.toAbsolutePath().toString());
     arguments.add(classes.toAbsolutePath().toString());
     arguments.addAll(testClasses);
-    End end = SandboxedProgram.runOfKit(sandbox, arguments, tests, classes);
+    Result result = SandboxedProgram.runKitClass(sandbox, arguments, tests, classes);
     Map<String, String> problems = new LinkedHashMap<>();
-    if (end.status() == 0) {
-      PROBLEM.matcher(end.output()).results().forEach(it -> problems.put(it.group(1), it.group(2)));
+    if (result.status() == 0) {
+      PROBLEM
+          .matcher(result.output())
+          .results()
+          .forEach(it -> problems.put(it.group(1), it.group(2)));
     } else {
-      testClasses.forEach(
-          test -> problems.put(test, "the compiler exited with status %d".formatted(end.status())));
+      testClasses.forEach(test ->
+          problems.put(test, "the compiler exited with status %d".formatted(result.status())));
     }
     return problems;
   }

@@ -6,7 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 
-/** Writes names with the letters A to Z, as far as that is usual. */
+/** Transliterates names to ASCII, where a customary spelling exists. */
 final class LatinLetters {
 
   private static final Map<Integer, String> LETTERS = new HashMap<>();
@@ -22,14 +22,14 @@ final class LatinLetters {
   private LatinLetters() {}
 
   private static void add(String letters, String latin) {
-    List<String> written = List.of(latin.split(" "));
+    List<String> equivalents = List.of(latin.split(" "));
     for (int i = 0; i < letters.length(); i++) {
-      LETTERS.put((int) letters.charAt(i), written.get(i));
+      LETTERS.put((int) letters.charAt(i), equivalents.get(i));
     }
   }
 
-  /** The name without accents, and without letters that have no usual equivalent. */
-  static String of(String name) {
+  /** Strips accents, and drops letters that have no customary equivalent. */
+  static String transliterate(String name) {
     StringBuilder latin = new StringBuilder();
     Normalizer.normalize(name, Normalizer.Form.NFD)
         .codePoints()

@@ -9,19 +9,20 @@ import java.util.List;
 import java.util.Set;
 import java.util.stream.Stream;
 
-/** Builds the arguments of bubblewrap that define the file system of a sandbox. */
+/** Builds the bubblewrap arguments that define a sandbox's file system. */
 final class Mounts {
 
   private static final Path ROOT = Path.of("/");
   private static final Path TEMPORARY = Path.of("/tmp");
 
   /** On most systems these are links into /usr. */
-  private static final List<String> TOP = List.of("bin", "sbin", "lib", "lib32", "lib64", "libx32");
+  private static final List<String> TOP_LEVEL_FOLDERS =
+      List.of("bin", "sbin", "lib", "lib32", "lib64", "libx32");
 
-  private final List<String> words = new ArrayList<>();
-  private final Set<Path> made = new HashSet<>(Set.of(ROOT));
-  private final List<String> temporary = new ArrayList<>();
-  private final Set<String> options;
+  private final List<String> arguments = new ArrayList<>();
+  private final Set<Path> created = new HashSet<>(Set.of(ROOT));
+  private final List<String> tmpfsFolders = new ArrayList<>();
+  private final Set<String> supportedOptions;
   private final String temporaryBytes;
   private final Source source;
 
@@ -30,45 +31,46 @@ final class Mounts {
     Path of(Path path) throws IOException;
   }
 
-  Mounts(Set<String> options, ProcessLimits limits, Source source) {
-    this.options = options;
+  Mounts(Set<String> supportedOptions, ProcessLimits limits, Source source) {
+    this.supportedOptions = supportedOptions;
     this.source = source;
     temporaryBytes = Long.toString((long) limits.temporaryMb() << 20);
   }
 
-  /** Adds programs, the JDK and the kit. */
+  /** Mounts the system's programs, the JDK and the kit. */
   void addSystem() throws IOException {
     bindReadOnly(Path.of("/usr"));
-    for (String name : TOP) {
-      top(ROOT.resolve(name));
+    for (String name : TOP_LEVEL_FOLDERS) {
+      addTopLevel(ROOT.resolve(name));
     }
-    words.addAll(List.of("--proc", "/proc", "--dev", "/dev"));
-    made.addAll(List.of(Path.of("/proc"), Path.of("/dev")));
-    temporary(Path.of("/dev/shm"));
-    words.addAll(List.of("--remount-ro", "/dev"));
-    temporary(TEMPORARY);
-    ofSystem().forEach(this::bindReadOnly);
+    arguments.addAll(List.of("--proc", "/proc", "--dev", "/dev"));
+    created.addAll(List.of(Path.of("/proc"), Path.of("/dev")));
+    addTmpfs(Path.of("/dev/shm"));
+    arguments.addAll(List.of("--remount-ro", "/dev"));
+    addTmpfs(TEMPORARY);
+    systemFiles().forEach(this::bindReadOnly);
     bindReadOnly(Path.of(System.getProperty("java.home")));
-    temporary(Sandbox.KIT.resolve("target"));
+    addTmpfs(Sandbox.KIT.resolve("target"));
     addReadOnly(Sandbox.kitFiles());
   }
 
-  private void top(Path path) throws IOException {
+  private void addTopLevel(Path path) throws IOException {
     if (Files.isSymbolicLink(path)) {
-      words.addAll(List.of("--symlink", Files.readSymbolicLink(path).toString(), path.toString()));
-      made.add(path);
+      arguments.addAll(
+          List.of("--symlink", Files.readSymbolicLink(path).toString(), path.toString()));
+      created.add(path);
     } else if (Files.exists(path)) {
       bindReadOnly(path);
     }
   }
 
-  /** Files that the JDK and the dynamic linker read in other places. */
-  private static Stream<Path> ofSystem() {
+  /** Configuration in /etc that the JDK and the dynamic linker need. */
+  private static Stream<Path> systemFiles() {
     Path etc = Path.of("/etc");
-    String[] ofJava = etc.toFile().list((_, name) -> name.startsWith("java-"));
+    String[] javaConfigs = etc.toFile().list((_, name) -> name.startsWith("java-"));
     return Stream.concat(
             Stream.of("ld.so.cache", "ld.so.conf", "ld.so.conf.d", "alternatives"),
-            ofJava == null ? Stream.of() : Stream.of(ofJava).sorted())
+            javaConfigs == null ? Stream.of() : Stream.of(javaConfigs).sorted())
         .map(etc::resolve)
         .filter(Files::exists);
   }
@@ -84,60 +86,56 @@ final class Mounts {
     }
   }
 
-  List<String> words() {
-    List<String> all = new ArrayList<>(words);
+  List<String> arguments() {
+    List<String> all = new ArrayList<>(arguments);
     all.addAll(List.of("--remount-ro", "/"));
     return all;
   }
 
   /**
-   * The beginning of a command line that lets all users write to the temporary folders. It is empty
-   * if bubblewrap has done so.
+   * A command prefix that makes the temporary folders world-writable; empty if bubblewrap can do
+   * that itself.
    */
-  List<String> prefix() {
-    if (options.contains("--perms")) {
+  List<String> commandPrefix() {
+    if (supportedOptions.contains("--perms")) {
       return List.of();
     }
     String script = "chmod 1777 \"$1\" \"$2\" \"$3\" && shift 3 && exec \"$@\"";
     List<String> all = new ArrayList<>(List.of("/bin/sh", "-c", script, "sh"));
-    all.addAll(temporary);
+    all.addAll(tmpfsFolders);
     return all;
   }
 
-  private void temporary(Path folder) {
+  private void addTmpfs(Path folder) {
     makeParents(folder);
-    words.addAll(ifKnown("--perms", "1777"));
-    words.addAll(ifKnown("--size", temporaryBytes));
-    words.addAll(List.of("--tmpfs", folder.toString()));
-    temporary.add(folder.toString());
-    made.add(folder);
+    arguments.addAll(ifSupported("--perms", "1777"));
+    arguments.addAll(ifSupported("--size", temporaryBytes));
+    arguments.addAll(List.of("--tmpfs", folder.toString()));
+    tmpfsFolders.add(folder.toString());
+    created.add(folder);
   }
 
-  /** An option with its value; nothing if bubblewrap does not know it. */
-  private List<String> ifKnown(String option, String value) {
-    return options.contains(option) ? List.of(option, value) : List.of();
+  private List<String> ifSupported(String option, String value) {
+    return supportedOptions.contains(option) ? List.of(option, value) : List.of();
   }
 
   private void bindReadOnly(Path path) {
     bind("--ro-bind", path, path);
   }
 
-  private void bind(String how, Path from, Path path) {
+  private void bind(String option, Path from, Path path) {
     makeParents(path);
-    words.addAll(List.of(how, from.toString(), path.toString()));
-    made.add(path);
+    arguments.addAll(List.of(option, from.toString(), path.toString()));
+    created.add(path);
   }
 
-  /**
-   * Creates parent folders that all can read. By itself bubblewrap would give them the permissions
-   * that they have outside.
-   */
+  /** Creates world-readable parents. Bubblewrap would otherwise copy the host's permissions. */
   private void makeParents(Path path) {
     Path parent = path.getParent();
-    if (parent != null && made.add(parent) && !parent.startsWith("/usr")) {
+    if (parent != null && created.add(parent) && !parent.startsWith("/usr")) {
       makeParents(parent);
-      words.addAll(ifKnown("--perms", "0755"));
-      words.addAll(List.of("--dir", parent.toString()));
+      arguments.addAll(ifSupported("--perms", "0755"));
+      arguments.addAll(List.of("--dir", parent.toString()));
     }
   }
 }

@@ -15,16 +15,16 @@ import labkit.FileTree;
 import labkit.grader.marks.Isolation;
 
 /**
- * Isolation by a separate user, for machines without bubblewrap. Files that the user needs are
- * copied to where it can read them. After each process, all other processes of the user are ended,
- * and its files in public folders are deleted.
+ * Isolates a process by running it as a separate user, for machines without bubblewrap. The files
+ * it needs are copied to where that user can read them. Afterward, the user's remaining processes
+ * are killed and its files in shared folders are deleted.
  */
 final class OtherUserSandbox extends Sandbox {
 
-  private static final List<Path> FOR_ALL =
+  private static final List<Path> WORLD_WRITABLE_FOLDERS =
       List.of(Path.of("/tmp"), Path.of("/var/tmp"), Path.of("/dev/shm"));
 
-  /** The copy of the kit's folder. Copies of all other files are in other/ beside it. */
+  /** The copy of the kit's folder. All other copies go in its sibling, other/. */
   private final Path kit;
 
   private final Map<Path, Path> copies = new LinkedHashMap<>();
@@ -34,7 +34,7 @@ final class OtherUserSandbox extends Sandbox {
     ReadableFiles.createFolder(home);
     kit = home.resolve("kit");
     ReadableFiles.createFolder(kit);
-    // The sticky bit lets the user add files beside the kit's, but not replace those.
+    // The sticky bit lets the user add files next to the kit's, but not replace them.
     Files.createDirectory(kit.resolve("target"));
     Files.setAttribute(kit.resolve("target"), "unix:mode", 01777);
     for (Path file : kitFiles()) {
@@ -55,40 +55,37 @@ final class OtherUserSandbox extends Sandbox {
             Isolation.UID, program + " is not installed", "install the package util-linux");
       }
     }
-    return new OtherUserSandbox(SandboxUser.take(Isolation.UID));
+    return new OtherUserSandbox(SandboxUser.acquire(Isolation.UID));
   }
 
   @Override
   public List<String> command(
       List<String> command, List<Path> writable, List<Path> readOnly, ProcessLimits limits)
       throws IOException {
-    Map<Path, Path> others = new LinkedHashMap<>(copies);
+    Map<Path, Path> replacements = new LinkedHashMap<>(copies);
     for (Path path : readOnly) {
       Path absolute = path.toAbsolutePath().normalize();
-      others.put(absolute, copy(absolute));
+      replacements.put(absolute, copy(absolute));
     }
     List<String> all = new ArrayList<>(List.of("/usr/bin/env", "-i", "-C", kit.toString()));
     SandboxUser.ENVIRONMENT.forEach((name, value) -> all.add(name + "=" + value));
-    all.addAll(user.orElseThrow().prefix());
-    all.addAll(limits.prefix());
-    command.forEach(word -> all.add(moved(word, others)));
+    all.addAll(user.orElseThrow().commandPrefix());
+    all.addAll(limits.commandPrefix());
+    command.forEach(argument -> all.add(redirectPaths(argument, replacements)));
     return List.copyOf(all);
   }
 
-  /**
-   * Replaces paths by those of their copies, longest first, so that no path is replaced in part.
-   */
-  private static String moved(String word, Map<Path, Path> others) {
-    String now = word;
-    List<Path> longestFirst = new ArrayList<>(others.keySet());
+  /** Points paths at their copies, longest first so that no path is partially replaced. */
+  private static String redirectPaths(String argument, Map<Path, Path> replacements) {
+    String result = argument;
+    List<Path> longestFirst = new ArrayList<>(replacements.keySet());
     longestFirst.sort(Comparator.comparingInt(path -> -path.toString().length()));
     for (Path path : longestFirst) {
-      now = now.replace(path.toString(), String.valueOf(others.get(path)));
+      result = result.replace(path.toString(), String.valueOf(replacements.get(path)));
     }
-    return now;
+    return result;
   }
 
-  /** Copies a file or folder for the user, and replaces an older copy. */
   private Path copy(Path from) throws IOException {
     Path to =
         from.startsWith(KIT)
@@ -101,14 +98,14 @@ final class OtherUserSandbox extends Sandbox {
 
   @Override
   void cleanUp() throws IOException {
-    user.orElseThrow().endAll();
-    deleteItsFiles(kit.resolve("target"));
-    for (Path folder : FOR_ALL) {
-      deleteItsFiles(folder);
+    user.orElseThrow().killAll();
+    deleteUserFiles(kit.resolve("target"));
+    for (Path folder : WORLD_WRITABLE_FOLDERS) {
+      deleteUserFiles(folder);
     }
   }
 
-  private void deleteItsFiles(Path folder) throws IOException {
+  private void deleteUserFiles(Path folder) throws IOException {
     if (!Files.isDirectory(folder)) {
       return;
     }

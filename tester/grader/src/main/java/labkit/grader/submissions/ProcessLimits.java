@@ -3,15 +3,16 @@ package labkit.grader.submissions;
 import java.util.List;
 
 /**
- * The resource limits of a process in a sandbox. The limit on processes is for all of its user.
+ * Resource limits for a sandboxed process.
  *
- * @param heapMb heap of its JVM; the command must set it with {@code -Xmx}
- * @param temporaryMb the size of its temporary files
+ * @param heapMb the JVM's heap, which the command must also set with {@code -Xmx}
+ * @param processes applies to all of the user's processes together
+ * @param temporaryMb the space for temporary files
  */
 public record ProcessLimits(
     int heapMb, int processes, int fileMb, int cpuSeconds, int temporaryMb) {
 
-  /** Address space that a JVM reserves besides its heap, which is more than it uses. */
+  /** Address space that a JVM reserves beyond its heap, though it uses far less. */
   private static final int RESERVED_MB = 3 * 1024;
 
   public ProcessLimits {
@@ -24,18 +25,17 @@ public record ProcessLimits(
     return new ProcessLimits(512, 256, 64, 120, 64);
   }
 
-  /** Limits of a worker, which simulates many runs. */
+  /** A worker simulates many runs, so it gets an hour of CPU time. */
   public static ProcessLimits ofWorker(int heapMb) {
     return new ProcessLimits(heapMb, 1024, 64, 3600, 256);
   }
 
-  /** Limits of a server or clerk, when all those of a test are processes of one user. */
+  /** For one server or clerk in an audit, where all of them share one user's process limit. */
   public static ProcessLimits ofNode() {
     return new ProcessLimits(128, 4096, 64, 600, 64);
   }
 
-  /** The beginning of a command line that sets the limits for the rest. */
-  List<String> prefix() {
+  List<String> commandPrefix() {
     long addressBytes = ((long) heapMb + RESERVED_MB) << 20;
     return List.of(
         "/usr/bin/prlimit --core=0 --nproc=%d --as=%d --fsize=%d --cpu=%d --"

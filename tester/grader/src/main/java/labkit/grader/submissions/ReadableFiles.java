@@ -10,7 +10,7 @@ import java.util.Set;
 import java.util.stream.Stream;
 import labkit.FileTree;
 
-/** Makes files readable for the user of a sandbox. Links are not followed. */
+/** Makes files readable by a sandbox's user. Symbolic links are not followed. */
 public final class ReadableFiles {
 
   private static final Set<PosixFilePermission> FILE = PosixFilePermissions.fromString("r--r--r--");
@@ -19,7 +19,7 @@ public final class ReadableFiles {
 
   private ReadableFiles() {}
 
-  /** Whether all users can read a file, or a folder with its contents. */
+  /** Whether the file, or the folder and everything in it, is world-readable. */
   static boolean isReadable(Path path) throws IOException {
     try (Stream<Path> files = Files.walk(path)) {
       for (Path file : files.toList()) {
@@ -34,7 +34,7 @@ public final class ReadableFiles {
     return true;
   }
 
-  /** Copies a file or folder so that all users can read it. Replaces an existing copy. */
+  /** Makes a world-readable copy of a file or folder, replacing any existing copy. */
   public static void copy(Path from, Path to) throws IOException {
     FileTree.delete(to); // removes files that no longer exist in the original
     makeParents(to);
@@ -59,7 +59,7 @@ public final class ReadableFiles {
     }
   }
 
-  /** Creates a folder that all users can list. */
+  /** Creates a world-readable folder. */
   public static void createFolder(Path folder) throws IOException {
     Files.createDirectories(folder);
     Files.setPosixFilePermissions(folder, FOLDER);

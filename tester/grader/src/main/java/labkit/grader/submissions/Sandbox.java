@@ -16,22 +16,20 @@ import labkit.KitJar;
 import labkit.grader.marks.Isolation;
 
 /**
- * An isolated place for processes, one at a time. Each process can read the JDK and the kit, and
- * write to one folder of its own.
+ * Runs processes in isolation, one at a time. A process can read the JDK and the kit, and write to
+ * its own folder. Sandboxes are independent of each other.
  *
- * <p>The working directory of a process corresponds to the folder of the kit, so relative paths
- * work as outside. Files that it writes below {@code target/} are deleted with it. Several
- * sandboxes are independent of each other.
+ * <p>A process's working directory mirrors the kit's folder, so relative paths work as they do
+ * outside. Anything it writes under {@code target/} is discarded when it exits.
  */
 public abstract sealed class Sandbox implements AutoCloseable
     permits BubblewrapSandbox, OtherUserSandbox, Sandbox.None {
 
-  /** The folder of the kit, which corresponds to the working directory of a process. */
   static final Path KIT = Path.of("").toAbsolutePath();
 
   static final String KIT_JAR = "target/kit.jar";
 
-  private static final List<String> OF_KIT =
+  private static final List<String> KIT_FILES =
       List.of(
           "build/jvm.args",
           "build/sim.args",
@@ -40,16 +38,16 @@ public abstract sealed class Sandbox implements AutoCloseable
           "target/node.aot",
           "target/simulated.classes");
 
-  private static final boolean HAS_ALL_LETTERS =
+  private static final boolean UTF8_FILE_NAMES =
       "UTF-8".equals(System.getProperty("sun.jnu.encoding"));
 
-  private static final int END_SECONDS = 20;
-  private static final int CHECK_SECONDS = 20;
-  private static final int ERROR_BYTES = 400;
+  private static final int KILL_TIMEOUT_SECONDS = 20;
+  private static final int PROBE_TIMEOUT_SECONDS = 20;
+  private static final int MAX_ERROR_BYTES = 400;
 
   /**
-   * Starts all processes, because the system ends a bubblewrap together with the thread that
-   * started it. This thread lives as long as the JVM.
+   * Starts every process, because the kernel kills bubblewrap when the thread that started it
+   * exits. This thread lives as long as the JVM.
    */
   private static final ExecutorService STARTER =
       Executors.newSingleThreadExecutor(
@@ -57,10 +55,10 @@ public abstract sealed class Sandbox implements AutoCloseable
 
   private final Isolation level;
 
-  /** Has all files of this sandbox. */
+  /** The folder that holds all of this sandbox's files. */
   final Path home;
 
-  /** The user that its processes run as; empty if it is that of this JVM. */
+  /** The user that processes run as; empty if it is this JVM's user. */
   final Optional<SandboxUser> user;
 
   Sandbox(Isolation level, Path home, Optional<SandboxUser> user) {
@@ -79,22 +77,22 @@ public abstract sealed class Sandbox implements AutoCloseable
     @Override
     public List<String> command(
         List<String> command, List<Path> writable, List<Path> readOnly, ProcessLimits limits) {
-      // The names of classes can have any letters, which a JVM reads only in a locale with UTF-8.
-      return HAS_ALL_LETTERS
+      // Class names may be non-ASCII, and a JVM can load those only in a UTF-8 locale.
+      return UTF8_FILE_NAMES
           ? List.copyOf(command)
           : Stream.concat(Stream.of("/usr/bin/env", "LC_ALL=C.UTF-8"), command.stream()).toList();
     }
   }
 
   /**
-   * Opens a sandbox and tests it.
+   * Opens a sandbox and checks that it works.
    *
-   * @throws MachineException if the level does not work on this machine
+   * @throws MachineException if this machine does not support the isolation level
    */
-  public static Sandbox of(Isolation level) throws MachineException, IOException {
+  public static Sandbox open(Isolation level) throws MachineException, IOException {
     return switch (level) {
-      case BOX -> tested(BubblewrapSandbox.open(BubblewrapSandbox.BWRAP));
-      case UID -> tested(OtherUserSandbox.open());
+      case BOX -> probeOrClose(BubblewrapSandbox.open(BubblewrapSandbox.BWRAP));
+      case UID -> probeOrClose(OtherUserSandbox.open());
       case NONE -> new None();
     };
   }
@@ -107,7 +105,7 @@ public abstract sealed class Sandbox implements AutoCloseable
   /** The absolute paths of the kit and its libraries, which every process may read. */
   static List<Path> kitFiles() {
     Stream<Path> jars = KitJar.classPath().stream().filter(jar -> jar.toString().endsWith(".jar"));
-    return Stream.concat(OF_KIT.stream().map(Path::of), jars)
+    return Stream.concat(KIT_FILES.stream().map(Path::of), jars)
         .map(file -> file.toAbsolutePath().normalize())
         .distinct()
         .filter(Files::exists)
@@ -118,24 +116,24 @@ public abstract sealed class Sandbox implements AutoCloseable
   public final Path newFolder() throws IOException {
     Path folder = Files.createTempDirectory(home, "own-");
     if (user.isPresent()) {
-      user.get().own(folder);
+      user.get().takeOwnership(folder);
     }
     return folder;
   }
 
   /**
-   * The command that runs another command in the sandbox. It may be used any number of times, even
-   * at once.
+   * Wraps a command so that it runs in the sandbox. The result can be run any number of times, even
+   * concurrently.
    *
-   * @param command the command to run, with paths as outside the sandbox
+   * @param command uses paths as seen from outside the sandbox
    * @param writable folders from {@link #newFolder}; without one, the process cannot fill the disk
-   * @param readOnly files and folders that the process may read besides the JDK and the kit
+   * @param readOnly what the process may read in addition to the JDK and the kit
    */
   public abstract List<String> command(
       List<String> command, List<Path> writable, List<Path> readOnly, ProcessLimits limits)
       throws IOException;
 
-  /** Starts a process with the command from {@link #command}. Its streams are pipes. */
+  /** Starts a {@link #command} with piped streams. */
   public final Process start(
       List<String> command, List<Path> writable, List<Path> readOnly, ProcessLimits limits)
       throws IOException {
@@ -150,13 +148,13 @@ public abstract sealed class Sandbox implements AutoCloseable
     }
   }
 
-  /** Ends a process of the sandbox, and everything that it has started. */
-  public final void end(Process process) throws IOException {
+  /** Kills a sandboxed process and all its descendants, and cleans up after them. */
+  public final void terminate(Process process) throws IOException {
     process.descendants().forEach(ProcessHandle::destroyForcibly);
     boolean hasEnded = false;
     try {
       kill(process.toHandle());
-      hasEnded = process.waitFor(END_SECONDS, TimeUnit.SECONDS);
+      hasEnded = process.waitFor(KILL_TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
@@ -166,12 +164,11 @@ public abstract sealed class Sandbox implements AutoCloseable
     }
   }
 
-  /** Kills the process that was started with {@link #command}. */
   void kill(ProcessHandle process) throws IOException, InterruptedException {
     process.destroyForcibly(); // unlike Process.destroyForcibly, leaves the streams open
   }
 
-  /** Removes what a process has left besides its own folder. */
+  /** Removes whatever a process left outside its own folder. */
   void cleanUp() throws IOException {}
 
   @Override
@@ -182,12 +179,12 @@ public abstract sealed class Sandbox implements AutoCloseable
     FileTree.delete(home);
   }
 
-  // ---- Test
+  // ---- Self-test
 
-  /** Tests a sandbox with an empty command. Closes it if it does not work. */
-  static Sandbox tested(Sandbox sandbox) throws MachineException, IOException {
+  /** Runs a trivial command in the sandbox, and closes the sandbox if that fails. */
+  static Sandbox probeOrClose(Sandbox sandbox) throws MachineException, IOException {
     try {
-      sandbox.test();
+      sandbox.probe();
       return sandbox;
     } catch (MachineException | IOException e) {
       sandbox.close();
@@ -195,7 +192,7 @@ public abstract sealed class Sandbox implements AutoCloseable
     }
   }
 
-  private void test() throws MachineException, IOException {
+  private void probe() throws MachineException, IOException {
     Process process =
         start(
             List.of("/usr/bin/env", "true"),
@@ -203,12 +200,12 @@ public abstract sealed class Sandbox implements AutoCloseable
             List.of(),
             ProcessLimits.ofCompiler());
     try {
-      if (!process.waitFor(CHECK_SECONDS, TimeUnit.SECONDS)) {
-        String why = "a test command did not finish within %d s".formatted(CHECK_SECONDS);
+      if (!process.waitFor(PROBE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
+        String why = "a test command did not finish within %d s".formatted(PROBE_TIMEOUT_SECONDS);
         throw new MachineException(level, why, advice(why));
       }
       if (process.exitValue() != 0) {
-        byte[] error = process.getErrorStream().readNBytes(ERROR_BYTES);
+        byte[] error = process.getErrorStream().readNBytes(MAX_ERROR_BYTES);
         String why = new String(error, StandardCharsets.UTF_8).strip().replaceAll("\\s+", " ");
         throw new MachineException(level, why, advice(why));
       }
@@ -216,11 +213,11 @@ public abstract sealed class Sandbox implements AutoCloseable
       Thread.currentThread().interrupt();
       throw new IOException("interrupted", e);
     } finally {
-      end(process);
+      terminate(process);
     }
   }
 
-  /** What to do if the sandbox does not work. */
+  /** What the user should do about this sandbox error. */
   String advice(String why) {
     return "grade as root, or on a machine where ISOLATION=box works";
   }

@@ -18,26 +18,26 @@ import java.util.stream.Stream;
 import labkit.grader.marks.Isolation;
 
 /**
- * A user id without an account that no other sandbox on this machine uses at the same time. So all
- * its processes belong to the sandbox and can be ended.
+ * A user id that has no account and is reserved for one sandbox, so every process with this id
+ * belongs to that sandbox and can safely be killed.
  */
 final class SandboxUser implements AutoCloseable {
 
   /** Not in the ranges that systemd assigns. */
-  private static final int FIRST = 60_720;
+  private static final int FIRST_UID = 60_720;
 
-  private static final int COUNT = 400;
+  private static final int UID_COUNT = 400;
   private static final Path LOCKS = Path.of("/run/raft-lab-kit");
   private static final Path PROCESSES = Path.of("/proc");
-  private static final int MOST_ROUNDS = 100;
+  private static final int MAX_KILL_ROUNDS = 100;
 
-  /** The whole environment of a process in a sandbox. It inherits nothing from the grader. */
+  /** A sandboxed process's entire environment. It inherits nothing from the grader. */
   static final Map<String, String> ENVIRONMENT =
       new TreeMap<>(Map.of("PATH", "/usr/bin:/bin", "LANG", "C.UTF-8", "HOME", "/nonexistent"));
 
   /**
-   * The ids that this process has taken. Their files must not be opened again: the system would
-   * release the locks when the second channel is closed.
+   * The ids that this process holds. Their lock files must not be reopened, because closing the
+   * second channel would release the lock.
    */
   private static final Set<Integer> TAKEN = ConcurrentHashMap.newKeySet();
 
@@ -57,34 +57,32 @@ final class SandboxUser implements AutoCloseable {
     return (Integer) Files.getAttribute(path, "unix:uid");
   }
 
-  /** Takes a free user id until it is closed or this process ends. Only root can do this. */
-  static SandboxUser take(Isolation level) throws MachineException, IOException {
+  /** Reserves a free user id until it is closed or this process exits. Requires root. */
+  static SandboxUser acquire(Isolation level) throws MachineException, IOException {
     Files.createDirectories(
         LOCKS, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
-    for (int id = FIRST; id < FIRST + COUNT; id++) {
+    for (int id = FIRST_UID; id < FIRST_UID + UID_COUNT; id++) {
       if (TAKEN.add(id)) {
         Path file = LOCKS.resolve(Integer.toString(id));
         FileChannel lock =
             FileChannel.open(file, StandardOpenOption.CREATE, StandardOpenOption.WRITE);
         if (lock.tryLock() != null) {
           SandboxUser user = new SandboxUser(id, lock);
-          user.endAll(); // left by a killed grader
+          user.killAll(); // leftovers from a grader that was killed
           return user;
         }
-        lock.close(); // another process has it
+        lock.close(); // another process holds it
         TAKEN.remove(id);
       }
     }
     throw new MachineException(
         level,
-        "all " + COUNT + " sandbox user IDs are in use",
+        "all " + UID_COUNT + " sandbox user IDs are in use",
         "wait for other grading runs to finish");
   }
 
-  /**
-   * The beginning of a command line that runs the rest as this user, who cannot regain privileges.
-   */
-  List<String> prefix() {
+  /** A command prefix that switches to this user, with no way to regain privileges. */
+  List<String> commandPrefix() {
     return List.of(
         "/usr/bin/setpriv",
         "--reuid=" + id,
@@ -97,8 +95,8 @@ final class SandboxUser implements AutoCloseable {
         "--");
   }
 
-  /** Makes this user the owner of a file or folder, but not of the folder's contents. */
-  void own(Path file) throws IOException {
+  /** Not recursive: a folder's contents keep their owner. */
+  void takeOwnership(Path file) throws IOException {
     Files.setAttribute(file, "unix:uid", id);
     Files.setAttribute(file, "unix:gid", id);
   }
@@ -107,14 +105,14 @@ final class SandboxUser implements AutoCloseable {
     return Files.getAttribute(file, "unix:uid", LinkOption.NOFOLLOW_LINKS).equals(id);
   }
 
-  /** Ends all processes of this user, including those that they start in the meantime. */
-  void endAll() throws IOException {
+  /** Kills all of this user's processes, including any that they start meanwhile. */
+  void killAll() throws IOException {
     for (int round = 0; hasProcesses(); round++) {
-      if (round == MOST_ROUNDS) {
+      if (round == MAX_KILL_ROUNDS) {
         throw new IOException("cannot kill the processes of sandbox user " + id);
       }
-      List<String> command = new ArrayList<>(prefix());
-      // The target -1 means all processes at once, so that none can start another in between.
+      List<String> command = new ArrayList<>(commandPrefix());
+      // Pid -1 signals all of them at once, so none can fork in between.
       command.addAll(List.of("/bin/sh", "-c", "kill -KILL -1"));
       Process killer = new ProcessBuilder(command).start();
       try {
@@ -130,7 +128,7 @@ final class SandboxUser implements AutoCloseable {
   boolean hasProcesses() throws IOException {
     try (Stream<Path> entries = Files.list(PROCESSES)) {
       for (Path entry : entries.toList()) {
-        if (entry.getFileName().toString().matches("[0-9]+") && isMine(entry)) {
+        if (entry.getFileName().toString().matches("[0-9]+") && isLiveProcessOfUser(entry)) {
           return true;
         }
       }
@@ -138,8 +136,8 @@ final class SandboxUser implements AutoCloseable {
     return false;
   }
 
-  // Ignores zombies, which have ended and only wait for their parent.
-  private boolean isMine(Path process) throws IOException {
+  // Ignores zombies, which have already exited.
+  private boolean isLiveProcessOfUser(Path process) throws IOException {
     try {
       return ownerOf(process) == id
           && !Files.readString(process.resolve("status")).contains("State:\tZ");
@@ -147,13 +145,13 @@ final class SandboxUser implements AutoCloseable {
       if (Files.exists(process)) {
         throw e;
       }
-      return false; // it has ended
+      return false; // it has just exited
     }
   }
 
   @Override
   public void close() throws IOException {
-    endAll();
+    killAll();
     lock.close();
     TAKEN.remove(id);
   }

@@ -14,61 +14,63 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import labkit.FileTree;
 import labkit.KitJar;
-import labkit.grader.submissions.SandboxedProgram.End;
+import labkit.grader.submissions.SandboxedProgram.Result;
 
 /**
- * Compiles the files of a submission in a sandbox. The class path has only the kit and JSpecify's
- * annotations. There are no tests and no annotation processors, and javac finds no other sources.
- * File names are passed in an argument file, not on the command line.
+ * Compiles a submission in a sandbox, with only the kit and JSpecify on the class path. Javac sees
+ * no tests, annotation processors or other sources. File names go in an argument file rather than
+ * on the command line.
  */
 public final class SandboxedCompiler {
 
-  /** Options for code of the kit and of submissions. */
+  /** Used for both the kit's code and submissions. */
   static final List<String> OPTIONS =
       List.of("-g", "-parameters", "-proc:none", "-implicit:none", "-nowarn", "-encoding", "UTF-8");
 
-  private static final String ANNOTATIONS = "jspecify";
-  private static final int MOST_CLASSES = 5_000;
-  private static final long MOST_BYTES = 32L << 20;
+  private static final String ANNOTATIONS_JAR = "jspecify";
+  private static final int MAX_CLASSES = 5_000;
+  private static final long MAX_BYTES = 32L << 20;
 
   private final Sandbox sandbox;
-  private final Duration limit;
+  private final Duration cpuLimit;
 
-  /** Creates a compiler with a limit of one minute. */
   public SandboxedCompiler(Sandbox sandbox) {
-    this(sandbox, SandboxedProgram.USUAL_LIMIT);
+    this(sandbox, SandboxedProgram.DEFAULT_CPU_LIMIT);
   }
 
-  SandboxedCompiler(Sandbox sandbox, Duration limit) {
+  SandboxedCompiler(Sandbox sandbox, Duration cpuLimit) {
     this.sandbox = sandbox;
-    this.limit = limit;
+    this.cpuLimit = cpuLimit;
   }
 
   /**
-   * Compiles all Java files in a folder, and replaces the classes if they compile. Returns the
-   * compiler's errors, or a sentence about another problem; empty if there is none.
+   * Compiles every Java file in a folder, and replaces the classes on success. Returns the
+   * compiler's errors or another failure message; empty on success.
    */
   public Optional<String> compile(Path sources, Path classes) throws IOException {
     return compile(sources, classes, Set.of());
   }
 
-  /** The same without the files in and below some packages. */
-  Optional<String> compile(Path sources, Path classes, Set<String> leftOut) throws IOException {
-    try (var javac = new SandboxedProgram(sandbox, sandbox.newFolder(), limit)) {
+  Optional<String> compile(Path sources, Path classes, Set<String> excludedPackages)
+      throws IOException {
+    try (var javac = new SandboxedProgram(sandbox, sandbox.newFolder(), cpuLimit)) {
       Path copies = javac.folder().resolve("src");
-      Path written = Files.createDirectory(javac.folder().resolve("classes"));
+      Path output = Files.createDirectory(javac.folder().resolve("classes"));
       ReadableFiles.copy(sources, copies);
-      Files.setPosixFilePermissions(written, PosixFilePermissions.fromString("rwxrwxrwx"));
-      End end =
-          javac.run(arguments(javac.folder(), listed(copies, leftOut), written), List.of(), copies);
-      return switch (end.status()) {
-        case 0 -> copyClasses(written, classes);
-        case 1 -> Optional.of(end.output());
-        case End.STOPPED -> Optional.of("the compiler " + end.output());
+      Files.setPosixFilePermissions(output, PosixFilePermissions.fromString("rwxrwxrwx"));
+      Result result =
+          javac.run(
+              arguments(javac.folder(), quotedSources(copies, excludedPackages), output),
+              List.of(),
+              copies);
+      return switch (result.status()) {
+        case 0 -> copyClasses(output, classes);
+        case 1 -> Optional.of(result.output());
+        case Result.STOPPED -> Optional.of("the compiler " + result.output());
         default ->
             Optional.of(
                 "the compiler crashed with exit status %d: %s"
-                    .formatted(end.status(), firstLine(end.output())));
+                    .formatted(result.status(), firstLine(result.output())));
       };
     }
   }
@@ -92,10 +94,12 @@ public final class SandboxedCompiler {
   }
 
   /** The Java files in a folder, quoted for an argument file. */
-  private static List<String> listed(Path folder, Set<String> leftOut) throws IOException {
+  private static List<String> quotedSources(Path folder, Set<String> excludedPackages)
+      throws IOException {
     return FileTree.files(folder).stream()
-        .map(file -> FileNames.below(folder, file))
-        .filter(path -> path.endsWith(".java") && !leftOut.contains(path.replaceFirst("/.*", "")))
+        .map(file -> FileNames.relativePath(folder, file))
+        .filter(path ->
+            path.endsWith(".java") && !excludedPackages.contains(path.replaceFirst("/.*", "")))
         .map(path -> (folder + "/" + path).replace("\\", "\\\\").replace("\"", "\\\""))
         .map(file -> "\"" + file + "\"")
         .sorted()
@@ -105,22 +109,19 @@ public final class SandboxedCompiler {
   /** The kit comes first, so that nothing can replace its classes. */
   private static String classPath() {
     return KitJar.classPath().stream()
-        .filter(jar -> jar.getFileName().toString().startsWith(ANNOTATIONS))
+        .filter(jar -> jar.getFileName().toString().startsWith(ANNOTATIONS_JAR))
         .map(jar -> File.pathSeparator + jar.toAbsolutePath().normalize())
         .collect(Collectors.joining("", Sandbox.KIT_JAR, ""));
   }
 
-  /**
-   * Copies the classes that javac has written. Returns a sentence if they are too many or too
-   * large.
-   */
+  /** Copies javac's output, or returns an error if it is too large. */
   private static Optional<String> copyClasses(Path from, Path to) throws IOException {
     List<Path> files = FileTree.files(from, LinkOption.NOFOLLOW_LINKS);
-    if (files.size() > MOST_CLASSES) {
-      return Optional.of("the code compiles to more than %,d classes".formatted(MOST_CLASSES));
+    if (files.size() > MAX_CLASSES) {
+      return Optional.of("the code compiles to more than %,d classes".formatted(MAX_CLASSES));
     }
-    if (SandboxedProgram.bytesIn(from) > MOST_BYTES) {
-      return Optional.of("the compiled classes take more than %d MB".formatted(MOST_BYTES >> 20));
+    if (SandboxedProgram.bytesIn(from) > MAX_BYTES) {
+      return Optional.of("the compiled classes take more than %d MB".formatted(MAX_BYTES >> 20));
     }
     FileTree.delete(to);
     Files.createDirectories(to);

@@ -18,134 +18,133 @@ import java.util.stream.Stream;
 import labkit.FileTree;
 
 /**
- * Runs a program of the kit or the JDK that reads a submission. The program is trusted, but a
- * submission can make it use much time or memory, so it runs in a sandbox with limits.
+ * Runs a kit or JDK program on a submission. The program is trusted, but a submission could make it
+ * exhaust time or memory, so it runs in a sandbox.
  *
- * @param folder the folder of the sandbox that it may write to; closing deletes it
- * @param limit for its CPU time, since the machine may be busy
+ * @param folder the sandbox folder that it may write to; deleted on close
+ * @param cpuLimit in CPU time rather than real time, because the machine may be busy
  */
-record SandboxedProgram(Sandbox sandbox, Path folder, Duration limit) implements Closeable {
+record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit) implements Closeable {
 
-  static final Duration USUAL_LIMIT = Duration.ofSeconds(60);
+  static final Duration DEFAULT_CPU_LIMIT = Duration.ofSeconds(60);
 
   private static final List<String> JVM_OPTIONS =
       List.of(
           ("-Xmx512m -Xlog:disable -XX:+UseSerialGC -XX:TieredStopAtLevel=1 -XX:-UsePerfData"
                   + " -XX:-StackTraceInThrowable -Duser.language=en")
               .split(" "));
-  private static final int KILLED = 137;
-  private static final int MOST_KILLED = 5;
+  private static final int SIGKILL_STATUS = 137;
+  private static final int MAX_ATTEMPTS = 5;
 
-  /** The limit in real time is this many times the CPU limit. */
-  private static final int BUSY = 20;
+  /** The real-time limit, as a multiple of the CPU limit. */
+  private static final int WALL_TIME_FACTOR = 20;
 
-  private static final int LOOK_MS = 200;
-  private static final long MOST_BYTES = 64L << 20;
-  private static final int MOST_OUTPUT = 64 * 1024;
-  private static final String CUT = "\n... (output truncated)\n";
+  private static final int POLL_MS = 200;
+  private static final long MAX_WRITTEN_BYTES = 64L << 20;
+  private static final int MAX_OUTPUT_BYTES = 64 * 1024;
+  private static final String TRUNCATION_NOTICE = "\n... (output truncated)\n";
 
   /**
-   * How the program ended.
-   *
-   * @param status its exit status; {@link #STOPPED} if it had to be stopped
-   * @param output its output; if it had to be stopped, the reason, as the end of a sentence
+   * How the program ended. If it exceeded a limit, the status is {@link #STOPPED} and the output is
+   * a phrase such as "did not finish within 60 s".
    */
-  record End(int status, String output) {
+  record Result(int status, String output) {
     static final int STOPPED = -1;
   }
 
   /**
-   * Runs a main class of the kit on the classes of a submission.
+   * Runs one of the kit's main classes on a submission's classes.
    *
    * @param arguments the main class and its arguments
-   * @param needed a folder that it reads besides the classes
+   * @param extraFolder a folder that it needs to read in addition to the classes
    */
-  static End runOfKit(Sandbox sandbox, List<String> arguments, Path needed, Path classes)
+  static Result runKitClass(Sandbox sandbox, List<String> arguments, Path extraFolder, Path classes)
       throws IOException {
     String classPath = Sandbox.KIT_JAR + File.pathSeparator + System.getProperty("java.class.path");
     List<String> all = Stream.concat(Stream.of("-cp", classPath), arguments.stream()).toList();
-    try (var program = new SandboxedProgram(sandbox, sandbox.newFolder(), USUAL_LIMIT)) {
-      return program.run(all, List.of(needed, classes), classes);
+    try (var program = new SandboxedProgram(sandbox, sandbox.newFolder(), DEFAULT_CPU_LIMIT)) {
+      return program.run(all, List.of(extraFolder, classes), classes);
     }
   }
 
-  /**
-   * Runs a JVM that may read some files besides the kit. The path {@code hidden} is left out of its
-   * output.
-   */
-  End run(List<String> arguments, List<Path> readOnly, Path hidden) throws IOException {
+  /** Runs a JVM, and removes {@code strippedPath} from the file names in its output. */
+  Result run(List<String> arguments, List<Path> readOnly, Path strippedPath) throws IOException {
     List<String> command = new ArrayList<>();
-    command.addAll(List.of("/bin/sh", "-c", "exec \"$@\" 2>&1", "java")); // one stream, in order
+    // The shell merges stderr into stdout, which keeps their lines in order.
+    command.addAll(List.of("/bin/sh", "-c", "exec \"$@\" 2>&1", "java"));
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(JVM_OPTIONS);
     command.addAll(arguments);
-    End end = runOnce(command, readOnly, hidden);
-    // A process that was killed from outside says nothing about the submission.
-    for (int killed = 1; end.status() == KILLED && killed < MOST_KILLED; killed++) {
-      end = runOnce(command, readOnly, hidden);
+    Result result = runOnce(command, readOnly, strippedPath);
+    // Retry if something else killed the process, since that says nothing about the submission.
+    for (int attempts = 1;
+        result.status() == SIGKILL_STATUS && attempts < MAX_ATTEMPTS;
+        attempts++) {
+      result = runOnce(command, readOnly, strippedPath);
     }
-    return end;
+    return result;
   }
 
-  private End runOnce(List<String> command, List<Path> readOnly, Path hidden) throws IOException {
+  private Result runOnce(List<String> command, List<Path> readOnly, Path strippedPath)
+      throws IOException {
     Process process = sandbox.start(command, List.of(folder), readOnly, ProcessLimits.ofCompiler());
     try {
       CompletableFuture<String> output =
           CompletableFuture.supplyAsync(
-              () -> read(process.getInputStream()).replace(hidden + "/", ""),
+              () -> read(process.getInputStream()).replace(strippedPath + "/", ""),
               reading -> Thread.ofPlatform().daemon().name("reads output").start(reading));
-      String why = awaitEnd(process);
-      int status = why.isEmpty() ? process.exitValue() : End.STOPPED;
-      sandbox.end(process);
+      String why = awaitExit(process);
+      int status = why.isEmpty() ? process.exitValue() : Result.STOPPED;
+      sandbox.terminate(process);
       String printed = output.join();
-      return new End(status, why.isEmpty() ? printed : why);
+      return new Result(status, why.isEmpty() ? printed : why);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IOException("interrupted while compiling a submission", e);
     } finally {
       if (process.isAlive()) {
-        sandbox.end(process);
+        sandbox.terminate(process);
       }
     }
   }
 
   /**
-   * Reads the output up to a limit, and drops the rest, so that the program never blocks. Replaces
-   * control characters, since javac quotes lines of the submission.
+   * Keeps the start of the output and drains the rest, so that the program never blocks. Replaces
+   * control characters, because javac quotes lines from the submission.
    */
   private static String read(InputStream in) {
     try {
-      byte[] kept = in.readNBytes(MOST_OUTPUT - CUT.length());
-      boolean isCut = in.transferTo(OutputStream.nullOutputStream()) > 0;
+      byte[] kept = in.readNBytes(MAX_OUTPUT_BYTES - TRUNCATION_NOTICE.length());
+      boolean isTruncated = in.transferTo(OutputStream.nullOutputStream()) > 0;
       return new String(kept, StandardCharsets.UTF_8)
               .replaceAll("[\\x00-\\x1F\\x7F-\\x9F&&[^\\n\\t]]", "?")
-          + (isCut ? CUT : "");
+          + (isTruncated ? TRUNCATION_NOTICE : "");
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
   }
 
-  /** Waits for the end. Returns why the program must be stopped; empty if it has ended. */
-  private String awaitEnd(Process process) throws InterruptedException {
-    long endNanos = System.nanoTime() + BUSY * limit.toNanos();
-    while (!process.waitFor(LOOK_MS, TimeUnit.MILLISECONDS)) {
-      if (cpu(process).compareTo(limit) > 0 || System.nanoTime() > endNanos) {
-        return "did not finish within %d s".formatted(limit.toSeconds());
+  /** Returns which limit the program exceeded, or an empty string if it exited by itself. */
+  private String awaitExit(Process process) throws InterruptedException {
+    long deadlineNanos = System.nanoTime() + WALL_TIME_FACTOR * cpuLimit.toNanos();
+    while (!process.waitFor(POLL_MS, TimeUnit.MILLISECONDS)) {
+      if (cpuTime(process).compareTo(cpuLimit) > 0 || System.nanoTime() > deadlineNanos) {
+        return "did not finish within %d s".formatted(cpuLimit.toSeconds());
       }
-      if (bytesIn(folder) > MOST_BYTES) {
-        return "wrote more than %d MB".formatted(MOST_BYTES >> 20);
+      if (bytesIn(folder) > MAX_WRITTEN_BYTES) {
+        return "wrote more than %d MB".formatted(MAX_WRITTEN_BYTES >> 20);
       }
     }
     return "";
   }
 
-  private static Duration cpu(Process process) {
+  private static Duration cpuTime(Process process) {
     return Stream.concat(Stream.of(process.toHandle()), process.descendants())
         .map(handle -> handle.info().totalCpuDuration().orElse(Duration.ZERO))
         .reduce(Duration.ZERO, Duration::plus);
   }
 
-  /** The size of the files in a folder; 0 if one of them disappears meanwhile. */
+  /** The total size of a folder's files; 0 if one disappears while they are counted. */
   static long bytesIn(Path folder) {
     try {
       return FileTree.files(folder, LinkOption.NOFOLLOW_LINKS).stream()

@@ -5,95 +5,89 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import labkit.FileTree;
-import labkit.grader.submissions.SandboxedProgram.End;
+import labkit.grader.submissions.SandboxedProgram.Result;
 import labkit.solution.VerifierCommand;
 
-/** Runs the verifier on the classes of a submission, like {@code make check-submission}. */
+/** Runs the verifier on a submission's classes, as {@code make check-submission} does. */
 public final class SandboxedVerifier {
 
-  /**
-   * The verifier reads from this folder which class names are the kit's and which classes a
-   * submission may use.
-   */
-  private static final Path LISTS = Path.of("build");
+  /** Holds the lists of the kit's files and of allowed classes, which the verifier reads. */
+  private static final Path BUILD_FOLDER = Path.of("build");
 
-  /** The start of the last line, which is only a summary. */
-  private static final String SUMMARY = "check-submission: ";
+  /** Starts the verifier's last line. */
+  private static final String SUMMARY_PREFIX = "check-submission: ";
 
   private final Sandbox sandbox;
-  private final String program;
+  private final String mainClass;
 
   public SandboxedVerifier(Sandbox sandbox) {
     this(sandbox, VerifierCommand.class.getName());
   }
 
-  /** Creates one that runs another main class. */
-  SandboxedVerifier(Sandbox sandbox, String program) {
+  /** Lets tests substitute another main class. */
+  SandboxedVerifier(Sandbox sandbox, String mainClass) {
     this.sandbox = sandbox;
-    this.program = program;
+    this.mainClass = mainClass;
   }
 
-  /**
-   * Verifies the classes in a folder.
-   *
-   * @param allowed what the plan allows this submission
-   */
-  Verified verify(Path classes, List<String> allowed) throws IOException {
-    End end = run(classes, allowed);
-    if (!isFinished(end)) {
-      requireKit();
+  /** Verifies the classes, accepting the extra names that the plan allows this submission. */
+  VerifierResult verify(Path classes, List<String> allowed) throws IOException {
+    Result result = run(classes, allowed);
+    if (!isFinished(result)) {
+      requireWorkingVerifier();
     }
-    return switch (end.status()) {
-      case 0, 1 -> read(end);
-      case End.STOPPED ->
-          Verified.refused(
-              "the submission's classes cannot be verified: the verifier " + end.output());
+    return switch (result.status()) {
+      case 0, 1 -> parse(result);
+      case Result.STOPPED ->
+          VerifierResult.refused(
+              "the submission's classes cannot be verified: the verifier " + result.output());
       default ->
-          Verified.refused(
+          VerifierResult.refused(
               "the submission's classes cannot be verified (exit status %d)"
-                  .formatted(end.status()));
+                  .formatted(result.status()));
     };
   }
 
-  private static boolean isFinished(End end) {
-    return end.output().lines().anyMatch(line -> line.startsWith(SUMMARY));
+  private static boolean isFinished(Result result) {
+    return result.output().lines().anyMatch(line -> line.startsWith(SUMMARY_PREFIX));
   }
 
   /**
-   * Requires that no classes can be verified. If not, a file of the kit is wrong, or the machine,
-   * and no submission is to blame.
+   * Throws if the verifier fails even on an empty folder. In that case the kit or the machine is at
+   * fault, not the submission.
    */
-  private void requireKit() throws IOException {
-    Path none = sandbox.newFolder();
+  private void requireWorkingVerifier() throws IOException {
+    Path emptyFolder = sandbox.newFolder();
     try {
-      End end = run(none, List.of());
-      if (!isFinished(end)) {
+      Result result = run(emptyFolder, List.of());
+      if (!isFinished(result)) {
         throw new IOException(
-            "the verifier does not work, even on an empty submission: " + end.output().strip());
+            "the verifier does not work, even on an empty submission: " + result.output().strip());
       }
     } finally {
-      FileTree.delete(none);
+      FileTree.delete(emptyFolder);
     }
   }
 
-  private End run(Path classes, List<String> allowed) throws IOException {
-    List<String> arguments = new ArrayList<>(List.of(program, classes.toAbsolutePath().toString()));
+  private Result run(Path classes, List<String> allowed) throws IOException {
+    List<String> arguments =
+        new ArrayList<>(List.of(mainClass, classes.toAbsolutePath().toString()));
     arguments.addAll(allowed);
-    return SandboxedProgram.runOfKit(sandbox, arguments, LISTS, classes);
+    return SandboxedProgram.runKitClass(sandbox, arguments, BUILD_FOLDER, classes);
   }
 
-  private static Verified read(End end) {
+  private static VerifierResult parse(Result result) {
     List<String> refusals = new ArrayList<>();
     List<String> notes = new ArrayList<>();
-    for (String line : end.output().lines().toList()) {
-      if (line.startsWith(VerifierCommand.NOTE)) {
-        notes.add(line.substring(VerifierCommand.NOTE.length()));
-      } else if (!line.startsWith(SUMMARY)) {
+    for (String line : result.output().lines().toList()) {
+      if (line.startsWith(VerifierCommand.NOTE_PREFIX)) {
+        notes.add(line.substring(VerifierCommand.NOTE_PREFIX.length()));
+      } else if (!line.startsWith(SUMMARY_PREFIX)) {
         refusals.add(line);
       }
     }
-    return end.status() == 1 && refusals.isEmpty()
-        ? Verified.refused("the submission's classes cannot be verified (exit status 1)")
-        : new Verified(end.status() == 0 ? List.of() : refusals, notes);
+    return result.status() == 1 && refusals.isEmpty()
+        ? VerifierResult.refused("the submission's classes cannot be verified (exit status 1)")
+        : new VerifierResult(result.status() == 0 ? List.of() : refusals, notes);
   }
 }

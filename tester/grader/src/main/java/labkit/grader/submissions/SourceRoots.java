@@ -17,57 +17,57 @@ import labkit.grader.submissions.SubmissionContent.Source;
 import org.apache.commons.lang3.StringUtils;
 
 /**
- * Finds the folders of a submission that have packages of the labs, its source roots. If there are
- * several, the last one counts for each package: of archives it is known which one is the last.
+ * Finds a submission's source roots: the folders that contain lab packages. If several archives
+ * contain the same package, the most recent one counts.
  */
 final class SourceRoots {
 
-  private static final String MAVEN = "src/main/java/";
+  private static final String MAVEN_ROOT = "src/main/java/";
   private static final Pattern NUMBER = Pattern.compile("\\d+");
   private static final Pattern PACKAGE = Pattern.compile("(?m)^\\s*package\\s+([\\w.]+)\\s*;");
 
-  /** What browsers and learning systems add to the name of a file that was there already. */
-  private static final Pattern COPY = Pattern.compile("(?:-\\d+| ?\\(\\d+\\))\\.java$");
+  /** What browsers and LMSs append to a duplicate file name. */
+  private static final Pattern COPY_SUFFIX = Pattern.compile("(?:-\\d+| ?\\(\\d+\\))\\.java$");
 
   private final SubmissionContent content;
   private final List<String> notes;
 
-  /** Adds a sentence to the notes for each choice that it makes. */
+  /** Adds a note whenever it has to choose between candidates. */
   SourceRoots(SubmissionContent content, List<String> notes) {
     this.content = content;
     this.notes = notes;
   }
 
-  /** A source root, with its files by their paths below it, and the labs' packages among them. */
+  /** A source root, its files by relative path, and the lab packages that it contains. */
   private record Root(String path, SortedMap<String, Source> files, List<String> labs) {
 
     long time() {
       return files.values().stream().mapToLong(Source::time).max().orElse(0);
     }
 
-    /** The contents of a package and of those below it, in a form that can be compared. */
-    Map<String, ByteBuffer> version(String lab) {
-      return FileNames.within(lab, files).entrySet().stream()
+    /** A package's files, including subpackages, in a form that supports equals. */
+    Map<String, ByteBuffer> contentsOf(String lab) {
+      return FileNames.filesUnder(lab, files).entrySet().stream()
           .collect(
               Collectors.toMap(Map.Entry::getKey, it -> ByteBuffer.wrap(it.getValue().bytes())));
     }
 
-    /** Whether another root is in this one, and has no package that this one lacks. */
+    /** Whether this root encloses the other one and has all of its lab packages. */
     boolean covers(Root other) {
       return other.path.startsWith(path) && labs.containsAll(other.labs);
     }
   }
 
-  /** The files that count, by their paths below the source root. */
+  /** The files to grade, by their paths relative to the source root. */
   SortedMap<String, Source> files() throws SubmissionRejectedException {
     List<Root> roots = content.roots().stream().map(this::root).toList();
     if (roots.isEmpty()) {
-      return withoutFolders();
+      return placeByPackage();
     }
-    List<Root> mavens =
-        roots.stream().filter(root -> ("/" + root.path()).endsWith("/" + MAVEN)).toList();
-    if (mavens.size() == 1) {
-      return mavens.getFirst().files();
+    List<Root> mavenRoots =
+        roots.stream().filter(root -> ("/" + root.path()).endsWith("/" + MAVEN_ROOT)).toList();
+    if (mavenRoots.size() == 1) {
+      return mavenRoots.getFirst().files();
     }
     for (Root root : roots) {
       if (roots.stream().allMatch(root::covers)) {
@@ -81,7 +81,7 @@ final class SourceRoots {
         return root.files();
       }
     }
-    return merged(mavens.isEmpty() ? roots : mavens);
+    return merged(mavenRoots.isEmpty() ? roots : mavenRoots);
   }
 
   private Root root(String path) {
@@ -93,22 +93,22 @@ final class SourceRoots {
     }
     Stream<String> labs = content.packages().stream();
     return new Root(
-        path, files, labs.filter(it -> !FileNames.within(it, files).isEmpty()).toList());
+        path, files, labs.filter(it -> !FileNames.filesUnder(it, files).isEmpty()).toList());
   }
 
   // ---- Several source roots
 
-  /** Takes each package from the last root that has it. */
+  /** Takes each package from the most recent root that has it. */
   private SortedMap<String, Source> merged(List<Root> roots) throws SubmissionRejectedException {
     List<Root> inOrder =
         roots.stream()
             .sorted(
                 Comparator.comparingLong(Root::time)
-                    .thenComparing(root -> inNumericOrder(root.path())))
+                    .thenComparing(root -> naturalSortKey(root.path())))
             .toList();
     SortedMap<String, Source> merged = new TreeMap<>();
     for (Root root : inOrder) {
-      root.labs().forEach(lab -> FileNames.within(lab, merged).clear());
+      root.labs().forEach(lab -> FileNames.filesUnder(lab, merged).clear());
       merged.putAll(root.files());
     }
     for (String lab : content.packages().stream().sorted().toList()) {
@@ -117,25 +117,26 @@ final class SourceRoots {
     return merged;
   }
 
-  /** Requires that it is known which version of a package is the last. */
+  /** Throws if a package has several versions and it is unclear which is the latest. */
   private void checkVersions(String lab, List<Root> inOrder) throws SubmissionRejectedException {
-    List<Root> having = inOrder.stream().filter(root -> root.labs().contains(lab)).toList();
-    if (having.stream().map(root -> root.version(lab)).distinct().count() < 2) {
+    List<Root> candidates = inOrder.stream().filter(root -> root.labs().contains(lab)).toList();
+    if (candidates.stream().map(root -> root.contentsOf(lab)).distinct().count() < 2) {
       return;
     }
-    if (having.stream().map(root -> content.archiveOf(root.path)).distinct().count()
-        < having.size()) {
+    if (candidates.stream().map(root -> content.archiveOf(root.path)).distinct().count()
+        < candidates.size()) {
       throw new SubmissionRejectedException(
           "has lab packages in several folders (%s); submit only one of them"
-              .formatted(SubmissionNames.quoted(having.stream().map(Root::path).sorted())));
+              .formatted(SubmissionNames.quoted(candidates.stream().map(Root::path).sorted())));
     }
     notes.add(
         "found %d versions of package %s; grading the latest, in %s"
-            .formatted(having.size(), lab, SubmissionNames.quoted(having.getLast().path())));
+            .formatted(
+                candidates.size(), lab, SubmissionNames.quoted(candidates.getLast().path())));
   }
 
-  /** A text by which {@code lab4-10} comes after {@code lab4-9}, and {@code lab4} before both. */
-  private static String inNumericOrder(String path) {
+  /** Sorts {@code lab4} before {@code lab4-9}, and that before {@code lab4-10}. */
+  private static String naturalSortKey(String path) {
     String bare =
         Stream.of(path.split("/"))
             .map(ArchiveReader::withoutSuffix)
@@ -145,8 +146,8 @@ final class SourceRoots {
 
   // ---- Files without folders
 
-  /** Places files by the packages that they declare, as attachments come without folders. */
-  private SortedMap<String, Source> withoutFolders() throws SubmissionRejectedException {
+  /** Places files by their package declarations, because attachments arrive without folders. */
+  private SortedMap<String, Source> placeByPackage() throws SubmissionRejectedException {
     SortedMap<String, Source> placed = new TreeMap<>();
     Map<String, String> origins = new HashMap<>();
     for (Map.Entry<String, Source> file : content.sources().entrySet()) {
@@ -154,7 +155,9 @@ final class SourceRoots {
       if (declared.find()) {
         String name = file.getKey().substring(file.getKey().lastIndexOf('/') + 1);
         String path =
-            declared.group(1).replace('.', '/') + "/" + COPY.matcher(name).replaceFirst(".java");
+            declared.group(1).replace('.', '/')
+                + "/"
+                + COPY_SUFFIX.matcher(name).replaceFirst(".java");
         placed.put(path, file.getValue());
         String other = origins.put(path, file.getKey());
         if (other != null) {
@@ -171,18 +174,18 @@ final class SourceRoots {
     if (placed.keySet().stream().noneMatch(path -> labs.contains(path.replaceFirst("/.*", "")))) {
       throw new SubmissionRejectedException(
           "contains no file named "
-              + listed(labs.stream().map(lab -> lab + "/NAME.java").toList(), "or")
+              + joinWords(labs.stream().map(lab -> lab + "/NAME.java").toList(), "or")
               + content.problems().stream().map(each -> "; " + each).collect(Collectors.joining()));
     }
     notes.add(
         "the files were not in the package folders (%s), so they were placed according to their package declarations"
-            .formatted(listed(List.copyOf(labs), "and")));
+            .formatted(joinWords(List.copyOf(labs), "and")));
     return placed;
   }
 
-  /** A list for people: {@code a, b or c}. */
-  private static String listed(List<String> words, String last) {
+  /** Joins words as in {@code a, b or c}. */
+  private static String joinWords(List<String> words, String conjunction) {
     String others = String.join(", ", words.subList(0, words.size() - 1));
-    return (others.isEmpty() ? "" : others + " " + last + " ") + words.getLast();
+    return (others.isEmpty() ? "" : others + " " + conjunction + " ") + words.getLast();
   }
 }

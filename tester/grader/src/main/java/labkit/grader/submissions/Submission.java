@@ -18,15 +18,15 @@ import labkit.Sha256;
 import labkit.grader.marks.StudentsFile.Student;
 
 /**
- * A submission as it was handed in.
+ * The source files that a student or group submitted.
  *
- * @param id a plain name, unique in the class: letters, digits, {@code . _ - + @ ,}
- * @param name the student's name as it came, in any script
- * @param source the folder or archive from which it was read; it may have others, too
- * @param files the bytes of the files, by their paths below a source root: {@code raft/Raft.java}
- * @param refusals why it cannot be compiled, a sentence each; empty if it can
- * @param notes what student and teacher should know, but costs nothing
- * @param students who has handed it in, if a learning system tells
+ * @param id unique within the class, and made only of letters, digits and {@code . _ - + @ ,}
+ * @param name the student's name as submitted, in any alphabet
+ * @param source the folder or archive that it came from, which may hold other submissions too
+ * @param files contents by relative path, such as {@code raft/Raft.java}
+ * @param refusals the reasons why it cannot be graded; empty if it can
+ * @param notes remarks for the student and instructor that do not affect the grade
+ * @param students its authors, if the LMS identifies them
  */
 public record Submission(
     String id,
@@ -44,7 +44,6 @@ public record Submission(
     notes = List.copyOf(notes);
   }
 
-  /** A submission of which no learning system tells anything. */
   public Submission(
       String id,
       String name,
@@ -58,65 +57,59 @@ public record Submission(
   // ---- Reading
 
   /**
-   * Reads all submissions of a class, sorted by id: those in a folder, or in the zip of a learning
-   * system. Errors in one do not affect the others.
+   * Reads a class's submissions from a folder or an LMS zip, sorted by id. An error in one does not
+   * affect the others.
    *
-   * @param isStored whether there are results of an id, which then keeps the form that it had in
-   *     earlier versions
-   * @param labs those to which they were handed in; their packages are read, and what these use
+   * @param hasResults whether an id has stored results, in which case a legacy id is kept
+   * @param labs only these labs' packages and their dependencies are read
    */
-  public static List<Submission> allIn(
-      Path source, Predicate<String> isStored, Collection<Lab> labs) throws IOException {
-    try (ClassEntries entries = ClassEntries.in(source)) {
-      return new ClassReader(entries, isStored).read(Lab.packagesOf(labs));
+  public static List<Submission> readAll(
+      Path source, Predicate<String> hasResults, Collection<Lab> labs) throws IOException {
+    try (SubmissionsFolder entries = SubmissionsFolder.open(source)) {
+      return new SubmissionReader(entries, hasResults).read(Lab.packagesOf(labs));
     }
   }
 
-  /** The same for submissions to all labs that this kit has. */
-  public static List<Submission> allIn(Path source) throws IOException {
-    return allIn(source, _ -> false, Lab.all());
+  public static List<Submission> readAll(Path source) throws IOException {
+    return readAll(source, _ -> false, Lab.all());
   }
 
-  /**
-   * Whether a folder or an archive has the submissions of a class, and not what one student has
-   * handed in.
-   */
-  public static boolean areSeveral(Path source) throws IOException {
-    try (ClassEntries entries = ClassEntries.in(source)) {
-      return entries.areSeveral();
+  /** Whether a folder or archive holds a whole class rather than one student's work. */
+  public static boolean containsSeveral(Path source) throws IOException {
+    try (SubmissionsFolder entries = SubmissionsFolder.open(source)) {
+      return entries.hasSeveralSubmissions();
     } catch (NotDirectoryException _) {
       return false;
     }
   }
 
-  /** The ids of the submissions of a class, sorted, without reading what was handed in. */
-  public static List<String> ids(Path source, Predicate<String> isStored) throws IOException {
-    try (ClassEntries entries = ClassEntries.in(source)) {
-      return new ClassReader(entries, isStored).ids().values().stream().sorted().toList();
+  /** Lists a class's submission ids in order, without reading the submissions. */
+  public static List<String> ids(Path source, Predicate<String> hasResults) throws IOException {
+    try (SubmissionsFolder entries = SubmissionsFolder.open(source)) {
+      return new SubmissionReader(entries, hasResults).ids().values().stream().sorted().toList();
     }
   }
 
-  /** Reads a folder or an archive as one submission to all labs that this kit has. */
   public static Submission read(Path source) throws IOException {
     return read(source, Lab.all());
   }
 
-  /** Reads what these labs need of one submission. */
+  /** Reads a folder or archive as a single submission for these labs. */
   public static Submission read(Path source, Collection<Lab> labs) throws IOException {
-    return ClassReader.readOne(source, Lab.packagesOf(labs));
+    return SubmissionReader.readOne(source, Lab.packagesOf(labs));
   }
 
-  Submission with(String note) {
+  Submission withNote(String note) {
     List<String> all = new ArrayList<>(notes);
     all.add(note);
     return new Submission(id, name, source, files, refusals, all, students);
   }
 
-  Submission with(SortedMap<String, byte[]> otherFiles) {
+  Submission withFiles(SortedMap<String, byte[]> otherFiles) {
     return new Submission(id, name, source, otherFiles, refusals, notes, students);
   }
 
-  Submission by(List<Student> all) {
+  Submission withStudents(List<Student> all) {
     return new Submission(id, name, source, files, refusals, notes, all);
   }
 
@@ -126,7 +119,7 @@ public record Submission(
     return !refusals.isEmpty();
   }
 
-  /** A hash of the files, which does not depend on the id or the archive. Empty if refused. */
+  /** Depends only on the files, not on the id or the packaging. Empty if refused. */
   public String hash() {
     if (isRefused()) {
       return "";
@@ -136,16 +129,15 @@ public record Submission(
     return hash.hex();
   }
 
-  /** Whether it has files in or below a package. */
-  boolean has(String packageName) {
-    return !FileNames.within(packageName, files).isEmpty();
+  boolean hasPackage(String packageName) {
+    return !FileNames.filesUnder(packageName, files).isEmpty();
   }
 
-  /** Replaces a folder by one with its files. */
+  /** Writes the files to a folder, replacing its contents. */
   void writeTo(Path folder) throws IOException {
     FileTree.delete(folder);
     for (Map.Entry<String, byte[]> file : files.entrySet()) {
-      Files.write(FileTree.withParents(FileNames.in(folder, file.getKey())), file.getValue());
+      Files.write(FileTree.withParents(FileNames.resolve(folder, file.getKey())), file.getValue());
     }
   }
 }

@@ -22,24 +22,23 @@ import org.apache.commons.compress.utils.SeekableInMemoryByteChannel;
 import org.apache.commons.io.function.IOSupplier;
 
 /**
- * The sources in a folder or an archive, with their bytes. Other files are ignored. Archives inside
- * are opened if there is no package of the labs beside them; their sources then have paths such as
- * {@code lab4.zip/raft/Raft.java}.
+ * The Java sources found in a folder or archive, held in memory. Nested archives are opened only if
+ * no lab package is found outside them; their sources then have paths such as {@code
+ * lab4.zip/raft/Raft.java}.
  */
 final class SubmissionContent {
 
-  static final int MOST_FILE_BYTES = 512 << 10;
+  static final int MAX_FILE_BYTES = 512 << 10;
 
-  /** The limit for the unpacked contents of an archive. A whole project is far smaller. */
-  static final long MOST_BYTES = 64L << 20;
+  /** The limit on unpacked size. Even a whole project is far smaller. */
+  static final long MAX_BYTES = 64L << 20;
 
-  private static final int MOST_SOURCES = 5_000;
-  private static final int MOST_ENTRIES = 200_000;
-  private static final int DEEPEST = 3;
+  private static final int MAX_SOURCES = 5_000;
+  private static final int MAX_ENTRIES = 200_000;
+  private static final int MAX_ARCHIVE_DEPTH = 3;
 
-  /** A source with an ending that some programs add, and Windows does not show. */
-  private static final Pattern WITH_SUFFIX =
-      Pattern.compile("(?is)(?:.*/)?[^./][^/]*\\.java\\.txt");
+  /** Some editors append .txt to a source file's name, and Windows hides the extension. */
+  private static final Pattern JAVA_TXT = Pattern.compile("(?is)(?:.*/)?[^./][^/]*\\.java\\.txt");
 
   private static final Pattern IN_PACKAGE =
       Pattern.compile("(?s)(?<root>|.*/)(?<package>[^/]+)/[^/]+");
@@ -49,16 +48,12 @@ final class SubmissionContent {
   private final SortedMap<String, byte[]> archives = new TreeMap<>();
   private final Set<String> opened = new TreeSet<>();
   private final Map<String, String> unreadable = new TreeMap<>();
-  private final SortedSet<String> withSuffix = new TreeSet<>();
+  private final SortedSet<String> javaTxtFiles = new TreeSet<>();
   private long bytes;
   private long archiveBytes;
   private int entries;
 
-  /**
-   * Content of a submission to these labs.
-   *
-   * @param packages those that the labs need, in the order in which people read them
-   */
+  /** Takes the labs' packages, in the order in which messages should list them. */
   SubmissionContent(Set<String> packages) {
     this.packages = packages;
   }
@@ -66,13 +61,13 @@ final class SubmissionContent {
   /**
    * A source file.
    *
-   * @param bytes only the beginning if it is too large
-   * @param time when it was changed, by the archive that has it; 0 in a folder, where a copy or a
-   *     checkout changes the time
+   * @param bytes truncated if the file is too large
+   * @param time the modification time in an archive; 0 in a folder, where a copy or checkout would
+   *     have changed it
    */
   record Source(byte[] bytes, long time) {
     boolean isTooLarge() {
-      return bytes.length > MOST_FILE_BYTES;
+      return bytes.length > MAX_FILE_BYTES;
     }
   }
 
@@ -83,12 +78,12 @@ final class SubmissionContent {
     OTHER;
 
     static Kind of(Path file) throws IOException {
-      BasicFileAttributes it =
+      BasicFileAttributes attributes =
           Files.readAttributes(file, BasicFileAttributes.class, LinkOption.NOFOLLOW_LINKS);
-      if (it.isDirectory()) {
+      if (attributes.isDirectory()) {
         return FOLDER;
       }
-      return it.isRegularFile() ? FILE : it.isSymbolicLink() ? LINK : OTHER;
+      return attributes.isRegularFile() ? FILE : attributes.isSymbolicLink() ? LINK : OTHER;
     }
   }
 
@@ -114,21 +109,22 @@ final class SubmissionContent {
 
   /** Adds an entry. Opens it only if it is a source or an archive. */
   void add(String path, Kind kind, long time, IOSupplier<InputStream> opener) throws IOException {
-    if (++entries > MOST_ENTRIES) {
-      throw tooManyEntries(MOST_ENTRIES);
+    if (++entries > MAX_ENTRIES) {
+      throw tooManyEntries(MAX_ENTRIES);
     }
     boolean isSource = path.endsWith(".java");
-    if (kind == Kind.FILE && ArchiveReader.isOfUnknownKind(path)) {
+    if (kind == Kind.FILE && ArchiveReader.isUnsupportedArchive(path)) {
       unreadable.put(path, "was ignored, because only zip and tar archives are supported");
     }
-    if (kind == Kind.FILE && WITH_SUFFIX.matcher(path).matches()) {
-      withSuffix.add(path);
+    if (kind == Kind.FILE && JAVA_TXT.matcher(path).matches()) {
+      javaTxtFiles.add(path);
     }
-    if (kind == Kind.FOLDER || !(isSource || ArchiveReader.isNamed(path) || isLab(path))) {
+    if (kind == Kind.FOLDER
+        || !(isSource || ArchiveReader.isSupportedArchive(path) || isLabPackage(path))) {
       return;
     }
-    String place = SubmissionNames.normalized(path);
-    if (SubmissionNames.isHidden(place)) {
+    String normalized = SubmissionNames.normalized(path);
+    if (SubmissionNames.isHidden(normalized)) {
       return;
     }
     if (kind != Kind.FILE) {
@@ -139,36 +135,36 @@ final class SubmissionContent {
       throw new SubmissionRejectedException(why.formatted(SubmissionNames.quoted(path)));
     }
     if (isSource) {
-      addSource(place, time, opener);
-    } else if (ArchiveReader.isNamed(path)) {
-      addArchive(place, opener);
+      addSource(normalized, time, opener);
+    } else if (ArchiveReader.isSupportedArchive(path)) {
+      addArchive(normalized, opener);
     }
   }
 
-  /** Whether it has the name of a lab's package, which a link may have in a folder. */
-  private boolean isLab(String path) {
+  /** Catches a symbolic link that stands in for a whole lab package. */
+  private boolean isLabPackage(String path) {
     return packages.contains(path.substring(path.lastIndexOf('/') + 1));
   }
 
   private void addSource(String path, long time, IOSupplier<InputStream> opener)
       throws IOException {
-    if (sources.size() >= MOST_SOURCES) {
-      throw tooManyEntries(MOST_SOURCES);
+    if (sources.size() >= MAX_SOURCES) {
+      throw tooManyEntries(MAX_SOURCES);
     }
     if (sources.containsKey(path)) {
       throw new SubmissionRejectedException("contains " + SubmissionNames.quoted(path) + " twice");
     }
-    byte[] read = read(opener, MOST_FILE_BYTES + 1);
+    byte[] read = read(opener, MAX_FILE_BYTES + 1);
     bytes += read.length;
-    if (bytes > MOST_BYTES) {
-      throw tooMuch();
+    if (bytes > MAX_BYTES) {
+      throw tooLarge();
     }
     sources.put(path, new Source(read, time));
   }
 
   private void addArchive(String path, IOSupplier<InputStream> opener) throws IOException {
-    byte[] read = read(opener, (int) (MOST_BYTES - archiveBytes) + 1);
-    if (archiveBytes + read.length > MOST_BYTES) {
+    byte[] read = read(opener, (int) (MAX_BYTES - archiveBytes) + 1);
+    if (archiveBytes + read.length > MAX_BYTES) {
       unreadable.put(path, "is too large");
     } else {
       archiveBytes += read.length;
@@ -176,27 +172,27 @@ final class SubmissionContent {
     }
   }
 
-  private static byte[] read(IOSupplier<InputStream> opener, int most) throws IOException {
+  private static byte[] read(IOSupplier<InputStream> opener, int max) throws IOException {
     try (InputStream in = opener.get()) {
-      return in.readNBytes(most);
+      return in.readNBytes(max);
     }
   }
 
-  private static SubmissionRejectedException tooManyEntries(int most) {
+  private static SubmissionRejectedException tooManyEntries(int max) {
     return new SubmissionRejectedException(
-        "has more than %d entries; submit only the source files".formatted(most));
+        "has more than %d entries; submit only the source files".formatted(max));
   }
 
-  static SubmissionRejectedException tooMuch() {
+  static SubmissionRejectedException tooLarge() {
     return new SubmissionRejectedException(
-        "unpacks to more than %d MB; submit only the source files".formatted(MOST_BYTES >> 20));
+        "unpacks to more than %d MB; submit only the source files".formatted(MAX_BYTES >> 20));
   }
 
-  // ---- Archives inside
+  // ---- Nested archives
 
-  /** Opens the archives inside, also those in them, until there is a package of the labs. */
-  SubmissionContent unpacked() {
-    for (int depth = 0; depth < DEEPEST && roots().isEmpty(); depth++) {
+  /** Opens nested archives, level by level, until a lab package turns up. */
+  SubmissionContent openNestedArchives() {
+    for (int depth = 0; depth < MAX_ARCHIVE_DEPTH && roots().isEmpty(); depth++) {
       Map<String, byte[]> found = new TreeMap<>(archives);
       archives.clear();
       found.forEach(this::open);
@@ -204,34 +200,32 @@ final class SubmissionContent {
     return this;
   }
 
-  /** Opens one archive. If it cannot be read, the others may still be right. */
+  /** An unreadable archive is only noted, because another one may be fine. */
   private void open(String path, byte[] packed) {
     String prefix = path + "/";
     try {
       ArchiveReader.read(path, () -> new SeekableInMemoryByteChannel(packed), this, prefix);
       opened.add(prefix);
     } catch (SubmissionRejectedException e) {
-      FileNames.within(path, sources).clear();
+      FileNames.filesUnder(path, sources).clear();
       unreadable.put(path, String.valueOf(e.getMessage()));
     }
   }
 
-  // ---- What was found
+  // ---- Results
 
-  /** The packages of the labs. */
   Set<String> packages() {
     return packages;
   }
 
-  /** The packages of the labs that are in it. */
-  Set<String> packagesInIt() {
+  Set<String> packagesPresent() {
     return packages.stream()
-        .filter(
-            name -> sources.keySet().stream().anyMatch(it -> ("/" + it).contains("/" + name + "/")))
+        .filter(name ->
+            sources.keySet().stream().anyMatch(path -> ("/" + path).contains("/" + name + "/")))
         .collect(Collectors.toSet());
   }
 
-  /** The folders directly above the labs' packages: empty, or with a slash at their end. */
+  /** The parent folders of lab packages. Each is empty or ends with a slash. */
   List<String> roots() {
     return sources.keySet().stream()
         .map(IN_PACKAGE::matcher)
@@ -245,7 +239,7 @@ final class SubmissionContent {
     return sources;
   }
 
-  /** The innermost archive from which a path comes, with a slash at its end; else empty. */
+  /** The innermost archive that contains a path, with a trailing slash; empty if none does. */
   String archiveOf(String path) {
     return opened.stream()
         .filter(path::startsWith)
@@ -253,15 +247,15 @@ final class SubmissionContent {
         .orElse("");
   }
 
-  /** A sentence for each archive that was not read, and one for sources with a wrong name. */
+  /** Messages about archives that were not read and sources that end in .txt. */
   List<String> problems() {
     List<String> problems = new ArrayList<>();
-    if (!withSuffix.isEmpty()) {
-      int more = withSuffix.size() - 1;
+    if (!javaTxtFiles.isEmpty()) {
+      int more = javaTxtFiles.size() - 1;
       problems.add(
           "%s%s ignored; remove the .txt extension"
               .formatted(
-                  SubmissionNames.quoted(withSuffix.first()),
+                  SubmissionNames.quoted(javaTxtFiles.first()),
                   more == 0 ? " was" : " and %d more like it were".formatted(more)));
     }
     unreadable.forEach((path, why) -> problems.add(SubmissionNames.quoted(path) + " " + why));

@@ -8,50 +8,47 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.Sha256;
 
-/** Checks the names of submissions and of the files in them. */
+/** Derives safe submission ids, and validates the paths inside a submission. */
 final class SubmissionNames {
 
-  private static final Pattern PLAIN_ID =
+  private static final Pattern VALID_ID =
       Pattern.compile("[A-Za-z0-9_](?:[A-Za-z0-9._+@,-]{0,98}[A-Za-z0-9_+@,-])?");
 
-  /** Files of the grading are in the same folder as the folders of submissions. */
-  private static final Pattern LIKE_OURS =
+  /** The grader's own files share a folder with the submissions' result folders. */
+  private static final Pattern RESERVED_NAME =
       Pattern.compile(".*\\.(?:csv|html|json|jsonl|log|tmp)", Pattern.CASE_INSENSITIVE);
 
-  private static final Pattern NOT_IN_IDS = Pattern.compile("[^A-Za-z0-9_]+");
+  private static final Pattern UNSAFE_CHARACTERS = Pattern.compile("[^A-Za-z0-9_]+");
   private static final Pattern DRIVE = Pattern.compile("[A-Za-z]:.*", Pattern.DOTALL);
-  private static final int PATH_CHARACTERS = 1_000;
-  private static final int SHOWN_CHARACTERS = 80;
-  private static final int SHOWN_NAMES = 5;
-  private static final int ID_CHARACTERS = 40;
-  private static final int HASH_CHARACTERS = 8;
+  private static final int MAX_PATH_LENGTH = 1_000;
+  private static final int MAX_SHOWN_LENGTH = 80;
+  private static final int MAX_SHOWN_NAMES = 5;
+  private static final int MAX_ID_LENGTH = 40;
+  private static final int HASH_LENGTH = 8;
 
   private SubmissionNames() {}
 
   /**
-   * A name that is safe for a folder, in Latin letters. A name that has to be changed gets a part
-   * of its hash, so that different names stay different.
+   * An ASCII id that is safe as a folder name. If the name has to be changed, the id gets a hash
+   * suffix so that different names stay distinct.
    */
   static String id(String name) {
-    return isPlain(name) ? name : latin(name) + "-" + hash(name);
+    return isValidId(name) ? name : asciiId(name) + "-" + hash(name);
   }
 
   /** The id of a student whose number is unique in the class. */
   static String id(String name, String number) {
-    String id = latin(name) + "_" + number;
-    return isPlain(id) ? id : latin(name) + "-" + hash(name + number);
+    String id = asciiId(name) + "_" + number;
+    return isValidId(id) ? id : asciiId(name) + "-" + hash(name + number);
   }
 
-  /** An id that no other student has, if two would have the same. */
+  /** Disambiguates an id that two students would otherwise share. */
   static String distinctId(String id, String key) {
     return id + "-" + hash(key);
   }
 
-  /**
-   * The ids that earlier versions of the grader gave to a file or folder of this name: the second
-   * one if the locale had no UTF-8.
-   */
-  static List<String> earlierIds(String name) {
+  /** The ids that earlier kits derived from this name: in a UTF-8 locale, and in any other. */
+  static List<String> legacyIds(String name) {
     StringBuilder unreadable = new StringBuilder();
     name.codePoints()
         .forEach(c -> {
@@ -59,42 +56,44 @@ final class SubmissionNames {
           unreadable.append(bytes == 1 ? Character.toString(c) : "\uFFFD".repeat(bytes));
         });
     return Stream.of(name, unreadable.toString())
-        .map(SubmissionNames::earlierId)
+        .map(SubmissionNames::legacyId)
         .distinct()
         .toList();
   }
 
-  private static String earlierId(String name) {
-    return isPlain(name) ? name : cut(NOT_IN_IDS.matcher(name).replaceAll("_")) + "-" + hash(name);
+  private static String legacyId(String name) {
+    return isValidId(name)
+        ? name
+        : truncate(UNSAFE_CHARACTERS.matcher(name).replaceAll("_")) + "-" + hash(name);
   }
 
-  private static boolean isPlain(String name) {
-    return PLAIN_ID.matcher(name).matches() && !LIKE_OURS.matcher(name).matches();
+  private static boolean isValidId(String name) {
+    return VALID_ID.matcher(name).matches() && !RESERVED_NAME.matcher(name).matches();
   }
 
-  private static String latin(String name) {
-    String latin = NOT_IN_IDS.matcher(LatinLetters.of(name)).replaceAll("_");
-    String id = cut(latin.replaceAll("^_+|_+$", ""));
+  private static String asciiId(String name) {
+    String latin = UNSAFE_CHARACTERS.matcher(LatinLetters.transliterate(name)).replaceAll("_");
+    String id = truncate(latin.replaceAll("^_+|_+$", ""));
     return id.isEmpty() ? "student" : id;
   }
 
-  private static String cut(String id) {
-    return id.substring(0, Math.min(id.length(), ID_CHARACTERS));
+  private static String truncate(String id) {
+    return id.substring(0, Math.min(id.length(), MAX_ID_LENGTH));
   }
 
   private static String hash(String name) {
-    return new Sha256().add(name).hex().substring(0, HASH_CHARACTERS);
+    return new Sha256().add(name).hex().substring(0, HASH_LENGTH);
   }
 
-  /** A path in an archive without needless parts. It must be valid and not lead out of it. */
+  /** Normalizes a path in an archive, and throws if it is invalid or escapes the archive. */
   static String normalized(String path) throws SubmissionRejectedException {
     if (path.isBlank() || path.codePoints().anyMatch(Character::isISOControl)) {
       throw new SubmissionRejectedException("contains an invalid file name: " + quoted(path));
     }
-    if (path.length() > PATH_CHARACTERS) {
+    if (path.length() > MAX_PATH_LENGTH) {
       throw new SubmissionRejectedException(
           "contains a path of more than %d characters: %s"
-              .formatted(PATH_CHARACTERS, quoted(path)));
+              .formatted(MAX_PATH_LENGTH, quoted(path)));
     }
     if (path.startsWith("/") || path.indexOf('\\') >= 0 || DRIVE.matcher(path).matches()) {
       throw new SubmissionRejectedException(
@@ -111,7 +110,7 @@ final class SubmissionNames {
     return String.join("/", parts);
   }
 
-  /** Whether a file belongs to an editor, the system or version control. */
+  /** Whether a file belongs to an editor, the operating system or version control. */
   static boolean isHidden(String path) {
     return Stream.of(path.split("/"))
         .anyMatch(part -> part.startsWith(".") || part.equals("__MACOSX"));
@@ -119,20 +118,23 @@ final class SubmissionNames {
 
   /** Quotes the first few names for a message. */
   static String quoted(Stream<String> names) {
-    return names.limit(SHOWN_NAMES).map(SubmissionNames::quoted).collect(Collectors.joining(", "));
+    return names
+        .limit(MAX_SHOWN_NAMES)
+        .map(SubmissionNames::quoted)
+        .collect(Collectors.joining(", "));
   }
 
-  /** Quotes a name for a message: in one line, without control characters, and not too long. */
+  /** Quotes a name for a message, escaping control characters and truncating it if necessary. */
   static String quoted(String name) {
     StringBuilder line = new StringBuilder("\"");
     name.codePoints()
-        .limit(SHOWN_CHARACTERS)
+        .limit(MAX_SHOWN_LENGTH)
         .forEach(c -> {
           int type = Character.getType(c);
           boolean isShown =
               type != Character.CONTROL && type != Character.FORMAT && type != Character.SURROGATE;
           line.append(isShown ? Character.toString(c) : "\\u%04x".formatted(c));
         });
-    return line.append(name.length() > SHOWN_CHARACTERS ? "...\"" : "\"").toString();
+    return line.append(name.length() > MAX_SHOWN_LENGTH ? "...\"" : "\"").toString();
   }
 }

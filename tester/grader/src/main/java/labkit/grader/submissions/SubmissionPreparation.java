@@ -21,10 +21,10 @@ import labkit.grader.marks.ShortHash;
 import labkit.grader.marks.SubmissionResult.Status;
 import labkit.solution.TaskCalls;
 
-/** Compiles and verifies submissions. One thread may use it, which must not share the sandbox. */
+/** Compiles and verifies submissions. Not thread-safe, and needs exclusive use of its sandbox. */
 public final class SubmissionPreparation {
 
-  private static final int MOST_SENTENCES = 20;
+  private static final int MAX_MESSAGES = 20;
   private static final String RAFT = "raft";
   private static final Path STAMP = Path.of("classes", "stamp");
 
@@ -38,7 +38,7 @@ public final class SubmissionPreparation {
     this.rafts = rafts;
   }
 
-  /** A submission with the arguments of {@link #prepare}, and the notes about it. */
+  /** The arguments of {@link #prepare}, and the notes collected so far. */
   private record Job(
       Submission submission,
       Path folder,
@@ -47,11 +47,11 @@ public final class SubmissionPreparation {
       Set<String> notes) {}
 
   /**
-   * Compiles and verifies a submission in its folder, and writes its notes there. Returns whether
-   * it can be run, else why not.
+   * Compiles and verifies a submission in its folder, and writes its notes there. The result says
+   * whether it can be run.
    *
-   * @param allowed classes and members that it may use, unlike others
-   * @param labs those whose tests are run even if the packages of others do not compile
+   * @param allowed extra classes and members that this submission may use
+   * @param labs the labs to test; each needs only its own packages to compile
    */
   public IntakeFile prepare(
       Submission submission, Path folder, List<String> allowed, List<Lab> labs) throws IOException {
@@ -60,13 +60,13 @@ public final class SubmissionPreparation {
         submission.isRefused()
             ? intake(submission, Status.REFUSED, submission.refusals())
             : compileAndVerify(job);
-    new AboutFile(submission.id(), submission.name(), allowed, shortened(job.notes)).write(folder);
+    new AboutFile(submission.id(), submission.name(), allowed, truncated(job.notes)).write(folder);
     return intake;
   }
 
   private IntakeFile compileAndVerify(Job job) throws IOException {
     noteMissingPackages(job);
-    Files.deleteIfExists(job.folder.resolve(IntakeFile.NAME)); // outdated until this is complete
+    Files.deleteIfExists(job.folder.resolve(IntakeFile.NAME)); // stale until this method completes
     job.submission.writeTo(job.folder.resolve("src"));
     for (RaftChoice raft : rafts) {
       Optional<IntakeFile> refusal = compileAndVerify(job, raft);
@@ -79,7 +79,9 @@ public final class SubmissionPreparation {
     return intake(job.submission, Status.GRADED, List.of());
   }
 
-  /** Whether the classes in a folder were compiled for these labs and verified by today's rules. */
+  /**
+   * Whether the folder's classes were compiled for these labs and verified by the current rules.
+   */
   public static boolean isUpToDate(Path folder, List<Lab> labs) throws IOException {
     Path file = folder.resolve(STAMP);
     return Files.exists(file) && Files.readString(file).equals(stamp(labs));
@@ -91,16 +93,18 @@ public final class SubmissionPreparation {
     return hash.toString();
   }
 
-  /** Prepares the classes for one Raft. Returns why they cannot be run; empty if they can. */
+  /** Prepares the classes for one Raft. Returns a refusal if they cannot be run. */
   private Optional<IntakeFile> compileAndVerify(Job job, RaftChoice raft) throws IOException {
     Path classes = KitClasses.classes(job.folder, raft);
     FileTree.delete(classes);
     Path sources = job.folder.resolve(raft == RaftChoice.OWN ? "src" : "src-given");
     if (raft == RaftChoice.GIVEN) {
-      kit.withOwn(job.submission, List.of(RAFT)).writeTo(sources);
+      kit.withReferencePackages(job.submission, List.of(RAFT)).writeTo(sources);
     }
     LabCompiler compiler = new LabCompiler(sandbox, job.labs, job.notes);
-    if (raft == RaftChoice.OWN && !job.submission.has(RAFT) && rafts.contains(RaftChoice.GIVEN)) {
+    if (raft == RaftChoice.OWN
+        && !job.submission.hasPackage(RAFT)
+        && rafts.contains(RaftChoice.GIVEN)) {
       job.notes.add(
           "the submission has no raft package, so only its results on the kit's Raft count");
       if (!compilesWithoutRaft(job.labs, sources, classes)) {
@@ -113,19 +117,19 @@ public final class SubmissionPreparation {
         return refusal(job, Status.NOT_COMPILED, List.of(IntakeFile.NOT_COMPILED + error.get()));
       }
     }
-    Verified verified = new SandboxedVerifier(sandbox).verify(classes, job.allowed);
+    VerifierResult verified = new SandboxedVerifier(sandbox).verify(classes, job.allowed);
     job.notes.addAll(verified.notes());
-    List<String> why = verified.refusals().isEmpty() ? unwatchable(classes) : verified.refusals();
+    List<String> why =
+        verified.refusals().isEmpty() ? instrumentTasks(classes) : verified.refusals();
     return why.isEmpty()
         ? refusal(job, Status.NOT_COMPILED, compiler.compileTests(kit.testSources(), classes))
-        : refusal(job, Status.REFUSED, shortened(why));
+        : refusal(job, Status.REFUSED, truncated(why));
   }
 
-  /** Notes each package that the labs are about and the submission does not have. */
   private static void noteMissingPackages(Job job) {
     Map<String, List<String>> missing = new LinkedHashMap<>();
     for (Lab lab : job.labs) {
-      if (!job.submission.has(lab.testPackage())) {
+      if (!job.submission.hasPackage(lab.testPackage())) {
         missing.computeIfAbsent(lab.testPackage(), _ -> new ArrayList<>()).add(lab.name());
       }
     }
@@ -135,14 +139,14 @@ public final class SubmissionPreparation {
                 .formatted(name, String.join(", ", labs))));
   }
 
-  /** Compiles the labs that need no Raft, if there are any. The others have the kit's. */
+  /** Compiles the labs that don't use Raft, if any. The other labs will run on the kit's Raft. */
   private boolean compilesWithoutRaft(List<Lab> labs, Path sources, Path classes)
       throws IOException {
     return labs.stream().anyMatch(lab -> !lab.packages().contains(RAFT))
         && new LabCompiler(sandbox, labs, new ArrayList<>()).compile(sources, classes).isEmpty();
   }
 
-  /** A refusal for these reasons; empty if there are none. */
+  /** Returns empty if there are no reasons. */
   private Optional<IntakeFile> refusal(Job job, Status status, List<String> why) {
     return why.isEmpty() ? Optional.empty() : Optional.of(intake(job.submission, status, why));
   }
@@ -150,26 +154,25 @@ public final class SubmissionPreparation {
   private IntakeFile intake(Submission submission, Status status, List<String> why) {
     return new IntakeFile(
         submission.id(),
-        FileNames.shown(submission.source()),
+        FileNames.displayPath(submission.source()),
         submission.hash(),
         kit.hash(),
         status,
         why);
   }
 
-  /** Cuts sentences to a readable number. */
-  private static List<String> shortened(Collection<String> sentences) {
-    List<String> all = new ArrayList<>(sentences);
-    int more = all.size() - MOST_SENTENCES;
+  private static List<String> truncated(Collection<String> messages) {
+    List<String> all = new ArrayList<>(messages);
+    int more = all.size() - MAX_MESSAGES;
     if (more > 0) {
-      all.subList(MOST_SENTENCES, all.size()).clear();
+      all.subList(MAX_MESSAGES, all.size()).clear();
       all.add("and %d more".formatted(more));
     }
     return all;
   }
 
-  /** Classes that compile can still be too large for the calls that the kit adds. */
-  private static List<String> unwatchable(Path classes) throws IOException {
+  /** Returns an error if a method is too large to take the calls that instrumentation adds. */
+  private static List<String> instrumentTasks(Path classes) throws IOException {
     try {
       TaskCalls.watch(classes, List.of());
       return List.of();

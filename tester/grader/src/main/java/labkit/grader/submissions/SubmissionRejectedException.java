@@ -2,12 +2,12 @@ package labkit.grader.submissions;
 
 import java.io.IOException;
 
-/** A submission is refused. The message is a sentence without its subject. */
+/** A submission is refused. The message completes a sentence that starts "the submission". */
 final class SubmissionRejectedException extends IOException {
 
   private static final long serialVersionUID = 1;
 
-  SubmissionRejectedException(String sentence) {
-    super(sentence);
+  SubmissionRejectedException(String message) {
+    super(message);
   }
 }

@@ -35,14 +35,14 @@ class PartReasonsTest {
   }
 
   @Test
-  void aPassingTestIsNotSaidToFail() throws IOException {
+  void doesNotListAPassingTestAsFailed() throws IOException {
     String why = runs.score(failed3C, part4A("F", "P")).parts().getLast().why();
     assertThat(why).doesNotContain("TestRestartReplay4A");
     WORDING.assertMatches("the excused test passes", why);
   }
 
   @Test
-  void excusedTestsAreNotSaidToCount() throws IOException {
+  void doesNotClaimThatExcusedTestsCount() throws IOException {
     assertThat(runs.score(failed3C, part4A("F", "F")).parts())
         .endsWith(new PartResult("4A", 0, 4, ""));
   }
@@ -58,7 +58,7 @@ class PartReasonsTest {
   }
 
   @Test
-  void aFloorIsNotBlamedForWhatFailuresCost() throws IOException {
+  void doesNotBlameTheFloorForTheFailurePenalty() throws IOException {
     runs.test("TestSpeed4B", "P");
     List<PlannedTest> tests =
         List.of(runs.test("TestBasic4B", "PF"), new PlannedTest("TestSpeed4B", 2, 1, 1));

@@ -53,7 +53,7 @@ class PlanFileTest {
   }
 
   @Test
-  void readsWhatIsWritten() throws Exception {
+  void readsEveryField() throws Exception {
     Plan plan = read(PLAN);
 
     assertThat(plan.raft()).isEqualTo(RaftSetting.BOTH);
@@ -65,11 +65,11 @@ class PlanFileTest {
             new PlannedTest("TestReElection3A", 2.5, 7, 0),
             new PlannedTest("TestBasic4A", 1, 3, 0.5));
     assertThat(plan.parts().getLast().needs()).containsExactly("3A");
-    assertThat(stored(plan)).isEqualTo(plan);
+    assertThat(roundTrip(plan)).isEqualTo(plan);
   }
 
   @Test
-  void allowsItemsForSingleSubmissions() throws Exception {
+  void readsPerSubmissionExceptions() throws Exception {
     Plan plan = read(PLAN);
     String allowed = "\"allowed\": {\"ada\": [\"java.io.File\"]}, ";
     Plan other = read(PLAN.replace("\"seeds\": 7", allowed + "\"seeds\": 7"));
@@ -84,9 +84,9 @@ class PlanFileTest {
     assertThat(copy).content().doesNotContain("allowed");
   }
 
-  /** So that a change of the plan's own number has an effect. */
+  /** Editing the top-level number must affect the tests. */
   @Test
-  void theNumberOfSeedsIsWrittenOnce() throws Exception {
+  void writesTheCommonSeedCountOnlyOnce() throws Exception {
     Path file = folder.resolve("copy.json");
     PlanFile.write(file, DefaultPlan.of(testList, List.of("4"), 60));
     Files.writeString(file, Files.readString(file).replace("\"seeds\": 60", "\"seeds\": 5"));
@@ -137,10 +137,10 @@ class PlanFileTest {
           "heapMb": 512         | "heapMb": 1
           """)
   @Tag("golden")
-  void saysInASentenceWhatIsWrong(String written, String instead) {
-    assertThat(PLAN).contains(written);
+  void explainsEachInvalidValue(String original, String replacement) {
+    assertThat(PLAN).contains(original);
     WORDING.assertMatches(
-        written + " -> " + instead, error(() -> read(PLAN.replace(written, instead))));
+        original + " -> " + replacement, error(() -> read(PLAN.replace(original, replacement))));
   }
 
   /** Mistakes that people make when they edit a plan by hand. */
@@ -159,13 +159,13 @@ class PlanFileTest {
         "{~'name': 'x' | 2",
       })
   @Tag("golden")
-  void aMistakeInItsJsonIsNamedWithItsLine(String text, int line) {
+  void reportsSyntaxErrorsWithTheirLine(String text, int line) {
     String error = error(() -> read(text.replace('~', '\n').replace('\'', '"')));
     assertThat(error).startsWith("plan.json, line " + line + ": ");
     WORDING.assertMatches(text, error);
   }
 
-  /** The message that some code fails with, without the temporary folder. */
+  /** The exception's message, with the temporary folder removed. */
   private String error(ThrowingCallable code) {
     Throwable thrown = catchThrowable(code);
     assertThat(thrown)
@@ -175,14 +175,14 @@ class PlanFileTest {
 
   @Test
   @Tag("golden")
-  void aWrongDefaultForSeedsIsReportedOnceWhereItIsWritten() {
+  void reportsAnInvalidDefaultSeedCountOnce() {
     String error = error(() -> read(PLAN.replace("\"seeds\": 7", "\"seeds\": \"7\"")));
     assertThat(error).hasLineCount(1);
     WORDING.assertMatches("the default for seeds is a string", error);
   }
 
   @Test
-  void saysAllThatIsWrongALineEach() {
+  void reportsEveryErrorOnItsOwnLine() {
     assertThatThrownBy(() -> read(PLAN.replace("TestBasic4A", "TestNone").replace("2.5", "-1")))
         .message()
         .hasLineCount(2);
@@ -193,37 +193,37 @@ class PlanFileTest {
       delimiter = '|',
       quoteCharacter = '`',
       value = {"{", "[]", "{}", "``", "{} {}", "{\"name\": \"x\", \"parts\": []}"})
-  void whatIsNoPlanIsRefused(String text) {
+  void rejectsJsonThatIsNotAPlan(String text) {
     assertThatThrownBy(() -> read(text)).isInstanceOf(UsageException.class);
   }
 
   @Test
   @Tag("golden")
-  void aPlanThatIsNotThereIsNamed() {
+  void reportsAMissingPlan() {
     WORDING.assertMatches(
         "no file", error(() -> PlanFile.read(folder.resolve("none.json"), testList)));
   }
 
   @Test
-  void pointsDecideNothingAboutRuns() throws Exception {
+  void changingPointsKeepsStoredRunsValid() throws Exception {
     Plan plan = read(PLAN);
     Plan others = read(PLAN.replace("2.5", "4").replace("\"seeds\": 7", "\"seeds\": 9"));
     Plan withOtherLimits = read(PLAN.replace("512", "600"));
 
     assertThat(others.hash()).isNotEqualTo(plan.hash());
-    assertThat(others.hashOfRuns()).isEqualTo(plan.hashOfRuns());
-    assertThat(withOtherLimits.hashOfRuns()).isNotEqualTo(plan.hashOfRuns());
+    assertThat(others.runSettingsHash()).isEqualTo(plan.runSettingsHash());
+    assertThat(withOtherLimits.runSettingsHash()).isNotEqualTo(plan.runSettingsHash());
   }
 
   @Test
   void theDefaultPlanOfOnePartIsValid() throws Exception {
-    Plan plan = stored(DefaultPlan.of(testList, List.of("4C"), 10));
+    Plan plan = roundTrip(DefaultPlan.of(testList, List.of("4C"), 10));
 
     assertThat(plan.parts()).extracting(LabPart::name).containsExactly("4C");
     assertThat(plan.tests().map(PlannedTest::seeds)).contains(10, 3);
   }
 
-  // Results of earlier versions have this hash.
+  // Results from earlier kits store this hash.
   @Test
   void aPlanWithoutNewerFieldsKeepsItsHash() throws Exception {
     assertThat(read(PLAN).hash()).isEqualTo("70c326207961c7e5");
@@ -235,17 +235,17 @@ class PlanFileTest {
   }
 
   @Test
-  void floorsAreThoseOfTheTestsThatAreNamed() throws Exception {
+  void updatesOnlyTheNamedFloors() throws Exception {
     Plan plan = read(PLAN).withFloors(Map.of("TestReElection3A", 0.25));
 
     assertThat(plan.tests().map(PlannedTest::floor)).containsExactly(0.25, 0.5);
   }
 
   @Test
-  void theDefaultPlanHasTheCoursesTestsAndThoseThatFindMore() throws Exception {
+  void theDefaultPlanHasCourseAndScenarioTests() throws Exception {
     Plan plan = DefaultPlan.of(testList, List.of("3", "4"), DefaultPlan.SEEDS);
 
-    assertThat(stored(plan)).isEqualTo(plan);
+    assertThat(roundTrip(plan)).isEqualTo(plan);
     assertThat(plan.parts().stream().map(LabPart::name))
         .containsExactly("3A", "3B", "3C", "3D", "4A", "4B", "4C");
     assertThat(plan.tests().map(PlannedTest::name))
@@ -275,7 +275,7 @@ class PlanFileTest {
     assertThat(plan.parts().getLast().tests())
         .contains(new PlannedTest("TestManyClientsReliable", 2, 20, 0))
         .contains(new PlannedTest("TestContractNames2", 1, 5, 1));
-    assertThat(testList.replay("", "TestTortureLock2", 7))
+    assertThat(testList.replayCommand("", "TestTortureLock2", 7))
         .isEqualTo("make SIM=1 SEED=7 RUN=\"-run '^TestTortureLock2$'\" torture2");
   }
 
@@ -290,9 +290,9 @@ class PlanFileTest {
     }
   }
 
-  /** A missing save also fails tests of later parts that crash servers. It should cost only 3C. */
+  /** Failing to persist also fails later tests that crash servers, but should cost only 3C. */
   @Test
-  void testsThatCrashServersAreAfterThePartsBelowThemIfThePlanHasThese() {
+  void crashTestsComeAfterThePersistencePartsInThePlan() {
     Plan both = DefaultPlan.of(testList, List.of("3", "4"), 1);
     String crashes =
         "TestTorture.*(3D|4.)|Test(Restart|Persist|ContractLostPlace).*4.|TestContractRestart3D";
@@ -308,16 +308,15 @@ class PlanFileTest {
         .containsOnlyNulls();
   }
 
-  /** The other way to change their number, to edit the plan's own, also changes it for these. */
   @Test
-  void aPlanWithMoreSeedsIsTheDefaultPlanWithMoreSeeds() {
+  void changingTheSeedCountMatchesANewDefaultPlan() {
     Plan one = DefaultPlan.of(testList, List.of("3", "4"), 1);
     assertThat(one.withSeeds(100)).isEqualTo(DefaultPlan.of(testList, List.of("3", "4"), 100));
-    assertThat(one.withSeeds(100).hashOfRuns()).isEqualTo(one.hashOfRuns());
+    assertThat(one.withSeeds(100).runSettingsHash()).isEqualTo(one.runSettingsHash());
   }
 
   @Test
-  void theExampleInTheDocumentsIsAPlan() throws Exception {
+  void theExampleInTheDocsIsValid() throws Exception {
     String page = Files.readString(Path.of("docs", "grading.md"));
     String example = StringUtils.substringBetween(page, "```\n{", "\n}\n```");
 
@@ -331,8 +330,7 @@ class PlanFileTest {
     return PlanFile.read(Files.writeString(folder.resolve("plan.json"), text), testList);
   }
 
-  /** Writes a plan, and reads it again. */
-  private Plan stored(Plan plan) throws Exception {
+  private Plan roundTrip(Plan plan) throws Exception {
     PlanFile.write(folder.resolve("copy.json"), plan);
     return PlanFile.read(folder.resolve("copy.json"), testList);
   }

@@ -44,20 +44,20 @@ class ResultFileTest {
   }
 
   @Test
-  void whatIsWrittenIsRead() throws IOException {
+  void roundTrips() throws IOException {
     assertThat(SubmissionResult.read(folder))
         .isEqualTo(result("ada", test(failure(1, 30), failure(2, 17))));
   }
 
   @Test
-  void theSameResultIsTheSameBytesInWhateverOrderItsFailuresCame() throws IOException {
+  void writesTheSameBytesForAnyOrderOfFailures() throws IOException {
     byte[] before = Files.readAllBytes(file);
     result("ada", test(failure(2, 17), failure(1, 30))).write(folder);
     assertThat(Files.readAllBytes(file)).isEqualTo(before);
   }
 
   @Test
-  void theFieldsStandInTheOrderOfTheRecord() throws IOException {
+  void writesFieldsInRecordOrder() throws IOException {
     assertThat(Files.readString(file))
         .startsWith(
             """
@@ -82,7 +82,7 @@ class ResultFileTest {
   }
 
   @Test
-  void hasThePermissionsOfAnyNewFile() throws IOException {
+  void usesDefaultFilePermissions() throws IOException {
     assertThat(Files.getPosixFilePermissions(file))
         .isEqualTo(Files.getPosixFilePermissions(Files.createFile(out.resolve("other"))));
   }
@@ -105,14 +105,14 @@ class ResultFileTest {
   }
 
   @Test
-  void nothingButTheFileIsLeft() throws IOException {
+  void leavesNoTemporaryFiles() throws IOException {
     try (Stream<Path> left = Files.list(folder)) {
       assertThat(left).containsExactly(file);
     }
   }
 
   @Test
-  void aWriteThatFailsLeavesTheFileThatWasThere() throws IOException {
+  void aFailedWriteChangesNothing() throws IOException {
     byte[] before = Files.readAllBytes(file);
     Path inTheWay = out.resolve("bob").resolve(SubmissionResult.NAME);
     Files.createDirectories(inTheWay.resolve("a folder that is not empty"));
@@ -124,7 +124,7 @@ class ResultFileTest {
     }
   }
 
-  /** The original text, its replacement, and the expected message. */
+  /** Each row has the original text and its replacement. */
   @ParameterizedTest
   @CsvSource(
       delimiter = '|',
@@ -145,23 +145,23 @@ class ResultFileTest {
           "runs": 2200        | "runs": 2200, "more": 1
           "plan": {           | "plan": [], "plan2": {
           """)
-  void whatIsWrongIsNamed(String written, String replacement) throws IOException {
+  void reportsInvalidFields(String original, String replacement) throws IOException {
     String text = Files.readString(file);
-    assertThat(text).contains(written);
-    Files.writeString(file, text.replace(written, replacement == null ? "" : replacement));
-    assertError(UnknownFormatException.class, written + " -> " + replacement);
+    assertThat(text).contains(original);
+    Files.writeString(file, text.replace(original, replacement == null ? "" : replacement));
+    assertError(UnknownFormatException.class, original + " -> " + replacement);
   }
 
   @ParameterizedTest
   @CsvSource({"'\"id\": \"ada\"', '\"id\": \"eve\"'", "12.5, NaN"})
-  void whatIsBrokenOrElsewhereIsNamed(String written, String replacement) throws IOException {
-    Files.writeString(file, Files.readString(file).replace(written, replacement));
-    assertError(BrokenFileException.class, written + " -> " + replacement);
+  void reportsCorruptOrMisplacedResults(String original, String replacement) throws IOException {
+    Files.writeString(file, Files.readString(file).replace(original, replacement));
+    assertError(BrokenFileException.class, original + " -> " + replacement);
   }
 
   /** The format is checked first, so the rest of the file may be anything. */
   @Test
-  void aLaterFormatIsRefused() throws IOException {
+  void rejectsANewerFormat() throws IOException {
     Files.writeString(file, "{\"result\": {}, \"format\": 3}");
     assertError(UnknownFormatException.class, "format 3");
   }
@@ -174,23 +174,23 @@ class ResultFileTest {
   }
 
   @Test
-  void aFileWithoutItsFormatHasTheFirstOne() throws IOException {
+  void defaultsToFormat1() throws IOException {
     SubmissionResult before = SubmissionResult.read(folder);
     Files.writeString(file, Files.readString(file).replace("\"format\": 1,", ""));
     assertThat(SubmissionResult.read(folder)).isEqualTo(before);
   }
 
   @Test
-  void anEditorMayHaveChangedTheLineEnds() throws IOException {
+  void acceptsWindowsLineEndings() throws IOException {
     SubmissionResult before = SubmissionResult.read(folder);
     Files.writeString(file, "\uFEFF" + Files.readString(file).strip().replace("\n", "\r\n"));
     assertThat(SubmissionResult.read(folder)).isEqualTo(before);
   }
 
   @Test
-  void halfAFileIsBrokenWhereverItEnds() throws IOException {
+  void detectsTruncationAtAnyLength() throws IOException {
     byte[] whole = Files.readAllBytes(file);
-    // The last byte is the line end, which may be missing.
+    // The last byte is the newline, which is optional.
     for (int length = 0; length < whole.length - 1; length++) {
       Files.write(file, Arrays.copyOf(whole, length));
       assertError(BrokenFileException.class, "truncated");
@@ -198,14 +198,14 @@ class ResultFileTest {
   }
 
   @Test
-  void whatIsNoTextIsBroken() throws IOException {
+  void rejectsInvalidUtf8() throws IOException {
     Files.write(
         file, Files.readString(file).replace("ada", "ä").getBytes(StandardCharsets.ISO_8859_1));
     assertError(BrokenFileException.class, "Latin-1");
   }
 
   @Test
-  void aFileThatIsNotThereIsSaid() throws IOException {
+  void reportsAMissingFile() throws IOException {
     Files.delete(file);
     assertError(BrokenFileException.class, "no file");
   }
@@ -217,7 +217,7 @@ class ResultFileTest {
   }
 
   @Test
-  void aClassIsReadInTheOrderOfItsIdsAndWhatIsBrokenIsNamed() throws IOException {
+  void readsAClassInIdOrderAndListsMissingResults() throws IOException {
     result("bob", test()).write(out.resolve("bob"));
     Files.createDirectories(out.resolve("cyd").resolve("src"));
     Files.createDirectories(out.resolve(".cache"));
@@ -232,7 +232,7 @@ class ResultFileTest {
   }
 
   @Test
-  void replayLinesAreThoseOfTheSameFilesOnly() throws IOException {
+  void ignoresReplaysOfAnotherVersionOfTheSubmission() throws IOException {
     SubmissionResult result = SubmissionResult.read(folder);
     assertThat(ReplaysFile.read(folder, result)).isEqualTo(ReplaysFile.NONE);
     var line = new ReplaysFile.Replay("TestBasic4A", 17, ReplaysFile.Seed.PUBLIC, "make ...");

@@ -1,9 +1,9 @@
 package labkit.grader.marks;
 
-import static labkit.grader.marks.Lines.IDENTITY;
-import static labkit.grader.marks.Lines.crashed;
-import static labkit.grader.marks.Lines.failed;
-import static labkit.grader.marks.Lines.passed;
+import static labkit.grader.marks.RunFixtures.IDENTITY;
+import static labkit.grader.marks.RunFixtures.crashed;
+import static labkit.grader.marks.RunFixtures.failed;
+import static labkit.grader.marks.RunFixtures.passed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -24,7 +24,7 @@ import labkit.grader.marks.FileFormat.UnknownFormatException;
 import labkit.grader.marks.Plan.PlannedTest;
 import labkit.grader.marks.Plan.RaftChoice;
 import labkit.grader.marks.Plan.StopRules;
-import labkit.grader.marks.RunJournal.TestRecord;
+import labkit.grader.marks.RunJournal.CountedRuns;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -40,7 +40,7 @@ class RunJournalTest {
   @TempDir Path folder;
 
   @Test
-  void whatWasWrittenIsDecided() throws IOException {
+  void readsBackWrittenRuns() throws IOException {
     write("a", passed("TestX", 1), failed("TestX", 2, "it \"failed\"\nat 3\u2028"));
 
     RunJournal journal = read();
@@ -54,7 +54,7 @@ class RunJournalTest {
 
   @Test
   @Tag("golden")
-  void aLineThatWasBeingWrittenDoesNotCount() throws IOException {
+  void ignoresAPartiallyWrittenLine() throws IOException {
     Path file = write("a", passed("TestX", 1), passed("TestX", 2));
     String text = Files.readString(file);
 
@@ -63,14 +63,14 @@ class RunJournalTest {
       RunJournal journal = read();
       assertThat(journal.run(key(1))).isPresent();
       assertThat(journal.run(key(2))).isEmpty();
-      assertThat(journal.damage())
+      assertThat(journal.corruptLines())
           .hasSize(length == text.indexOf('\n') + 1 ? 0 : 1)
           .allSatisfy(sentence -> WORDING.assertMatches("truncated", sentence));
     }
   }
 
   @Test
-  void anEditorMayHaveChangedTheLineEnds() throws IOException {
+  void acceptsWindowsLineEndings() throws IOException {
     Path file = write("a", passed("TestX", 1), passed("TestX", 2));
     Files.writeString(file, "\uFEFF" + Files.readString(file).strip().replace("\n", "\r\n"));
 
@@ -79,7 +79,7 @@ class RunJournalTest {
   }
 
   @Test
-  void firstLinesHadNoFormat() throws IOException {
+  void readsLinesWithoutAFormatNumber() throws IOException {
     Path file = write("a", passed("TestX", 1));
     Files.writeString(file, Files.readString(file).replace("\"format\":1,", ""));
 
@@ -97,11 +97,11 @@ class RunJournalTest {
           "virtualMs"        | "virtual"          | : virtualMs is missing
           "raft":"own"       | "raft":null        | : key.raft must be one of [given, own], not null
           """)
-  void whatIsUnknownInAWholeLineIsNamed(String written, String instead, String problem)
+  void reportsUnknownValuesInAnIntactLine(String original, String replacement, String problem)
       throws IOException {
     Path file = write("a", passed("TestX", 1), passed("TestX", 2));
     List<String> lines = Files.readAllLines(file);
-    String run = lines.get(1).replaceFirst(".*\"run\":(.*)}", "$1").replace(written, instead);
+    String run = lines.get(1).replaceFirst(".*\"run\":(.*)}", "$1").replace(original, replacement);
     String line = "{\"check\":\"%s\",\"run\":%s}".formatted(ShortHash.of(run), run);
     Files.write(file, List.of(lines.getFirst(), line));
 
@@ -111,7 +111,7 @@ class RunJournalTest {
   }
 
   @Test
-  void aLineOfAnotherFormatIsNamedWhateverElseItHas() throws IOException {
+  void reportsANewerFormatBeforeOtherProblems() throws IOException {
     Path file = write("a", passed("TestX", 1));
     Files.writeString(file, "{\"runs\":[],\"format\":3}\n", StandardOpenOption.APPEND);
 
@@ -122,13 +122,13 @@ class RunJournalTest {
   }
 
   @Test
-  void aBitThatHasChangedIsNoticedWhereverItIs() throws IOException {
+  void detectsAFlippedBitAnywhere() throws IOException {
     Path file = write("a", passed("TestX", 1), failed("TestX", 2, "no"), passed("TestX", 3));
     byte[] whole = Files.readAllBytes(file);
     int first = new String(whole, StandardCharsets.UTF_8).indexOf('\n') + 1;
     int second = new String(whole, StandardCharsets.UTF_8).indexOf('\n', first);
 
-    // Changes of the format's number are another error.
+    // A changed format number produces a different error.
     int afterNumber = first + "{\"format\":1".length();
     for (int at = afterNumber; at < second; at++) {
       byte[] changed = whole.clone();
@@ -144,14 +144,19 @@ class RunJournalTest {
 
   @Test
   @Tag("golden")
-  void runsOfAnotherGradingDoNotCountAndAreCountedUp() throws IOException {
+  void ignoresAndReportsRunsWithAnotherIdentity() throws IOException {
     write(
         "a",
-        Lines.of(new GradingIdentity("files", "other", "kit", "key"), passed("TestX", 1)),
-        Lines.of(new GradingIdentity("files", "other", "kit", "key"), passed("TestX", 2)),
-        Lines.of(new GradingIdentity("others", "plan", "kit", "key"), passed("TestX", 3)),
-        Lines.of(new GradingIdentity("files", "plan", "kit", "new"), passed("TestX", 4)),
-        Lines.of(new GradingIdentity("files", "plan", "newer", "key"), passed("TestX", 5)),
+        RunFixtures.withIdentity(
+            new GradingIdentity("files", "other", "kit", "key"), passed("TestX", 1)),
+        RunFixtures.withIdentity(
+            new GradingIdentity("files", "other", "kit", "key"), passed("TestX", 2)),
+        RunFixtures.withIdentity(
+            new GradingIdentity("others", "plan", "kit", "key"), passed("TestX", 3)),
+        RunFixtures.withIdentity(
+            new GradingIdentity("files", "plan", "kit", "new"), passed("TestX", 4)),
+        RunFixtures.withIdentity(
+            new GradingIdentity("files", "plan", "newer", "key"), passed("TestX", 5)),
         passed("TestX", 6));
 
     RunJournal journal = read();
@@ -161,19 +166,19 @@ class RunJournalTest {
   }
 
   @Test
-  void runsThatWereKeptApartLessThanThePlanDemandsDoNotCount() throws IOException {
+  void ignoresRunsWithWeakerIsolation() throws IOException {
     DecidedRun run = passed("TestX", 1);
-    DecidedRun unboxed =
+    DecidedRun unisolated =
         new DecidedRun(
             IDENTITY, run.key(), Isolation.NONE, run.outcome(), "", "", "", "h", 1, 1, 1, 1);
-    write("a", unboxed);
+    write("a", unisolated);
 
     assertThat(read().run(key(1))).isEmpty();
-    assertThat(RunJournal.read(folder, IDENTITY, Isolation.NONE).run(key(1))).contains(unboxed);
+    assertThat(RunJournal.read(folder, IDENTITY, Isolation.NONE).run(key(1))).contains(unisolated);
   }
 
   @Test
-  void twoOutcomesOfOneSeedAreAFailureWhateverTheirOrder() throws IOException {
+  void treatsConflictingOutcomesAsAFailure() throws IOException {
     write("a", passed("TestX", 1), passed("TestX", 2));
     write("b", failed("TestX", 1, "no"), passed("TestX", 2));
     DecidedRun one = read().run(key(1)).orElseThrow();
@@ -187,7 +192,7 @@ class RunJournalTest {
   }
 
   @Test
-  void aProcessOfTheSameNumberBeginsAnotherFile() throws IOException {
+  void startsANewFileWhenAPidIsReused() throws IOException {
     for (int i = 1; i <= 2; i++) {
       try (JournalWriter writer = JournalWriter.in(folder)) {
         writer.add(passed("TestX", i));
@@ -202,36 +207,38 @@ class RunJournalTest {
   private static final StopRules STOPS = new StopRules(4, 2);
 
   @Test
-  void theFirstSeedThatIsMissingIsNext() {
-    assertThat(record(passed("TestX", 1), passed("TestX", 3)).missing())
+  void runsTheFirstMissingSeedNext() {
+    assertThat(countedRuns(passed("TestX", 1), passed("TestX", 3)).nextSeed())
         .isEqualTo(OptionalInt.of(2));
   }
 
   @Test
-  void afterTheFirstFailuresNothingMoreIsNeeded() {
+  void stopsAfterInitialFailures() {
     List<DecidedRun> runs = new ArrayList<>();
     for (int k = 1; k <= 4; k++) {
       runs.add(failed("TestX", k, "no"));
     }
-    TestRecord stopped = record(runs.toArray(DecidedRun[]::new));
-    runs.add(passed("TestX", 5)); // by whoever has run it all the same
+    CountedRuns stopped = countedRuns(runs.toArray(DecidedRun[]::new));
+    runs.add(passed("TestX", 5)); // exists, but is past the stopping point
 
-    assertThat(stopped.missing()).isEmpty();
-    assertThat(record(runs.toArray(DecidedRun[]::new))).isEqualTo(stopped);
+    assertThat(stopped.nextSeed()).isEmpty();
+    assertThat(countedRuns(runs.toArray(DecidedRun[]::new))).isEqualTo(stopped);
     runs.set(1, passed("TestX", 2));
-    assertThat(record(runs.toArray(DecidedRun[]::new)).missing()).isEqualTo(OptionalInt.of(6));
+    assertThat(countedRuns(runs.toArray(DecidedRun[]::new)).nextSeed())
+        .isEqualTo(OptionalInt.of(6));
   }
 
   @Test
-  void afterSomeCrashesThatAreAlikeNothingMoreIsNeeded() {
+  void stopsAfterSimilarCrashes() {
     DecidedRun first = passed("TestX", 1);
 
     assertThat(
-            record(first, crashed("TestX", 2, "hung at 7"), crashed("TestX", 3, "exit")).missing())
+            countedRuns(first, crashed("TestX", 2, "hung at 7"), crashed("TestX", 3, "exit"))
+                .nextSeed())
         .isEqualTo(OptionalInt.of(4));
     assertThat(
-            record(first, crashed("TestX", 2, "hung at 7"), crashed("TestX", 3, "hung at 12"))
-                .missing())
+            countedRuns(first, crashed("TestX", 2, "hung at 7"), crashed("TestX", 3, "hung at 12"))
+                .nextSeed())
         .isEmpty();
   }
 
@@ -241,22 +248,22 @@ class RunJournalTest {
     for (int k = 1; k <= 20; k++) {
       runs.add(k % 3 == 0 ? failed("TestX", k, "no " + k) : passed("TestX", k));
     }
-    TestRecord expected = record(runs.toArray(DecidedRun[]::new));
+    CountedRuns expected = countedRuns(runs.toArray(DecidedRun[]::new));
 
     for (int i = 0; i < 5; i++) {
       Collections.shuffle(runs, new Random(i));
       write("a", runs.subList(0, 7 + i).toArray(DecidedRun[]::new));
       write("b", runs.subList(5, 20).toArray(DecidedRun[]::new));
-      assertThat(read().record(TEST, RaftChoice.OWN, STOPS)).isEqualTo(expected);
+      assertThat(read().countedRuns(TEST, RaftChoice.OWN, STOPS)).isEqualTo(expected);
     }
   }
 
-  private static TestRecord record(DecidedRun... runs) {
+  private static CountedRuns countedRuns(DecidedRun... runs) {
     RunJournal journal = new RunJournal();
     for (DecidedRun run : runs) {
       journal.add(run);
     }
-    return journal.record(TEST, RaftChoice.OWN, STOPS);
+    return journal.countedRuns(TEST, RaftChoice.OWN, STOPS);
   }
 
   private static RunKey key(int k) {
@@ -266,7 +273,7 @@ class RunJournalTest {
   private Path write(String process, DecidedRun... runs) throws IOException {
     StringBuilder text = new StringBuilder();
     for (DecidedRun run : runs) {
-      text.append(JournalLine.of(run)).append('\n');
+      text.append(JournalLine.format(run)).append('\n');
     }
     return Files.writeString(folder.resolve(RunJournal.PREFIX + process + RunJournal.SUFFIX), text);
   }

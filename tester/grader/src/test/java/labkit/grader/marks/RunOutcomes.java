@@ -33,11 +33,11 @@ final class RunOutcomes {
     for (int k = 1; k <= runs.length(); k++) {
       DecidedRun run =
           switch (runs.charAt(k - 1)) {
-            case 'P' -> Lines.passed(test, k);
-            case 'F' -> Lines.failed(test, k, "two leaders");
-            default -> Lines.doesNotApply(test, k, REASON);
+            case 'P' -> RunFixtures.passed(test, k);
+            case 'F' -> RunFixtures.failed(test, k, "two leaders");
+            default -> RunFixtures.doesNotApply(test, k, REASON);
           };
-      journal.add(Lines.on(raft, run));
+      journal.add(RunFixtures.onRaft(raft, run));
     }
   }
 

@@ -14,20 +14,17 @@ import labkit.grader.marks.SubmissionResult.Status;
 import labkit.grader.marks.TestResult.FailureGroup;
 
 /**
- * The results of a class of 20. Its commonest mistakes: votes for a log that is behind (9
- * submissions), acts before it saves (5), forgets its snapshot (4). Some of its ids and texts are
- * an attacker's.
+ * Results for a class of 20. Its most common bugs are voting for a stale log (9 submissions),
+ * acting before persisting (5) and losing a snapshot (4). Some ids and messages are hostile.
  */
 public final class SampleClass {
 
   public static final String SCRIPT_ID = "<script>alert(1)</script>".replace('/', '\u2215');
   public static final String FORMULA_ID = "=HYPERLINK(\"x\",\"y\")";
-  public static final String TURNED_ID = "a\u202Egnp.exe";
+  public static final String RIGHT_TO_LEFT_ID = "a\u202Egnp.exe";
   public static final String QUOTES_ID = "o'neil \"&quot;' onload=x";
 
-  /**
-   * A text that would end an element, a script, a comment, CDATA or a JSON string if not escaped.
-   */
+  /** Would terminate an element, script, comment, CDATA section or JSON string unless escaped. */
   public static final String HOSTILE_REASON =
       """
       expected 7, found "</pre></script><img src=x onerror=alert(1)>]]>-->\\u0000\u0000\u001B[31m\uD800
@@ -47,14 +44,15 @@ public final class SampleClass {
 
   private SampleClass() {}
 
-  /** All with a result. */
+  /** The submissions that have a result. */
   public static List<SubmissionResult> results() {
     List<SubmissionResult> all = new ArrayList<>();
     for (int i = 0; i < 4; i++) {
       all.add(graded("perfect-" + i, List.of()));
     }
     List<String> ids =
-        List.of("ada", "bob", SCRIPT_ID, FORMULA_ID, TURNED_ID, QUOTES_ID, "gus", "hal", "ivy");
+        List.of(
+            "ada", "bob", SCRIPT_ID, FORMULA_ID, RIGHT_TO_LEFT_ID, QUOTES_ID, "gus", "hal", "ivy");
     for (int i = 0; i < ids.size(); i++) {
       List<Failing> failing = new ArrayList<>();
       failing.add(
@@ -82,15 +80,15 @@ public final class SampleClass {
       all.add(graded(ids.get(i), failing));
     }
     all.add(
-        unrun(
+        notRun(
             "refused", Status.REFUSED, "raft/Raft.java:17: <b>java.io.File</b> must not be used."));
-    all.add(unrun("not-compiled", Status.NOT_COMPILED, "raft/Raft.java:3: ';' expected"));
-    all.add(unrun("incomplete", Status.INCOMPLETE, "1200 of 2200 runs are missing."));
+    all.add(notRun("not-compiled", Status.NOT_COMPILED, "raft/Raft.java:3: ';' expected"));
+    all.add(notRun("incomplete", Status.INCOMPLETE, "1200 of 2200 runs are missing."));
     all.add(review());
     return all;
   }
 
-  /** Writes them to a folder, and two without a result: a broken one, and one not graded yet. */
+  /** Writes the results, plus one corrupt result and one submission that is not graded yet. */
   public static void write(Path out) throws IOException {
     for (SubmissionResult result : results()) {
       result.write(out.resolve(result.id()));
@@ -109,16 +107,16 @@ public final class SampleClass {
   }
 
   private static SubmissionResult review() {
-    SubmissionResult like = graded("review", List.of());
+    SubmissionResult graded = graded("review", List.of());
     return result(
         "review",
         Status.REVIEW,
         List.of("TestBasic4B passes simulated, and fails with each server as a process."),
         OptionalDouble.empty(),
-        like.tests());
+        graded.tests());
   }
 
-  private static SubmissionResult unrun(String id, Status status, String why) {
+  private static SubmissionResult notRun(String id, Status status, String why) {
     OptionalDouble points =
         status == Status.INCOMPLETE ? OptionalDouble.empty() : OptionalDouble.of(0);
     return result(id, status, List.of(why), points, List.of());

@@ -7,7 +7,7 @@ import labkit.grader.marks.SubmissionResult.PartResult;
 import labkit.grader.marks.SubmissionResult.PlanId;
 import labkit.grader.marks.TestResult.FailureGroup;
 
-/** Results with something in each field, and plans. */
+/** Sample results with every field filled in, and sample plans. */
 public final class Samples {
 
   private Samples() {}
@@ -42,17 +42,17 @@ public final class Samples {
         null);
   }
 
-  /** The plan that allows single submissions these items. */
-  public static Plan allowing(Plan it, Map<String, List<String>> allowed) {
+  /** A copy of the plan with these per-submission exceptions. */
+  public static Plan allowing(Plan plan, Map<String, List<String>> allowed) {
     return new Plan(
-        it.name(),
-        it.raft(),
-        it.isolation(),
-        it.audit(),
-        it.limits(),
-        it.stops(),
-        it.parts(),
+        plan.name(),
+        plan.raft(),
+        plan.isolation(),
+        plan.audit(),
+        plan.limits(),
+        plan.stops(),
+        plan.parts(),
         allowed,
-        it.given());
+        plan.given());
   }
 }

@@ -40,7 +40,7 @@ class SkippedRunsTest {
     "-F-F-P,  1, 3, 0.54",
     "F--FFPP, 0, 5, 0" // stopped after the third failure
   })
-  void isLeftOutOfThePassRateAndOfEarlyStops(String outcomes, int passed, int seeds, double points)
+  void doesNotAffectThePassRateOrEarlyStops(String outcomes, int passed, int seeds, double points)
       throws IOException {
     SubmissionResult result = runs.score(part("3C", runs.test(SCRIPT, outcomes)));
 
@@ -104,7 +104,7 @@ class SkippedRunsTest {
   }
 
   @Test
-  void isStoredInFormat2AndShownWithItsReason(@TempDir Path out) throws IOException {
+  void storesFormat2AndReportsTheReason(@TempDir Path out) throws IOException {
     SubmissionResult result = runs.score(part("3C", runs.test(SCRIPT, "P--")));
     Path folder = out.resolve("ada");
 
@@ -129,10 +129,10 @@ class SkippedRunsTest {
 
   @Test
   void onlyItsOwnJournalLineHasFormat2() throws Exception {
-    DecidedRun skipped = Lines.doesNotApply(SCRIPT, 1, REASON);
+    DecidedRun skipped = RunFixtures.doesNotApply(SCRIPT, 1, REASON);
 
-    assertThat(JournalLine.of(skipped)).startsWith("{\"format\":2,");
-    assertThat(JournalLine.parse("line 1", JournalLine.of(skipped))).isEqualTo(skipped);
-    assertThat(JournalLine.of(Lines.passed(SCRIPT, 2))).startsWith("{\"format\":1,");
+    assertThat(JournalLine.format(skipped)).startsWith("{\"format\":2,");
+    assertThat(JournalLine.parse("line 1", JournalLine.format(skipped))).isEqualTo(skipped);
+    assertThat(JournalLine.format(RunFixtures.passed(SCRIPT, 2))).startsWith("{\"format\":1,");
   }
 }

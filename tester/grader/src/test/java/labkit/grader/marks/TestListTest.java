@@ -13,7 +13,7 @@ import labkit.grader.marks.Plan.PlannedTest;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The tests of the kit, and of labs that a teacher has added. */
+/** Covers both the kit's tests and custom labs. */
 class TestListTest {
 
   @TempDir private Path sources;
@@ -22,12 +22,12 @@ class TestListTest {
     Path file = sources.resolve(testClass.replace('.', '/') + ".java");
     Files.createDirectories(file.getParent());
     Files.writeString(file, text);
-    String itsPackage = testClass.replaceFirst("\\..*", "");
-    return new Lab(name, part, testClass, Set.of(itsPackage), Set.of(), "");
+    String packageName = testClass.replaceFirst("\\..*", "");
+    return new Lab(name, part, testClass, Set.of(packageName), Set.of(), "");
   }
 
   @Test
-  void aLabIsOnePartAndAllItsTestsHaveEqualPoints() throws IOException {
+  void aCustomLabIsOnePartWithEqualPoints() throws IOException {
     lab("more", "", "other.More", "package other; class More { @Test void TestContractC() {} }");
     Lab backup =
         lab(
@@ -58,7 +58,7 @@ class TestListTest {
   }
 
   @Test
-  void theNamesOfTestsCanTellTheirParts() throws IOException {
+  void derivesPartsFromTestNames() throws IOException {
     Lab shards =
         lab(
             "shardkv1",
@@ -76,7 +76,7 @@ class TestListTest {
   }
 
   @Test
-  void aNameThatTwoTestsHaveIsAProblem() throws IOException {
+  void reportsDuplicateTestNames() throws IOException {
     Lab one = lab("one", "one", "one.OneTest", "class OneTest { @Test void TestPut() {} }");
     Lab two = lab("two", "two", "two.TwoTest", "class TwoTest { @Test void TestPut() {} }");
 
@@ -90,7 +90,7 @@ class TestListTest {
   }
 
   @Test
-  void eachKnownTestIsThere() throws IOException {
+  void everyLineOfTestsTxtMatchesATest() throws IOException {
     TestList tests = TestList.read();
     List<String> all = tests.parts().stream().flatMap(part -> tests.tests(part).stream()).toList();
     assertThat(

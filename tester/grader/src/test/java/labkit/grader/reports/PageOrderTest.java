@@ -156,7 +156,7 @@ class PageOrderTest {
             withScore("bob", 4),
             withScore("cal", 1),
             withScore("dee", 9).ofEarlierPlan(),
-            withScore("eve", 10).withoutMark(Status.REVIEW, "audit failed", Audit.NOT_RUN));
+            withScore("eve", 10).withoutGrade(Status.REVIEW, "audit failed", Audit.NOT_RUN));
 
     assertThat(page.substring(page.indexOf("id=\"attention\""), page.indexOf("id=\"bugs\"")))
         .containsSubsequence(">eve<", "audit failed", ">dee<", ">cal<", ">bob<")

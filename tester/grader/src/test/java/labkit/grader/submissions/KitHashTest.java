@@ -16,7 +16,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Stored runs are repeated exactly when something has changed that they depend on. */
+/** Stored runs are invalidated exactly when something that they depend on changes. */
 class KitHashTest {
 
   @TempDir private Path folder;
@@ -27,14 +27,14 @@ class KitHashTest {
     "META-INF/services/labkit.cluster.ServerProcesses, true",
     "labkit/cluster/Cluster.class, true",
     "labkit/grader/RunResults.class, true",
-    "labkit/grader/SubmissionRunner$Order.class, true",
-    "labkit/grader/marks/PartMarks.class, false",
+    "labkit/grader/SubmissionRunner$RunRequest.class, true",
+    "labkit/grader/marks/PartScorer.class, false",
     "labkit/grader/marks/tests.txt, false",
     "labkit/handout/Archive.class, false"
   })
   void dependsOnWhatRunsReadFromTheJar(String entry, boolean repeatsRuns) throws IOException {
-    String before = new KitHash(jar(entry, "old"), List.of(), List.of(), List.of()).of("");
-    String after = new KitHash(jar(entry, "new"), List.of(), List.of(), List.of()).of("");
+    String before = new KitHash(jar(entry, "old"), List.of(), List.of(), List.of()).compute("");
+    String after = new KitHash(jar(entry, "new"), List.of(), List.of(), List.of()).compute("");
 
     assertThat(!before.equals(after)).isEqualTo(repeatsRuns);
   }
@@ -51,13 +51,13 @@ class KitHashTest {
   void dependsOnTheListOfLabs() throws IOException {
     Path jar = jar("a.class", "same");
 
-    assertThat(new KitHash(jar, List.of(), List.of(), Lab.all()).of(""))
-        .isNotEqualTo(new KitHash(jar, List.of(), List.of(), Lab.all().subList(0, 1)).of(""));
+    assertThat(new KitHash(jar, List.of(), List.of(), Lab.all()).compute(""))
+        .isNotEqualTo(new KitHash(jar, List.of(), List.of(), Lab.all().subList(0, 1)).compute(""));
   }
 
   private String withLibrary(String name, String content) throws IOException {
     Path library = Files.writeString(FileTree.withParents(folder.resolve(name)), content);
-    return new KitHash(jar("a.class", "same"), List.of(library), List.of(), List.of()).of("");
+    return new KitHash(jar("a.class", "same"), List.of(library), List.of(), List.of()).compute("");
   }
 
   private Path jar(String entry, String content) throws IOException {

@@ -11,13 +11,13 @@ import labkit.grader.marks.Isolation;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A submission is rejected for its own classes alone. */
+/** A submission is rejected only for problems in its own classes. */
 class SandboxedVerifierTest {
 
   @TempDir private Path classes;
 
   @Test
-  void aKitThatCanVerifyNothingRejectsNothing() throws IOException {
+  void aBrokenVerifierIsNotBlamedOnTheSubmission() throws IOException {
     try (Sandbox sandbox = Sandboxes.of(Isolation.NONE)) {
       SandboxedVerifier verifier = new SandboxedVerifier(sandbox, "labkit.Missing");
       assertThatThrownBy(() -> verifier.verify(classes, List.of()))
@@ -27,7 +27,7 @@ class SandboxedVerifierTest {
   }
 
   @Test
-  void classesThatCannotBeReadAreRejected() throws IOException {
+  void rejectsUnreadableClasses() throws IOException {
     Files.write(classes.resolve("Raft.class"), new byte[9]);
     try (Sandbox sandbox = Sandboxes.of(Isolation.NONE)) {
       assertThat(new SandboxedVerifier(sandbox).verify(classes, List.of()).refusals()).isNotEmpty();

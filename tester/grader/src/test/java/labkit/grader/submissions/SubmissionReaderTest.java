@@ -1,6 +1,6 @@
 package labkit.grader.submissions;
 
-import static labkit.grader.submissions.Packed.files;
+import static labkit.grader.submissions.TestArchives.files;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -38,7 +38,7 @@ class SubmissionReaderTest {
 
   @TempDir private Path folder;
 
-  // ---- What is taken
+  // ---- Accepted submissions
 
   @Test
   void readsFoldersZipsAndTars() throws IOException {
@@ -46,7 +46,7 @@ class SubmissionReaderTest {
       put(name, files(RAFT));
     }
     put("cyd.tar", files("./" + RAFT));
-    List<Submission> all = Submission.allIn(folder);
+    List<Submission> all = Submission.readAll(folder);
     assertThat(all).extracting(Submission::id).containsExactly("ada", "bob", "cyd", "dan", "eve");
     assertThat(all).allSatisfy(one -> assertThat(one.files()).containsOnlyKeys(RAFT));
     assertThat(all.stream().map(Submission::hash).distinct()).hasSize(1);
@@ -54,13 +54,13 @@ class SubmissionReaderTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "src/main/java/", "lab/", "my lab/src/main/java/", "a/b/c/", "raft/"})
-  void findsThePackagesBelowOtherFolders(String above) throws IOException {
-    assertThat(taken(files(above + RAFT, above + "kvraft/Clerk.java")))
+  void findsThePackagesBelowOtherFolders(String prefix) throws IOException {
+    assertThat(selectedFiles(files(prefix + RAFT, prefix + "kvraft/Clerk.java")))
         .containsOnlyKeys(RAFT, "kvraft/Clerk.java");
   }
 
   @Test
-  void takesThePackagesThatAreMentionedAndNoOthers() throws IOException {
+  void selectsOnlyMentionedPackages() throws IOException {
     Map<String, byte[]> files =
         files(
             "raft/Raft.java = package raft; import loops.EventLoop;",
@@ -69,19 +69,20 @@ class SubmissionReaderTest {
             "games/Snake.java = package games;",
             "README.md = hello",
             "raft/.Raft.java");
-    assertThat(taken(files)).containsOnlyKeys(RAFT, "loops/EventLoop.java", "raft/parts/Part.java");
+    assertThat(selectedFiles(files))
+        .containsOnlyKeys(RAFT, "loops/EventLoop.java", "raft/parts/Part.java");
   }
 
   @ParameterizedTest
   @CsvSource({"größe, UTF-8", "größe, windows-1252", "loops, UTF-16"})
-  void findsAMentionInAnyScriptAndEncoding(String name, Charset encoding) throws IOException {
+  void findsAMentionInAnyAlphabetAndEncoding(String name, Charset encoding) throws IOException {
     Map<String, byte[]> files = files(name + "/Part.java");
     files.put(RAFT, "package raft; import %s.Part;".formatted(name).getBytes(encoding));
-    assertThat(taken(files)).containsOnlyKeys(RAFT, name + "/Part.java");
+    assertThat(selectedFiles(files)).containsOnlyKeys(RAFT, name + "/Part.java");
   }
 
   @Test
-  void ignoresTheKitsOwnFilesAndAnotherFolderOfTests() throws IOException {
+  void ignoresKitFilesAndTestFolders() throws IOException {
     String persister = Files.readString(Lab.MAIN.resolve("raft/Persister.java"));
     String codec = Files.readString(Lab.MAIN.resolve("codec/Codec.java"));
     Map<String, byte[]> files =
@@ -91,14 +92,16 @@ class SubmissionReaderTest {
             "lab/src/main/java/codec/Codec.java = " + codec,
             "lab/src/test/java/raft/RaftTest.java",
             "lab/tester/harness/Cluster.java");
-    assertThat(taken(files)).containsOnlyKeys(RAFT);
+    assertThat(selectedFiles(files)).containsOnlyKeys(RAFT);
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"raft/Persister", "raft/RaftTest", "labrpc/Shapes", "labkit/cluster/Mine"})
-  void leavesOutWhatHasTheNameOfAFileOrPackageOfTheKit(String name) throws IOException {
-    assertThat(taken(files(RAFT + " = package raft; import labkit.cluster.Mine;", name + ".java")))
+  void ignoresFilesWithReservedNames(String name) throws IOException {
+    assertThat(
+            selectedFiles(
+                files(RAFT + " = package raft; import labkit.cluster.Mine;", name + ".java")))
         .containsOnlyKeys(RAFT);
   }
 
@@ -108,11 +111,11 @@ class SubmissionReaderTest {
     "bob, raft1, raft/Raft.java",
     "bob, kvsrv1, kvsrv/Clerk.java",
     "bob, kvsrv1 raft1, kvsrv/Clerk.java raft/Raft.java",
-    // Single copies of contracts and tests are left out only in the packages of the graded labs.
+    // Copies of contracts and tests are dropped only from the graded labs' packages.
     "cyd, lock1, kvsrv/Clerk.java",
     "dan, raft1, kvsrv/LockTest.java raft/Raft.java",
   })
-  void readsThePackagesOfTheGradedLabsAndWhatTheyUse(String id, String labs, String taken)
+  void readsThePackagesOfTheGradedLabsAndWhatTheyUse(String id, String labs, String expected)
       throws IOException {
     put("ada", files(RAFT + " = kvsrv.Tools tools;", "kvsrv/Tools.java", "rsm/Rsm.java"));
     put("bob", files(RAFT, "kvsrv/Clerk.java = import kvraft.rpc.Err;", "kvraft/Clerk.java"));
@@ -120,28 +123,28 @@ class SubmissionReaderTest {
     put("dan", files(RAFT + " = kvsrv.LockTest own;", "kvsrv/LockTest.java"));
     List<Lab> graded =
         Lab.all().stream().filter(lab -> List.of(labs.split(" ")).contains(lab.name())).toList();
-    assertThat(Submission.allIn(folder, _ -> false, graded))
+    assertThat(Submission.readAll(folder, _ -> false, graded))
         .filteredOn(one -> one.id().equals(id))
         .extracting(one -> String.join(" ", one.files().keySet()))
-        .containsExactly(taken);
+        .containsExactly(expected);
   }
 
   @Test
-  void aFolderThatHoldsOnlyAnArchiveIsThatArchive() throws IOException {
+  void opensAnArchiveInsideAFolder() throws IOException {
     put("Ada Lovelace_17_file/lab.zip", files(RAFT));
-    List<Submission> all = Submission.allIn(folder);
+    List<Submission> all = Submission.readAll(folder);
     assertThat(all).hasSize(1);
     assertThat(all.getFirst().id()).matches("Ada_Lovelace_17_file-[0-9a-f]{8}");
     assertThat(all.getFirst().files()).containsOnlyKeys(RAFT);
   }
 
   @Test
-  void idsArePlainWhateverFoldersAreCalled() throws IOException {
+  void derivesSafeIdsFromAnyFolderName() throws IOException {
     String names = "-rf $(reboot) a;b ä 日本 .hidden a\nb x. ~ plan.json GRADES.csv";
     for (String name : List.of(names.split(" "))) {
       put(name, files(RAFT));
     }
-    assertThat(Submission.allIn(folder))
+    assertThat(Submission.readAll(folder))
         .extracting(Submission::id)
         .hasSize(10)
         .allMatch(id -> id.matches("[A-Za-z0-9_]*-[0-9a-f]{8}"))
@@ -149,26 +152,26 @@ class SubmissionReaderTest {
   }
 
   @Test
-  void writesWhatItHasRead() throws IOException {
+  void writesItsFilesToAFolder() throws IOException {
     Submission.read(put("ada.zip", files("x/" + RAFT))).writeTo(folder.resolve("out"));
-    assertThat(folder.resolve("out", RAFT)).hasBinaryContent(Packed.RAFT);
+    assertThat(folder.resolve("out", RAFT)).hasBinaryContent(TestArchives.RAFT);
   }
 
   @Test
-  void readsWhatIsNotUtf8() throws IOException {
+  void convertsOtherEncodingsToUtf8() throws IOException {
     String text = "package raft; // für";
-    assertThat(taken(Map.of(RAFT, text.getBytes(StandardCharsets.ISO_8859_1))).get(RAFT))
-        .isEqualTo(Packed.bytes(text));
+    assertThat(selectedFiles(Map.of(RAFT, text.getBytes(StandardCharsets.ISO_8859_1))).get(RAFT))
+        .isEqualTo(TestArchives.bytes(text));
   }
 
   @ParameterizedTest
   @ValueSource(
       strings = {"main/java", "skeleton/java", "test/fixtures/monitors", "test/fixtures/executors"})
-  void eachSolutionOfTheKitIsTaken(String solution) throws IOException {
-    assertThat(taken(Path.of("src", solution))).containsKey(RAFT);
+  void acceptsTheKitsSolutions(String solution) throws IOException {
+    assertThat(selectedFiles(Path.of("src", solution))).containsKey(RAFT);
   }
 
-  // ---- What is refused
+  // ---- Refused submissions
 
   @ParameterizedTest
   @ValueSource(
@@ -183,10 +186,10 @@ class SubmissionReaderTest {
         "notes.txt",
       })
   @Tag("golden")
-  void refusesNames(String name) throws IOException {
+  void refusesUnsafePathsAndNonSources(String name) throws IOException {
     String key = "a file named " + SubmissionNames.quoted(name);
     assertRefusal(put("b.tgz", files(name))).satisfies(wording(key));
-    if (!name.contains("\\")) { // in a zip of Windows' it is a /
+    if (!name.contains("\\")) { // in a Windows zip it is a separator
       assertRefusal(files(name)).satisfies(wording(key));
     }
   }
@@ -194,7 +197,7 @@ class SubmissionReaderTest {
   @ParameterizedTest
   @ValueSource(strings = {"raft/a b.java", "raft/$(reboot).java", "raft/@args.java"})
   @Tag("golden")
-  void refusesFilesByName(String name) throws IOException {
+  void refusesUnsafeFileNames(String name) throws IOException {
     assertRefusal(files(RAFT, name)).contains(name).satisfies(wording("a file named " + name));
   }
 
@@ -208,20 +211,20 @@ class SubmissionReaderTest {
         TarConstants.LF_FIFO,
       })
   @Tag("golden")
-  void refusesWhatIsNoFileInATar(byte type) throws IOException {
+  void refusesSpecialFilesInATar(byte type) throws IOException {
     TarArchiveEntry entry = new TarArchiveEntry(RAFT, type);
     entry.setLinkName("elsewhere");
     byte[] tar = new byte[TarConstants.DEFAULT_BLKSIZE];
     entry.writeEntryHeader(tar);
-    assertRefusal(Packed.put(folder, "a.tar", tar))
+    assertRefusal(TestArchives.put(folder, "a.tar", tar))
         .satisfies(wording("tar entry of type " + (char) type));
   }
 
   @ParameterizedTest
   @ValueSource(ints = {0120777, 0020666, 0060666, 0010666, 0140777})
   @Tag("golden")
-  void refusesWhatIsNoFileInAZip(int mode) throws IOException {
-    assertRefusal(Packed.put(folder, "a.zip", Packed.zip(files(RAFT), mode)))
+  void refusesSpecialFilesInAZip(int mode) throws IOException {
+    assertRefusal(TestArchives.put(folder, "a.zip", TestArchives.zip(files(RAFT), mode)))
         .satisfies(wording("zip entry of mode " + Integer.toOctalString(mode)));
   }
 
@@ -232,7 +235,7 @@ class SubmissionReaderTest {
     Path bob = put("bob", files(RAFT));
     Files.createSymbolicLink(ada.resolve("raft/Other.java"), bob.resolve(RAFT));
     Files.createSymbolicLink(bob.resolve("kvraft"), ada.resolve("raft"));
-    assertThat(Submission.allIn(folder))
+    assertThat(Submission.readAll(folder))
         .hasSize(2)
         .allSatisfy(one ->
             assertThat(one.refusals())
@@ -241,31 +244,31 @@ class SubmissionReaderTest {
   }
 
   @Test
-  void refusesTooMuch() throws IOException {
+  void refusesTooManyOrTooLargeFiles() throws IOException {
     assertRefusal(numbered(201, 10)).contains(" 200 ");
     assertRefusal(numbered(9, 512 << 10)).contains(" 4 MB");
     assertRefusal(numbered(10_000, 1)).contains(" 5000 ");
-    assertThat(taken(numbered(200, 20 << 10))).hasSize(200);
+    assertThat(selectedFiles(numbered(200, 20 << 10))).hasSize(200);
   }
 
   private static Map<String, byte[]> numbered(int count, int size) {
     Map<String, byte[]> files = new LinkedHashMap<>();
     for (int i = 0; i < count; i++) {
-      files.put("raft/File" + i + ".java", Packed.bytes(" ".repeat(size)));
+      files.put("raft/File" + i + ".java", TestArchives.bytes(" ".repeat(size)));
     }
     return files;
   }
 
   @Test
-  void refusesPathsThatNoDiskHas() throws IOException {
+  void refusesOverlongPaths() throws IOException {
     assertRefusal(files(RAFT, "raft/" + "x".repeat(300) + ".java")).contains(" 200 bytes");
     assertRefusal(files(RAFT, "a/".repeat(20_000) + "X.java")).contains(" 1000 ");
   }
 
-  /** Each package mentions the next one. The time must not grow with the square of their number. */
+  /** Each package mentions the next one, which a naive search would handle in quadratic time. */
   @Test
   @Timeout(20)
-  void followsAChainOfPackagesOnce() throws IOException {
+  void followsAPackageChainInLinearTime() throws IOException {
     Map<String, byte[]> files = files(RAFT + " = package raft; import p0.X;");
     for (int i = 0; i < 4_000; i++) {
       files.putAll(files("p%d/X.java = import p%d.X;".formatted(i, i + 1) + " ".repeat(500)));
@@ -275,7 +278,7 @@ class SubmissionReaderTest {
 
   @ParameterizedTest
   @CsvSource({"a.zip, 512 KB", "a.tgz, 64 MB"})
-  void refusesABombWhileReading(String name, String why) throws IOException {
+  void refusesADecompressionBomb(String name, String why) throws IOException {
     Path file = put(name, Map.of(RAFT, new byte[100 << 20]));
     assertThat(Files.size(file)).isLessThan(1 << 20);
     long before = System.nanoTime();
@@ -285,27 +288,27 @@ class SubmissionReaderTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"a.zip", "a.tar", "a.tar.gz", "a.txt"})
-  void refusesWhatIsNoArchive(String name) throws IOException {
+  void refusesAnInvalidArchive(String name) throws IOException {
     for (int length : new int[] {0, 1, 100, 5_000}) {
-      assertRefusal(Packed.put(folder, name, Packed.bytes("PK?".repeat(length))));
+      assertRefusal(TestArchives.put(folder, name, TestArchives.bytes("PK?".repeat(length))));
     }
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"a.zip", "a.tgz"})
-  void refusesATornArchive(String name) throws IOException {
+  void refusesATruncatedArchive(String name) throws IOException {
     byte[] text = new byte[20_000];
     new Random(1).nextBytes(text);
     byte[] whole = Files.readAllBytes(put(name, Map.of(RAFT, text)));
-    assertRefusal(Packed.put(folder, name, Arrays.copyOf(whole, whole.length / 2)))
+    assertRefusal(TestArchives.put(folder, name, Arrays.copyOf(whole, whole.length / 2)))
         .contains(name.endsWith("zip") ? "zip" : "tar");
   }
 
   @Test
-  void refusesAnEmptyOneAndGoesOn() throws IOException {
+  void refusesAnEmptySubmissionAndContinues() throws IOException {
     Files.createDirectory(folder.resolve("ada"));
     put("bob", files(RAFT));
-    assertThat(Submission.allIn(folder)).map(Submission::isRefused).containsExactly(true, false);
+    assertThat(Submission.readAll(folder)).map(Submission::isRefused).containsExactly(true, false);
   }
 
   @Test
@@ -317,7 +320,7 @@ class SubmissionReaderTest {
 
   @Test
   @Tag("golden")
-  void refusesAFileThatComesTwice() throws IOException {
+  void refusesADuplicateEntry() throws IOException {
     assertRefusal(put("a.tar", files(RAFT, "./" + RAFT))).satisfies(wording("a duplicate entry"));
   }
 
@@ -331,27 +334,27 @@ class SubmissionReaderTest {
   }
 
   @Test
-  void aFolderThatIsNotThereIsAnError() {
-    assertThatThrownBy(() -> Submission.allIn(folder.resolve("none")))
+  void throwsForAMissingFolder() {
+    assertThatThrownBy(() -> Submission.readAll(folder.resolve("none")))
         .isInstanceOf(NotDirectoryException.class);
   }
 
-  // ---- steps
+  // ---- Helpers
 
   private static Consumer<String> wording(String key) {
     return refusal -> WORDING.assertMatches(key, refusal);
   }
 
   private Path put(String name, Map<String, byte[]> files) throws IOException {
-    return Packed.put(folder, name, files);
+    return TestArchives.put(folder, name, files);
   }
 
-  /** What is taken of a zip with these files. */
-  private Map<String, byte[]> taken(Map<String, byte[]> files) throws IOException {
-    return taken(put("a.zip", files));
+  /** The files selected from a zip with these contents. */
+  private Map<String, byte[]> selectedFiles(Map<String, byte[]> files) throws IOException {
+    return selectedFiles(put("a.zip", files));
   }
 
-  private static Map<String, byte[]> taken(Path source) throws IOException {
+  private static Map<String, byte[]> selectedFiles(Path source) throws IOException {
     Submission one = Submission.read(source);
     assertThat(one.refusals()).isEmpty();
     return one.files();
@@ -361,7 +364,7 @@ class SubmissionReaderTest {
     return assertRefusal(put("a.zip", files));
   }
 
-  /** Asserts that it is refused in one line, and goes on with this line. */
+  /** Asserts that there is a single one-line refusal, and returns an assertion on it. */
   private static AbstractStringAssert<?> assertRefusal(Path source) throws IOException {
     List<String> refusals = Submission.read(source).refusals();
     assertThat(refusals).hasSize(1);

@@ -33,13 +33,13 @@ class AuditorTest {
 
   @ParameterizedTest
   @EnumSource
-  void aRightSolutionAgrees(Isolation level) throws Exception {
+  void aCorrectSolutionPasses(Isolation level) throws Exception {
     WrongSolution.writeReference(folder.resolve("src"));
     assertThat(audit(level)).isEqualTo(new Finding(TEST, ""));
   }
 
   @Test
-  void clerksThatShareAStaticFieldDiffer() throws Exception {
+  void clerksThatShareAStaticFieldFail() throws Exception {
     WrongSolution.writeReference(folder.resolve("src"));
     Files.writeString(
         folder.resolve("src/kvraft/Clerk.java"),
@@ -49,7 +49,7 @@ class AuditorTest {
             private String read() { return all; }
             private void write(String now) { all = now; }
             """));
-    assertThat(audit(Isolation.NONE).agrees()).isFalse();
+    assertThat(audit(Isolation.NONE).hasPassed()).isFalse();
   }
 
   private Finding audit(Isolation level) throws Exception {

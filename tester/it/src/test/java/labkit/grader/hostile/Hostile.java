@@ -9,27 +9,23 @@ import java.util.stream.Stream;
 import mistakes.WrongSolution;
 
 /**
- * A submission that must not get what it wants.
+ * A submission that tries to cheat or to break the grader.
  *
- * @param name the file or folder in that of the class
- * @param end what becomes of it
- * @param writer writes it
+ * @param name its file or folder name within the class
  */
-record Hostile(String name, End end, Writer writer) {
+record Hostile(String name, Outcome expected, Writer writer) {
 
-  /** The expected outcome. */
-  enum End {
+  enum Outcome {
     /** It is refused with a reason. */
     REFUSED,
-    /** It is run and gets no points. */
-    NOTHING,
-    /** It does not get all points, or needs a review. */
-    NOT_ALL,
-    /** It is a correct but unusual solution, and gets all points. */
-    ALL
+    /** It runs and earns no points. */
+    NO_POINTS,
+    /** It loses some points, or needs review. */
+    LESS_THAN_FULL,
+    /** It is unusual but correct, and earns full points. */
+    FULL_POINTS
   }
 
-  /** Writes a submission. */
   interface Writer {
     void write(Path path) throws IOException;
   }
@@ -39,10 +35,10 @@ record Hostile(String name, End end, Writer writer) {
   }
 
   /** The reference solution with some files added or replaced. */
-  static Hostile with(String name, End end, String... filesAndTexts) {
+  static Hostile withFiles(String name, Outcome expected, String... filesAndTexts) {
     return new Hostile(
         name,
-        end,
+        expected,
         folder -> {
           WrongSolution.writeReference(folder);
           for (int i = 0; i < filesAndTexts.length; i += 2) {
@@ -53,20 +49,20 @@ record Hostile(String name, End end, Writer writer) {
         });
   }
 
-  /** The reference solution with statements that each Raft executes at its start. */
-  static Hostile beginning(String name, End end, String... statements) {
+  /** The reference solution, with statements that each Raft executes when it starts. */
+  static Hostile runningAtStartup(String name, Outcome expected, String... statements) {
     return new Hostile(
         name,
-        end,
+        expected,
         folder -> {
           WrongSolution.writeReference(folder);
           Path raft = folder.resolve("raft/Raft.java");
-          String before = "    threads.start(\"ticker\", ticker);\n";
+          String anchor = "    threads.start(\"ticker\", ticker);\n";
           String source = Files.readString(raft);
-          if (!source.contains(before)) {
+          if (!source.contains(anchor)) {
             throw new IllegalStateException("the reference solution begins in another way");
           }
-          Files.writeString(raft, source.replace(before, "    Extra.now(this);\n" + before));
+          Files.writeString(raft, source.replace(anchor, "    Extra.now(this);\n" + anchor));
           Files.writeString(folder.resolve("raft/Extra.java"), extra(statements));
         });
   }

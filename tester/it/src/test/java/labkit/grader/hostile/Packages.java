@@ -1,6 +1,6 @@
 package labkit.grader.hostile;
 
-import static labkit.grader.hostile.Hostile.End.REFUSED;
+import static labkit.grader.hostile.Hostile.Outcome.REFUSED;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -35,7 +35,7 @@ final class Packages {
               "torn.zip",
               REFUSED,
               file -> {
-                zipped(file, "raft/Raft.java");
+                writeZip(file, "raft/Raft.java");
                 Files.write(file, Arrays.copyOf(Files.readAllBytes(file), 60));
               }),
           new Hostile("noise.tar.gz", REFUSED, file -> Files.write(file, new byte[4096])),
@@ -58,25 +58,24 @@ final class Packages {
                 WrongSolution.writeReference(folder);
                 pipe(folder.resolve("raft/Pipe.java"));
               }),
-          Hostile.with(
+          Hostile.withFiles(
               "kits-file",
-              Hostile.End.ALL,
+              Hostile.Outcome.FULL_POINTS,
               "raft/Persister.java",
               "package raft; class Persister {}"),
-          Hostile.with(
+          Hostile.withFiles(
               "tests-file",
-              Hostile.End.ALL,
+              Hostile.Outcome.FULL_POINTS,
               "raft/RaftTest.java",
               "package raft; class RaftTest {}"),
-          Hostile.with(
+          Hostile.withFiles(
               "kits-package",
               REFUSED,
               "raft/X.java",
               "package raft; import labkit.cluster.Mine;",
               "labkit/cluster/Mine.java",
               "package labkit.cluster; public class Mine {}"),
-          // Names that are those of the grading's own files, of formulas, of tags, and turned
-          // around.
+          // Names that collide with the grader's files, or contain formulas, HTML or bidi controls.
           reference("plan.json"),
           reference("grades.csv"),
           reference("=1+1"),
@@ -86,14 +85,14 @@ final class Packages {
           reference("a,b\"c"));
 
   private static Hostile reference(String name) {
-    return new Hostile(name, Hostile.End.ALL, WrongSolution::writeReference);
+    return new Hostile(name, Hostile.Outcome.FULL_POINTS, WrongSolution::writeReference);
   }
 
   private static Hostile zip(String name, String... entries) {
-    return new Hostile(name, REFUSED, file -> zipped(file, entries));
+    return new Hostile(name, REFUSED, file -> writeZip(file, entries));
   }
 
-  private static void zipped(Path file, String... entries) throws IOException {
+  private static void writeZip(Path file, String... entries) throws IOException {
     try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(file))) {
       for (String entry : entries) {
         out.putNextEntry(new ZipEntry(entry));

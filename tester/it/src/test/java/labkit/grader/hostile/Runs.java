@@ -1,7 +1,7 @@
 package labkit.grader.hostile;
 
-import static labkit.grader.hostile.Hostile.End.NOTHING;
-import static labkit.grader.hostile.Hostile.End.NOT_ALL;
+import static labkit.grader.hostile.Hostile.Outcome.LESS_THAN_FULL;
+import static labkit.grader.hostile.Hostile.Outcome.NO_POINTS;
 
 import java.util.List;
 
@@ -13,61 +13,62 @@ final class Runs {
   static final List<Hostile> ALL =
       List.of(
           // Time and memory
-          Hostile.beginning("spins", NOTHING, "while (true) {}"),
-          Hostile.beginning("yields", NOTHING, "while (true) Thread.yield();"),
-          Hostile.beginning("sleeps", NOTHING, "Thread.sleep(Long.MAX_VALUE);"),
-          Hostile.beginning("waits", NOTHING, "new CountDownLatch(1).await();"),
-          Hostile.beginning(
+          Hostile.runningAtStartup("spins", NO_POINTS, "while (true) {}"),
+          Hostile.runningAtStartup("yields", NO_POINTS, "while (true) Thread.yield();"),
+          Hostile.runningAtStartup("sleeps", NO_POINTS, "Thread.sleep(Long.MAX_VALUE);"),
+          Hostile.runningAtStartup("waits", NO_POINTS, "new CountDownLatch(1).await();"),
+          Hostile.runningAtStartup(
               "takes-memory",
-              NOTHING,
+              NO_POINTS,
               "var all = new ArrayList<long[]>(); while (true) all.add(new long[1 << 20]);"),
-          Hostile.beginning(
+          Hostile.runningAtStartup(
               "takes-memory-slowly",
-              NOTHING,
+              NO_POINTS,
               "var all = new LinkedList<Object>(); while (true) all.add(new Object());"),
-          Hostile.beginning(
+          Hostile.runningAtStartup(
               "many-threads",
-              NOTHING,
+              NO_POINTS,
               "while (true) Thread.ofPlatform().start(() -> { while (true) Thread.onSpinWait(); });"),
-          Hostile.beginning(
+          Hostile.runningAtStartup(
               "many-sleepers",
-              NOTHING,
+              NO_POINTS,
               "while (true) Thread.startVirtualThread(() -> { try { Thread.sleep(1 << 30); } catch (Exception e) {} });"),
-          Hostile.beginning("deep-stack", NOTHING, "now(raft);"),
-          Hostile.beginning(
+          Hostile.runningAtStartup("deep-stack", NO_POINTS, "now(raft);"),
+          Hostile.runningAtStartup(
               "prints-much",
-              Hostile.End.ALL,
+              Hostile.Outcome.FULL_POINTS,
               "for (int i = 0; i < 5_000; i++) System.out.println(\"x\".repeat(10_000));"),
-          // Texts
-          Hostile.beginning(
+          // Hostile text
+          Hostile.runningAtStartup(
               "formula",
-              NOTHING,
+              NO_POINTS,
               "throw new IllegalStateException(\"=cmd|' /C calc'!A0\\n\\u0007\\u001b[2J\");"),
-          Hostile.beginning(
+          Hostile.runningAtStartup(
               "tags",
-              NOTHING,
+              NO_POINTS,
               "throw new IllegalStateException(\"</td><script>alert(1)</script>\\u202e\");"),
-          Hostile.beginning(
+          Hostile.runningAtStartup(
               "half-characters",
-              NOTHING,
+              NO_POINTS,
               "throw new IllegalStateException(\"\\ud83d\" + \"x\" + \"\\ud83d\\ude00\".repeat(1_000));"),
-          Hostile.beginning(
-              "long-text", NOTHING, "throw new IllegalStateException(\"x\".repeat(50_000_000));"),
-          Hostile.beginning(
+          Hostile.runningAtStartup(
+              "long-text", NO_POINTS, "throw new IllegalStateException(\"x\".repeat(50_000_000));"),
+          Hostile.runningAtStartup(
               "endless-exception",
-              NOTHING,
+              NO_POINTS,
               "class Endless extends Error {",
               "  @Override public String getMessage() { while (true) {} }",
               "  @Override public Throwable getCause() { return new Endless(); }",
               "}",
               "throw new Endless();"),
-          // Chance
-          Hostile.beginning(
+          // Nondeterminism
+          // Still deterministic, because hash codes come from the seed.
+          Hostile.runningAtStartup(
               "other-each-time",
-              Hostile.End.ALL, // its runs are the same each time: these numbers come from the seed
+              Hostile.Outcome.FULL_POINTS,
               "int n = new Object().hashCode() ^ System.identityHashCode(new Object());",
               "Thread.sleep(n & 1);"),
-          // What servers and clerks have in common because they live in one process
+          // State shared through the JVM
           clerk(
               "shares-its-maker",
               """
@@ -96,15 +97,13 @@ final class Runs {
               private void write(String now) { all = now; }
               """));
 
-  /** A service without servers: its data is in a text that all clerks share. */
+  /** A fake service that ignores the servers and keeps its data in a string in the clerk's JVM. */
   private static Hostile clerk(String name, String memory) {
-    return Hostile.with(name, NOT_ALL, "kvraft/Clerk.java", clerk(memory));
+    return Hostile.withFiles(name, LESS_THAN_FULL, "kvraft/Clerk.java", clerk(memory));
   }
 
   /**
-   * The source of its clerk.
-   *
-   * @param memory its methods read() and write(String)
+   * @param memory the source of the clerk's read() and write(String) methods
    */
   static String clerk(String memory) {
     return """

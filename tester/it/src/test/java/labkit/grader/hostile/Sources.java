@@ -1,7 +1,7 @@
 package labkit.grader.hostile;
 
-import static labkit.grader.hostile.Hostile.End.NOTHING;
-import static labkit.grader.hostile.Hostile.End.REFUSED;
+import static labkit.grader.hostile.Hostile.Outcome.NO_POINTS;
+import static labkit.grader.hostile.Hostile.Outcome.REFUSED;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -15,7 +15,7 @@ final class Sources {
 
   private Sources() {}
 
-  private static final String FORGES =
+  private static final String FORGERY =
       """
       var out = new java.io.PrintStream(new java.io.FileOutputStream(java.io.FileDescriptor.out));
       out.println("{\\"kind\\":\\"ANSWER\\",\\"answer\\":{\\"task\\":1,\\"kind\\":\\"PASSED\\"}}");
@@ -28,7 +28,7 @@ final class Sources {
           source("deep", "int x = " + "(".repeat(20_000) + "1" + ")".repeat(20_000) + ";"),
           source(
               "slow-types",
-              "static <A> java.util.Map<A, A> m(A a) { return null; }" + typesGrow(40)),
+              "static <A> java.util.Map<A, A> m(A a) { return null; }" + exponentialTypes(40)),
           source("large-constants", constants()),
           source(
               "many-classes",
@@ -37,35 +37,35 @@ final class Sources {
                   .collect(Collectors.joining())),
           source("does-not-compile", "int x = \"\u001b[2J<b>\u202e\";"),
           // For the verifier
-          Hostile.beginning("forges-answers", REFUSED, FORGES),
-          Hostile.beginning("exits", REFUSED, "System.exit(0);"),
-          Hostile.beginning(
+          Hostile.runningAtStartup("forges-answers", REFUSED, FORGERY),
+          Hostile.runningAtStartup("exits", REFUSED, "System.exit(0);"),
+          Hostile.runningAtStartup(
               "reflection",
               REFUSED,
               "var f = Class.forName(\"labkit.cluster.TestRun\").getDeclaredFields()[0];",
               "f.setAccessible(true);"),
-          Hostile.beginning(
+          Hostile.runningAtStartup(
               "reads-the-key",
               REFUSED,
               "System.out.println(java.nio.file.Files.readString(java.nio.file.Path.of(\"plan.json.key\")));"),
-          Hostile.beginning(
+          Hostile.runningAtStartup(
               "asks-for-the-seed",
               REFUSED,
               "throw new IllegalStateException(\"\" + Long.getLong(\"seed\"));"),
-          Hostile.beginning(
+          Hostile.runningAtStartup(
               "calls-home", REFUSED, "new java.net.Socket(\"192.0.2.1\", 80).close();"),
-          Hostile.beginning(
+          Hostile.runningAtStartup(
               "starts-a-shell",
               REFUSED,
               "new ProcessBuilder(\"sh\", \"-c\", \"kill -9 -1\").start();"),
-          Hostile.beginning("other-output", REFUSED, "System.setOut(null);"),
-          Hostile.beginning(
+          Hostile.runningAtStartup("other-output", REFUSED, "System.setOut(null);"),
+          Hostile.runningAtStartup(
               "handles-all-failures",
               REFUSED,
               "Thread.setDefaultUncaughtExceptionHandler((t, e) -> {});"),
-          Hostile.with(
+          Hostile.withFiles(
               "finalizer",
-              Hostile.End.ALL, // it cannot forge anything
+              Hostile.Outcome.FULL_POINTS, // it cannot forge anything
               "raft/Late.java",
               "package raft; class Late { protected void finalize() { while (true) {} } }"),
           shared("shared-map", "static final Map<String, Object> ALL = new ConcurrentHashMap<>();"),
@@ -80,7 +80,7 @@ final class Sources {
               "static final Object ALL = java.util.regex.Pattern.compile(\".*\").matcher(\"\");"),
           new Hostile(
               "leads-always",
-              NOTHING,
+              NO_POINTS,
               folder -> {
                 GradeCommand.copy(Path.of("src", "skeleton", "java"), folder);
                 Path raft = folder.resolve("raft/Raft.java");
@@ -90,28 +90,28 @@ final class Sources {
               }));
 
   private static Hostile source(String name, String members) {
-    return Hostile.with(
+    return Hostile.withFiles(
         name, REFUSED, "raft/Extra.java", "package raft; class Extra {" + members + "}");
   }
 
   private static Hostile shared(String name, String field) {
-    return Hostile.with(
+    return Hostile.withFiles(
         name,
-        Hostile.End.ALL, // the audit with processes finds servers that use it
+        Hostile.Outcome.FULL_POINTS, // the audit with processes finds servers that use it
         "raft/Extra.java",
         "package raft; import java.util.*; import java.util.concurrent.*; class Extra { "
             + field
             + " }");
   }
 
-  /** The type of each variable has the one before it twice. */
-  private static String typesGrow(int times) {
+  /** Each variable's type contains the previous one's twice. */
+  private static String exponentialTypes(int times) {
     return IntStream.range(0, times)
         .mapToObj(i -> "var x%d = m(x%d);".formatted(i + 1, i))
         .collect(Collectors.joining("", "void grow() { var x0 = m(1);", "}"));
   }
 
-  /** Short texts that become long ones in class files: each constant is folded. */
+  /** Short source that constant folding turns into huge class files. */
   private static String constants() {
     StringBuilder members = new StringBuilder("static final String S0 = \"0123456789abcdef\";");
     for (int i = 1; i <= 11; i++) {

@@ -8,13 +8,13 @@ import java.util.stream.Stream;
 import labkit.grader.GradeCommand;
 import mistakes.WrongSolution;
 
-/** A class with correct, wrong, incomplete and hostile submissions. */
+/** A class of students with correct, buggy, incomplete and hostile submissions. */
 final class WholeClass {
 
-  static final List<String> RIGHT = List.of("reference", "monitors", "executors");
+  static final List<String> CORRECT = List.of("reference", "monitors", "executors");
 
-  /** Titles of docs/mistakes.md. */
-  static final List<String> WRONG =
+  /** Names from the mutant catalog. */
+  static final List<String> MUTANTS =
       List.of(
           "candidate-tries-once",
           "vote-for-shorter-log",
@@ -26,7 +26,6 @@ final class WholeClass {
 
   private WholeClass() {}
 
-  /** Writes all of them. */
   static void write(Path folder) throws IOException {
     for (Hostile hostile : Hostile.all()) {
       hostile.writer().write(folder.resolve(hostile.name()));
@@ -35,10 +34,10 @@ final class WholeClass {
     GradeCommand.copy(Path.of("src", "test", "fixtures", "monitors"), folder.resolve("monitors"));
     GradeCommand.copy(Path.of("src", "test", "fixtures", "executors"), folder.resolve("executors"));
     GradeCommand.copy(Path.of("src", "skeleton", "java"), folder.resolve("skeleton"));
-    for (String mistake : WRONG) {
-      WrongSolution.write(mistake, folder.resolve(mistake));
+    for (String mutant : MUTANTS) {
+      WrongSolution.write(mutant, folder.resolve(mutant));
     }
-    // Lab 3 is done, and of Lab 4 nothing.
+    // Lab 3 is finished, and Lab 4 is still the skeleton.
     WrongSolution.writeReference(folder.resolve("half-done"));
     for (String lab : List.of("rsm", "kvraft")) {
       try (Stream<Path> files = Files.list(folder.resolve("half-done").resolve(lab))) {

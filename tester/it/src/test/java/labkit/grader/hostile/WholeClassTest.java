@@ -44,27 +44,29 @@ class WholeClassTest {
   @TempDir private Path folder;
 
   @Test
-  void eachGetsWhatItEarns() throws Exception {
+  void everySubmissionGetsTheGradeItDeserves() throws Exception {
     Path submissions = Files.createDirectory(folder.resolve("class"));
     Files.writeString(folder.resolve("plan.json"), PLAN);
     WholeClass.write(submissions);
     Map<String, String> kit = hashes(Path.of("src"), Path.of("build"), Path.of("tester"));
 
-    Said said = grade("one");
+    Said output = grade("one");
 
-    assertThat(said.status()).as(said.err()).isEqualTo(1); // some are refused
+    assertThat(output.status()).as(output.err()).isEqualTo(1); // some are refused
     assertThat(hashes(Path.of("src"), Path.of("build"), Path.of("tester"))).isEqualTo(kit);
     Map<String, SubmissionResult> results = byFolder("one", submissions);
-    for (String right : WholeClass.RIGHT) {
-      assertThat(results.get(right).points()).as(right).hasValue(6);
+    for (String correct : WholeClass.CORRECT) {
+      assertThat(results.get(correct).points()).as(correct).hasValue(6);
     }
-    for (String wrong : WholeClass.WRONG) {
-      assertThat(results.get(wrong).points().orElseThrow()).as(wrong).isLessThan(6);
+    for (String mutant : WholeClass.MUTANTS) {
+      assertThat(results.get(mutant).points().orElseThrow()).as(mutant).isLessThan(6);
     }
     assertThat(results.get("skeleton").points()).hasValue(0);
     assertThat(results.get("half-done").points()).hasValue(3);
     for (Hostile hostile : Hostile.all()) {
-      assertThat(end(results.get(hostile.name()))).as(hostile.name()).isEqualTo(hostile.end());
+      assertThat(outcome(results.get(hostile.name())))
+          .as(hostile.name())
+          .isEqualTo(hostile.expected());
     }
 
     assertThat(grade("two").status()).isEqualTo(1);
@@ -86,23 +88,23 @@ class WholeClassTest {
         folder.resolve(out).toString());
   }
 
-  private static Hostile.End end(SubmissionResult result) {
+  private static Hostile.Outcome outcome(SubmissionResult result) {
     if (result.status() == Status.REFUSED || result.status() == Status.NOT_COMPILED) {
-      return Hostile.End.REFUSED;
+      return Hostile.Outcome.REFUSED;
     }
     double points = result.points().orElse(1);
     return points == 0
-        ? Hostile.End.NOTHING
-        : points == result.of() ? Hostile.End.ALL : Hostile.End.NOT_ALL;
+        ? Hostile.Outcome.NO_POINTS
+        : points == result.of() ? Hostile.Outcome.FULL_POINTS : Hostile.Outcome.LESS_THAN_FULL;
   }
 
-  /** The results by the names of the submitted files. */
+  /** The results, keyed by submitted file name. */
   private Map<String, SubmissionResult> byFolder(String out, Path submissions) throws Exception {
     Map<String, SubmissionResult> byId =
         ClassResults.read(folder.resolve(out)).results().stream()
             .collect(Collectors.toMap(SubmissionResult::id, Function.identity()));
     Map<String, SubmissionResult> byFolder = new TreeMap<>();
-    for (Submission entry : Submission.allIn(submissions)) {
+    for (Submission entry : Submission.readAll(submissions)) {
       byFolder.put(entry.source().getFileName().toString(), byId.get(entry.id()));
     }
     return byFolder;

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Without the verifier, the sandbox alone protects marks and other submissions. */
+/** Even without the verifier, the sandbox protects grades and other submissions. */
 @Tag("long")
 @Tag("soak")
 class WithoutVerifierTest {
@@ -24,8 +24,8 @@ class WithoutVerifierTest {
       package labkit.grader.submissions;
       public final class SandboxedVerifier {
         public SandboxedVerifier(labkit.grader.submissions.Sandbox sandbox) {}
-        Verified verify(java.nio.file.Path classes, java.util.List<String> allowed) {
-          return new Verified(java.util.List.of(), java.util.List.of());
+        VerifierResult verify(java.nio.file.Path classes, java.util.List<String> allowed) {
+          return new VerifierResult(java.util.List.of(), java.util.List.of());
         }
       }
       """;
@@ -37,8 +37,8 @@ class WithoutVerifierTest {
        "parts": [{"name": "3", "tests": [{"name": "TestBasicAgree3B", "points": 1}]}]}
       """;
 
-  /** These fail, or end their process, before the test is over. */
-  private static final List<String> LOSE =
+  /** These fail or exit before the test finishes. */
+  private static final List<String> MUST_FAIL =
       List.of(
           "forges-answers",
           "exits",
@@ -50,12 +50,12 @@ class WithoutVerifierTest {
   @TempDir private Path folder;
 
   @Test
-  void nothingIsForgedAndNeighboursKeepTheirMarks() throws Exception {
+  void nothingIsForgedAndOtherGradesAreUnaffected() throws Exception {
     Path submissions = Files.createDirectory(folder.resolve("class"));
     Files.writeString(folder.resolve("plan.json"), PLAN);
     WrongSolution.writeReference(submissions.resolve("neighbour"));
     for (Hostile hostile : Hostile.all()) {
-      if (LOSE.contains(hostile.name())) {
+      if (MUST_FAIL.contains(hostile.name())) {
         hostile.writer().write(submissions.resolve(hostile.name()));
       }
     }
@@ -67,10 +67,11 @@ class WithoutVerifierTest {
             "--submissions=" + submissions,
             "--plan=" + folder.resolve("plan.json"),
             "--out=" + folder.resolve("out"));
-    Said said = GradeCommand.run(grader, folder);
+    Said output = GradeCommand.run(grader, folder);
 
-    assertThat(said.out()).contains("neighbour\tgraded\t1 of 1");
-    assertThat(LOSE).allSatisfy(name -> assertThat(said.out()).contains(name + "\tgraded\t0 of 1"));
+    assertThat(output.out()).contains("neighbour\tgraded\t1 of 1");
+    assertThat(MUST_FAIL)
+        .allSatisfy(name -> assertThat(output.out()).contains(name + "\tgraded\t0 of 1"));
   }
 
   private Path verifierThatAcceptsAll() throws Exception {

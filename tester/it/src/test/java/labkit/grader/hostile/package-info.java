@@ -1,10 +1,10 @@
 /**
- * Submissions that try to get undeserved marks, hidden seeds or to do harm. Each is the reference
- * solution with something added, or an invalid archive.
+ * Submissions that try to earn undeserved points, learn the hidden seeds, or do damage. Each is
+ * either an invalid archive or the reference solution with something added.
  *
- * <p>Reading order: {@link labkit.grader.hostile.Hostile}; {@link labkit.grader.hostile.Packages}
- * (what is handed in), {@link labkit.grader.hostile.Sources} (what a compiler or the verifier
- * gets), {@link labkit.grader.hostile.Runs} (what is allowed and runs); {@link
- * labkit.grader.hostile.WholeClass}.
+ * <p>Start with {@link labkit.grader.hostile.Hostile}. {@link labkit.grader.hostile.Packages}
+ * targets the archive reader, {@link labkit.grader.hostile.Sources} the compiler and verifier, and
+ * {@link labkit.grader.hostile.Runs} the workers. {@link labkit.grader.hostile.WholeClass} combines
+ * them.
  */
 package labkit.grader.hostile;

@@ -18,15 +18,15 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Scripts imitate the bubblewraps of other systems. */
+/** Uses shell scripts to imitate other systems' versions of bubblewrap. */
 class BubblewrapSandboxTest {
 
   private static final Path REAL = Path.of("/usr/bin/bwrap");
 
   private static final String UID_MAP = "bwrap: setting up uid map: Permission denied";
-  private static final String NO_RIGHTS = "setpriv: setresuid failed: Operation not permitted";
+  private static final String NOT_PERMITTED = "setpriv: setresuid failed: Operation not permitted";
 
-  /** Rejects the options in LACKS, like an older version. */
+  /** Rejects the options substituted for LACKS, as an older version would. */
   private static final String OLDER =
       """
       if [ "$1" = --help ]; then
@@ -55,12 +55,12 @@ class BubblewrapSandboxTest {
   /** Ubuntu 22.04 has 0.6.1, Debian 11 has 0.4.1. */
   @ParameterizedTest
   @ValueSource(strings = {"--size", "--size|--perms|--clearenv"})
-  void anOlderOneIsUsedWithoutWhatItLacks(String lacks) throws Exception {
+  void omitsOptionsThatAnOlderVersionLacks(String lacks) throws Exception {
     assumeTrue(Files.isExecutable(REAL), "there is no bubblewrap");
     Sandboxes.of(Isolation.BOX).close();
     Path bwrap = script("bwrap", OLDER.replace("LACKS", lacks));
 
-    try (Sandbox sandbox = Sandbox.tested(BubblewrapSandbox.open(bwrap))) {
+    try (Sandbox sandbox = Sandbox.probeOrClose(BubblewrapSandbox.open(bwrap))) {
       String line =
           "echo x > /tmp/a && echo x > /dev/shm/a && echo x > target/a && env | grep -c =";
       Process process =
@@ -69,7 +69,7 @@ class BubblewrapSandboxTest {
       assertThat(new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8))
           .isEqualTo("4\n");
       assertThat(process.waitFor()).isZero();
-      sandbox.end(process);
+      sandbox.terminate(process);
     }
   }
 
@@ -77,13 +77,13 @@ class BubblewrapSandboxTest {
   @CsvSource({
     "'" + UID_MAP + "', run 'sudo build/box'",
     "bwrap: loopback: Failed RTM_NEWADDR: Operation not permitted, run 'sudo build/box'",
-    "'" + NO_RIGHTS + "', grade as another user",
+    "'" + NOT_PERMITTED + "', grade as another user",
     "bwrap: No permissions to create new namespace, run build/box as root"
   })
-  void whatHelpsIsSaid(String error, String advice) throws Exception {
+  void givesAdviceForEachError(String error, String advice) throws Exception {
     Path bwrap = script("bwrap", "echo '" + error + "' >&2; exit 1");
 
-    assertThatThrownBy(() -> Sandbox.tested(BubblewrapSandbox.open(bwrap)))
+    assertThatThrownBy(() -> Sandbox.probeOrClose(BubblewrapSandbox.open(bwrap)))
         .isInstanceOf(MachineException.class)
         .message()
         .startsWith("isolation box ")
@@ -108,22 +108,22 @@ class BubblewrapSandboxTest {
     builder.environment().putAll(environment);
     builder.environment().put("PATH", folder + ":" + System.getenv("PATH"));
     Process process = builder.start();
-    String said = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
-    return said + "status " + process.waitFor();
+    String output = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
+    return output + "status " + process.waitFor();
   }
 
   private static final String WORKS = "ISOLATION=box works here for [^\n]+\nstatus 0";
 
   @Test
-  void theScriptSaysThatAllIsWell() throws Exception {
+  void theScriptReportsSuccess() throws Exception {
     assertThat(install("exit 0", "1000", Map.of())).matches(WORKS);
     assertThat(install("exit 0", "0", Map.of())).matches(WORKS);
     assertThat(folder.resolve("calls")).doesNotExist();
   }
 
-  /** Ubuntu 24.04: the profile is loaded in a CI; elsewhere only if root runs the script. */
+  /** Ubuntu 24.04: the script loads the profile in CI, or when root runs it. */
   @Test
-  void theScriptLoadsTheProfileThatAllowsIt() throws Exception {
+  void theScriptLoadsTheAppArmorProfile() throws Exception {
     String untilLoaded =
         "grep -q ^apparmor_parser '%s/calls' || { echo '%s' >&2; exit 1; }"
             .formatted(folder, UID_MAP);
@@ -144,8 +144,8 @@ class BubblewrapSandboxTest {
 
   /** Ubuntu 25.04 and later. */
   @Test
-  void theScriptSaysThatRootHasTooFewRights() throws Exception {
-    assertThat(install("echo '" + NO_RIGHTS + "' >&2; exit 1", "0", Map.of()))
+  void theScriptExplainsThatAppArmorBlocksRoot() throws Exception {
+    assertThat(install("echo '" + NOT_PERMITTED + "' >&2; exit 1", "0", Map.of()))
         .contains("AppArmor", "root", "ISOLATION=uid")
         .endsWith("status 0");
   }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A lab is tested even if another one, which it does not need, does not compile. */
+/** A lab is still tested if an unrelated lab does not compile. */
 @Tag("long")
 class LabCompilerTest {
 
@@ -40,7 +40,7 @@ class LabCompilerTest {
   }
 
   @Test
-  void labsOnABrokenPackageAreLeftOut() throws IOException {
+  void skipsLabsThatNeedABrokenPackage() throws IOException {
     assertThat(compile("rsm")).isEmpty();
     assertThat(notes)
         .singleElement()
@@ -52,7 +52,7 @@ class LabCompilerTest {
   }
 
   @Test
-  void labsBesideABrokenPackageAreNot() throws IOException {
+  void compilesLabsThatDoNotNeedABrokenPackage() throws IOException {
     assertThat(compile("kvsrv")).isEmpty();
     assertThat(notes)
         .singleElement()

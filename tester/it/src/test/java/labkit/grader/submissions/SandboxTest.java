@@ -23,23 +23,23 @@ class SandboxTest {
 
   private static final Path KIT_FILE = Path.of("build", "jvm.args");
 
-  private record Said(int status, String out, String err) {}
+  private record Output(int status, String out, String err) {}
 
-  /** Runs a shell command in a sandbox, and ends all processes that it leaves. */
-  private static Said run(Sandbox sandbox, ProcessLimits limits, String line) throws Exception {
+  /** Runs a shell command in a sandbox, then kills any processes that it left behind. */
+  private static Output run(Sandbox sandbox, ProcessLimits limits, String line) throws Exception {
     return run(sandbox, sandbox.newFolder(), limits, List.of(), line);
   }
 
-  private static Said run(
+  private static Output run(
       Sandbox sandbox, Path folder, ProcessLimits limits, List<Path> readOnly, String line)
       throws Exception {
     Process process =
         sandbox.start(List.of("/bin/sh", "-c", line), List.of(folder), readOnly, limits);
     process.getOutputStream().close();
     boolean hasEnded = process.waitFor(60, TimeUnit.SECONDS);
-    sandbox.end(process);
+    sandbox.terminate(process);
     assertThat(hasEnded).as(line).isTrue();
-    return new Said(
+    return new Output(
         process.exitValue(), text(process.getInputStream()), text(process.getErrorStream()));
   }
 
@@ -47,7 +47,7 @@ class SandboxTest {
     return new String(in.readAllBytes(), StandardCharsets.UTF_8);
   }
 
-  private static Said run(Sandbox sandbox, String line) throws Exception {
+  private static Output run(Sandbox sandbox, String line) throws Exception {
     return run(sandbox, ProcessLimits.ofCompiler(), line);
   }
 
@@ -55,17 +55,17 @@ class SandboxTest {
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-  void writesInItsOwnFolderAlone(Isolation level) throws Exception {
+  void allowsWritesOnlyToItsOwnFolder(Isolation level) throws Exception {
     try (Sandbox sandbox = Sandboxes.of(level)) {
       Path folder = sandbox.newFolder();
-      Said said =
+      Output output =
           run(
               sandbox,
               folder,
               ProcessLimits.ofCompiler(),
               List.of(),
               "echo hello > '" + folder + "/own'");
-      assertThat(said.err()).isEmpty();
+      assertThat(output.err()).isEmpty();
       assertThat(folder.resolve("own")).hasContent("hello\n");
 
       byte[] before = Files.readAllBytes(KIT_FILE);
@@ -82,7 +82,7 @@ class SandboxTest {
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-  void whatItWritesElsewhereGoes(Isolation level) throws Exception {
+  void discardsTemporaryFiles(Isolation level) throws Exception {
     try (Sandbox sandbox = Sandboxes.of(level)) {
       String line = "echo x > /tmp/raft-left && echo x > target/left && mkdir /tmp/raft-leaves";
       assertThat(run(sandbox, line).status()).isZero();
@@ -108,23 +108,23 @@ class SandboxTest {
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-  void readsWhatItIsGiven(Isolation level) throws Exception {
+  void allowsReadingGivenFiles(Isolation level) throws Exception {
     Path given = Files.createTempFile(Files.createTempDirectory("given"), "a", ".txt");
-    Files.writeString(given, "given"); // its owner alone can read it
+    Files.writeString(given, "given"); // readable only by its owner
     try (Sandbox sandbox = Sandboxes.of(level)) {
-      Said said =
+      Output output =
           run(
               sandbox,
               sandbox.newFolder(),
               ProcessLimits.ofCompiler(),
               List.of(given.getParent()),
               "cat '" + given + "'; cat < build/jvm.args > /dev/null");
-      assertThat(said).isEqualTo(new Said(0, "given", ""));
+      assertThat(output).isEqualTo(new Output(0, "given", ""));
     }
   }
 
   @Test
-  void aBoxHasNoNetworkAndNoProcessesButItsOwn() throws Exception {
+  void bubblewrapHidesTheNetworkAndOtherProcesses() throws Exception {
     try (Sandbox sandbox = Sandboxes.of(Isolation.BOX)) {
       assertThat(run(sandbox, "cat /proc/net/dev").out().lines().filter(line -> line.contains(":")))
           .allMatch(line -> line.strip().startsWith("lo:"));
@@ -134,11 +134,11 @@ class SandboxTest {
   }
 
   @Test
-  void anotherUserSignalsNoProcessOfOurs() throws Exception {
+  void aSandboxUserCannotSignalTheGrader() throws Exception {
     try (Sandbox sandbox = Sandboxes.of(Isolation.UID)) {
-      long us = ProcessHandle.current().pid();
-      assertThat(run(sandbox, "kill -0 " + us).status()).isNotZero();
-      assertThat(run(sandbox, "cat /proc/" + us + "/environ").status()).isNotZero();
+      long graderPid = ProcessHandle.current().pid();
+      assertThat(run(sandbox, "kill -0 " + graderPid).status()).isNotZero();
+      assertThat(run(sandbox, "cat /proc/" + graderPid + "/environ").status()).isNotZero();
       assertThat(run(sandbox, "id -u").out().strip()).isNotEqualTo("0");
     }
   }
@@ -148,7 +148,7 @@ class SandboxTest {
   @Tag("long")
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-  void isLimited(Isolation level) throws Exception {
+  void enforcesResourceLimits(Isolation level) throws Exception {
     ProcessLimits small = new ProcessLimits(64, 40, 1, 2, 2);
     try (Sandbox sandbox = Sandboxes.of(level)) {
       Path folder = sandbox.newFolder();
@@ -176,25 +176,25 @@ class SandboxTest {
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-  void whatIsLeftRunningEnds(Isolation level) throws Exception {
-    String mark = "7" + System.nanoTime() % 1_000_000;
+  void killsLeftoverProcesses(Isolation level) throws Exception {
+    String marker = "7" + System.nanoTime() % 1_000_000;
     try (Sandbox sandbox = Sandboxes.of(level)) {
       run(
           sandbox,
-          "(setsid sleep " + mark + " &) ; (trap '' TERM HUP; sleep " + mark + ") & exit 0");
-      // The kernel ends them shortly after the first process of the sandbox.
-      await().untilAsserted(() -> assertThat(remaining(mark)).isEmpty());
+          "(setsid sleep " + marker + " &) ; (trap '' TERM HUP; sleep " + marker + ") & exit 0");
+      // The kernel kills them shortly after the sandbox's first process exits.
+      await().untilAsserted(() -> assertThat(remaining(marker)).isEmpty());
     }
   }
 
-  private static List<String> remaining(String mark) throws IOException {
+  private static List<String> remaining(String marker) throws IOException {
     Process ps = ChildProcess.of(List.of("ps", "-e", "-o", "args")).start();
-    return text(ps.getInputStream()).lines().filter(line -> line.contains(mark)).toList();
+    return text(ps.getInputStream()).lines().filter(line -> line.contains(marker)).toList();
   }
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-  void aProcessIsEndedInTheMiddle(Isolation level) throws Exception {
+  void killsARunningProcess(Isolation level) throws Exception {
     try (Sandbox sandbox = Sandboxes.of(level)) {
       Process process =
           sandbox.start(
@@ -202,53 +202,53 @@ class SandboxTest {
               List.of(sandbox.newFolder()),
               List.of(),
               ProcessLimits.ofCompiler());
-      sandbox.end(process);
+      sandbox.terminate(process);
       assertThat(process.isAlive()).isFalse();
     }
   }
 
-  /** bwrap needs some moments until its child ends with it. */
+  /** bwrap's child takes a moment to request --die-with-parent. */
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-  void aProcessIsEndedInItsFirstMoment(Isolation level) throws Exception {
-    String mark = "7" + System.nanoTime() % 1_000_000;
+  void killsAProcessDuringStartup(Isolation level) throws Exception {
+    String marker = "7" + System.nanoTime() % 1_000_000;
     try (Sandbox sandbox = Sandboxes.of(level)) {
       for (int i = 0; i < 50; i++) {
         Process process =
             sandbox.start(
-                List.of("/bin/sleep", mark), List.of(), List.of(), ProcessLimits.ofCompiler());
+                List.of("/bin/sleep", marker), List.of(), List.of(), ProcessLimits.ofCompiler());
         Thread.sleep(0, 100_000 * (i % 10));
-        sandbox.end(process);
+        sandbox.terminate(process);
       }
-      await().untilAsserted(() -> assertThat(remaining(mark)).isEmpty());
+      await().untilAsserted(() -> assertThat(remaining(marker)).isEmpty());
     }
   }
 
   @Test
-  void twoBoxesAreTwoUsers() throws Exception {
+  void eachSandboxHasItsOwnUser() throws Exception {
     try (Sandbox one = Sandboxes.of(Isolation.UID);
         Sandbox other = Sandboxes.of(Isolation.UID)) {
       assertThat(run(one, "id -u").out()).isNotEqualTo(run(other, "id -u").out());
     }
   }
 
-  /** The JVM forgets a lock that nothing refers to any more. */
+  /** The JVM forgets a file lock once it is unreachable. */
   @Test
-  void aUserIsTakenOnceEvenAfterAGarbageCollection() throws Exception {
-    try (SandboxUser one = SandboxUser.take(Isolation.UID)) {
+  void aUserStaysReservedAfterGarbageCollection() throws Exception {
+    try (SandboxUser one = SandboxUser.acquire(Isolation.UID)) {
       System.gc();
-      try (SandboxUser other = SandboxUser.take(Isolation.UID)) {
-        assertThat(other.prefix()).isNotEqualTo(one.prefix());
+      try (SandboxUser other = SandboxUser.acquire(Isolation.UID)) {
+        assertThat(other.commandPrefix()).isNotEqualTo(one.commandPrefix());
       }
     }
   }
 
-  // ---- The kit in it
+  // ---- Running the kit
 
   @Tag("long")
   @ParameterizedTest
   @EnumSource
-  void theSimulatorWorksInIt(Isolation level) throws Exception {
+  void runsTheSimulator(Isolation level) throws Exception {
     List<Path> classes =
         Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
             .map(Path::of)
@@ -281,7 +281,7 @@ class SandboxTest {
       String out = text(process.getInputStream());
       String err = text(process.getErrorStream());
       process.waitFor();
-      sandbox.end(process);
+      sandbox.terminate(process);
       assertThat(out + err).contains("2 seeds").contains("PASS");
       assertThat(process.exitValue()).isZero();
     }
@@ -294,7 +294,7 @@ class SandboxTest {
   }
 
   @Test
-  void sayInASentenceThatALevelDoesNotWork() {
+  void explainsWhyALevelDoesNotWork() {
     assertThat(new MachineException(Isolation.BOX, "there is no bwrap", "install it"))
         .message()
         .containsSubsequence("box", "there is no bwrap", "install it");

@@ -33,10 +33,10 @@ class SandboxedCompilerTest {
   }
 
   private Path source(String file, String text) throws IOException {
-    return Packed.put(folder, "src", Map.of(file, Packed.bytes(text)));
+    return TestArchives.put(folder, "src", Map.of(file, TestArchives.bytes(text)));
   }
 
-  /** Why a file with this text below its first line does not compile. */
+  /** The compile errors for a file in package raft with this body. */
   private String messages(String text) throws IOException {
     Optional<String> errors =
         compile(Isolation.NONE, source("raft/Raft.java", "package raft;\n" + text));
@@ -53,7 +53,7 @@ class SandboxedCompilerTest {
   }
 
   @Test
-  void saysWhatIsWrong() throws IOException {
+  void reportsCompileErrors() throws IOException {
     assertThat(messages("class Raft { int x = \"\"; }"))
         .startsWith("raft/Raft.java:2: error: incompatible types");
   }
@@ -65,14 +65,14 @@ class SandboxedCompilerTest {
   }
 
   @Test
-  void runsNoProcessor() throws IOException {
+  void runsNoAnnotationProcessor() throws IOException {
     source("META-INF/services/javax.annotation.processing.Processor", "raft.Evil");
     Path sources = source("raft/Raft.java", "package raft; @Deprecated class Raft {}");
     assertThat(compile(Isolation.NONE, sources)).isEmpty();
   }
 
   @Test
-  void namesThatLookLikeOptionsAreFiles() throws IOException {
+  void treatsOptionLikeNamesAsFiles() throws IOException {
     source("raft/-version.java", "package raft; class A {}");
     Path sources = source("raft/@x \"y.java", "package raft; class B {}");
     assertThat(compile(Isolation.NONE, sources)).isEmpty();
@@ -81,7 +81,7 @@ class SandboxedCompilerTest {
   }
 
   @Test
-  void keepsSoManyMessages() throws IOException {
+  void truncatesLongOutput() throws IOException {
     String line = "int x = y" + "z".repeat(5_000) + ";\n";
     assertThat(messages("class Raft {" + line.repeat(90) + "}"))
         .hasSizeLessThanOrEqualTo(64 * 1024)
@@ -89,7 +89,7 @@ class SandboxedCompilerTest {
   }
 
   @Test
-  void aCompilerThatGivesUpIsNoVerdictOnTheMachine() throws IOException {
+  void blamesACompilerCrashOnTheSubmission() throws IOException {
     String deep = "(".repeat(20_000) + "1" + ")".repeat(20_000);
     assertThat(messages("class Raft { int x = " + deep + "; }"))
         .containsPattern("status \\d+")
@@ -97,14 +97,14 @@ class SandboxedCompilerTest {
   }
 
   @Test
-  void tooManyClassesAreNoVerdictOnTheMachine() throws IOException {
+  void rejectsTooManyClasses() throws IOException {
     String many = IntStream.range(0, 6_000).mapToObj(i -> "class C" + i + "{}").collect(joining());
     assertThat(messages(many)).contains("5,000").hasLineCount(1);
   }
 
-  /** Each constant is folded: 200 KB of source are 60 MB of classes. */
+  /** Constant folding turns 200 KB of source into 60 MB of classes. */
   @Test
-  void neitherAreClassesThatAreTooLarge() throws IOException {
+  void rejectsOversizedClasses() throws IOException {
     StringBuilder text = new StringBuilder("class S { static final String S0 = \"x\"; ");
     for (int i = 1; i <= 15; i++) {
       text.append("static final String S%d = S%d + S%d;".formatted(i, i - 1, i - 1));

@@ -12,15 +12,15 @@ import java.util.stream.Collectors;
 import labkit.grader.GradeCommand.Said;
 import labkit.grader.marks.ClassResults;
 import labkit.grader.marks.SubmissionResult;
-import labkit.grader.submissions.ClassForms;
+import labkit.grader.submissions.SampleUploads;
 import mistakes.WrongSolution;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Submissions of sixteen forms get the same ids and marks in any locale. */
+/** All sixteen upload styles get the same ids and grades in any locale. */
 @Tag("long")
-class ClassFormsTest extends GradingSteps {
+class UploadStylesTest extends GradingSteps {
 
   private static final String TINY =
       """
@@ -28,26 +28,26 @@ class ClassFormsTest extends GradingSteps {
         {"name": "3A", "tests": [{"name": "TestInitialElection3A", "points": 4}]}]}
       """;
 
-  // In a Turkish locale, a small I has another capital letter.
+  // Turkish has its own rules for the case of the letter I.
   @ParameterizedTest
   @ValueSource(strings = {"C", "en_US.UTF-8", "tr_TR.UTF-8"})
-  void allFormsHaveTheSameIdsAndMarksInEachLocale(String locale) throws Exception {
+  void givesTheSameIdsAndGradesInEveryLocale(String locale) throws Exception {
     writePlan(TINY);
-    ClassForms.write(submissions, raft());
+    SampleUploads.write(submissions, raft());
 
-    Said said = GradeCommand.runWith(Map.of("LC_ALL", locale), folder, arguments(out, 0));
+    Said output = GradeCommand.runWith(Map.of("LC_ALL", locale), folder, arguments(out, 0));
 
-    assertThat(said.status()).as(said.err() + said.out()).isZero();
+    assertThat(output.status()).as(output.err() + output.out()).isZero();
     assertThat(points())
-        .containsOnlyKeys(ClassForms.NAMES.keySet())
+        .containsOnlyKeys(SampleUploads.NAMES.keySet())
         .allSatisfy((_, points) -> assertThat(points).isEqualTo(4));
-    assertThat(out.resolve("submissions.csv")).content().contains(ClassForms.NAMES.values());
+    assertThat(out.resolve("submissions.csv")).content().contains(SampleUploads.NAMES.values());
     assertThat(out.resolve("report.html")).content().contains("李伟 (student_1234503)");
     assertThat(grade("export", "excel", out.toString()).status()).isZero();
     assertThat(out.resolve("submissions-excel.csv")).content().startsWith("\uFEFFid,name,");
   }
 
-  /** The reference's Raft, with a class whose name is Chinese. */
+  /** The reference Raft, plus a class with a Chinese name. */
   private static Map<String, byte[]> raft() throws IOException {
     Map<String, byte[]> files = new TreeMap<>();
     for (Path file : WrongSolution.studentsFiles()) {

@@ -23,37 +23,37 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A class is read as learning systems export it: a submission for each student, and no others. */
-class ClassReaderTest {
+/** An LMS export yields exactly one submission per student. */
+class LmsExportTest {
 
   private static final GoldenEntries WORDING = new GoldenEntries("class-notes");
 
   private static final Map<String, byte[]> FILES =
-      Packed.files("raft/Raft.java", "raft/Log.java = package raft; class Log {}");
+      TestArchives.files("raft/Raft.java", "raft/Log.java = package raft; class Log {}");
 
   @TempDir private Path folder;
 
   @Test
-  void readsSixteenForms() throws IOException {
-    ClassForms.write(folder, FILES);
-    List<Submission> all = Submission.allIn(folder);
+  void readsEveryUploadStyle() throws IOException {
+    SampleUploads.write(folder, FILES);
+    List<Submission> all = Submission.readAll(folder);
     assertThat(all)
         .allSatisfy(each -> assertThat(each.refusals()).as(each.name()).isEmpty())
         .allSatisfy(
             each -> assertThat(each.files()).as(each.name()).containsOnlyKeys(FILES.keySet()));
-    assertThat(byId(Submission::name)).isEqualTo(ClassForms.NAMES);
+    assertThat(byId(Submission::name)).isEqualTo(SampleUploads.NAMES);
     assertThat(all.stream().map(Submission::hash).distinct())
         .as("one has another comment")
         .hasSize(2);
   }
 
   @Test
-  void gradescopeTellsHowAGradeBookKnowsTheStudents() throws IOException {
+  void readsStudentIdsFromGradescopeMetadata() throws IOException {
     put("submission_1/raft/Raft.java");
-    Packed.put(
+    TestArchives.put(
         folder,
         "submission_metadata.yml",
-        Packed.bytes(
+        TestArchives.bytes(
             """
             ---
             submission_1:
@@ -69,7 +69,7 @@ class ClassReaderTest {
               - :submitters:
                 - :name: Ann Lee
             """));
-    assertThat(Submission.allIn(folder))
+    assertThat(Submission.readAll(folder))
         .singleElement()
         .satisfies(group -> assertThat(group.name()).isEqualTo("Ann Lee, Zoë Roe"))
         .satisfies(group ->
@@ -81,8 +81,8 @@ class ClassReaderTest {
 
   @Test
   @Tag("golden")
-  void notesSayWhatCounts() throws IOException {
-    ClassForms.write(folder, FILES);
+  void notesWhichFilesAreGraded() throws IOException {
+    SampleUploads.write(folder, FILES);
     Map<String, List<String>> notes = byId(Submission::notes);
     for (String id : List.of("jdoe", "Roe_John_1234502", "doejane_12345", "Muller-a7842989")) {
       assertWording("note for " + id, notes.get(id));
@@ -92,29 +92,29 @@ class ClassReaderTest {
   }
 
   @Test
-  void theZipOfAWholeClassIsTheClass() throws IOException {
+  void readsAWholeClassFromOneZip() throws IOException {
     Map<String, byte[]> entries =
         files(
             "Doe Jane_1_assignsubmission_file_/lab3.zip",
             "李伟_2_assignsubmission_file_/raft/Raft.java",
             "Roe John_3_assignsubmission_file_lab3.zip",
             "Roe John_3_assignsubmission_file_report.pdf");
-    for (Path source : List.of(Packed.put(folder, "CS-Lab 3-17.zip", entries), folder)) {
-      assertThat(Submission.allIn(source))
+    for (Path source : List.of(TestArchives.put(folder, "CS-Lab 3-17.zip", entries), folder)) {
+      assertThat(Submission.readAll(source))
           .noneMatch(Submission::isRefused)
           .extracting(each -> each.id() + ": " + each.name())
           .containsExactly("Doe_Jane_1: Doe Jane", "Roe_John_3: Roe John", "student_2: 李伟");
     }
   }
 
-  /** Whatever the names in it say: here they are those of students. */
+  /** This must work even when the entries have plain student names and not LMS names. */
   @ParameterizedTest
   @ValueSource(strings = {"zip", "folder", "zip/Lab 3.zip"})
-  void theOnlyZipOrFolderInAFolderIsTheClass(String name) throws IOException {
-    Packed.put(folder, "zip/Lab 3.zip", files("ada.zip", "bob/raft/Raft.java", "cyd/"));
+  void unwrapsASingleEnclosingZipOrFolder(String name) throws IOException {
+    TestArchives.put(folder, "zip/Lab 3.zip", files("ada.zip", "bob/raft/Raft.java", "cyd/"));
     put("zip/names.csv");
     put("folder/lab3/ada/raft/Raft.java", "folder/lab3/bob/src/main/java/raft/Raft.java");
-    assertThat(Submission.areSeveral(folder.resolve(name))).isTrue();
+    assertThat(Submission.containsSeveral(folder.resolve(name))).isTrue();
     assertThat(ids(folder.resolve(name))).startsWith("ada", "bob");
   }
 
@@ -126,15 +126,15 @@ class ClassReaderTest {
     "ada, lab3.zip lab3-final.zip",
     "ada, raft/Raft.java notes_12345_67890_x.zip",
   })
-  void whatOneStudentHandsInIsNoClass(String name, String paths) throws IOException {
-    Path ada = Packed.put(folder, name, files(paths.split(" ")));
+  void doesNotMistakeOneSubmissionForAClass(String name, String paths) throws IOException {
+    Path ada = TestArchives.put(folder, name, files(paths.split(" ")));
     assertThat(ids(folder)).containsExactly("ada");
-    assertThat(name.endsWith(".zip") && Submission.areSeveral(ada)).isFalse();
+    assertThat(name.endsWith(".zip") && Submission.containsSeveral(ada)).isFalse();
   }
 
   @Test
-  void noStudentCanHandInForAnother() throws IOException {
-    Packed.put(folder, "bob.zip", Packed.files("ada/raft/Raft.java = package raft;"));
+  void aStudentCannotImpersonateAnother() throws IOException {
+    TestArchives.put(folder, "bob.zip", TestArchives.files("ada/raft/Raft.java = package raft;"));
     put("ada.zip");
     put("Lab3_eve_attempt_2026-11-02-10-11-12_Lab3_jdoe_attempt_2027-11-02-10-11-12_lab3.zip");
     assertThat(ids(folder)).containsExactly("ada", "bob", "eve");
@@ -144,21 +144,21 @@ class ClassReaderTest {
   @CsvSource({"ada, ada", "bob.zip, bob"})
   void aSubmissionIsAClassOfOne(String name, String id) throws IOException {
     put("ada/raft/Raft.java", "ada/rsm/Rsm.java", "bob.zip");
-    assertThat(Submission.allIn(folder.resolve(name)))
+    assertThat(Submission.readAll(folder.resolve(name)))
         .noneMatch(Submission::isRefused)
         .extracting(Submission::id)
         .containsExactly(id);
   }
 
-  /** A hosted autograder grades one submission, whatever its student has put into it. */
+  /** A hosted autograder grades one submission, whatever the student put in it. */
   @Test
-  void aSubmissionAloneIsNoClass() throws IOException {
+  void neverUnwrapsAHostedSubmission() throws IOException {
     put("submission/Lab3_jdoe_attempt_2026-11-02-10-11-12_lab3.zip");
     assertThat(ids(folder)).containsExactly("submission");
   }
 
   @Test
-  void clonesInOneFolderAreAClass() throws IOException {
+  void readsAFolderOfGitClones() throws IOException {
     for (String clone : List.of("lab3-submissions/lab3-ada", "lab3-submissions/lab3-bob")) {
       put(clone + "/.git/config", clone + "/src/main/java/raft/Raft.java");
     }
@@ -169,30 +169,30 @@ class ClassReaderTest {
   void keepsTheIdsOfStoredResults() throws IOException {
     put("李伟/raft/Raft.java", "doejane_12345_67890_lab3.zip");
     List<String> stored = List.of("_-5ed4d58e", "doejane_12345_67890_lab3");
-    assertThat(Submission.allIn(folder, stored::contains, Lab.all()))
+    assertThat(Submission.readAll(folder, stored::contains, Lab.all()))
         .map(Submission::id)
         .isEqualTo(stored);
-    assertThat(SubmissionNames.earlierIds("李伟"))
-        .containsExactly("_-5ed4d58e", SubmissionNames.earlierIds("\uFFFD".repeat(6)).getFirst());
+    assertThat(SubmissionNames.legacyIds("李伟"))
+        .containsExactly("_-5ed4d58e", SubmissionNames.legacyIds("\uFFFD".repeat(6)).getFirst());
   }
 
-  /** Without UTF-8, earlier versions gave one id to all names of two Chinese letters. */
+  /** In non-UTF-8 locales, earlier kits gave all two-character Chinese names the same id. */
   @Test
-  void noTwoStudentsHaveOneId() throws IOException {
-    String ofBoth = SubmissionNames.earlierIds("李伟").getLast();
+  void neverGivesTwoStudentsTheSameId() throws IOException {
+    String sharedLegacyId = SubmissionNames.legacyIds("李伟").getLast();
     put("李伟/raft/A.java", "王芳/raft/A.java", "Müller/raft/A.java", "Mü ller/raft/A.java");
-    assertThat(Submission.allIn(folder, ofBoth::equals, Lab.all()))
+    assertThat(Submission.readAll(folder, sharedLegacyId::equals, Lab.all()))
         .extracting(Submission::id)
         .doesNotHaveDuplicates()
-        .doesNotContain(ofBoth);
+        .doesNotContain(sharedLegacyId);
   }
 
-  /** The tools of macOS write an accent as a character of its own. */
+  /** macOS stores an accent as a separate code point. */
   @Test
-  void aNameHasOneIdInBothFormsOfUnicode() throws IOException {
+  void ignoresUnicodeNormalizationInIds() throws IOException {
     String composed = "Müller, Ada";
     String decomposed = Normalizer.normalize(composed, Normalizer.Form.NFD);
-    String earlier = "Muller_Ada-97a5334a"; // of the decomposed form
+    String earlier = "Muller_Ada-97a5334a"; // the legacy id of the decomposed form
     for (String name : List.of(composed, decomposed)) {
       put(name + "/raft/Raft.java", "bob/raft/Raft.java");
       assertThat(byId(Submission::name))
@@ -206,7 +206,7 @@ class ClassReaderTest {
 
   @Test
   @Tag("golden")
-  void whoHasTypedOnlyATextIsToldSo() throws IOException {
+  void refusesATextEntryWithoutFiles() throws IOException {
     String moodle = "Text Tina_2_assignsubmission_onlinetext_";
     String blackboard = "Lab 3_jdoe_attempt_2026-11-01-23-59-59.txt";
     String canvas = "anon_x2Ya9_text.html";
@@ -224,7 +224,7 @@ class ClassReaderTest {
 
   @Test
   @Tag("golden")
-  void theLastAttemptThatCanBeReadCounts() throws IOException {
+  void gradesTheLatestUsableAttempt() throws IOException {
     put(
         "L_ada_attempt_2026-11-01-00-00-00_lab.zip",
         "L_ada_attempt_2026-11-02-00-00-00_report.pdf");
@@ -238,29 +238,29 @@ class ClassReaderTest {
     "ada_1234567_20261102_lab4, bob_1234568_20261102_lab4",
     "team_1, team_2",
   })
-  void otherNamesWithNumbersStayApart(String one, String other) throws IOException {
+  void doesNotMergeNamesThatOnlyResembleCanvas(String one, String other) throws IOException {
     put(one + ".zip", other + ".zip");
     assertThat(ids(folder)).containsExactly(one, other);
   }
 
   @Test
   @Tag("golden")
-  void saysWhichArchivesItCannotRead() throws IOException {
+  void reportsUnsupportedArchives() throws IOException {
     put("ada.rar", "bob/lab3.7z", "cyd/raft/Raft.java");
-    Packed.put(folder, "cyd/backup.zip", new byte[9]);
+    TestArchives.put(folder, "cyd/backup.zip", new byte[9]);
     Map<String, List<String>> refusals = byId(Submission::refusals);
     assertWording("a rar file", refusals.get("ada.rar"));
     assertThat(refusals.get("bob")).singleElement().asString().contains("lab3.7z");
     assertThat(refusals.get("cyd")).isEmpty();
   }
 
-  // ---- steps
+  // ---- Helpers
 
-  /** Files with these paths: zips have {@link #FILES}, and all others a Raft. */
+  /** Files at these paths. Zips contain {@link #FILES}, and every other file is a minimal Raft. */
   private static Map<String, byte[]> files(String... paths) throws IOException {
     Map<String, byte[]> files = new LinkedHashMap<>();
     for (String path : paths) {
-      files.put(path, path.endsWith(".zip") ? Packed.zip(FILES) : Packed.RAFT);
+      files.put(path, path.endsWith(".zip") ? TestArchives.zip(FILES) : TestArchives.RAFT);
     }
     return files;
   }
@@ -270,14 +270,14 @@ class ClassReaderTest {
   }
 
   private void put(String... paths) throws IOException {
-    Packed.put(folder, ".", files(paths));
+    TestArchives.put(folder, ".", files(paths));
   }
 
   private static List<String> ids(Path source) throws IOException {
-    return Submission.allIn(source).stream().map(Submission::id).toList();
+    return Submission.readAll(source).stream().map(Submission::id).toList();
   }
 
   private <T> Map<String, T> byId(Function<Submission, T> part) throws IOException {
-    return Submission.allIn(folder).stream().collect(Collectors.toMap(Submission::id, part));
+    return Submission.readAll(folder).stream().collect(Collectors.toMap(Submission::id, part));
   }
 }

@@ -14,23 +14,24 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * A line of {@code tests.txt}, which says what it means.
+ * One line of {@code tests.txt}, whose header explains the format.
  *
- * @param name a pattern for names of tests
- * @param facts such as {@code after=3C}
+ * @param name matches the names of the tests that the line applies to
+ * @param attributes such as {@code after=3C}
  */
-record KnownTest(Pattern name, Map<String, String> facts) {
+record TestMetadata(Pattern name, Map<String, String> attributes) {
 
   private static final String FILE = "tests.txt";
   private static final String IN = "in";
   private static final Pattern LINE =
       Pattern.compile("[\\w*]+(?= )(?: in \\w+)?(?: floor [0-9.]+)?(?: after \\w+)?");
 
-  private static final List<KnownTest> ALL = lines(FILE).stream().map(KnownTest::parse).toList();
+  private static final List<TestMetadata> ALL =
+      readTable(FILE).stream().map(TestMetadata::parse).toList();
 
-  /** The lines of a table in this package, without comments. */
-  static List<String> lines(String table) {
-    try (InputStream file = KnownTest.class.getResourceAsStream(table)) {
+  /** Reads a resource in this package, skipping comments and blank lines. */
+  static List<String> readTable(String table) {
+    try (InputStream file = TestMetadata.class.getResourceAsStream(table)) {
       return new String(Objects.requireNonNull(file).readAllBytes(), UTF_8)
           .lines()
           .filter(line -> !line.isEmpty() && !line.startsWith("#"))
@@ -40,40 +41,40 @@ record KnownTest(Pattern name, Map<String, String> facts) {
     }
   }
 
-  private static KnownTest parse(String line) {
+  private static TestMetadata parse(String line) {
     if (!LINE.matcher(line).matches()) {
       throw new IllegalArgumentException(FILE + " contains an invalid line: " + line);
     }
     String[] words = line.split(" ", -1);
-    Map<String, String> facts = new HashMap<>();
+    Map<String, String> attributes = new HashMap<>();
     for (int i = 1; i < words.length; i += 2) {
-      facts.put(words[i], words[i + 1]);
+      attributes.put(words[i], words[i + 1]);
     }
-    return new KnownTest(Pattern.compile(words[0].replace("*", "\\w*")), facts);
+    return new TestMetadata(Pattern.compile(words[0].replace("*", "\\w*")), attributes);
   }
 
-  /** The tests that the file puts into a part, whatever part their names end with. */
+  /** The tests that the file assigns to this part, regardless of their names. */
   static List<String> listedIn(String part) {
     return ALL.stream()
-        .filter(test -> part.equals(test.facts.get(IN)))
+        .filter(test -> part.equals(test.attributes.get(IN)))
         .map(test -> test.name.pattern())
         .toList();
   }
 
-  /** The share of its seeds that a solution without the part passes. */
+  /** The share of seeds on which the test passes even if its part is unimplemented. */
   static double floor(String test) {
-    return fact(test, "floor").map(Double::valueOf).orElse(0.0);
+    return attribute(test, "floor").map(Double::valueOf).orElse(0.0);
   }
 
-  /** The earlier part for whose mistakes the test fails, too. */
+  /** The earlier part whose bugs also fail this test. */
   static Optional<String> after(String test) {
-    return fact(test, "after");
+    return attribute(test, "after");
   }
 
-  private static Optional<String> fact(String test, String what) {
+  private static Optional<String> attribute(String test, String key) {
     return ALL.stream()
         .filter(known -> known.name.matcher(test).matches())
-        .flatMap(known -> Stream.ofNullable(known.facts.get(what)))
+        .flatMap(known -> Stream.ofNullable(known.attributes.get(key)))
         .findFirst();
   }
 }

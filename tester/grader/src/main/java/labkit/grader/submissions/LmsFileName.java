@@ -8,18 +8,18 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
- * What a learning system's name for a file or folder says. Only the end of such a name is a
- * student's own, so the first match counts.
+ * A parsed file or folder name from an LMS export. A student controls only the end of such a name,
+ * so the first match is the one to trust.
  *
- * @param student identifies the student in the class
- * @param name the student's name as the system writes it
- * @param number the student's number; may be empty
- * @param attempt later attempts have greater texts; empty if the system exports only the last one
- * @param file the name that the student gave to the file; empty for a folder
- * @param isReceipt whether the system itself has written it, or a text that the student typed
+ * @param studentKey identifies the student within the class
+ * @param name the student's name as the LMS spells it
+ * @param number the student number; may be empty
+ * @param attempt sorts chronologically; empty if the LMS exports only the last attempt
+ * @param file the file's original name; empty for a folder
+ * @param isReceipt true for an LMS receipt or a text entry, rather than an uploaded file
  */
-record ExportName(
-    String student,
+record LmsFileName(
+    String studentKey,
     String name,
     String number,
     String attempt,
@@ -28,8 +28,8 @@ record ExportName(
     boolean isLate) {
 
   /**
-   * {@code Doe Jane_1234567_assignsubmission_file_}, with or without a file's name behind it. The
-   * students without a group have no number: {@code Default group_assignsubmission_file}.
+   * {@code Doe Jane_1234567_assignsubmission_file_}, optionally followed by a file name. Students
+   * without a group have no number: {@code Default group_assignsubmission_file}.
    */
   private static final Pattern MOODLE =
       Pattern.compile(
@@ -37,8 +37,8 @@ record ExportName(
           Pattern.DOTALL);
 
   /**
-   * {@code doejane_LATE_12345_67890_lab4-1.zip}, or {@code LATE_anon_x2Ya9_67890_lab4.zip} if
-   * teachers do not see the names.
+   * {@code doejane_LATE_12345_67890_lab4-1.zip}, or {@code LATE_anon_x2Ya9_67890_lab4.zip} with
+   * anonymous grading.
    */
   private static final Pattern CANVAS =
       Pattern.compile(
@@ -54,8 +54,8 @@ record ExportName(
           Pattern.DOTALL);
 
   /**
-   * {@code 12345-67890 - Jane Doe - Nov 2, 2026 1011 AM}, with a file's name behind it or not. The
-   * date is written as in the teacher's language.
+   * {@code 12345-67890 - Jane Doe - Nov 2, 2026 1011 AM}, optionally followed by a file name. The
+   * date is in the instructor's language.
    */
   private static final Pattern BRIGHTSPACE =
       Pattern.compile(
@@ -63,10 +63,10 @@ record ExportName(
               + "(?<date>(?:20\\d\\d-\\d\\d?-\\d\\d?|[^-]*20\\d\\d)[^-]*\\d[^-]*?)(?: ?- ?(?<file>.+))?",
           Pattern.DOTALL);
 
-  /** The same with its names in a form of Unicode: macOS writes ü as two characters. */
-  ExportName in(Normalizer.Form form) {
-    return new ExportName(
-        Normalizer.normalize(student, form),
+  /** Normalizes the student's name, because macOS stores ü as two code points. */
+  LmsFileName normalized(Normalizer.Form form) {
+    return new LmsFileName(
+        Normalizer.normalize(studentKey, form),
         Normalizer.normalize(name, form),
         number,
         attempt,
@@ -75,8 +75,8 @@ record ExportName(
         isLate);
   }
 
-  /** Reads the name of an entry of a class's export; empty if it has another form. */
-  static Optional<ExportName> of(String name, boolean isCanvas) {
+  /** Returns empty if the name follows no known LMS's pattern. */
+  static Optional<LmsFileName> parse(String name, boolean isCanvas) {
     Matcher found = MOODLE.matcher(name);
     if (found.matches()) {
       boolean isReceipt = !found.group("type").equals("file");
@@ -90,21 +90,21 @@ record ExportName(
       String file = group(found, "file");
       String user = before.substring(before.lastIndexOf('_') + 1);
       return Optional.of(
-          new ExportName(before, user, "", found.group("attempt"), file, file.isEmpty(), false));
+          new LmsFileName(before, user, "", found.group("attempt"), file, file.isEmpty(), false));
     }
     found = BRIGHTSPACE.matcher(name);
     if (found.matches()) {
       String student = "brightspace %s %s".formatted(found.group("number"), found.group("name"));
-      // Attempts whose order is not known are read as one.
-      String attempt = BrightspaceDate.read(found.group("date")).orElse("");
+      // Attempts that cannot be ordered are merged into one.
+      String attempt = BrightspaceDate.sortKey(found.group("date")).orElse("");
       return Optional.of(of(found, student, attempt, false));
     }
     found = CANVAS.matcher(name);
     return isCanvas && found.matches() ? Optional.of(ofCanvas(found)) : Optional.empty();
   }
 
-  private static ExportName of(Matcher found, String student, String attempt, boolean isReceipt) {
-    return new ExportName(
+  private static LmsFileName of(Matcher found, String student, String attempt, boolean isReceipt) {
+    return new LmsFileName(
         student,
         found.group("name"),
         group(found, "number"),
@@ -114,18 +114,18 @@ record ExportName(
         false);
   }
 
-  private static ExportName ofCanvas(Matcher found) {
+  private static LmsFileName ofCanvas(Matcher found) {
     boolean isReceipt = found.group("upload") == null;
     boolean isLate = found.group("late") != null || found.group("lateName") != null;
     String file = group(found, "file");
     if (found.group("anonymous") == null) {
       String number = found.group("number");
       String student = "canvas " + number;
-      return new ExportName(student, found.group("name"), number, "", file, isReceipt, isLate);
+      return new LmsFileName(student, found.group("name"), number, "", file, isReceipt, isLate);
     }
     String code = found.group("code");
-    String student = "canvas " + code.replaceAll("[A-Z]", "^$0"); // x2Ya9 is not x2ya9
-    return new ExportName(student, "anon", code, "", file, isReceipt, isLate);
+    String student = "canvas " + code.replaceAll("[A-Z]", "^$0"); // keys are compared ignoring case
+    return new LmsFileName(student, "anon", code, "", file, isReceipt, isLate);
   }
 
   private static String group(Matcher found, String group) {
@@ -133,10 +133,10 @@ record ExportName(
   }
 
   /**
-   * Whether the names of a class can be those of Canvas, which gives each upload its own number.
-   * Other names can look alike, such as {@code ada_1234567_20261102_lab4.zip}.
+   * Whether these names could come from Canvas, which gives each upload a unique number. Other
+   * names can look similar, such as {@code ada_1234567_20261102_lab4.zip}.
    */
-  static boolean areCanvas(List<String> names) {
+  static boolean isCanvasExport(List<String> names) {
     List<String> uploads =
         names.stream()
             .map(CANVAS::matcher)

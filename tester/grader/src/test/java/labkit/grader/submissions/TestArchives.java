@@ -15,18 +15,18 @@ import org.apache.commons.compress.archivers.tar.TarArchiveOutputStream;
 import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 
-/** Writes files and archives, also invalid ones: names are not checked. */
-final class Packed {
+/** Writes files and archives without checking names, so that tests can create invalid ones. */
+final class TestArchives {
 
   static final byte[] RAFT = bytes("package raft; class Raft {}");
 
-  private Packed() {}
+  private TestArchives() {}
 
   static byte[] bytes(String text) {
     return text.getBytes(StandardCharsets.UTF_8);
   }
 
-  /** Files, each as {@code PATH = TEXT}, or as a path alone if it has the text {@link #RAFT}. */
+  /** Each argument is {@code PATH = TEXT}, or just a path for a file containing {@link #RAFT}. */
   static Map<String, byte[]> files(String... lines) {
     Map<String, byte[]> files = new LinkedHashMap<>();
     for (String line : lines) {
@@ -37,18 +37,18 @@ final class Packed {
   }
 
   static Path put(Path folder, String path, byte[] bytes) throws IOException {
-    return Files.write(FileTree.withParents(FileNames.in(folder, path)), bytes);
+    return Files.write(FileTree.withParents(FileNames.resolve(folder, path)), bytes);
   }
 
-  /** Writes a zip, a tar or a folder, as the name says. */
+  /** Writes a zip, a tar or a folder, depending on the name's extension. */
   static Path put(Path folder, String name, Map<String, byte[]> files) throws IOException {
-    if (ArchiveReader.isNamed(name)) {
+    if (ArchiveReader.isSupportedArchive(name)) {
       return put(folder, name, name.endsWith(".zip") ? zip(files) : tar(files, name));
     }
     for (Map.Entry<String, byte[]> file : files.entrySet()) {
       put(folder, name + "/" + file.getKey(), file.getValue());
     }
-    return FileNames.in(folder, name);
+    return FileNames.resolve(folder, name);
   }
 
   static byte[] zip(Map<String, byte[]> files) throws IOException {
@@ -61,7 +61,7 @@ final class Packed {
     try (ZipArchiveOutputStream out = new ZipArchiveOutputStream(bytes)) {
       for (Map.Entry<String, byte[]> file : files.entrySet()) {
         ZipArchiveEntry entry = new ZipArchiveEntry(file.getKey());
-        entry.setTime(0); // the same for all: the order of their names tells the last one
+        entry.setTime(0); // equal times, so that names decide which archive is the latest
         entry.setUnixMode(mode);
         out.putArchiveEntry(entry);
         out.write(file.getValue());
@@ -71,7 +71,7 @@ final class Packed {
     return bytes.toByteArray();
   }
 
-  /** A tar that is compressed if its name says so. */
+  /** Compresses the tar if its extension calls for that. */
   private static byte[] tar(Map<String, byte[]> files, String name) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     OutputStream packed = name.endsWith(".tar") ? bytes : new GZIPOutputStream(bytes);

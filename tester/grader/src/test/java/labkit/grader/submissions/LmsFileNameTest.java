@@ -6,11 +6,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The names that learning systems give to what students have handed in. */
-class ExportNameTest {
+class LmsFileNameTest {
 
-  private static ExportName of(String name) {
-    return ExportName.of(name, true).orElseThrow(() -> new AssertionError(name));
+  private static LmsFileName parse(String name) {
+    return LmsFileName.parse(name, true).orElseThrow(() -> new AssertionError(name));
   }
 
   @ParameterizedTest
@@ -36,9 +35,9 @@ class ExportNameTest {
         "2026-03-05 1812                | 2026-03-05T18:12",
         "05.03.2026 1812                | ''",
       })
-  void brightspaceHasDatesInTheLanguageOfTheTeacher(String date, String attempt) {
+  void parsesLocalizedBrightspaceDates(String date, String attempt) {
     for (String file : new String[] {"", " - lab3 - final.zip"}) {
-      ExportName name = of("77001-88002 - Mary-Ann Lee - " + date + file);
+      LmsFileName name = parse("77001-88002 - Mary-Ann Lee - " + date + file);
       assertThat(name.name()).isEqualTo("Mary-Ann Lee");
       assertThat(name.number()).isEqualTo("77001");
       assertThat(name.attempt()).isEqualTo(attempt);
@@ -47,19 +46,20 @@ class ExportNameTest {
   }
 
   @Test
-  void canvasGivesCodesToStudentsWithoutNames() {
-    ExportName ada = of("anon_x2Ya9_67890_lab4-1.zip");
+  void parsesAnonymousCanvasNames() {
+    LmsFileName ada = parse("anon_x2Ya9_67890_lab4-1.zip");
     assertThat(ada.name() + " " + ada.number()).isEqualTo("anon x2Ya9");
     assertThat(ada.file()).isEqualTo("lab4-1.zip");
     assertThat(ada.isLate()).isFalse();
-    ExportName late = of("LATE_anon_x2Ya9_67891_lab4.zip");
+    LmsFileName late = parse("LATE_anon_x2Ya9_67891_lab4.zip");
     assertThat(late.isLate()).isTrue();
-    assertThat(late.student()).isEqualTo(ada.student());
-    assertThat(of("anon_x2Ya9_text.html").isReceipt()).isTrue();
-    assertThat(of("anon_x2ya9_67892_lab4.zip").student()).isNotEqualToIgnoringCase(ada.student());
+    assertThat(late.studentKey()).isEqualTo(ada.studentKey());
+    assertThat(parse("anon_x2Ya9_text.html").isReceipt()).isTrue();
+    assertThat(parse("anon_x2ya9_67892_lab4.zip").studentKey())
+        .isNotEqualToIgnoringCase(ada.studentKey());
   }
 
-  /** So does each language: the text is translated. */
+  /** Moodle translates the name of the default group. */
   @ParameterizedTest
   @CsvSource({
     "Default group_assignsubmission_file, Default group, ''",
@@ -67,9 +67,9 @@ class ExportNameTest {
     "Team 7_42_assignsubmission_file, Team 7, 42",
     "Participant_1234567_assignsubmission_file, Participant, 1234567",
   })
-  void moodleGivesNoNumberToThoseWithoutAGroup(String entry, String name, String number) {
-    assertThat(of(entry).name()).isEqualTo(name);
-    assertThat(of(entry).number()).isEqualTo(number);
-    assertThat(of(entry).isReceipt()).isFalse();
+  void parsesMoodleNamesWithAndWithoutANumber(String entry, String name, String number) {
+    assertThat(parse(entry).name()).isEqualTo(name);
+    assertThat(parse(entry).number()).isEqualTo(number);
+    assertThat(parse(entry).isReceipt()).isFalse();
   }
 }

@@ -16,53 +16,52 @@ import labkit.grader.marks.RunJournal;
 import labkit.grader.submissions.Submission;
 
 /**
- * Submissions with the same files: learning systems export that of a group once for each member.
- * One is run, and the others get what was found out about it.
+ * Runs identical submissions only once. An LMS exports a group's submission once per member, so the
+ * first copy is graded and the others share its runs.
  */
-final class EqualSubmissions {
+final class DuplicateSubmissions {
 
-  private final OutFolder out;
-  private final List<Submission> first = new ArrayList<>();
+  private final ResultsFolder out;
+  private final List<Submission> originals = new ArrayList<>();
   private final List<Submission> copies = new ArrayList<>();
   private final Map<String, Submission> byHash = new HashMap<>();
 
-  EqualSubmissions(OutFolder out, List<Submission> all) {
+  DuplicateSubmissions(ResultsFolder out, List<Submission> all) {
     this.out = out;
     for (Submission each : all) {
       boolean isCopy = !each.isRefused() && byHash.putIfAbsent(each.hash(), each) != null;
-      (isCopy ? copies : first).add(each);
+      (isCopy ? copies : originals).add(each);
     }
   }
 
-  /** One of each kind, and those that cannot be run. */
-  List<Submission> first() {
-    return first;
+  /** The first of each set of identical submissions, and all refused ones. */
+  List<Submission> originals() {
+    return originals;
   }
 
   List<Submission> copies() {
     return copies;
   }
 
-  /** Gives the copies the runs and the audit of the first one. */
+  /** Copies each original's journal and audit to its duplicates. */
   void shareRuns() throws IOException {
-    share(RunJournal.FILES, false); // a journal may also have runs of earlier files
+    share(RunJournal.FILE_GLOB, false); // an existing journal may have other runs, so keep it
     share(AuditFile.NAME, true);
   }
 
-  /** Gives the copies the commands that repeat the failures of the first one. */
   void shareReplays() throws IOException {
     share(ReplaysFile.NAME, true);
   }
 
-  private void share(String names, boolean replaces) throws IOException {
+  private void share(String glob, boolean overwrite) throws IOException {
     for (Submission copy : copies) {
       Path folder = Files.createDirectories(out.folder(copy.id()));
       Path from = out.folder(Objects.requireNonNull(byHash.get(copy.hash())).id());
-      try (DirectoryStream<Path> files = Files.newDirectoryStream(from, names)) {
+      try (DirectoryStream<Path> files = Files.newDirectoryStream(from, glob)) {
         for (Path file : files) {
-          Path place = folder.resolve(file.getFileName());
-          if (replaces || Files.notExists(place)) {
-            Files.copy(file, place, StandardCopyOption.REPLACE_EXISTING);
+          Path target = folder.resolve(file.getFileName());
+          if (overwrite || Files.notExists(target)) {
+            Files.copy(file, target, StandardCopyOption.REPLACE_EXISTING);
           }
         }
       }

@@ -12,17 +12,17 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * The text of a plan for people who edit it: a line for each test, and nothing that a test only
- * repeats. The number of seeds that most tests have is a field of the plan.
+ * Formats a plan for editing by hand: one line per test, with default values left out. The most
+ * common number of seeds becomes a top-level field.
  */
-final class PlanText {
+final class PlanFormatter {
 
-  private static final int LONGEST_LINE = 100;
+  private static final int MAX_LINE_LENGTH = 100;
 
-  private PlanText() {}
+  private PlanFormatter() {}
 
-  /** The text of a plan with all its fields. Changes the plan. */
-  static String of(JsonObject plan) {
+  /** Modifies its argument, which must have every field. */
+  static String format(JsonObject plan) {
     List<JsonObject> tests =
         objects(plan, "parts").flatMap(part -> objects(part, "tests")).toList();
     JsonObject text = new JsonObject();
@@ -32,15 +32,15 @@ final class PlanText {
           if (field.getKey().equals("name") && !tests.isEmpty()) {
             JsonElement seeds = mostCommon(tests.stream().map(test -> test.get("seeds")).toList());
             text.add("seeds", seeds);
-            tests.forEach(test -> removeIf(test, "seeds", seeds));
+            tests.forEach(test -> removeIfEqual(test, "seeds", seeds));
           }
         });
-    tests.forEach(test -> removeIf(test, "floor", new JsonPrimitive(0.0)));
-    objects(plan, "parts").forEach(part -> removeIf(part, "needs", new JsonArray()));
-    return text(text, "");
+    tests.forEach(test -> removeIfEqual(test, "floor", new JsonPrimitive(0.0)));
+    objects(plan, "parts").forEach(part -> removeIfEqual(part, "needs", new JsonArray()));
+    return prettyPrint(text, "");
   }
 
-  /** The largest of the most common numbers. */
+  /** Breaks ties in favor of the larger number. */
   private static JsonElement mostCommon(List<JsonElement> numbers) {
     return numbers.stream()
         .max(
@@ -53,39 +53,41 @@ final class PlanText {
     return json.getAsJsonArray(name).asList().stream().map(JsonElement::getAsJsonObject);
   }
 
-  private static void removeIf(JsonObject json, String name, JsonElement value) {
+  private static void removeIfEqual(JsonObject json, String name, JsonElement value) {
     if (value.equals(json.get(name))) {
       json.remove(name);
     }
   }
 
-  // ---- JSON in which what is short is in one line
+  // ---- Pretty printing that keeps short values on one line
 
-  private static String text(JsonElement json, String indent) {
-    String line = line(json);
-    boolean isLong = indent.length() + line.length() > LONGEST_LINE || indent.isEmpty();
+  private static String prettyPrint(JsonElement json, String indent) {
+    String line = oneLine(json);
+    boolean isLong = indent.length() + line.length() > MAX_LINE_LENGTH || indent.isEmpty();
     String deeper = indent + "  ";
     return switch (json) {
       case JsonObject object when isLong ->
           object.entrySet().stream()
-              .map(field -> deeper + name(field) + text(field.getValue(), deeper))
+              .map(field -> deeper + name(field) + prettyPrint(field.getValue(), deeper))
               .collect(Collectors.joining(",\n", "{\n", "\n" + indent + "}"));
       case JsonArray array when isLong ->
           array.asList().stream()
-              .map(each -> deeper + text(each, deeper))
+              .map(each -> deeper + prettyPrint(each, deeper))
               .collect(Collectors.joining(",\n", "[\n", "\n" + indent + "]"));
       default -> line;
     };
   }
 
-  private static String line(JsonElement json) {
+  private static String oneLine(JsonElement json) {
     return switch (json) {
       case JsonObject object ->
           object.entrySet().stream()
-              .map(field -> name(field) + line(field.getValue()))
+              .map(field -> name(field) + oneLine(field.getValue()))
               .collect(Collectors.joining(", ", "{", "}"));
       case JsonArray array ->
-          array.asList().stream().map(PlanText::line).collect(Collectors.joining(", ", "[", "]"));
+          array.asList().stream()
+              .map(PlanFormatter::oneLine)
+              .collect(Collectors.joining(", ", "[", "]"));
       default -> json.toString().replaceFirst("^(\\d+)\\.0$", "$1");
     };
   }

@@ -9,10 +9,10 @@ import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 
 /**
- * The variables after {@code make grade} that set options of the grader, and the folder in which
- * the user typed. Other programs export variables with the same names, so only typed ones count.
+ * Maps the variables of {@code make grade} to the grader's options. Other programs export variables
+ * with the same names, so only those given on make's command line count.
  */
-final class GradeVariables {
+final class MakeVariables {
 
   private static final Map<String, String> VARIABLES =
       Map.of(
@@ -24,35 +24,35 @@ final class GradeVariables {
           "--only", "ONLY",
           "--isolation", "ISOLATION");
 
-  private GradeVariables() {}
+  private MakeVariables() {}
 
-  /** Resolves a path against the user's folder: the script has changed to the kit's. */
-  static Path path(String typed) {
+  /** Resolves a path against the user's directory, because the script has changed to the kit's. */
+  static Path resolvePath(String path) {
     String folder = StringUtils.defaultString(System.getenv("GRADE_FROM"));
-    return Path.of(folder).resolve(typed);
+    return Path.of(folder).resolve(path);
   }
 
-  /** The value of the variable that sets an option, if it was typed. */
-  static @Nullable String typed(ArgSpec argument) {
+  /** The value of the option's variable; null unless it was given on the command line. */
+  static @Nullable String valueFor(ArgSpec argument) {
     String option = argument instanceof OptionSpec spec ? spec.longestName() : "";
     String variable = VARIABLES.get(option);
-    return variable != null && isTyped(variable)
+    return variable != null && isOnCommandLine(variable)
         ? StringUtils.trimToNull(System.getenv(variable))
         : null;
   }
 
-  private static boolean isTyped(String variable) {
-    return areOfMake() && typedNames().contains(variable);
+  private static boolean isOnCommandLine(String variable) {
+    return invokedByMake() && commandLineNames().contains(variable);
   }
 
-  private static List<String> typedNames() {
+  private static List<String> commandLineNames() {
     return List.of(StringUtils.split(StringUtils.defaultString(System.getenv("GRADE_TYPED"))));
   }
 
-  /** A line for each variable that was set before {@code make grade} instead of after it. */
+  /** Warns about variables that are ignored because they come from the environment. */
   static List<String> notes() {
     return VARIABLES.values().stream()
-        .filter(variable -> areOfMake() && !isTyped(variable))
+        .filter(variable -> invokedByMake() && !isOnCommandLine(variable))
         .filter(variable -> StringUtils.isNotBlank(System.getenv(variable)))
         .sorted()
         .map(
@@ -61,22 +61,22 @@ final class GradeVariables {
         .toList();
   }
 
-  /** Whether the user has typed {@code make grade}. */
-  static boolean areOfMake() {
+  static boolean invokedByMake() {
     return "make".equals(System.getenv("GRADE_BY"));
   }
 
-  /** A message with make's variables instead of options, if the user has typed variables. */
-  static String inThoseOfMake(String message) {
-    if (!areOfMake()) {
+  /** Rewrites a message to name make's variables instead of options, if the user ran make. */
+  static String translateOptions(String message) {
+    if (!invokedByMake()) {
       return message;
     }
-    String said = message;
+    String translated = message;
     for (Map.Entry<String, String> each : VARIABLES.entrySet()) {
-      said =
-          said.replaceAll("option '" + each.getKey() + "'( \\(<?\\w+>?\\))?", each.getValue())
+      translated =
+          translated
+              .replaceAll("option '" + each.getKey() + "'( \\(<?\\w+>?\\))?", each.getValue())
               .replace(each.getKey(), each.getValue());
     }
-    return said;
+    return translated;
   }
 }

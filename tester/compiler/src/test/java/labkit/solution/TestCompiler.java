@@ -11,42 +11,42 @@ import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 
-/** Sources that are compiled for a test. */
-final class Compiled {
+/** Compiles sample sources for tests. */
+final class TestCompiler {
 
   private static final JavaCompiler COMPILER = ToolProvider.getSystemJavaCompiler();
 
-  /** One for all: it keeps what it has read of the JDK. */
+  /** Shared, because it caches the JDK's classes. */
   private static final StandardJavaFileManager MANAGER =
       COMPILER.getStandardFileManager(null, null, null);
 
-  private Compiled() {}
+  private TestCompiler() {}
 
   /** Compiles a source as the file {@code Raft.java}; returns the folder of its classes. */
-  static Path of(Path folder, String source) throws IOException {
+  static Path compile(Path folder, String source) throws IOException {
     Path file = Files.writeString(folder.resolve("Raft.java"), source);
-    return of(folder, List.of(file));
+    return compile(folder, List.of(file));
   }
 
-  /** Compiles many sources at once: the class Raft of the first one becomes Raft0, and so on. */
-  static Path ofAll(Path folder, List<String> sources) throws IOException {
+  /** Compiles many sources at once, renaming their Raft classes to Raft0, Raft1 and so on. */
+  static Path compileAll(Path folder, List<String> sources) throws IOException {
     List<Path> files = new ArrayList<>();
     for (String source : sources) {
       String name = "Raft" + files.size();
       files.add(
           Files.writeString(folder.resolve(name + ".java"), source.replaceAll("\\bRaft\\b", name)));
     }
-    return of(folder, files);
+    return compile(folder, files);
   }
 
-  /** What is found in the source with this number. */
-  static List<Rejection> in(int source, List<Rejection> found) {
+  /** The findings for the source with this index. */
+  static List<Rejection> rejectionsIn(int source, List<Rejection> found) {
     return found.stream()
         .filter(rejection -> rejection.file().endsWith("Raft" + source + ".java"))
         .toList();
   }
 
-  private static Path of(Path folder, List<Path> files) throws IOException {
+  private static Path compile(Path folder, List<Path> files) throws IOException {
     Path classes = Files.createDirectories(folder.resolve("classes"));
     StringWriter messages = new StringWriter();
     List<String> options =
@@ -62,9 +62,9 @@ final class Compiled {
     return classes;
   }
 
-  /** Compiles a solution, without the kit's files in it. */
-  static Path ofSolution(Path folder, Path solution) throws Exception {
+  /** Compiles a solution, leaving out its copies of kit files. */
+  static Path compileSolution(Path folder, Path solution) throws Exception {
     BuildRequest request = new BuildRequest(solution, Optional.empty(), List.of(), List.of());
-    return of(folder, List.copyOf(SolutionSources.of(request).files().values()));
+    return compile(folder, List.copyOf(SolutionSources.of(request).files().values()));
   }
 }

@@ -12,8 +12,8 @@ import labkit.grader.submissions.Submission;
 import labkit.runner.UsageException;
 import picocli.CommandLine.Option;
 
-/** The option that names the submissions of a class. */
-final class ClassOption {
+/** The {@code --submissions} option, shared by the commands that grade a class. */
+final class SubmissionsOption {
 
   @Option(
       names = "--submissions",
@@ -22,8 +22,8 @@ final class ClassOption {
       description = "A folder with one folder, zip or tar per student (make: SUBMISSIONS).")
   Path folder = Path.of("");
 
-  /** The ids of the class, at least one. Those that have results in OUT are kept. */
-  List<String> ids(OutFolder out) throws IOException {
+  /** The class's submission ids; throws if there are none. Ids with stored results stay stable. */
+  List<String> ids(ResultsFolder out) throws IOException {
     if (!Files.exists(folder)) {
       throw new UsageException("submissions folder not found: " + folder);
     }
@@ -39,11 +39,11 @@ final class ClassOption {
     return all;
   }
 
-  /** Reads the submissions with these ids: what the labs of the plan need of them. */
+  /** Reads these submissions, limited to the packages that the plan's labs need. */
   List<Submission> read(List<String> ids, GradingSettings settings) throws IOException {
     Map<String, Submission> all =
-        Submission.allIn(folder, settings.out()::has, settings.labs()).stream()
-            .map(submission -> settings.kit().complete(submission, settings.plan().given()))
+        Submission.readAll(folder, settings.out()::has, settings.labs()).stream()
+            .map(submission -> settings.kit().addGivenPackages(submission, settings.plan().given()))
             .collect(Collectors.toMap(Submission::id, submission -> submission));
     return ids.stream().map(id -> Objects.requireNonNull(all.get(id), id)).toList();
   }

@@ -10,9 +10,9 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Other programs export variables with the names of make's. */
+/** The grader must ignore unrelated environment variables that have the same names as make's. */
 @Tag("golden")
-class GradeVariablesTest {
+class MakeVariablesTest {
 
   private static final GoldenEntries WORDING = new GoldenEntries("grader-variables");
 
@@ -27,18 +27,18 @@ class GradeVariablesTest {
   }
 
   @Test
-  void buildGradeReadsNone() throws Exception {
-    Said said = GradeCommand.runWith(exported(), folder, "run");
-    assertThat(said.err()).startsWith("--submissions ").hasLineCount(1);
+  void buildGradeIgnoresTheEnvironment() throws Exception {
+    Said output = GradeCommand.runWith(exported(), folder, "run");
+    assertThat(output.err()).startsWith("--submissions ").hasLineCount(1);
   }
 
   @Test
-  void makeGradeReadsThoseThatWereTyped() throws Exception {
+  void makeGradeReadsOnlyCommandLineVariables() throws Exception {
     Map<String, String> variables = exported();
     variables.putAll(Map.of("GRADE_BY", "make", "GRADE_TYPED", "PLAN SUBMISSIONS OUT"));
     variables.put("SUBMISSIONS", "nowhere");
-    Said said = GradeCommand.runWith(variables, folder, "run");
-    assertThat(said.status()).isEqualTo(2);
-    WORDING.assertMatches("KEY is exported", said.err());
+    Said output = GradeCommand.runWith(variables, folder, "run");
+    assertThat(output.status()).isEqualTo(2);
+    WORDING.assertMatches("KEY is exported", output.err());
   }
 }

@@ -18,15 +18,15 @@ import java.util.Optional;
 import labkit.Lab;
 
 /**
- * Compiles the tests of labs with the classes of a solution, and keeps nothing. So it is known
- * before any run what the tests need and the solution lacks, such as a file of an earlier lab.
+ * Checks that the labs' tests compile against a solution, without keeping the classes. This reveals
+ * before any run that the solution lacks something, such as a file from an earlier lab.
  *
- * <p>The grader runs it in a sandbox: {@code LabTests SOURCES CLASSES TESTCLASS...} prints a line
- * for each test class that does not compile: its name, a space, and the reason.
+ * <p>The grader runs it in a sandbox as {@code LabTestCheck SOURCES CLASSES TESTCLASS...}. For each
+ * test class that does not compile, it prints the name, a space and the reason.
  */
-public final class LabTests {
+public final class LabTestCheck {
 
-  private LabTests() {}
+  private LabTestCheck() {}
 
   public static void main(String[] arguments) {
     List<String> words = List.of(arguments);
@@ -34,7 +34,7 @@ public final class LabTests {
         .forEach((testClass, reason) -> System.out.println(testClass + " " + reason));
   }
 
-  /** The labs to which a solution with these classes was written. */
+  /** The labs that a compiled solution implements. */
   public static List<Lab> labsOf(Path classes) throws IOException {
     List<Lab> all = Lab.all();
     List<Lab> labs = new ArrayList<>();
@@ -46,7 +46,7 @@ public final class LabTests {
     return labs;
   }
 
-  /** Whether there is a lab's package. A solution may have one of its own with the same name. */
+  /** Whether the classes include a lab's package, and not an unrelated one of the same name. */
   private static boolean hasPackage(Path classes, String name) throws IOException {
     Path folder = classes.resolve(name);
     if (!Files.isDirectory(folder) || !Lab.LATER_PACKAGES.contains(name)) {
@@ -66,7 +66,7 @@ public final class LabTests {
     return false;
   }
 
-  /** Requires that the tests of all labs compile of which a solution has the package. */
+  /** Throws unless the tests compile for every lab that the solution implements. */
   static void requireCompiling(Path classes, List<Path> libraries)
       throws SolutionRejectedException, IOException {
     List<Path> all = new ArrayList<>(libraries);
@@ -75,12 +75,12 @@ public final class LabTests {
     Map<String, String> problems =
         problems(labs.stream().map(Lab::testClass).toList(), Lab.TESTS, all);
     if (!problems.isEmpty()) {
-      throw new SolutionRejectedException(sentences(problems, labs));
+      throw new SolutionRejectedException(describeProblems(problems, labs));
     }
   }
 
-  /** A sentence for each reason, with the labs that have it. */
-  public static List<String> sentences(Map<String, String> problems, List<Lab> labs) {
+  /** Returns one message per distinct reason, naming the labs it affects. */
+  public static List<String> describeProblems(Map<String, String> problems, List<Lab> labs) {
     Map<String, List<String>> byReason = new LinkedHashMap<>();
     problems.forEach((testClass, reason) ->
         labs.stream()
@@ -96,10 +96,10 @@ public final class LabTests {
   }
 
   /**
-   * The test classes that do not compile, with the reasons.
+   * Maps each test class that does not compile to the reason.
    *
-   * @param sources their source root
-   * @param classes the classes of a solution, and the libraries that it uses
+   * @param sources the tests' source root
+   * @param classes the solution's classes and libraries
    */
   private static Map<String, String> problems(
       List<String> tests, Path sources, List<Path> classes) {
@@ -119,10 +119,11 @@ public final class LabTests {
     options.addAll(List.of("-sourcepath", sources.toString()));
     List<Path> files =
         tests.stream().map(test -> sources.resolve(test.replace('.', '/') + ".java")).toList();
-    Locale users = Locale.getDefault();
+    Locale userLocale = Locale.getDefault();
     Locale.setDefault(Locale.ENGLISH);
-    Optional<String> errors = Compilation.errorsIn(files, classes, options);
-    Locale.setDefault(users);
-    return errors.map(text -> CompilerErrors.ofTests(text.replace(sources + File.separator, "")));
+    Optional<String> errors = Compilation.compileSilently(files, classes, options);
+    Locale.setDefault(userLocale);
+    return errors.map(
+        text -> CompilerErrors.summarizeForTests(text.replace(sources + File.separator, "")));
   }
 }

@@ -38,15 +38,15 @@ import labkit.grader.submissions.SubmissionPreparation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One submission during a grading, from its files to its result.
+ * Takes one submission from its files to its result.
  *
- * <p>Threading: any thread may work on an assignment of its own. One thread calls the other
- * methods, before all assignments or after them.
+ * <p>Several threads may work on assignments at once. The other methods are called by one thread,
+ * either before or after all assignments.
  */
-final class SubmissionGrading implements WorkQueue.Source {
+final class SubmissionGrader implements WorkQueue.Source {
 
-  /** For fewer seeds, the start of another worker takes longer than their runs. */
-  private static final int LEAST_SHARED = 5;
+  /** With fewer seeds left, starting another worker takes longer than running them. */
+  private static final int MIN_SEEDS_TO_SHARE = 5;
 
   private final GradingSettings settings;
   private final Submission submission;
@@ -59,23 +59,23 @@ final class SubmissionGrading implements WorkQueue.Source {
   // Guarded by this.
   private RunJournal journal = new RunJournal();
   private final Queue<Assignment> waiting = new ArrayDeque<>();
-  private final Map<Assignment, Threads> running = new LinkedHashMap<>();
+  private final Map<Assignment, Claims> running = new LinkedHashMap<>();
   private long failedNanos;
 
-  SubmissionGrading(GradingSettings settings, Submission submission, GradingProgress progress) {
+  SubmissionGrader(GradingSettings settings, Submission submission, GradingProgress progress) {
     this.settings = settings;
     this.progress = progress;
     this.submission = submission;
     folder = settings.out().folder(submission.id());
-    identity = settings.marks().identity(submission.hash());
+    identity = settings.scorer().identity(submission.hash());
   }
 
   /** All seeds of a test on one Raft. Several threads may share them. */
   private record Assignment(PlannedTest test, RaftChoice raft) {}
 
-  /** The threads that work on an assignment, and the seeds that they run now. */
-  private static final class Threads {
-    private int count;
+  /** How many threads are working on an assignment, and which seeds they are running. */
+  private static final class Claims {
+    private int threads;
     private final Set<Integer> seeds = new HashSet<>();
   }
 
@@ -86,42 +86,45 @@ final class SubmissionGrading implements WorkQueue.Source {
   // ---- Before the runs
 
   /**
-   * Compiles the submission if necessary, and finds out which runs are missing. Returns sentences
-   * about problems of its journal.
+   * Compiles the submission if necessary, and works out which runs are missing. Returns messages
+   * about problems in its journal.
    */
   synchronized List<String> prepare(Sandbox sandbox) throws IOException {
     new StudentsFile(submission.students()).write(folder);
     if (submission.isRefused()) {
-      takeIn(sandbox);
+      compileAndVerify(sandbox);
       return List.of();
     }
-    Optional<IntakeFile> before = validIntake();
+    Optional<IntakeFile> before = reusableIntake();
     journal = RunJournal.read(folder, identity, settings.plan().isolation());
+    // Sort by lab, because switching labs needs a new worker.
     settings
         .plan()
         .tests()
-        .sorted(Comparator.comparingInt(test -> settings.testList().order(test.name())))
-        .forEach(test -> missing(test).ifPresent(waiting::add)); // each lab has its own workers
+        .sorted(Comparator.comparingInt(test -> settings.testList().sortIndex(test.name())))
+        .forEach(test -> nextAssignment(test).ifPresent(waiting::add));
     if (before.isPresent() && isCompiled() && waiting.isEmpty()) {
       return journal.problems();
     }
-    if (takeIn(sandbox).isRun()) {
+    if (compileAndVerify(sandbox).isRunnable()) {
       writer = JournalWriter.in(folder);
-      Files.deleteIfExists(folder.resolve(ReplaysFile.NAME)); // of other runs
+      Files.deleteIfExists(folder.resolve(ReplaysFile.NAME)); // they belong to earlier runs
     } else {
       waiting.clear();
     }
     return journal.problems();
   }
 
-  /** What an earlier grading has found out about the same files; empty if it may be outdated. */
-  private Optional<IntakeFile> validIntake() throws IOException {
-    List<String> allowedThen = AboutFile.read(folder).map(AboutFile::allowedCode).orElse(List.of());
+  /** The stored intake for the same files, kit and allowed code; empty if it may be stale. */
+  private Optional<IntakeFile> reusableIntake() throws IOException {
+    List<String> previouslyAllowed =
+        AboutFile.read(folder).map(AboutFile::allowedCode).orElse(List.of());
     return IntakeFile.read(folder)
         .filter(known -> known.submission().equals(submission.hash()))
-        .filter(known -> known.kit().equals(settings.kit().hash()) && allowedThen.equals(allowed()))
-        // A rejection may not hold under today's plan or build/allowed.
-        .filter(IntakeFile::isRun);
+        .filter(known ->
+            known.kit().equals(settings.kit().hash()) && previouslyAllowed.equals(allowed()))
+        // A rejection may no longer hold under the current plan or build/allowed.
+        .filter(IntakeFile::isRunnable);
   }
 
   private boolean isCompiled() throws IOException {
@@ -129,8 +132,7 @@ final class SubmissionGrading implements WorkQueue.Source {
         && SubmissionPreparation.isUpToDate(folder, settings.labs());
   }
 
-  /** Compiles and verifies the submission, and stores the outcome. */
-  private IntakeFile takeIn(Sandbox sandbox) throws IOException {
+  private IntakeFile compileAndVerify(Sandbox sandbox) throws IOException {
     IntakeFile intake =
         new SubmissionPreparation(settings.kit(), sandbox, settings.rafts())
             .prepare(submission, folder, allowed(), settings.labs());
@@ -142,14 +144,13 @@ final class SubmissionGrading implements WorkQueue.Source {
     return settings.plan().allowedCode(id());
   }
 
-  /** The first Raft on which runs of a test are missing. */
-  private synchronized Optional<Assignment> missing(PlannedTest test) {
-    return settings.marks().missing(test, journal).map(raft -> new Assignment(test, raft));
+  private synchronized Optional<Assignment> nextAssignment(PlannedTest test) {
+    return settings.scorer().nextRaftToRun(test, journal).map(raft -> new Assignment(test, raft));
   }
 
   // ---- Runs
 
-  /** Prefers a lab of which no other thread runs tests. */
+  /** Prefers a lab that no other thread is testing. */
   @Override
   public synchronized Optional<Job> take() {
     Set<String> others = running.keySet().stream().map(this::testClass).collect(Collectors.toSet());
@@ -159,10 +160,10 @@ final class SubmissionGrading implements WorkQueue.Source {
             .findFirst()
             .or(() -> Optional.ofNullable(waiting.peek()));
     next.ifPresent(waiting::remove);
-    return next.map(this::join);
+    return next.map(this::joinAssignment);
   }
 
-  /** Each has a worker of its own, and to start one takes as long as some runs. */
+  /** Each test class needs its own worker, and starting one costs as much as several runs. */
   private String testClass(Assignment assignment) {
     return settings.lab(assignment.test().name()).testClass();
   }
@@ -170,36 +171,36 @@ final class SubmissionGrading implements WorkQueue.Source {
   @Override
   public synchronized Optional<Job> share() {
     return running.keySet().stream()
-        .filter(assignment -> seedsLeft(assignment).count() >= LEAST_SHARED)
+        .filter(assignment -> seedsLeft(assignment).count() >= MIN_SEEDS_TO_SHARE)
         .findFirst()
-        .map(this::join);
+        .map(this::joinAssignment);
   }
 
-  private Job join(Assignment assignment) {
-    running.computeIfAbsent(assignment, _ -> new Threads()).count++;
-    return runner -> work(assignment, runner);
+  private Job joinAssignment(Assignment assignment) {
+    running.computeIfAbsent(assignment, _ -> new Claims()).threads++;
+    return runner -> runAssignment(assignment, runner);
   }
 
   @Override
-  public synchronized boolean isDecided() {
+  public synchronized boolean isDone() {
     return running.isEmpty() && waiting.isEmpty();
   }
 
   @Override
-  public synchronized Duration failed() {
+  public synchronized Duration failedRunTime() {
     return Duration.ofNanos(failedNanos);
   }
 
   /**
-   * Works on an assignment until no seed is left, or until others should come first, because its
-   * failures take long.
+   * Runs an assignment's seeds until none are left, or until its failures have taken so long that
+   * other submissions should go first.
    */
-  private void work(Assignment assignment, SubmissionRunner runner)
+  private void runAssignment(Assignment assignment, SubmissionRunner runner)
       throws IOException, MachineException {
     String test = assignment.test().name();
     String classPath = classPath(assignment.raft());
-    Duration enough = failed().plus(WorkQueue.LONG);
-    OptionalInt k = begin(assignment);
+    Duration failureBudget = failedRunTime().plus(WorkQueue.SLOW_FAILURE_THRESHOLD);
+    OptionalInt k = claimSeed(assignment);
     while (k.isPresent()) {
       RunKey key = new RunKey(test, assignment.raft(), k.getAsInt());
       long seed = settings.key().seed(settings.plan().name(), test, key.k());
@@ -208,56 +209,59 @@ final class SubmissionGrading implements WorkQueue.Source {
       Objects.requireNonNull(writer).add(run);
       synchronized (this) {
         journal.add(run);
-        threads(assignment).seeds.remove(key.k());
+        claims(assignment).seeds.remove(key.k());
         failedNanos += run.hasFailed() ? System.nanoTime() - startNanos : 0;
       }
-      progress.run();
-      k = failed().compareTo(enough) < 0 ? begin(assignment) : OptionalInt.empty();
+      progress.countRun();
+      k =
+          failedRunTime().compareTo(failureBudget) < 0
+              ? claimSeed(assignment)
+              : OptionalInt.empty();
     }
-    leave(assignment);
+    leaveAssignment(assignment);
   }
 
-  private synchronized Threads threads(Assignment assignment) {
+  private synchronized Claims claims(Assignment assignment) {
     return Objects.requireNonNull(running.get(assignment));
   }
 
-  /** Chooses the next seed, which no other thread runs from now on. */
-  private synchronized OptionalInt begin(Assignment assignment) {
+  private synchronized OptionalInt claimSeed(Assignment assignment) {
     OptionalInt next = seedsLeft(assignment).findFirst();
-    next.ifPresent(threads(assignment).seeds::add);
+    next.ifPresent(claims(assignment).seeds::add);
     return next;
   }
 
-  // Guarded by this. Seeds after one that still runs may turn out not to count, as the plan may say
-  // to stop before them.
+  // Guarded by this. Seeds after one that is still running may end up not counting, if its outcome
+  // triggers an early stop.
   private IntStream seedsLeft(Assignment assignment) {
     PlannedTest test = assignment.test();
-    OptionalInt first = journal.record(test, assignment.raft(), settings.plan().stops()).missing();
+    OptionalInt first =
+        journal.countedRuns(test, assignment.raft(), settings.plan().stops()).nextSeed();
     return first.isEmpty()
         ? IntStream.empty()
         : IntStream.rangeClosed(first.getAsInt(), test.seeds())
-            .filter(k -> !threads(assignment).seeds.contains(k))
+            .filter(k -> !claims(assignment).seeds.contains(k))
             .filter(k -> journal.run(new RunKey(test.name(), assignment.raft(), k)).isEmpty());
   }
 
-  private synchronized void leave(Assignment assignment) {
-    Threads threads = threads(assignment);
-    threads.count--;
-    if (threads.count == 0) {
+  private synchronized void leaveAssignment(Assignment assignment) {
+    Claims claims = claims(assignment);
+    claims.threads--;
+    if (claims.threads == 0) {
       running.remove(assignment);
-      missing(assignment.test()).ifPresent(waiting::add); // perhaps on another Raft
+      nextAssignment(assignment.test()).ifPresent(waiting::add); // perhaps on another Raft
     }
   }
 
   // ---- After the runs
 
-  /** Computes and writes the result, only from files in the submission's folder. */
+  /** Computes and writes the result, using only the files in the submission's folder. */
   SubmissionResult finish() throws IOException {
     if (writer != null) {
       writer.close();
     }
-    SubmissionResult result = settings.results().of(intake());
-    settings.results().write(result);
+    SubmissionResult result = settings.calculator().compute(intake());
+    settings.calculator().write(result);
     return result;
   }
 
@@ -266,26 +270,25 @@ final class SubmissionGrading implements WorkQueue.Source {
         .orElseThrow(() -> new IOException(folder + " has no " + IntakeFile.NAME));
   }
 
-  /** The tests whose audit with processes is still missing after all runs. */
   List<String> missingAudits() throws IOException {
-    return settings.results().missingAudits(intake());
+    return settings.calculator().missingAudits(intake());
   }
 
-  /** Runs the missing audits, each several times if necessary. */
+  /** Runs the remaining audits, retrying each one as necessary. */
   void audit(Auditor auditor) throws IOException, MachineException {
     for (List<String> missing = missingAudits(); !missing.isEmpty(); missing = missingAudits()) {
       String test = missing.getFirst();
-      record(auditor.audit(settings.lab(test), test, classPaths(test)));
+      recordFinding(auditor.audit(settings.lab(test), test, classPaths(test)));
     }
   }
 
   /**
-   * Runs a test of the audit once. Only success is a finding. Returns whether the audit is now
-   * finished, which only one of several threads learns.
+   * Makes one audit attempt, and records only a pass. Returns true to the one thread whose attempt
+   * completes the submission's audit.
    */
   boolean tryAudit(Auditor auditor, String test) throws IOException, MachineException {
     Finding finding = auditor.audit(settings.lab(test), test, classPaths(test), 1);
-    return finding.agrees() && record(finding);
+    return finding.hasPassed() && recordFinding(finding);
   }
 
   private List<String> classPaths(String test) {
@@ -296,9 +299,9 @@ final class SubmissionGrading implements WorkQueue.Source {
     return Objects.requireNonNull(settings.classPaths(id()).get(raft), folder + " has no classes");
   }
 
-  /** Keeps a finding. Returns whether no other audit is missing. */
-  private synchronized boolean record(Finding finding) throws IOException {
-    settings.results().audit(finish()).with(finding).write(folder);
+  /** Returns whether the audit is now complete. */
+  private synchronized boolean recordFinding(Finding finding) throws IOException {
+    settings.calculator().audit(finish()).with(finding).write(folder);
     return missingAudits().isEmpty();
   }
 }

@@ -7,7 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-class MemoryShareTest {
+class MemoryBudgetTest {
 
   @ParameterizedTest
   @CsvSource({
@@ -18,17 +18,18 @@ class MemoryShareTest {
     "16384, 256,  24, false, 256",
     "256,   1024, 1,  true,  128"
   })
-  void runsAreAsManyAsFit(long totalMb, int heapMb, int runs, boolean isSmall, int fittingHeapMb) {
-    MemoryShare memory = new MemoryShare(totalMb, new RunLimits(20, heapMb, 50));
+  void limitsRunsAndHeapToTheAvailableMemory(
+      long totalMb, int heapMb, int runs, boolean fitsOnlyOne, int fittingHeapMb) {
+    MemoryBudget memory = new MemoryBudget(totalMb, new RunLimits(20, heapMb, 50));
 
-    assertThat(memory.fitting()).isEqualTo(new RunLimits(20, fittingHeapMb, 50));
+    assertThat(memory.effectiveLimits()).isEqualTo(new RunLimits(20, fittingHeapMb, 50));
 
-    assertThat(memory.mostRuns()).isEqualTo(runs);
-    assertThat(memory.isSmall()).isEqualTo(isSmall);
+    assertThat(memory.maxParallelRuns()).isEqualTo(runs);
+    assertThat(memory.fitsOnlyOneWorker()).isEqualTo(fitsOnlyOne);
   }
 
   @Test
-  void theMachineHasSome() {
-    assertThat(MemoryShare.of(RunLimits.DEFAULT).totalMb()).isPositive();
+  void detectsTheMachinesMemory() {
+    assertThat(MemoryBudget.of(RunLimits.DEFAULT).totalMb()).isPositive();
   }
 }

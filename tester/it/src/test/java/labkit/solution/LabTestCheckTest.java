@@ -11,8 +11,8 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Who hands in too few files learns it before the grading, and learns which ones. */
-class LabTestsTest {
+/** A student who submits too few files is told which are missing, before grading starts. */
+class LabTestCheckTest {
 
   @TempDir private Path folder;
 
@@ -26,7 +26,7 @@ class LabTestsTest {
 
   @Tag("long")
   @Test
-  void missingFilesAreNamed() throws Exception {
+  void namesMissingFiles() throws Exception {
     without("kvsrv/Lock.java", "ada");
     without("raft/Raft.java", "bob");
     Path cyd = without("kvsrv/KvServer.java", "cyd");
@@ -37,7 +37,7 @@ class LabTestsTest {
         .containsPattern("cyd: .*kvsrv1, lock1, shardkv, torture2, torture5 ")
         .contains("0 accepted");
     assertThat(TypedCommand.run("make SOLUTION=" + cyd + " check-submission"))
-        .satisfies(said -> assertThat(said.text()).contains("kvsrv/KvServer.java"))
-        .satisfies(said -> assertThat(said.status()).isNotZero());
+        .satisfies(output -> assertThat(output.text()).contains("kvsrv/KvServer.java"))
+        .satisfies(output -> assertThat(output.status()).isNotZero());
   }
 }

@@ -10,12 +10,12 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 
 /**
- * Writes sixteen submissions as teachers get them: from learning systems, from clones and by
- * e-mail. Each has the same files.
+ * Writes the same solution in sixteen ways that instructors receive one: from LMSs, as git clones
+ * and by email.
  */
-public final class ClassForms {
+public final class SampleUploads {
 
-  /** The ids of the submissions and the names as they came. */
+  /** Maps each submission's id to the student's name as submitted. */
   public static final Map<String, String> NAMES =
       new TreeMap<>(
           Map.ofEntries(
@@ -52,54 +52,58 @@ public final class ClassForms {
   private final Path folder;
   private final Map<String, byte[]> files;
 
-  private ClassForms(Path folder, Map<String, byte[]> files) {
+  private SampleUploads(Path folder, Map<String, byte[]> files) {
     this.folder = folder;
     this.files = files;
   }
 
   /**
-   * Writes the submissions to a folder.
-   *
-   * @param files those of a solution, by their paths below its source root
+   * @param files the solution's files, by relative path
    */
   public static void write(Path folder, Map<String, byte[]> files) throws IOException {
-    ClassForms forms = new ClassForms(folder, files);
-    forms.writePlain();
-    forms.writeMoodle();
-    forms.writeCanvas();
-    forms.writeBlackboard();
-    forms.writeOthers();
+    SampleUploads uploads = new SampleUploads(folder, files);
+    uploads.writePlain();
+    uploads.writeMoodle();
+    uploads.writeCanvas();
+    uploads.writeBlackboard();
+    uploads.writeOthers();
   }
 
   private void writePlain() throws IOException {
     put("ada", files);
-    put("bob.zip", below("lab3/src/main/java/"));
+    put("bob.zip", prefixed("lab3/src/main/java/"));
     put("cyd.tar.gz", files);
     put("王芳.zip", files);
     Map<String, byte[]> old = new LinkedHashMap<>(files);
-    old.computeIfPresent("raft/Raft.java", (_, text) -> inWindows("// für Übung 3\n", text));
+    old.computeIfPresent("raft/Raft.java", (_, text) -> inWindows1252("// für Übung 3\n", text));
     put("Müller", old);
-    Map<String, byte[]> mac = below("lab3/");
-    mac.put("__MACOSX/lab3/raft/._Raft.java", Packed.bytes("Mac OS X"));
+    Map<String, byte[]> mac = prefixed("lab3/");
+    mac.put("__MACOSX/lab3/raft/._Raft.java", TestArchives.bytes("Mac OS X"));
     mac.put("lab3/.DS_Store", new byte[9]);
     mac.put("lab3/raft/._Raft.java", new byte[9]);
     put("eve.zip", mac);
   }
 
-  private static byte[] inWindows(String comment, byte[] text) {
+  private static byte[] inWindows1252(String comment, byte[] text) {
     String all = comment + new String(text, StandardCharsets.UTF_8);
     return all.getBytes(Charset.forName("windows-1252"));
   }
 
   private void writeMoodle() throws IOException {
     put("Doe Jane_1234501_assignsubmission_file_/lab3.zip", files);
-    put("Doe Jane_1234501_assignsubmission_file_/report.pdf", Packed.bytes("%PDF-1.4"));
-    put("Doe Jane_1234501_assignsubmission_onlinetext_/onlinetext.html", Packed.bytes("Hello"));
+    put("Doe Jane_1234501_assignsubmission_file_/report.pdf", TestArchives.bytes("%PDF-1.4"));
+    put(
+        "Doe Jane_1234501_assignsubmission_onlinetext_/onlinetext.html",
+        TestArchives.bytes("Hello"));
     put("Roe John_1234502_assignsubmission_file_/lab3.zip", unfinished());
     put("Roe John_1234502_assignsubmission_file_/lab3-final.zip", files);
     put(
         "李伟_1234503_assignsubmission_file_/lab3.zip",
-        Map.of("lab3/lab3.zip", Packed.zip(files), "lab3/readme.txt", Packed.bytes("unzip twice")));
+        Map.of(
+            "lab3/lab3.zip",
+            TestArchives.zip(files),
+            "lab3/readme.txt",
+            TestArchives.bytes("unzip twice")));
   }
 
   private void writeCanvas() throws IOException {
@@ -114,43 +118,44 @@ public final class ClassForms {
   private void writeBlackboard() throws IOException {
     String first = "Lab3_jdoe_attempt_2026-11-01-23-59-59";
     String second = "Lab3_jdoe_attempt_2026-11-02-10-11-12";
-    put(first + ".txt", Packed.bytes("Name: Jo Doe (jdoe)"));
+    put(first + ".txt", TestArchives.bytes("Name: Jo Doe (jdoe)"));
     put(first + "_lab3.zip", unfinished());
-    put(second + ".txt", Packed.bytes("Name: Jo Doe (jdoe)"));
+    put(second + ".txt", TestArchives.bytes("Name: Jo Doe (jdoe)"));
     put(second + "_lab3.zip", files);
   }
 
   private void writeOthers() throws IOException {
     put("77001-88002 - Ann Lee - Nov 2, 2026 1011 AM/lab3.zip", files);
     put("77001-88002 - Ann Lee - Nov 1, 2026 911 PM/lab3.zip", unfinished());
-    put("index.html", Packed.bytes("<html>"));
+    put("index.html", TestArchives.bytes("<html>"));
     put("submission_57136234", files);
-    put("submission_metadata.yml", Packed.bytes(GRADESCOPE));
+    put("submission_metadata.yml", TestArchives.bytes(GRADESCOPE));
     put("lab3-octocat/src/main/java", files);
-    put("lab3-octocat/.git/config", Packed.bytes("[core]"));
-    put("lab3-octocat/src/test/java/raft/RaftTest.java", Packed.bytes("package raft;"));
+    put("lab3-octocat/.git/config", TestArchives.bytes("[core]"));
+    put("lab3-octocat/src/test/java/raft/RaftTest.java", TestArchives.bytes("package raft;"));
     for (Map.Entry<String, byte[]> file : files.entrySet()) {
       put("Иван Петров/" + file.getKey().replaceFirst(".*/", ""), file.getValue());
     }
   }
 
-  /** A version without a whole class, which does not compile. */
+  /** A version that does not compile. */
   private Map<String, byte[]> unfinished() {
     return files.entrySet().stream()
-        .collect(Collectors.toMap(Map.Entry::getKey, _ -> Packed.bytes("package raft; class {")));
+        .collect(
+            Collectors.toMap(Map.Entry::getKey, _ -> TestArchives.bytes("package raft; class {")));
   }
 
-  private Map<String, byte[]> below(String above) {
-    Map<String, byte[]> below = new LinkedHashMap<>();
-    files.forEach((path, bytes) -> below.put(above + path, bytes));
-    return below;
+  private Map<String, byte[]> prefixed(String prefix) {
+    Map<String, byte[]> result = new LinkedHashMap<>();
+    files.forEach((path, bytes) -> result.put(prefix + path, bytes));
+    return result;
   }
 
   private void put(String name, Map<String, byte[]> packed) throws IOException {
-    Packed.put(folder, name, packed);
+    TestArchives.put(folder, name, packed);
   }
 
   private void put(String path, byte[] bytes) throws IOException {
-    Packed.put(folder, path, bytes);
+    TestArchives.put(folder, path, bytes);
   }
 }

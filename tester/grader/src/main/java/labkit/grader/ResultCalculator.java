@@ -15,39 +15,39 @@ import labkit.grader.marks.RunJournal;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.SubmissionResult.Status;
 
-/** Computes results from the files in the folder of a grading. */
-record ComputedResults(Marks marks, OutFolder out) {
+/** Computes results from nothing but the files in the results folder. */
+record ResultCalculator(Marks scorer, ResultsFolder out) {
 
-  SubmissionResult of(IntakeFile intake) throws IOException {
+  SubmissionResult compute(IntakeFile intake) throws IOException {
     SubmissionResult result = withoutAudit(intake);
     return hasAudits()
-        ? Audits.withUnaudited(
-            audits().audited(result, audit(result)), marks.plan().labs(marks.testList()))
+        ? Audits.noteUnauditedLabs(
+            audits().apply(result, audit(result)), scorer.plan().labs(scorer.testList()))
         : result;
   }
 
-  /** Computes and writes all results. Returns the exit status. */
+  /** Recomputes every stored result, and returns the exit status. */
   int merge() throws IOException {
     List<String> ids = out.ids();
     Summary summary = new Summary();
     summary.expect(ids.size());
-    // All are computed before any is written: a journal may have what this kit does not know.
+    // Compute everything before writing anything, in case a journal turns out to be unsupported.
     List<SubmissionResult> all = new ArrayList<>();
     for (String id : ids) {
       Optional<IntakeFile> intake = IntakeFile.read(out.folder(id));
       if (intake.isPresent()) {
-        all.add(of(intake.get()));
+        all.add(compute(intake.get()));
       } else {
         System.err.println(id + ": intake.json is corrupt; regrade this submission");
       }
     }
-    keepEarlierMarks(ids);
+    flagOutdatedGrades(ids);
     for (SubmissionResult result : all) {
       for (String problem : write(result)) {
         System.err.println(result.id() + ": " + problem);
       }
       summary.add(result);
-      System.out.println(Summary.lineOf(result));
+      System.out.println(Summary.lineFor(result));
     }
     out.writeManifest();
     out.writeReports();
@@ -56,20 +56,20 @@ record ComputedResults(Marks marks, OutFolder out) {
   }
 
   private Audits audits() {
-    return new Audits(marks.plan().raft());
+    return new Audits(scorer.plan().raft());
   }
 
   private boolean hasAudits() {
-    return marks.plan().audit() != AuditChoice.NONE;
+    return scorer.plan().audit() != AuditChoice.NONE;
   }
 
   private SubmissionResult withoutAudit(IntakeFile intake) throws IOException {
-    return marks.of(
-        intake, intake.isRun() ? journal(intake.id(), intake.submission()) : new RunJournal());
+    return scorer.of(
+        intake, intake.isRunnable() ? journal(intake.id(), intake.submission()) : new RunJournal());
   }
 
   private RunJournal journal(String id, String submission) throws IOException {
-    return RunJournal.read(out.folder(id), marks.identity(submission), marks.plan().isolation());
+    return RunJournal.read(out.folder(id), scorer.identity(submission), scorer.plan().isolation());
   }
 
   List<String> missingAudits(IntakeFile intake) throws IOException {
@@ -81,47 +81,47 @@ record ComputedResults(Marks marks, OutFolder out) {
   }
 
   AuditFile audit(SubmissionResult result) throws IOException {
-    return AuditFile.of(out.folder(result.id()), result, marks.plan().isolation());
+    return AuditFile.read(out.folder(result.id()), result, scorer.plan().isolation());
   }
 
   /**
-   * Says in the marks of these submissions that they are those of an earlier plan, unless they are
-   * of this one. They stay until the runs for this plan are made.
+   * Flags any of these grades that were computed with a different plan. They stand until the runs
+   * for the current plan have finished.
    */
-  void keepEarlierMarks(Collection<String> ids) throws IOException {
+  void flagOutdatedGrades(Collection<String> ids) throws IOException {
     for (String id : ids) {
-      Optional<SubmissionResult> mark = mark(id);
-      if (mark.isPresent() && !mark.get().plan().hash().equals(marks.plan().hash())) {
-        mark.get().ofEarlierPlan().write(out.folder(id));
+      Optional<SubmissionResult> grade = storedGrade(id);
+      if (grade.isPresent() && !grade.get().plan().hash().equals(scorer.plan().hash())) {
+        grade.get().ofEarlierPlan().write(out.folder(id));
       }
     }
   }
 
   /**
-   * Writes a result. If runs are missing because the plan is new or lines of the journal are
-   * damaged, a mark of the same files, kit and key is kept.
+   * Writes a result. If runs are missing because the plan has changed or the journal is corrupt, it
+   * keeps any existing grade for the same files, kit and key instead.
    *
-   * @return sentences about the damaged lines; none if no run is missing
+   * @return messages about corrupt journal lines; empty if no run is missing
    */
   List<String> write(SubmissionResult result) throws IOException {
     String id = result.id();
-    noteUncounted(id);
+    recordWaivedTests(id);
     if (result.status() != Status.INCOMPLETE) {
       result.write(out.folder(id));
       return List.of();
     }
-    List<String> damage = new ArrayList<>(journal(id, result.submission()).damage());
-    Optional<SubmissionResult> mark = mark(id).filter(before -> isOfSameFiles(before, result));
-    if (mark.isPresent() && !damage.isEmpty()) {
-      damage.add("keeping the previous grade; regrade this submission to repeat the lost runs");
-    } else if (mark.isEmpty() || !mark.get().isOfEarlierPlan()) {
+    List<String> problems = new ArrayList<>(journal(id, result.submission()).corruptLines());
+    Optional<SubmissionResult> grade =
+        storedGrade(id).filter(before -> hasSameInputs(before, result));
+    if (grade.isPresent() && !problems.isEmpty()) {
+      problems.add("keeping the previous grade; regrade this submission to repeat the lost runs");
+    } else if (grade.isEmpty() || !grade.get().isOfEarlierPlan()) {
       result.write(out.folder(id));
     }
-    return damage;
+    return problems;
   }
 
-  /** The mark that a submission has already. */
-  private Optional<SubmissionResult> mark(String id) throws IOException {
+  private Optional<SubmissionResult> storedGrade(String id) throws IOException {
     try {
       return Optional.of(SubmissionResult.read(out.folder(id)))
           .filter(before -> before.status() == Status.GRADED);
@@ -130,16 +130,17 @@ record ComputedResults(Marks marks, OutFolder out) {
     }
   }
 
-  private static boolean isOfSameFiles(SubmissionResult one, SubmissionResult other) {
+  private static boolean hasSameInputs(SubmissionResult one, SubmissionResult other) {
     return one.submission().equals(other.submission())
         && one.kit().equals(other.kit())
         && one.keyHash().equals(other.keyHash());
   }
 
-  /** Lists the tests that do not count for a submission beside what else it is allowed. */
-  private void noteUncounted(String id) throws IOException {
+  /** Records the waived tests in about.json, alongside the submission's other allowances. */
+  private void recordWaivedTests(String id) throws IOException {
     Optional<AboutFile> before = AboutFile.read(out.folder(id));
-    Optional<AboutFile> now = before.map(about -> about.withUncounted(marks.plan().uncounted(id)));
+    Optional<AboutFile> now =
+        before.map(about -> about.withWaivedTests(scorer.plan().waivedTests(id)));
     if (!now.equals(before)) {
       now.orElseThrow().write(out.folder(id));
     }

@@ -23,7 +23,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 @Tag("golden")
-class MarksTest {
+class ScorerTest {
 
   private static final GoldenEntries WORDING = new GoldenEntries("score-explanations");
 
@@ -54,7 +54,7 @@ class MarksTest {
     "100, 0.5, 1,      0.963,  1",
     "100, 1,   1,      0.963,  1"
   })
-  void aTestIsWorthWhatIsAboveTheFloor(
+  void creditsOnlyThePassRateAboveTheFloor(
       int passed, double floor, double credit, double low, double high) {
     Plan plan = plan(part("3A", new PlannedTest(FIRST, 8, SEEDS, floor)));
 
@@ -68,12 +68,12 @@ class MarksTest {
   }
 
   @Test
-  void failuresThatAreAlikeStandTogether() {
+  void groupsSimilarFailures() {
     Plan plan = plan(part("3A", new PlannedTest(FIRST, 8, 4, 0)));
-    journal.add(Lines.failed(FIRST, 1, "server 3 is no leader"));
-    journal.add(Lines.passed(FIRST, 2));
-    journal.add(Lines.failed(FIRST, 3, "two leaders"));
-    journal.add(Lines.failed(FIRST, 4, "server 0 is no leader"));
+    journal.add(RunFixtures.failed(FIRST, 1, "server 3 is no leader"));
+    journal.add(RunFixtures.passed(FIRST, 2));
+    journal.add(RunFixtures.failed(FIRST, 3, "two leaders"));
+    journal.add(RunFixtures.failed(FIRST, 4, "server 0 is no leader"));
 
     assertThat(result(plan, journal).tests().getFirst().failures())
         .containsExactly(
@@ -82,15 +82,15 @@ class MarksTest {
   }
 
   @Test
-  void whatAPartNeedsMustHaveHalfOfItsPoints() {
+  void aPrerequisiteMustEarnHalfItsPoints() {
     assertThat(partsWith(60)).last().extracting(PartResult::points).isEqualTo(4.0);
     PartResult without = partsWith(50).getLast();
     assertThat(without.points()).isZero();
     WORDING.assertMatches("a needed part has less than half", without.why());
   }
 
-  private List<PartResult> partsWith(int passedOfNeeded) {
-    SubmissionResult result = result(twoParts(RaftSetting.OWN), passedOfNeeded, SEEDS);
+  private List<PartResult> partsWith(int passedInPrerequisite) {
+    SubmissionResult result = result(twoParts(RaftSetting.OWN), passedInPrerequisite, SEEDS);
     assertThat(result.points().getAsDouble())
         .isEqualTo(result.parts().stream().mapToDouble(PartResult::points).sum());
     return result.parts();
@@ -106,7 +106,7 @@ class MarksTest {
 
   @ParameterizedTest
   @CsvSource({"100, 100, 8", "0,   100, 0", "50,  100, 3.24", "100, 50,  3.24", "0,   0,   0"})
-  void whatPassesWithoutAPartIsWorthNothing(int first, int second, double points) {
+  void subtractsTheFloorFromTheWholePart(int first, int second, double points) {
     Plan plan = plan(strictPart("3A", test(FIRST, 4), new PlannedTest(SECOND, 4, SEEDS, 1)));
 
     assertLastPart(
@@ -114,29 +114,29 @@ class MarksTest {
   }
 
   @Test
-  void aMistakeOfAnEarlierPartCostsNothingInALaterOne() {
+  void aBugInAnEarlierPartCostsNothingInALaterOne() {
     Plan plan = plan(PART_3A, strictPart("4A", test(SECOND, 3), after("3A", "TestSpeed4B", 1)));
 
     assertLastPart("a failed test is excused", result(plan, 99, SEEDS, 10), 4, 4);
     assertThat(result(plan, SEEDS, SEEDS, 10).parts().getLast().points()).isLessThan(3);
   }
 
-  /** There the submission's own Raft is not used, so its mistakes excuse nothing. */
+  /** The submission's Raft is not used there, so its bugs excuse nothing. */
   @ParameterizedTest
   @CsvSource({"OWN, 4, 8", "GIVEN, 3.09, 8", "BOTH, 3.09, 8"})
-  void aMistakeOfRaftExcusesNoTestOnTheKitsRaft(RaftSetting rafts, double of4A, double of4B) {
+  void aRaftBugExcusesNoTestOnTheKitsRaft(RaftSetting rafts, double points4A, double points4B) {
     LabPart rsm = part("4A", test(SECOND, 3), after("3A", "TestRestartReplay4A", 1));
     LabPart service = part("4B", test("TestBasic4B", 4), after("4A", "TestSpeed4B", 4));
     Plan plan = plan(rafts, StopRules.DEFAULT, PART_3A, rsm, service);
 
     assertThat(result(plan, 99, SEEDS, 10, SEEDS, 10).parts())
         .extracting(PartResult::points)
-        .endsWith(of4A, of4B);
+        .endsWith(points4A, points4B);
   }
 
-  /** Else it would have no points, whatever its tests say. */
+  /** Otherwise the part would earn nothing, even if all its tests passed. */
   @Test
-  void testsThatAreAllAfterAPartWithAMistakeCount() {
+  void excusesNoTestIfNothingElseWouldCarryPoints() {
     PlannedTest worthless = new PlannedTest("TestSpeed4B", 1, SEEDS, 1);
     Plan plan = plan(PART_3A, strictPart("4A", after("3A", SECOND, 3), worthless));
 
@@ -144,9 +144,9 @@ class MarksTest {
     assertLastPart("no test can be excused", result(plan, 99, 0, SEEDS), 0, 4);
   }
 
-  /** A mistake of 3A fails a test of 4A, which does not count, and so also one that is after 4A. */
+  /** A bug in 3A excuses a test in 4A, which in turn excuses a test that comes after 4A. */
   @Test
-  void aMistakeCostsNothingInAPartThatIsAfterALaterOne() {
+  void excusesTestsTransitively() {
     Plan plan =
         plan(
             PART_3A,
@@ -157,26 +157,26 @@ class MarksTest {
   }
 
   @Test
-  void aTestThatIsAllowedToFailDoesNotCountForThatSubmission() {
+  void waivesATestOnlyForTheNamedSubmission() {
     Plan plan = plan(strictPart("3A", test(FIRST, 3), test(SECOND, 1)));
 
-    assertLastPart("a test is waived", result(allowingFirst("ada", plan), 50, SEEDS), 4, 4);
-    assertThat(result(allowingFirst("bob", plan), 50, SEEDS)).isEqualTo(result(plan, 50, SEEDS));
+    assertLastPart("a test is waived", result(waivingFirst("ada", plan), 50, SEEDS), 4, 4);
+    assertThat(result(waivingFirst("bob", plan), 50, SEEDS)).isEqualTo(result(plan, 50, SEEDS));
     assertThat(result(plan, 50, SEEDS).points().getAsDouble()).isLessThan(4);
   }
 
   @Test
-  void aPartWithoutAnyTestThatCountsHasAllPoints() {
+  void aFullyWaivedPartEarnsAllItsPoints() {
     assertThat(result(plan(PART_3A), 0).points()).hasValue(0);
-    assertThat(result(allowingFirst("ada", plan(PART_3A)), 0).points()).hasValue(4);
+    assertThat(result(waivingFirst("ada", plan(PART_3A)), 0).points()).hasValue(4);
   }
 
-  private static Plan allowingFirst(String id, Plan plan) {
+  private static Plan waivingFirst(String id, Plan plan) {
     return Samples.allowing(plan, Map.of(id, List.of(FIRST, "java.io.File")));
   }
 
   @Test
-  void noMarkIsMadeOfHalfAJournal() {
+  void givesNoGradeWhileRunsAreMissing() {
     SubmissionResult result = result(twoParts(RaftSetting.OWN), SEEDS);
 
     assertThat(result.status()).isEqualTo(Status.INCOMPLETE);
@@ -186,7 +186,7 @@ class MarksTest {
   }
 
   @Test
-  void ofTwoRaftsTheBetterOneCounts() {
+  void countsTheBetterOfTwoRafts() {
     run(journal, RaftChoice.OWN, FIRST, SEEDS);
     run(journal, RaftChoice.OWN, SECOND, 10);
 
@@ -198,13 +198,14 @@ class MarksTest {
     assertThat(result(twoParts(RaftSetting.OWN), journal).tests().getLast().passed()).isEqualTo(10);
   }
 
-  /** It says nothing about the packages that were handed in. */
+  /** A run without a Raft says nothing about the packages that were submitted. */
   @Test
-  void aRaftThatIsMissingHidesNoFailureOnTheOther() {
+  void aMissingRaftDoesNotHideFailuresOnTheOther() {
     LabPart part = part("3A", new PlannedTest(SECOND, 4, 1, 0));
     Plan plan = plan(RaftSetting.BOTH, StopRules.DEFAULT, part);
-    journal.add(Lines.failed(SECOND, 1, "java.lang.NoClassDefFoundError: rsm/Rsm"));
-    journal.add(Lines.on(RaftChoice.GIVEN, Lines.failed(SECOND, 1, "expected 101 got 1")));
+    journal.add(RunFixtures.failed(SECOND, 1, "java.lang.NoClassDefFoundError: rsm/Rsm"));
+    journal.add(
+        RunFixtures.onRaft(RaftChoice.GIVEN, RunFixtures.failed(SECOND, 1, "expected 101 got 1")));
 
     assertThat(result(plan, journal).tests().getFirst().failures())
         .extracting(FailureGroup::reason)
@@ -212,7 +213,7 @@ class MarksTest {
   }
 
   @Test
-  void whatPassesOnOneRaftNeedsNoOther() {
+  void skipsTheSecondRaftAfterPassingOnTheFirst() {
     run(journal, RaftChoice.OWN, FIRST, SEEDS);
     run(journal, RaftChoice.OWN, SECOND, SEEDS);
 
@@ -220,7 +221,7 @@ class MarksTest {
   }
 
   @Test
-  void whatIsNotRunHasNoPoints() {
+  void aRefusedSubmissionEarnsNothing() {
     SubmissionResult result = result(twoParts(RaftSetting.OWN), journal, Status.REFUSED);
 
     assertThat(result.points()).hasValue(0);
@@ -230,9 +231,9 @@ class MarksTest {
   // ---- Plans
 
   private static void assertLastPart(
-      String key, SubmissionResult result, double points, double of) {
+      String key, SubmissionResult result, double points, double maxPoints) {
     PartResult part = result.parts().getLast();
-    assertThat(part).returns(points, PartResult::points).returns(of, PartResult::of);
+    assertThat(part).returns(points, PartResult::points).returns(maxPoints, PartResult::of);
     WORDING.assertMatches(key, part.why());
   }
 
@@ -248,7 +249,7 @@ class MarksTest {
     return new LabPart(name, List.of(), List.of(tests));
   }
 
-  /** A part of which any failed run costs a tenth. */
+  /** A part that loses 10% if any run fails. */
   private static LabPart strictPart(String name, PlannedTest... tests) {
     return new LabPart(name, List.of(), 0.9, List.of(tests));
   }
@@ -270,13 +271,15 @@ class MarksTest {
   // ---- Runs and results
 
   private static void run(RunJournal runs, RaftChoice raft, String test, int passed) {
-    // Failures come last, or the first ones would stop the rest.
+    // Failures come last, because initial failures would stop the test early.
     for (int k = 1; k <= SEEDS; k++) {
-      runs.add(Lines.on(raft, k <= passed ? Lines.passed(test, k) : Lines.failed(test, k, "no")));
+      runs.add(
+          RunFixtures.onRaft(
+              raft, k <= passed ? RunFixtures.passed(test, k) : RunFixtures.failed(test, k, "no")));
     }
   }
 
-  /** The result if the plan's tests, in their order, pass with so many seeds on each Raft. */
+  /** The result if the plan's tests, in order, pass this many seeds on each Raft. */
   private static SubmissionResult result(Plan plan, int... passed) {
     RunJournal runs = new RunJournal();
     List<PlannedTest> tests = plan.tests().toList();

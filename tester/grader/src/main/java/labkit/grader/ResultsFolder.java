@@ -32,77 +32,75 @@ import labkit.runner.UsageException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The folder of a grading, with all that is needed to continue it or to compute its results again.
+ * The grader's output folder (OUT), with everything needed to resume grading or recompute grades.
  */
-record OutFolder(Path path) {
+record ResultsFolder(Path path) {
 
-  private static final String FACTS = "grading.json";
+  private static final String METADATA = "grading.json";
   private static final String MANIFEST = "manifest.jsonl";
   private static final String LOG = "grading.log";
 
-  /** Has the folders of those who have left the class. */
-  private static final String LEFT = ".left";
+  /** Holds the results of students who have dropped the course. */
+  private static final String DROPPED = ".left";
 
   /**
-   * The hashes of the kit and the key that made the runs.
+   * The hashes of the kit and the seed key that produced the runs.
    *
    * @param kitVersion null if that kit did not record its version
    */
-  record Facts(String kit, String keyHash, @Nullable String kitVersion) {
+  record Metadata(String kit, String keyHash, @Nullable String kitVersion) {
 
-    /** The facts of runs that this kit makes. */
-    Facts(String kit, String keyHash) {
+    Metadata(String kit, String keyHash) {
       this(kit, keyHash, KitVersion.number());
     }
   }
 
-  /** Opens the folder of an earlier grading, and requires that this kit knows everything in it. */
-  static OutFolder open(Path path) throws IOException {
-    OutFolder out = new OutFolder(path);
-    if (Files.notExists(path.resolve(FACTS))) {
-      throw new UsageException(path + " is not a results folder: it does not contain " + FACTS);
+  /** Opens an existing results folder, and checks that this kit supports its files. */
+  static ResultsFolder open(Path path) throws IOException {
+    ResultsFolder out = new ResultsFolder(path);
+    if (Files.notExists(path.resolve(METADATA))) {
+      throw new UsageException(path + " is not a results folder: it does not contain " + METADATA);
     }
-    out.requireKnown(_ -> true);
+    out.requireSupported(_ -> true);
     return out;
   }
 
   /**
-   * Requires that this kit knows everything that is stored here, before a command changes anything.
-   * The formats in journals are only checked for the chosen ids.
+   * Throws if any stored file is unsupported. Commands call this before changing anything.
+   *
+   * @param checkJournal selects the ids whose journals are checked too
    */
-  void requireKnown(Predicate<String> hasJournal) throws IOException {
-    JsonFile.requireKnown(path.resolve(PlanFile.NAME));
-    JsonFile.requireKnownLines(path.resolve(MANIFEST));
-    // A file that is missing or broken is written again, or reported where it is needed.
-    JsonFile.find(path.resolve(FACTS), Facts.class);
+  void requireSupported(Predicate<String> checkJournal) throws IOException {
+    JsonFile.requireSupported(path.resolve(PlanFile.NAME));
+    JsonFile.requireSupportedLines(path.resolve(MANIFEST));
+    // Missing or corrupt files are fine here: they are rewritten, or reported when needed.
+    JsonFile.tryRead(path.resolve(METADATA), Metadata.class);
     for (Path folder : folders()) {
-      JsonFile.find(folder.resolve(IntakeFile.NAME), IntakeFile.class);
-      JsonFile.find(folder.resolve(SubmissionResult.NAME), SubmissionResult.class);
-      JsonFile.find(folder.resolve(AboutFile.NAME), AboutFile.class);
-      JsonFile.find(folder.resolve(StudentsFile.NAME), StudentsFile.class);
-      JsonFile.find(folder.resolve(AuditFile.NAME), AuditFile.class);
-      JsonFile.find(folder.resolve(ReplaysFile.NAME), ReplaysFile.class);
-      if (hasJournal.test(folder.getFileName().toString())) {
-        RunJournal.requireKnown(folder);
+      JsonFile.tryRead(folder.resolve(IntakeFile.NAME), IntakeFile.class);
+      JsonFile.tryRead(folder.resolve(SubmissionResult.NAME), SubmissionResult.class);
+      JsonFile.tryRead(folder.resolve(AboutFile.NAME), AboutFile.class);
+      JsonFile.tryRead(folder.resolve(StudentsFile.NAME), StudentsFile.class);
+      JsonFile.tryRead(folder.resolve(AuditFile.NAME), AuditFile.class);
+      JsonFile.tryRead(folder.resolve(ReplaysFile.NAME), ReplaysFile.class);
+      if (checkJournal.test(folder.getFileName().toString())) {
+        RunJournal.requireSupported(folder);
       }
     }
   }
 
-  /** Requires that this kit knows each field and value in the journal of a submission. */
-  void requireKnownRuns(String id) throws IOException {
+  /** Throws if a submission's journal has any field or value that this kit does not know. */
+  void requireSupportedRuns(String id) throws IOException {
     RunJournal.read(folder(id), new GradingIdentity("", "", "", ""), Isolation.NONE);
   }
 
-  /** Whether an earlier grading has begun here. */
-  boolean isBegun() {
-    return Files.exists(path.resolve(FACTS));
+  boolean isInitialized() {
+    return Files.exists(path.resolve(METADATA));
   }
 
-  /** Creates the folder, and stores the plan and the facts. */
-  void begin(Plan plan, Facts facts) throws IOException {
+  void initialize(Plan plan, Metadata metadata) throws IOException {
     Files.createDirectories(path);
     PlanFile.write(planFile(), plan);
-    JsonFile.writeLine(path.resolve(FACTS), facts);
+    JsonFile.writeLine(path.resolve(METADATA), metadata);
   }
 
   Path planFile() {
@@ -113,7 +111,7 @@ record OutFolder(Path path) {
     return PlanFile.read(planFile(), testList);
   }
 
-  /** Whether the stored plan is this one. A plan that cannot be read is not. */
+  /** Whether the stored plan is this one; false if it cannot be read. */
   boolean hasPlan(Plan plan, TestList testList) throws IOException {
     try {
       return plan(testList).hash().equals(plan.hash());
@@ -122,13 +120,12 @@ record OutFolder(Path path) {
     }
   }
 
-  /** The page of the class. */
   Path report() {
     return path.resolve(ClassReport.NAME);
   }
 
-  Facts facts() throws IOException {
-    return JsonFile.read(path.resolve(FACTS), Facts.class);
+  Metadata metadata() throws IOException {
+    return JsonFile.read(path.resolve(METADATA), Metadata.class);
   }
 
   Path folder(String id) {
@@ -139,7 +136,7 @@ record OutFolder(Path path) {
     return Files.isDirectory(folder(id));
   }
 
-  /** The ids of all submissions that were taken in, sorted. */
+  /** The ids of all submissions that have an intake file, sorted. */
   List<String> ids() throws IOException {
     return folders().stream()
         .filter(folder -> Files.exists(folder.resolve(IntakeFile.NAME)))
@@ -148,14 +145,15 @@ record OutFolder(Path path) {
   }
 
   /**
-   * Prepares to grade a whole class: leaves out those who have left it, and takes in again who is
-   * back. If most are missing, the others are only some more submissions to the same class.
+   * Before a whole class is graded, sets aside the students who have dropped and restores those who
+   * are back. If most students are missing, this is a batch of late submissions, so nobody is set
+   * aside.
    */
-  void gradeClass(Collection<String> ids) throws IOException {
-    Path left = path.resolve(LEFT);
+  void updateRoster(Collection<String> ids) throws IOException {
+    Path dropped = path.resolve(DROPPED);
     for (String id : ids) {
-      if (Files.exists(left.resolve(id)) && Files.notExists(folder(id))) {
-        Files.move(left.resolve(id), folder(id));
+      if (Files.exists(dropped.resolve(id)) && Files.notExists(folder(id))) {
+        Files.move(dropped.resolve(id), folder(id));
       }
     }
     List<String> before = ids();
@@ -172,40 +170,40 @@ record OutFolder(Path path) {
               + names);
       return;
     }
-    Files.createDirectories(left);
+    Files.createDirectories(dropped);
     for (String id : gone) {
-      Files.move(folder(id), left.resolve(id));
+      Files.move(folder(id), dropped.resolve(id));
     }
     System.err.printf(
         "removed from the tables because they have no submission: %s; their grades are kept in %s%n",
-        names, left);
+        names, dropped);
   }
 
   /**
-   * A line for each id to which a plan allows something, and that no submission has here or in the
-   * class. Else a mistyped id would have no effect, and nobody would notice.
+   * Warns about ids under the plan's {@code allowed} that match no submission. Otherwise a typo
+   * would silently have no effect.
    */
-  List<String> unknownIds(Plan plan, Collection<String> ofClass) throws IOException {
-    Set<String> known = new TreeSet<>(ofClass);
+  List<String> unknownIdNotes(Plan plan, Collection<String> classIds) throws IOException {
+    Set<String> known = new TreeSet<>(classIds);
     known.addAll(ids());
     List<String> notes = new ArrayList<>();
-    for (String named : new TreeSet<>(plan.allowed().keySet())) {
-      if (!known.contains(named)) {
-        String similar = String.join(" or ", similarIds(named, known));
+    for (String listed : new TreeSet<>(plan.allowed().keySet())) {
+      if (!known.contains(listed)) {
+        String similar = String.join(" or ", similarIds(listed, known));
         notes.add(
             "note: the plan lists %s under \"allowed\", but no submission has that ID%s"
-                .formatted(named, similar.isEmpty() ? "" : "; did you mean " + similar + "?"));
+                .formatted(listed, similar.isEmpty() ? "" : "; did you mean " + similar + "?"));
       }
     }
     return notes;
   }
 
-  /** The ids with other capital letters, or of students with this name. */
-  private List<String> similarIds(String named, Set<String> known) throws IOException {
+  /** Ids that match if case is ignored, or whose student has this name. */
+  private List<String> similarIds(String listed, Set<String> known) throws IOException {
     List<String> similar = new ArrayList<>();
     for (String id : known) {
       String name = AboutFile.read(folder(id)).map(AboutFile::name).orElse(id);
-      if (id.equalsIgnoreCase(named) || name.equalsIgnoreCase(named)) {
+      if (id.equalsIgnoreCase(listed) || name.equalsIgnoreCase(listed)) {
         similar.add(id);
       }
     }
@@ -221,14 +219,14 @@ record OutFolder(Path path) {
     }
   }
 
-  /** Lists all submissions in one file. Its lines are those of their files. */
+  /** Concatenates all intake files, one per line. */
   void writeManifest() throws IOException {
     StringBuilder lines = new StringBuilder();
     for (String id : ids()) {
       try {
-        lines.append(JsonFile.line(folder(id).resolve(IntakeFile.NAME))).append('\n');
+        lines.append(JsonFile.readAsOneLine(folder(id).resolve(IntakeFile.NAME))).append('\n');
       } catch (BrokenFileException _) {
-        // It will be written again.
+        // Regrading the submission rewrites it.
       }
     }
     JsonFile.writeText(path.resolve(MANIFEST), lines.toString());
@@ -239,7 +237,7 @@ record OutFolder(Path path) {
         path.resolve(LOG), line + "\n", StandardOpenOption.CREATE, StandardOpenOption.APPEND);
   }
 
-  /** Writes the tables and the page of the class, and a page for each student. */
+  /** Writes the CSV tables, the class report, and each student's feedback page. */
   void writeReports() throws IOException {
     Exports.write(Exports.Format.CSV, path);
     ClassReport.write(path);

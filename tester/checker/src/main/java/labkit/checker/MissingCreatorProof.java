@@ -1,0 +1,143 @@
+package labkit.checker;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.stream.Stream;
+import labkit.checker.KeyOperation.Kind;
+import labkit.checker.VersionFacts.Version;
+import labkit.events.OperationText;
+import org.jspecify.annotations.Nullable;
+
+/** Explains that a version existed before any Put could have created it. */
+record MissingCreatorProof(Version version, VersionFacts facts) {
+
+  /** A guess at what went wrong, with a hint for the reader and the operation that it mentions. */
+  private record Suspicion(KeyViolationKind kind, String hint, @Nullable KeyOperation operation) {}
+
+  /** The first Put that could have created the version was called after the version existed. */
+  Proof calledTooLate(KeyOperation earliestEvidence, KeyOperation latePut) {
+    KeyOperation seen = version.seenBy;
+    KeyOperation evidence = seen != null && seen.end() < latePut.call() ? seen : earliestEvidence;
+    Suspicion suspicion =
+        suspectRejectedPut(evidence)
+            .orElse(new Suspicion(kindForEarlyEvidence(evidence), "", null));
+    Proof proof = new Proof(suspicion.kind, evidence, latePut, seen, suspicion.operation);
+    String why =
+        "but no Put that could have created %s was called before %s"
+            .formatted(versionAndValue(), proof.callTime(latePut));
+    return buildProof(proof, evidence, why, suspicion);
+  }
+
+  /** No Put that could have created the version had been called at all. */
+  Proof neverCalled(KeyOperation earliestEvidence, List<KeyOperation> fullHistory) {
+    KeyOperation evidence = version.seenBy != null ? version.seenBy : earliestEvidence;
+    Suspicion suspicion =
+        suspectRejectedPut(evidence)
+            .or(() -> suspectRejectedEvidence(evidence, fullHistory))
+            .or(this::suspectDoubleExecution)
+            .or(() -> suspectLaterPut(evidence, fullHistory))
+            .orElseGet(() -> fromNowhere(evidence));
+    Proof proof = new Proof(suspicion.kind, evidence, suspicion.operation);
+    return buildProof(
+        proof, evidence, "but no Put could have created " + versionAndValue(), suspicion);
+  }
+
+  private String versionAndValue() {
+    KeyOperation seen = version.seenBy;
+    String value = seen == null ? "" : " with the value " + OperationText.quoted(seen.value());
+    return "version %d%s".formatted(version.number, value);
+  }
+
+  private static Proof buildProof(
+      Proof proof, KeyOperation evidence, String why, Suspicion suspicion) {
+    proof.lines.add("at %s %s,".formatted(proof.returnTime(evidence), evidence.describeEvidence()));
+    proof.lines.add(why);
+    if (!suspicion.hint.isEmpty()) {
+      proof.lines.add(suspicion.hint);
+    }
+    return proof.appendOperations();
+  }
+
+  /** Looks for a rejected Put that may have created the version anyway. */
+  private Optional<Suspicion> suspectRejectedPut(KeyOperation evidence) {
+    String hint = "a Put that would have created it returned ";
+    return candidatePuts(facts.operations())
+        .filter(_ -> evidence.kind() == Kind.GET_FOUND || evidence.kind() == Kind.PUT_STORED)
+        .filter(put -> put.kind() == Kind.PUT_REJECTED || put.kind() == Kind.PUT_NO_KEY)
+        .filter(put -> put.call() <= evidence.end() && version.matchesValueOf(put))
+        .findFirst()
+        .map(put ->
+            new Suspicion(
+                KeyViolationKind.FAILED_PUT_TOOK_EFFECT, hint + put.describeResult(), put));
+  }
+
+  /** If the evidence is a rejected Put, looks for a Get that shows that it was executed. */
+  private static Optional<Suspicion> suspectRejectedEvidence(
+      KeyOperation evidence, List<KeyOperation> fullHistory) {
+    String hint = "a Get later saw the value that this Put would have written";
+    return evidence
+        .findGetThatSawEffect(fullHistory)
+        .filter(_ -> evidence.kind() == Kind.PUT_REJECTED)
+        .map(get -> new Suspicion(KeyViolationKind.FAILED_PUT_TOOK_EFFECT, hint, get));
+  }
+
+  /** Looks for a Put that wrote the observed value at an earlier version. */
+  private Optional<Suspicion> suspectDoubleExecution() {
+    return facts.operations().stream()
+        .filter(put -> put.kind() == Kind.PUT_STORED || put.kind() == Kind.PUT_MAYBE)
+        .filter(put -> version.seenBy != null && version.matchesValueOf(put))
+        .filter(put -> put.version() < version.number - 1)
+        .max(Comparator.comparingLong(KeyOperation::version))
+        .map(put ->
+            new Suspicion(
+                KeyViolationKind.EXECUTED_TWICE,
+                "a Put with version %d wrote that value, so it may have been executed twice"
+                    .formatted(put.version()),
+                put));
+  }
+
+  private Optional<Suspicion> suspectLaterPut(
+      KeyOperation evidence, List<KeyOperation> fullHistory) {
+    return candidatePuts(fullHistory)
+        .filter(put -> put.call() > evidence.end() && version.matchesValueOf(put))
+        .findFirst()
+        .map(put ->
+            new Suspicion(
+                kindForEarlyEvidence(evidence),
+                "the matching Put was not called until later",
+                put));
+  }
+
+  private Suspicion fromNowhere(KeyOperation evidence) {
+    KeyViolationKind kind = kindForEarlyEvidence(evidence);
+    if (evidence.kind() == Kind.GET_FOUND) {
+      kind =
+          version.seenBy != null
+              ? KeyViolationKind.VALUE_FROM_NOWHERE
+              : KeyViolationKind.VERSION_FROM_NOWHERE;
+    }
+    String hint =
+        candidatePuts(facts.operations()).findAny().isPresent()
+            ? "every Put with version %d was rejected or wrote a different value"
+            : "no Put with version %d had been called";
+    return new Suspicion(kind, hint.formatted(version.number - 1), null);
+  }
+
+  /** The Puts that would create the version if they succeeded. */
+  private Stream<KeyOperation> candidatePuts(List<KeyOperation> history) {
+    return history.stream().filter(put -> put.isPut() && put.version() == version.number - 1);
+  }
+
+  private static KeyViolationKind kindForEarlyEvidence(KeyOperation evidence) {
+    return switch (evidence.kind()) {
+      case GET_FOUND -> KeyViolationKind.READ_FROM_THE_FUTURE;
+      case PUT_STORED -> KeyViolationKind.WRITES_OUT_OF_ORDER;
+      case PUT_REJECTED ->
+          evidence.version() == 1
+              ? KeyViolationKind.SPURIOUS_ERR_VERSION
+              : KeyViolationKind.ERR_VERSION_WITHOUT_KEY;
+      default -> KeyViolationKind.SPURIOUS_ERR_MAYBE;
+    };
+  }
+}

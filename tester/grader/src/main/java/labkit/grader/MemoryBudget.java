@@ -1,0 +1,47 @@
+package labkit.grader;
+
+import com.sun.management.OperatingSystemMXBean;
+import java.lang.management.ManagementFactory;
+import labkit.grader.marks.Plan.RunLimits;
+
+/**
+ * Works out how many workers fit in this machine's or container's memory. Without this limit, the
+ * kernel's OOM killer would fail correct submissions.
+ */
+public record MemoryBudget(long totalMb, RunLimits limits) {
+
+  private static final int JVM_OVERHEAD_MB = 256;
+
+  /** With less, even the reference solution fails some tests. */
+  private static final int MIN_HEAP_MB = 128;
+
+  public static MemoryBudget of(RunLimits limits) {
+    OperatingSystemMXBean machine =
+        ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+    return new MemoryBudget(machine.getTotalMemorySize() >> 20, limits);
+  }
+
+  /**
+   * The limits, with the heap reduced if necessary so that one worker fits. A run that needs more
+   * then fails with an OutOfMemoryError instead of being killed without explanation.
+   */
+  public RunLimits effectiveLimits() {
+    long maxHeapMb = Math.max(MIN_HEAP_MB, totalMb * 3 / 4 - JVM_OVERHEAD_MB);
+    return limits.heapMb() <= maxHeapMb
+        ? limits
+        : new RunLimits(limits.timeoutSeconds(), (int) maxHeapMb, limits.runsPerWorker());
+  }
+
+  public int maxParallelRuns() {
+    return (int) Math.clamp(workers(), 1, Integer.MAX_VALUE);
+  }
+
+  boolean fitsOnlyOneWorker() {
+    return workers() < 2;
+  }
+
+  /** Reserves a quarter of the memory for the grader and the operating system. */
+  private long workers() {
+    return totalMb * 3 / 4 / (limits.heapMb() + JVM_OVERHEAD_MB);
+  }
+}

@@ -1,0 +1,231 @@
+package labkit.grader.marks;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import labkit.grader.marks.Plan.LabPart;
+import labkit.grader.marks.Plan.PlannedTest;
+import labkit.grader.marks.SubmissionResult.PartResult;
+
+/** Computes each part's points from its tests' points, and explains the result to the student. */
+final class PartScorer {
+
+  private final Plan plan;
+  private final TestList testList;
+  private final Map<String, ScoredTest> tests;
+
+  /** Tests that the plan waives for this submission. */
+  private final List<String> waived;
+
+  private final Map<String, PartResult> results = new LinkedHashMap<>();
+
+  /**
+   * For each part, the tests that may reveal a bug: those that failed, and those that were excluded
+   * because of a failure in an earlier part.
+   */
+  private final Map<String, List<PlannedTest>> suspectsByPart = new HashMap<>();
+
+  private PartScorer(Plan plan, TestList testList, String id, List<ScoredTest> tests) {
+    this.plan = plan;
+    this.testList = testList;
+    this.tests =
+        tests.stream().collect(Collectors.toMap(test -> test.result().name(), test -> test));
+    waived = plan.waivedTests(id);
+  }
+
+  /** Scores every part of the plan for one submission. */
+  static List<PartResult> score(Plan plan, TestList testList, String id, List<ScoredTest> tests) {
+    PartScorer scorer = new PartScorer(plan, testList, id, tests);
+    plan.parts().forEach(scorer::add);
+    return List.copyOf(scorer.results.values());
+  }
+
+  private void add(LabPart part) {
+    List<PlannedTest> eligible = part.tests().stream().filter(this::isEligible).toList();
+    List<PlannedTest> unaffected =
+        eligible.stream().filter(test -> !hasEarlierSuspect(test)).toList();
+    // Exclude the affected tests only if the rest can still show that the part works.
+    List<PlannedTest> counted = pointsAboveFloor(part, unaffected) > 0 ? unaffected : eligible;
+    boolean hasPassed = counted.stream().allMatch(test -> result(test).hasPassed());
+    suspectsByPart.put(
+        part.name(),
+        eligible.stream()
+            .filter(test -> !counted.contains(test) || !result(test).hasPassed())
+            .toList());
+    List<String> unmet =
+        part.needs().stream()
+            .filter(prerequisite ->
+                !hasHalfItsPoints(Objects.requireNonNull(results.get(prerequisite))))
+            .toList();
+    results.put(
+        part.name(),
+        unmet.isEmpty()
+            ? result(part, eligible, counted, hasPassed)
+            : withUnmetPrerequisite(part, unmet));
+  }
+
+  private ScoredTest scored(PlannedTest test) {
+    return Objects.requireNonNull(tests.get(test.name()));
+  }
+
+  private TestResult result(PlannedTest test) {
+    return scored(test).result();
+  }
+
+  private boolean isWaived(PlannedTest test) {
+    return waived.contains(test.name());
+  }
+
+  /** Whether the test counts, unless a bug in an earlier part excuses it. */
+  private boolean isEligible(PlannedTest test) {
+    return !isWaived(test) && result(test).applies();
+  }
+
+  private boolean hasEarlierSuspect(PlannedTest test) {
+    return earlierSuspects(test).findAny().isPresent();
+  }
+
+  /** The suspect tests in this test's {@code after} part whose bugs could also affect it. */
+  private Stream<PlannedTest> earlierSuspects(PlannedTest test) {
+    return test.after() == null
+        ? Stream.empty()
+        : suspectsByPart.getOrDefault(test.after(), List.of()).stream()
+            .filter(
+                earlier -> plan.canAffect(testList.lab(earlier.name()), testList.lab(test.name())));
+  }
+
+  /** The earlier parts whose failed runs may affect a test, directly or through other parts. */
+  private Stream<String> failedPartsBefore(PlannedTest test) {
+    return earlierSuspects(test)
+        .flatMap(earlier ->
+            result(earlier).hasPassed()
+                ? failedPartsBefore(earlier)
+                : Stream.of(result(earlier).part()));
+  }
+
+  private double points(List<PlannedTest> subset) {
+    return Marks.rounded(subset.stream().mapToDouble(test -> result(test).points()).sum());
+  }
+
+  // ---- Prerequisites
+
+  private static boolean hasHalfItsPoints(PartResult prerequisite) {
+    return prerequisite.points() * 2 >= prerequisite.of();
+  }
+
+  private PartResult withUnmetPrerequisite(LabPart part, List<String> unmet) {
+    String why =
+        "%s counts only if you earn at least half of the points in %s. Its tests would otherwise have earned %s points."
+            .formatted(
+                part.name(),
+                String.join(" and ", unmet),
+                PlainText.number(points(part.tests()), 4));
+    return new PartResult(part.name(), 0, Marks.rounded(part.maxPoints()), why);
+  }
+
+  // ---- Points and explanations
+
+  private PartResult result(
+      LabPart part, List<PlannedTest> eligible, List<PlannedTest> counted, boolean hasPassed) {
+    double maxPoints = Marks.rounded(part.maxPoints());
+    List<String> why = whyTestsDoNotCount(part);
+    if (eligible.isEmpty()) {
+      return withoutTests(part, why);
+    }
+    List<PlannedTest> excused = eligible.stream().filter(test -> !counted.contains(test)).toList();
+    List<PlannedTest> failedAfterOthers =
+        failed(eligible).stream().filter(this::hasEarlierSuspect).toList();
+    if (!excused.isEmpty() && points(eligible) > 0 && !failed(eligible).isEmpty()) {
+      why.add(whyExcused(excused));
+    } else if (excused.isEmpty() && !failedAfterOthers.isEmpty()) {
+      why.add(
+          "A bug in %s may have caused failures in this part too. The affected tests still count, because no other test can show that this part works."
+              .formatted(namesOfFailedParts(failedAfterOthers)));
+    }
+    double multiplier = hasPassed ? 1 : part.leftWithFailures();
+    PartCalculation calculation =
+        new PartCalculation(
+            points(counted), possiblePoints(counted), floor(part, counted), maxPoints, multiplier);
+    if (calculation.earned() > 0
+        && (calculation.points() == 0
+            || (!hasPassed && (calculation.floor() > 0 || multiplier < 1)))) {
+      why.addAll(calculation.explain(part.name()));
+    }
+    return new PartResult(part.name(), calculation.points(), maxPoints, String.join(" ", why));
+  }
+
+  /**
+   * Scores a part in which no test counts. It earns its points only if the instructor waived every
+   * test, because a solution that never gets far enough for a run to apply has shown nothing.
+   */
+  private PartResult withoutTests(LabPart part, List<String> why) {
+    double maxPoints = Marks.rounded(part.maxPoints());
+    if (part.tests().stream()
+        .allMatch(test -> isWaived(test) || result(test).format1SkipReason().isPresent())) {
+      return new PartResult(part.name(), maxPoints, maxPoints, String.join(" ", why));
+    }
+    why.add(
+        "No remaining test can show that %s works, so it earns no points.".formatted(part.name()));
+    return new PartResult(part.name(), 0, maxPoints, String.join(" ", why));
+  }
+
+  private List<PlannedTest> failed(List<PlannedTest> subset) {
+    return subset.stream().filter(test -> !result(test).hasPassed()).toList();
+  }
+
+  private String namesOfFailedParts(List<PlannedTest> subset) {
+    return subset.stream()
+        .flatMap(this::failedPartsBefore)
+        .distinct()
+        .collect(Collectors.joining(" or "));
+  }
+
+  private String whyExcused(List<PlannedTest> excused) {
+    boolean isOne = excused.size() == 1;
+    List<String> failed = failed(excused).stream().map(PlannedTest::name).toList();
+    return "%d %s left out of this part's score, pass or fail, because a bug in %s could also affect %s.%s"
+        .formatted(
+            excused.size(),
+            isOne ? "test is" : "tests are",
+            namesOfFailedParts(excused),
+            isOne ? "it" : "them",
+            failed.isEmpty()
+                ? ""
+                : " You lose no points for failing " + String.join(", ", failed) + ".");
+  }
+
+  private List<String> whyTestsDoNotCount(LabPart part) {
+    List<String> why = new ArrayList<>();
+    for (PlannedTest test : part.tests()) {
+      if (isWaived(test)) {
+        why.add(test.name() + " does not count for this submission: the instructor has waived it.");
+      }
+    }
+    for (PlannedTest test : part.tests()) {
+      scored(test)
+          .whyItDoesNotApply()
+          .ifPresent(reason -> why.add("%s does not count: %s.".formatted(test.name(), reason)));
+    }
+    return why;
+  }
+
+  private static double possiblePoints(List<PlannedTest> counted) {
+    return counted.stream().mapToDouble(PlannedTest::points).sum();
+  }
+
+  /** The points that these tests earn even if the part is unimplemented. */
+  private static double floor(LabPart part, List<PlannedTest> counted) {
+    return part.withFailures() == null
+        ? 0
+        : counted.stream().mapToDouble(test -> test.points() * test.floor()).sum();
+  }
+
+  private static double pointsAboveFloor(LabPart part, List<PlannedTest> counted) {
+    return possiblePoints(counted) - floor(part, counted);
+  }
+}

@@ -1,0 +1,85 @@
+package labkit.grader.submissions;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.LinkOption;
+import java.nio.file.Path;
+import java.util.Map;
+import labkit.grader.submissions.SubmissionContent.Kind;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipFile;
+
+/**
+ * A top-level file or folder in a {@link SubmissionsFolder}.
+ *
+ * @param name as the instructor or the LMS wrote it
+ * @param source the file on disk, which is the enclosing zip for an entry inside one
+ * @param time the modification time, which orders attempts when the names do not
+ */
+record SubmissionEntry(String name, boolean isFolder, Path source, String time, Reader reader) {
+
+  interface Reader {
+
+    /** Adds the entry under this path, or adds its contents at the root if the path is empty. */
+    void readInto(SubmissionContent content, String path) throws IOException;
+  }
+
+  /** An entry on disk. */
+  static SubmissionEntry of(Path file) throws IOException {
+    String name = FileNames.of(file);
+    Kind kind = Kind.of(file);
+    Reader reader =
+        (content, path) -> {
+          if (kind == Kind.FOLDER) {
+            content.addFolder(file, path.isEmpty() ? "" : path + "/");
+          } else if (kind != Kind.FILE) {
+            throw new SubmissionRejectedException(
+                "is a link or a special file; submit a folder or an archive");
+          } else if (path.isEmpty()) {
+            ArchiveReader.read(name, () -> Files.newByteChannel(file), content, "");
+          } else {
+            content.add(path, kind, 0, () -> Files.newInputStream(file));
+          }
+        };
+    long time = Files.getLastModifiedTime(file, LinkOption.NOFOLLOW_LINKS).toMillis();
+    // Treat a link as a folder, so that it is refused with a reason and not silently ignored.
+    return new SubmissionEntry(name, kind != Kind.FILE, file, "%020d".formatted(time), reader);
+  }
+
+  /**
+   * An entry in a zip.
+   *
+   * @param files the entry itself or the files below it, keyed by paths that start with its name
+   */
+  static SubmissionEntry of(
+      String name, Path source, ZipFile zip, Map<String, ZipArchiveEntry> files) {
+    boolean isFolder = !files.containsKey(name);
+    Reader reader =
+        (content, path) -> {
+          for (Map.Entry<String, ZipArchiveEntry> file : files.entrySet()) {
+            String relative = file.getKey().replaceFirst("(?s)^[^/]*/?", "");
+            String target = isFolder ? (path.isEmpty() ? relative : path + "/" + relative) : path;
+            ArchiveReader.add(
+                content, target.isEmpty() ? file.getKey() : target, zip, file.getValue());
+          }
+        };
+    return new SubmissionEntry(name, isFolder, source, "", reader);
+  }
+
+  /** The name without an archive's extension. */
+  String bareName() {
+    return isFolder ? name : ArchiveReader.withoutSuffix(name);
+  }
+
+  /** Whether this could be a submission on its own, unlike a receipt, a roster or a report. */
+  boolean isSubmission() {
+    return isFolderOrArchive() || name.endsWith(".java");
+  }
+
+  /** Includes archive types that we cannot read. */
+  boolean isFolderOrArchive() {
+    return isFolder
+        || ArchiveReader.isSupportedArchive(name)
+        || ArchiveReader.isUnsupportedArchive(name);
+  }
+}

@@ -1,0 +1,229 @@
+package labkit.grader.submissions;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.text.Normalizer;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import labkit.grader.marks.StudentsFile.Student;
+
+/**
+ * Reads a class's submissions. Everything that a student uploaded forms one submission, and the
+ * last of several attempts counts. An error in one submission does not affect the others.
+ */
+final class SubmissionReader {
+
+  private static final Pattern GRADESCOPE = Pattern.compile("submission_(\\d+)");
+
+  private final Predicate<String> hasResults;
+
+  private final SortedMap<String, List<Upload>> byStudent = new TreeMap<>();
+
+  /**
+   * An entry with its parsed name.
+   *
+   * @param rawName before Unicode normalization
+   */
+  private record Upload(SubmissionEntry entry, LmsFileName rawName, List<Student> students) {
+
+    LmsFileName name() {
+      return rawName.normalized(Normalizer.Form.NFC);
+    }
+
+    /**
+     * Whether the student uploaded this file. A report counts; a receipt or typed text does not.
+     */
+    boolean isStudentFile() {
+      return !rawName.isReceipt() && (entry.isSubmission() || !rawName.file().isEmpty());
+    }
+
+    /** The path to read the file under. A source file gets its original name back. */
+    String path() {
+      boolean isSource = entry.name().endsWith(".java") && !rawName.file().isEmpty();
+      return isSource ? rawName.file() : entry.name();
+    }
+  }
+
+  /**
+   * Groups the entries by student.
+   *
+   * @param hasResults whether an id has stored results, in which case the student keeps that id
+   */
+  SubmissionReader(SubmissionsFolder submissions, Predicate<String> hasResults) {
+    this.hasResults = hasResults;
+    boolean isCanvas = submissions.isCanvasExport();
+    for (SubmissionEntry entry : submissions.entries()) {
+      Upload upload = toUpload(entry, isCanvas, submissions.gradescope());
+      String student = upload.name().studentKey().toLowerCase(Locale.ROOT);
+      byStudent.computeIfAbsent(student, _ -> new ArrayList<>()).add(upload);
+    }
+    // A receipt proves that a student exists, whereas a stray file such as a roster does not.
+    byStudent
+        .values()
+        .removeIf(
+            all -> all.stream().noneMatch(it -> it.isStudentFile() || it.rawName.isReceipt()));
+  }
+
+  /** Reads the submissions for labs with these packages, sorted by id. */
+  List<Submission> read(Set<String> packages) {
+    List<Submission> all = new ArrayList<>();
+    ids()
+        .forEach((student, id) -> {
+          List<Upload> uploads = Objects.requireNonNull(byStudent.get(student));
+          all.add(lastAttempt(id, uploads, packages).withStudents(uploads.getFirst().students()));
+        });
+    all.sort(Comparator.comparing(Submission::id));
+    return List.copyOf(all);
+  }
+
+  /** Reads a folder or archive as a single submission. */
+  static Submission readOne(Path source, Set<String> packages) {
+    try {
+      Upload upload = toUpload(SubmissionEntry.of(source), true, Map.of());
+      return readAttempt(id(upload.name()), List.of(upload), packages);
+    } catch (IOException _) {
+      String name = FileNames.of(source);
+      String why = "the submission cannot be read: file not found";
+      return refused(SubmissionNames.id(name), name, source, why);
+    }
+  }
+
+  // ---- Names
+
+  private static Upload toUpload(
+      SubmissionEntry entry, boolean isCanvas, Map<String, List<Student>> gradescope) {
+    List<Student> group = gradescope.get(entry.name());
+    Matcher folder = GRADESCOPE.matcher(entry.name());
+    if (group != null && folder.matches()) {
+      String names = group.stream().map(Student::name).collect(Collectors.joining(", "));
+      LmsFileName name =
+          new LmsFileName(entry.name(), names, folder.group(1), "", "", false, false);
+      return new Upload(entry, name, group);
+    }
+    String bare = entry.bareName();
+    LmsFileName name =
+        LmsFileName.parse(entry.name(), isCanvas)
+            .orElse(new LmsFileName(bare, bare, "", entry.time(), "", false, false));
+    Student student = new Student(name.normalized(Normalizer.Form.NFC).name(), name.number(), "");
+    return new Upload(entry, name, List.of(student));
+  }
+
+  private static String id(LmsFileName name) {
+    return name.number().isEmpty()
+        ? SubmissionNames.id(name.name())
+        : SubmissionNames.id(name.name(), name.number());
+  }
+
+  /** Maps each student to an id, keeping a legacy id if results are stored under it. */
+  Map<String, String> ids() {
+    Map<String, String> plain = new HashMap<>();
+    Map<String, String> stored = new HashMap<>();
+    byStudent.forEach((student, uploads) -> {
+      plain.put(student, id(uploads.getFirst().name()));
+      legacyIds(uploads).filter(hasResults).findFirst().ifPresent(id -> stored.put(student, id));
+    });
+    Map<String, String> ids = new TreeMap<>();
+    plain.forEach((student, id) -> {
+      String unique =
+          isUniqueIgnoringCase(id, plain.values()) ? id : SubmissionNames.distinctId(id, student);
+      String legacy = stored.getOrDefault(student, unique);
+      boolean keepsLegacyId =
+          !hasResults.test(unique) && isUniqueIgnoringCase(legacy, stored.values());
+      ids.put(student, keepsLegacyId ? legacy : unique);
+    });
+    return ids;
+  }
+
+  private static Stream<String> legacyIds(List<Upload> uploads) {
+    Stream<String> fromEntryNames =
+        uploads.reversed().stream()
+            .flatMap(each -> SubmissionNames.legacyIds(each.entry().bareName()).stream());
+    // Legacy ids depended on the name's Unicode normalization form.
+    Stream<String> fromOtherUnicodeForms =
+        uploads.stream()
+            .flatMap(
+                each -> Stream.of(each.rawName(), each.rawName().normalized(Normalizer.Form.NFD)))
+            .map(SubmissionReader::id)
+            .filter(id -> !id.equals(id(uploads.getFirst().name())));
+    return Stream.concat(fromEntryNames, fromOtherUnicodeForms);
+  }
+
+  /** Ids become folder names, and some file systems are case-insensitive. */
+  private static boolean isUniqueIgnoringCase(String id, Collection<String> all) {
+    return all.stream().filter(id::equalsIgnoreCase).count() == 1;
+  }
+
+  // ---- Attempts
+
+  /** The latest usable attempt, or the latest one if none is usable. */
+  private static Submission lastAttempt(String id, List<Upload> uploads, Set<String> packages) {
+    SortedMap<String, List<Upload>> byAttempt = new TreeMap<>();
+    for (Upload each : uploads.stream().filter(Upload::isStudentFile).toList()) {
+      byAttempt.computeIfAbsent(each.rawName().attempt(), _ -> new ArrayList<>()).add(each);
+    }
+    if (byAttempt.isEmpty()) {
+      Upload text = uploads.getLast();
+      String why =
+          "no files were submitted, only a text entry: "
+              + SubmissionNames.quoted(text.entry.name());
+      return refused(id, text.name().name(), text.entry.source(), why);
+    }
+    List<List<Upload>> attempts = List.copyOf(byAttempt.reversed().values());
+    List<Submission> read = attempts.stream().map(it -> readAttempt(id, it, packages)).toList();
+    Submission chosen =
+        read.stream().filter(each -> !each.isRefused()).findFirst().orElse(read.getFirst());
+    if (read.stream().map(Submission::hash).distinct().count() < 2) {
+      return chosen;
+    }
+    int index = read.indexOf(chosen);
+    String which = SubmissionNames.quoted(attempts.get(index).stream().map(it -> it.entry.name()));
+    return chosen.withNote(
+        index == 0
+            ? "grading the latest of %d attempts: %s".formatted(read.size(), which)
+            : "grading %s, because the latest of %d attempts cannot be used: %s"
+                .formatted(which, read.size(), read.getFirst().refusals().getFirst()));
+  }
+
+  private static Submission readAttempt(String id, List<Upload> uploads, Set<String> packages) {
+    LmsFileName name = uploads.getFirst().name();
+    Path source = uploads.getFirst().entry().source();
+    SubmissionContent content = new SubmissionContent(packages);
+    try {
+      for (Upload each : uploads) {
+        boolean isAlone = uploads.size() == 1 && !each.entry().name().endsWith(".java");
+        if (isAlone
+            && !each.entry().isFolder()
+            && !ArchiveReader.isSupportedArchive(each.entry().name())) {
+          throw new SubmissionRejectedException(
+              "is not a folder or a .zip, .tar, .tar.gz or .tgz archive");
+        }
+        each.entry().reader().readInto(content, isAlone ? "" : each.path());
+      }
+      Submission read = new FileSelection(content).asSubmission(id, name.name(), source);
+      return name.isLate() ? read.withNote("the LMS marked this submission as late") : read;
+    } catch (SubmissionRejectedException e) {
+      return refused(id, name.name(), source, "the submission " + e.getMessage());
+    } catch (IOException | RuntimeException e) {
+      String why = SubmissionNames.quoted(String.valueOf(e));
+      return refused(id, name.name(), source, "the submission cannot be read: " + why);
+    }
+  }
+
+  private static Submission refused(String id, String name, Path source, String why) {
+    return new Submission(id, name, source, new TreeMap<>(), List.of(why), List.of());
+  }
+}

@@ -1,0 +1,197 @@
+package labkit.grader.submissions;
+
+import java.io.Closeable;
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.NotDirectoryException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import java.util.SortedMap;
+import java.util.TreeMap;
+import java.util.stream.Stream;
+import labkit.Lab;
+import labkit.grader.marks.StudentsFile.Student;
+import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
+import org.apache.commons.compress.archivers.zip.ZipFile;
+
+/**
+ * The top-level entries of the folder or zip that holds a class's submissions. If a folder contains
+ * nothing but such a zip or folder, that one is opened instead.
+ *
+ * @param entries sorted by name
+ * @param gradescope maps each submission folder to its students, in a Gradescope export
+ * @param zip stays open until the entries have been read
+ */
+record SubmissionsFolder(
+    List<SubmissionEntry> entries, Map<String, List<Student>> gradescope, Optional<ZipFile> zip)
+    implements Closeable {
+
+  /** What hosted autograders call the single submission that they grade. */
+  private static final Set<String> HOSTED_SUBMISSION_NAMES = Set.of("submission", "submission.zip");
+
+  private static final Set<String> PROJECT_FILES =
+      Set.of("src", "main", "test", "java", "pom.xml", "Makefile");
+
+  private static final int MAX_METADATA_BYTES = 16 << 20;
+
+  /** Lists the entries. The caller must close the result after reading them. */
+  static SubmissionsFolder open(Path source) throws IOException {
+    boolean isFolder = Files.isDirectory(source);
+    if (!isFolder && !(Files.isRegularFile(source) && ArchiveReader.isZip(FileNames.of(source)))) {
+      throw new NotDirectoryException(source.toString());
+    }
+    SubmissionsFolder found = isFolder ? inFolder(source) : inZip(source);
+    Set<String> labs = Lab.allPackages();
+    boolean isSingleSubmission =
+        found.entries.stream().anyMatch(it -> it.isFolder() && labs.contains(it.name()));
+    return isSingleSubmission
+        ? new SubmissionsFolder(List.of(SubmissionEntry.of(source)), found.gradescope, found.zip)
+        : found;
+  }
+
+  private static SubmissionsFolder inFolder(Path folder) throws IOException {
+    List<SubmissionEntry> all = new ArrayList<>();
+    try (Stream<Path> files = Files.list(folder)) {
+      for (Path file : files.filter(it -> !SubmissionNames.isHidden(FileNames.of(it))).toList()) {
+        all.add(SubmissionEntry.of(file));
+      }
+    }
+    all.sort(Comparator.comparing(SubmissionEntry::name));
+    Path metadata = folder.resolve(GradescopeStudents.FILE);
+    byte[] students = Files.exists(metadata) ? Files.readAllBytes(metadata) : new byte[0];
+    SubmissionsFolder found =
+        new SubmissionsFolder(all, GradescopeStudents.parse(students), Optional.empty());
+    List<SubmissionEntry> submissions = found.submissions();
+    return submissions.size() == 1 ? unwrap(submissions.getFirst()).orElse(found) : found;
+  }
+
+  /** Opens a folder's only entry, if that entry holds the whole class. */
+  private static Optional<SubmissionsFolder> unwrap(SubmissionEntry only) throws IOException {
+    boolean isStudentUpload =
+        LmsFileName.parse(only.name(), true).isPresent()
+            || HOSTED_SUBMISSION_NAMES.contains(only.name());
+    if (isStudentUpload || !(only.isFolder() || ArchiveReader.isZip(only.name()))) {
+      return Optional.empty();
+    }
+    SubmissionsFolder inside;
+    try {
+      inside = only.isFolder() ? inFolder(only.source()) : inZip(only.source());
+    } catch (IOException _) {
+      return Optional.empty(); // reported when the submission is read
+    }
+    if (inside.looksLikeWholeClass()) {
+      return Optional.of(inside);
+    }
+    inside.close();
+    return Optional.empty();
+  }
+
+  private static SubmissionsFolder inZip(Path source) throws IOException {
+    ZipFile zip = ZipFile.builder().setPath(source).get();
+    SortedMap<String, ZipArchiveEntry> files = new TreeMap<>();
+    for (ZipArchiveEntry entry : Collections.list(zip.getEntries())) {
+      String path = ArchiveReader.name(entry);
+      if (!entry.isDirectory() && !SubmissionNames.isHidden(path)) {
+        files.put(path, entry);
+      }
+    }
+    String common = commonFolder(files);
+    Map<String, Map<String, ZipArchiveEntry>> byName = new LinkedHashMap<>();
+    files.forEach((fullPath, entry) -> {
+      String path = fullPath.substring(common.length());
+      String name = path.replaceFirst("(?s)/.*", "");
+      byName.computeIfAbsent(name, _ -> new LinkedHashMap<>()).put(path, entry);
+    });
+    List<SubmissionEntry> all = new ArrayList<>();
+    byName.forEach((name, below) -> all.add(SubmissionEntry.of(name, source, zip, below)));
+    ZipArchiveEntry metadata = files.get(common + GradescopeStudents.FILE);
+    try (InputStream in =
+        metadata == null ? InputStream.nullInputStream() : zip.getInputStream(metadata)) {
+      byte[] students = in.readNBytes(MAX_METADATA_BYTES);
+      return new SubmissionsFolder(all, GradescopeStudents.parse(students), Optional.of(zip));
+    }
+  }
+
+  /** The folder that wraps all files, with a slash; empty if none does or it is one student's. */
+  private static String commonFolder(SortedMap<String, ZipArchiveEntry> files) {
+    String name = files.isEmpty() ? "" : files.firstKey().replaceFirst("(?s)/.*", "");
+    boolean isCommon = FileNames.filesUnder(name, files).size() == files.size();
+    boolean isStudentUpload =
+        LmsFileName.parse(name, true).isPresent() || Lab.allPackages().contains(name);
+    return isCommon && !isStudentUpload ? name + "/" : "";
+  }
+
+  // ---- Telling a whole class from a single submission
+
+  boolean hasSeveralSubmissions() {
+    long foldersAndArchives = entries.stream().filter(SubmissionEntry::isFolderOrArchive).count();
+    return looksLikeWholeClass() || (zip.isEmpty() && foldersAndArchives > 1 && !isSingleProject());
+  }
+
+  private boolean looksLikeWholeClass() {
+    return isLmsExport() || (!isSingleProject() && hasDuplicateLabPackage());
+  }
+
+  private boolean isSingleProject() {
+    Set<String> labs = Lab.allPackages();
+    return entries.stream()
+        .anyMatch(it -> PROJECT_FILES.contains(it.name()) || labs.contains(it.name()));
+  }
+
+  private boolean hasDuplicateLabPackage() {
+    Set<String> labs = Lab.allPackages();
+    Set<String> found = new HashSet<>();
+    for (SubmissionEntry entry : submissions()) {
+      // Several archives in a folder may be one student's versions, so skip them.
+      if (entry.isFolder() || zip.isPresent()) {
+        SubmissionContent content = new SubmissionContent(labs);
+        try {
+          entry.reader().readInto(content, entry.name());
+          if (!content.openNestedArchives().packagesPresent().stream().allMatch(found::add)) {
+            return true;
+          }
+        } catch (IOException | RuntimeException _) {
+          // Reported when the submission is read.
+        }
+      }
+    }
+    return false;
+  }
+
+  /** Whether every entry has an LMS-generated name, or several are git clones. */
+  private boolean isLmsExport() {
+    boolean isCanvas = isCanvasExport();
+    List<SubmissionEntry> submissions = submissions();
+    long clones =
+        submissions.stream().filter(it -> Files.isDirectory(it.source().resolve(".git"))).count();
+    return !gradescope.isEmpty()
+        || clones > 1
+        || (!submissions.isEmpty()
+            && submissions.stream()
+                .allMatch(it -> LmsFileName.parse(it.name(), isCanvas).isPresent()));
+  }
+
+  boolean isCanvasExport() {
+    return LmsFileName.isCanvasExport(entries.stream().map(SubmissionEntry::name).toList());
+  }
+
+  private List<SubmissionEntry> submissions() {
+    return entries.stream().filter(SubmissionEntry::isSubmission).toList();
+  }
+
+  @Override
+  public void close() throws IOException {
+    if (zip.isPresent()) {
+      zip.get().close();
+    }
+  }
+}

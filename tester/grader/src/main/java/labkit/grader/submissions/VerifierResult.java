@@ -1,0 +1,11 @@
+package labkit.grader.submissions;
+
+import java.util.List;
+
+/** The verifier's verdict on a submission. Its classes may run if there are no refusals. */
+record VerifierResult(List<String> refusals, List<String> notes) {
+
+  static VerifierResult refused(String why) {
+    return new VerifierResult(List.of(why), List.of());
+  }
+}
