@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.concurrent.CancellationException;
 import labkit.Lab;
 import labkit.grader.marks.AuditFile.Finding;
+import labkit.grader.submissions.AffectsRuns;
 import labkit.grader.submissions.MachineException;
 import labkit.grader.submissions.ProcessLimits;
 import labkit.grader.submissions.Sandbox;
@@ -30,6 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Not thread-safe, except for {@link #stop}.
  */
+@AffectsRuns
 public final class Auditor {
 
   /** Even code that fails half its runs is very unlikely to fail this many in a row. */

@@ -10,10 +10,12 @@ import labkit.grader.marks.DecidedRun.RunKey;
 import labkit.grader.marks.Isolation;
 import labkit.grader.marks.PlainText;
 import labkit.grader.marks.TestList;
+import labkit.grader.submissions.AffectsRuns;
 import labkit.runner.execution.Failure;
 import labkit.runner.workers.TaskResult;
 
 /** Converts a worker's replies into journal entries. */
+@AffectsRuns
 public record RunResults(GradingIdentity identity, Isolation isolation, Lab lab, RunKey key) {
 
   private static final int MAX_TEXT_LENGTH = 400;

@@ -10,6 +10,7 @@ import java.util.Arrays;
 import java.util.List;
 import labkit.Lab;
 import labkit.grader.marks.Plan.RunLimits;
+import labkit.grader.submissions.AffectsRuns;
 import labkit.grader.submissions.ProcessLimits;
 import labkit.grader.submissions.Sandbox;
 import labkit.runner.workers.ReplayLine;
@@ -20,6 +21,7 @@ import labkit.runner.workers.WorkerSetup;
 import labkit.runner.workers.WorkerSetup.SimulationSetup;
 
 /** A worker process running in a sandbox. */
+@AffectsRuns
 record SandboxedWorker(Sandbox sandbox, Process process, Worker worker) implements AutoCloseable {
 
   static final Worker.Listener SILENT = new Worker.Listener() {};

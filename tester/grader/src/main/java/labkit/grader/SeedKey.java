@@ -13,11 +13,13 @@ import javax.crypto.Mac;
 import javax.crypto.spec.SecretKeySpec;
 import labkit.grader.marks.JsonFile;
 import labkit.grader.marks.ShortHash;
+import labkit.grader.submissions.AffectsRuns;
 
 /**
  * The secret key from which the hidden seeds are derived. Every submission gets the same seeds,
  * which cannot be predicted without the key. Workers never see the key.
  */
+@AffectsRuns
 public final class SeedKey {
 
   private static final String ALGORITHM = "HmacSHA256";

@@ -14,6 +14,7 @@ import labkit.grader.marks.DecidedRun.Outcome;
 import labkit.grader.marks.DecidedRun.RunKey;
 import labkit.grader.marks.Isolation;
 import labkit.grader.marks.Plan.RunLimits;
+import labkit.grader.submissions.AffectsRuns;
 import labkit.grader.submissions.MachineException;
 import labkit.grader.submissions.Sandbox;
 import labkit.runner.execution.Failure;
@@ -29,6 +30,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>Not thread-safe, except for {@link #stop}.
  */
+@AffectsRuns
 final class SubmissionRunner implements AutoCloseable {
 
   /** Every 20th seed is also run in a second process, and the two runs are compared. */

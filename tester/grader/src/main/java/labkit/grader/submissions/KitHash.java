@@ -27,11 +27,6 @@ record KitHash(Path jar, List<Path> libraries, List<Path> files, List<Lab> labs)
   /** Scoring, reports and the handout can be corrected without repeating any run. */
   private static final Pattern GRADER_FILES = Pattern.compile("labkit/(grader|handout)/.*");
 
-  private static final Pattern DECIDES_RUNS =
-      Pattern.compile(
-          "labkit/grader/(Auditor|RunResults|SandboxedWorker|SeedKey|SubmissionRunner"
-              + "|submissions/(ProcessLimits|SandboxedCompiler))[$.].*");
-
   static KitHash ofThisKit() throws IOException {
     List<Path> files = new ArrayList<>(KitFiles.tests().stream().sorted().toList());
     files.addAll(List.of(Path.of("build", "sim.args"), Path.of("build", "jvm.args")));
@@ -75,8 +70,18 @@ record KitHash(Path jar, List<Path> libraries, List<Path> files, List<Lab> labs)
   }
 
   private static boolean affectsRuns(JarEntry entry) {
+    String name = entry.getName();
     return !entry.isDirectory()
-        && (!GRADER_FILES.matcher(entry.getName()).matches()
-            || DECIDES_RUNS.matcher(entry.getName()).matches());
+        && (!GRADER_FILES.matcher(name).matches() || (name.endsWith(".class") && isMarked(name)));
+  }
+
+  private static boolean isMarked(String classFile) {
+    String topLevel = classFile.replaceFirst("[$.].*", "").replace('/', '.');
+    try {
+      return Class.forName(topLevel, false, KitHash.class.getClassLoader())
+          .isAnnotationPresent(AffectsRuns.class);
+    } catch (ClassNotFoundException _) {
+      return true; // when in doubt, repeat the runs
+    }
   }
 }

@@ -9,6 +9,7 @@ import java.util.List;
  * @param processes applies to all of the user's processes together
  * @param temporaryMb the space for temporary files
  */
+@AffectsRuns
 public record ProcessLimits(
     int heapMb, int processes, int fileMb, int cpuSeconds, int temporaryMb) {
 

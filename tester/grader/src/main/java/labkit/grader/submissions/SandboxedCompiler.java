@@ -21,6 +21,7 @@ import labkit.grader.submissions.SandboxedProgram.Result;
  * no tests, annotation processors or other sources. File names go in an argument file rather than
  * on the command line.
  */
+@AffectsRuns
 public final class SandboxedCompiler {
 
   /** Used for both the kit's code and submissions. */

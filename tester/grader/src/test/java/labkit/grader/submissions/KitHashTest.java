@@ -28,7 +28,9 @@ class KitHashTest {
     "labkit/cluster/Cluster.class, true",
     "labkit/grader/RunResults.class, true",
     "labkit/grader/SubmissionRunner$RunRequest.class, true",
+    "labkit/grader/submissions/ProcessLimits.class, true",
     "labkit/grader/marks/PartScorer.class, false",
+    "labkit/grader/marks/package-info.class, false",
     "labkit/grader/marks/tests.txt, false",
     "labkit/handout/Archive.class, false"
   })
