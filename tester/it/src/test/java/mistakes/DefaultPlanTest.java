@@ -33,13 +33,13 @@ class DefaultPlanTest {
               .isTrue();
           assertThat(plan.test(power.test()).orElseThrow().seeds())
               .as(power.toLine())
-              .isGreaterThanOrEqualTo(Math.min(power.seeds(), DefaultPlan.SEEDS));
+              .isGreaterThanOrEqualTo(Math.min(power.seeds(), DefaultPlan.DEFAULT_SEEDS));
         });
   }
 
   @Test
   void aPlanWithManySeedsHasTheSeedsThatFindKnownMistakes() throws IOException {
-    Plan plan = DefaultPlan.of(TestList.read(), LABS, DefaultPlan.SEEDS);
+    Plan plan = DefaultPlan.of(TestList.read(), LABS, DefaultPlan.DEFAULT_SEEDS);
     assertThat(Catalogue.mistakes())
         .filteredOn(mistake -> mistake.finder().isFailure())
         .hasSizeGreaterThan(100)
@@ -54,8 +54,8 @@ class DefaultPlanTest {
 
   @Test
   void aFailureCostsATenthOfEachPart() throws IOException {
-    Plan plan = DefaultPlan.of(TestList.read(), LABS, DefaultPlan.SEEDS);
-    assertThat(plan.parts()).extracting(LabPart::leftWithFailures).containsOnly(MOST);
+    Plan plan = DefaultPlan.of(TestList.read(), LABS, DefaultPlan.DEFAULT_SEEDS);
+    assertThat(plan.parts()).extracting(LabPart::failureMultiplier).containsOnly(MOST);
   }
 
   @Test
@@ -70,7 +70,7 @@ class DefaultPlanTest {
   // Else a part could get points although all of its tests that count fail.
   @Test
   void eachPartHasTestsThatAlwaysCountAndNeedThePart() throws IOException {
-    Plan plan = DefaultPlan.of(TestList.read(), LABS, DefaultPlan.SEEDS);
+    Plan plan = DefaultPlan.of(TestList.read(), LABS, DefaultPlan.DEFAULT_SEEDS);
     assertThat(plan.parts())
         .allSatisfy(part ->
             assertThat(part.tests())

@@ -35,7 +35,7 @@ final class MarksTable {
         .forEach(solutions::add);
     solutions.addAll(Catalogue.otherMistakes());
     TestList testList = TestList.read();
-    Plan plan = DefaultPlan.of(testList, List.of("2", "3", "4", "5"), DefaultPlan.SEEDS);
+    Plan plan = DefaultPlan.of(testList, List.of("2", "3", "4", "5"), DefaultPlan.DEFAULT_SEEDS);
     String kit = KitClasses.open().hash();
     int lastSeed = options.lastSeed.orElse(1);
     List<String> parts = options.tests.stream().flatMap(all -> Stream.of(all.split(","))).toList();

@@ -7,18 +7,18 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
-import labkit.grader.marks.DecidedRun;
-import labkit.grader.marks.DecidedRun.GradingIdentity;
-import labkit.grader.marks.DecidedRun.Outcome;
-import labkit.grader.marks.DecidedRun.RunKey;
+import labkit.grader.marks.CompletedRun;
+import labkit.grader.marks.CompletedRun.GradingIdentity;
+import labkit.grader.marks.CompletedRun.Outcome;
+import labkit.grader.marks.CompletedRun.RunKey;
 import labkit.grader.marks.IntakeFile;
 import labkit.grader.marks.Isolation;
-import labkit.grader.marks.Marks;
 import labkit.grader.marks.Plan;
 import labkit.grader.marks.Plan.LabPart;
 import labkit.grader.marks.Plan.PlannedTest;
 import labkit.grader.marks.Plan.RaftChoice;
 import labkit.grader.marks.RunJournal;
+import labkit.grader.marks.Scorer;
 import labkit.grader.marks.SubmissionResult.PartResult;
 import labkit.grader.marks.SubmissionResult.Status;
 import labkit.grader.marks.TestList;
@@ -115,9 +115,9 @@ record MeasuredMarks(
             parts);
     IntakeFile intake = new IntakeFile(solution.title(), "", "", "", Status.GRADED, List.of());
     Map<String, Double> shares = new LinkedHashMap<>();
-    for (PartResult part : new Marks(some, testList, "", "").of(intake, journal).parts()) {
+    for (PartResult part : new Scorer(some, testList, "", "").score(intake, journal).parts()) {
       if (measured.contains(part.name())) {
-        shares.put(part.name(), part.points() / part.of());
+        shares.put(part.name(), part.points() / part.maxPoints());
       }
     }
     return new MeasuredMarks(solution, own, shares, estimated, runs);
@@ -126,15 +126,16 @@ record MeasuredMarks(
   /** How many seeds of a test were run, up to the first one that was not. */
   private static int seeds(PlannedTest test, RunJournal journal) {
     int seeds = 0;
-    while (journal.run(new RunKey(test.name(), RaftChoice.OWN, seeds + 1)).isPresent()) {
+    while (journal.find(new RunKey(test.name(), RaftChoice.OWN, seeds + 1)).isPresent()) {
       seeds++;
     }
     return seeds;
   }
 
-  private static DecidedRun passed(PlannedTest test) {
+  private static CompletedRun passed(PlannedTest test) {
     RunKey key = new RunKey(test.name(), RaftChoice.OWN, 1);
-    return new DecidedRun(NOBODY, key, Isolation.NONE, Outcome.PASSED, "", "", "", "", 0, 0, 0, 0);
+    return new CompletedRun(
+        NOBODY, key, Isolation.NONE, Outcome.PASSED, "", "", "", "", 0, 0, 0, 0);
   }
 
   /** The share of the points of the mistake's part. */

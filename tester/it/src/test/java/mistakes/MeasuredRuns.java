@@ -8,9 +8,9 @@ import java.util.Map;
 import java.util.Optional;
 import labkit.Lab;
 import labkit.grader.RunResults;
-import labkit.grader.marks.DecidedRun;
-import labkit.grader.marks.DecidedRun.GradingIdentity;
-import labkit.grader.marks.DecidedRun.RunKey;
+import labkit.grader.marks.CompletedRun;
+import labkit.grader.marks.CompletedRun.GradingIdentity;
+import labkit.grader.marks.CompletedRun.RunKey;
 import labkit.grader.marks.Isolation;
 import labkit.grader.marks.JournalWriter;
 import labkit.grader.marks.Plan.RaftChoice;
@@ -52,9 +52,9 @@ final class MeasuredRuns implements AutoCloseable {
   }
 
   /** The run of a test with a seed, which is made if it is not in the journal. */
-  DecidedRun run(Lab lab, String test, int seed) throws IOException {
+  CompletedRun run(Lab lab, String test, int seed) throws IOException {
     RunKey key = new RunKey(test, RaftChoice.OWN, seed);
-    Optional<DecidedRun> before = journal.run(key);
+    Optional<CompletedRun> before = journal.find(key);
     if (before.isPresent()) {
       return before.get();
     }
@@ -66,11 +66,11 @@ final class MeasuredRuns implements AutoCloseable {
     Duration start = process.cpu();
     TaskResult result = process.run(test, seed);
     Duration cpu = process.cpu().minus(start);
-    DecidedRun run =
+    CompletedRun run =
         new RunResults(identity, Isolation.NONE, lab, key)
             .of(result, cpu.isNegative() ? Duration.ZERO : cpu);
     if (writer.isEmpty()) {
-      writer = Optional.of(JournalWriter.in(folder));
+      writer = Optional.of(JournalWriter.create(folder));
     }
     writer.get().add(run);
     journal.add(run);

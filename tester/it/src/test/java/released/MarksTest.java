@@ -55,8 +55,8 @@ class MarksTest {
     assertThat(grades).hasSameBinaryContentAs(frozen.resolve("grades.csv"));
   }
 
-  private GradeCommand.Said merge(Path marks) throws IOException, InterruptedException {
-    GradeCommand.Said said = GradeCommand.run(folder, "merge", marks.toString());
+  private GradeCommand.Output merge(Path marks) throws IOException, InterruptedException {
+    GradeCommand.Output said = GradeCommand.run(folder, "merge", marks.toString());
     // Files that a failed merge has not touched would be the same, too. 1: some were rejected.
     assertThat(said.status()).as(said.err()).isIn(0, 1);
     assertThat(said.err()).isEmpty();

@@ -54,7 +54,7 @@ class PlansTest {
             """);
     Path out = folder.resolve("out");
 
-    GradeCommand.Said said =
+    GradeCommand.Output said =
         GradeCommand.run(
             folder,
             "run",

@@ -6,7 +6,7 @@ import java.util.List;
 public sealed interface CheckResult {
 
   /** Starts the line of an explanation that names the usual cause of the violation. */
-  String OFTEN = "common cause: ";
+  String COMMON_CAUSE_PREFIX = "common cause: ";
 
   /**
    * The history is linearizable.

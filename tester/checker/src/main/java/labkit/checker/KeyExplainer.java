@@ -83,7 +83,7 @@ final class KeyExplainer {
     }
     String commonCause = conditions.map(proof.kind::commonCause).orElseGet(proof.kind::commonCause);
     if (!commonCause.isEmpty()) {
-      lines.add(CheckResult.OFTEN + commonCause);
+      lines.add(CheckResult.COMMON_CAUSE_PREFIX + commonCause);
     }
     if (!otherKeys.isEmpty()) {
       int omitted = Math.max(0, otherKeys.size() - MAX_OTHER_KEYS);

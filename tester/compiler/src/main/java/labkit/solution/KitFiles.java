@@ -143,7 +143,7 @@ public final class KitFiles {
   }
 
   /** Whether the package belongs to a lab that was added after the first release. */
-  public static boolean isOfLaterLab(String packageName) {
+  public static boolean isLaterLabPackage(String packageName) {
     return Lab.LATER_PACKAGES.contains(packageName);
   }
 

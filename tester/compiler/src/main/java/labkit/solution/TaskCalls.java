@@ -50,7 +50,7 @@ public final class TaskCalls {
                       .orElse(ClassHierarchyResolver.defaultResolver())));
       for (Path file :
           FileTree.files(folder).stream().filter(it -> isSolutionClass(folder, it)).toList()) {
-        Optional<byte[]> watched = watched(classFile, Files.readAllBytes(file));
+        Optional<byte[]> watched = instrument(classFile, Files.readAllBytes(file));
         if (watched.isPresent()) {
           Files.write(file, watched.get());
         }
@@ -65,7 +65,7 @@ public final class TaskCalls {
   }
 
   /** Returns the instrumented class, or empty if it needs no change. */
-  static Optional<byte[]> watched(ClassFile classFile, byte[] bytes) {
+  static Optional<byte[]> instrument(ClassFile classFile, byte[] bytes) {
     Optional<byte[]> task = TaskMethods.instrument(classFile, bytes);
     ClassModel model = classFile.parse(task.orElse(bytes));
     if (model.methods().stream().noneMatch(TaskCalls::submitsTasks)) {

@@ -5,8 +5,8 @@ import java.nio.file.Path;
 import java.util.List;
 import labkit.KitVersion;
 import labkit.grader.marks.FileFormat.UnknownFormatException;
-import labkit.grader.marks.Marks;
 import labkit.grader.marks.Plan;
+import labkit.grader.marks.Scorer;
 import labkit.grader.marks.TestList;
 import labkit.grader.reports.Exports;
 import labkit.grader.submissions.MachineException;
@@ -194,8 +194,8 @@ public final class GraderCommand {
     Plan plan = out.plan(testList);
     out.unknownIdNotes(plan, List.of()).forEach(System.err::println);
     // The results keep the version of the kit that made the runs, which may not be this one.
-    Marks scorer =
-        new Marks(plan, testList, metadata.kit(), metadata.keyHash(), metadata.kitVersion());
+    Scorer scorer =
+        new Scorer(plan, testList, metadata.kit(), metadata.keyHash(), metadata.kitVersion());
     return new ResultCalculator(scorer, out).merge();
   }
 

@@ -6,9 +6,9 @@ import java.util.Set;
 import labkit.KitVersion;
 import labkit.Lab;
 import labkit.grader.marks.Isolation;
-import labkit.grader.marks.Marks;
 import labkit.grader.marks.Plan;
 import labkit.grader.marks.Plan.RaftChoice;
+import labkit.grader.marks.Scorer;
 import labkit.grader.marks.TestList;
 import labkit.grader.submissions.KitClasses;
 
@@ -21,8 +21,8 @@ record GradingSettings(
     Isolation isolation,
     ResultsFolder out) {
 
-  Marks scorer() {
-    return new Marks(plan, testList, kit.hash(), key.hash(), KitVersion.number());
+  Scorer scorer() {
+    return new Scorer(plan, testList, kit.hash(), key.hash(), KitVersion.number());
   }
 
   ResultCalculator calculator() {

@@ -15,9 +15,9 @@ import java.util.stream.Collectors;
 import labkit.Lab;
 import labkit.grader.WorkQueue.Job;
 import labkit.grader.marks.ClassResults;
-import labkit.grader.marks.DecidedRun;
-import labkit.grader.marks.DecidedRun.GradingIdentity;
-import labkit.grader.marks.DecidedRun.RunKey;
+import labkit.grader.marks.CompletedRun;
+import labkit.grader.marks.CompletedRun.GradingIdentity;
+import labkit.grader.marks.CompletedRun.RunKey;
 import labkit.grader.marks.JsonFile.BrokenFileException;
 import labkit.grader.marks.Plan.RaftChoice;
 import labkit.grader.marks.ReplaysFile;
@@ -163,11 +163,11 @@ final class PublicSeedSearch {
     Map<String, FailureGroup> unreproduced = new HashMap<>();
     List<Replay> lines = new ArrayList<>();
     for (FailureGroup failure : test.failures()) {
-      if (failure.kind().equals(DecidedRun.NOT_DETERMINISTIC)) {
+      if (failure.kind().equals(CompletedRun.NOT_DETERMINISTIC)) {
         lines.add(replay(test, failure, "")); // no seed reproduces it reliably
       } else {
         unreproduced.put(
-            DecidedRun.groupingKey(failure.kind(), failure.firstWrong(), failure.reason()),
+            CompletedRun.groupingKey(failure.kind(), failure.firstWrong(), failure.reason()),
             failure);
       }
     }
@@ -176,7 +176,7 @@ final class PublicSeedSearch {
         seed <= lastSeed && !unreproduced.isEmpty() && System.nanoTime() < deadlineNanos;
         seed++) {
       RunKey key = new RunKey(test.name(), RaftChoice.OWN, seed);
-      DecidedRun run = runner.run(classPath, identity, lab, key, seed);
+      CompletedRun run = runner.run(classPath, identity, lab, key, seed);
       progress.countRun();
       FailureGroup failure = run.hasFailed() ? unreproduced.remove(run.groupingKey()) : null;
       if (failure != null) {

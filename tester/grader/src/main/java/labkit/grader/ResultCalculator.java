@@ -9,14 +9,14 @@ import labkit.grader.marks.AboutFile;
 import labkit.grader.marks.AuditFile;
 import labkit.grader.marks.IntakeFile;
 import labkit.grader.marks.JsonFile.BrokenFileException;
-import labkit.grader.marks.Marks;
 import labkit.grader.marks.Plan.AuditChoice;
 import labkit.grader.marks.RunJournal;
+import labkit.grader.marks.Scorer;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.SubmissionResult.Status;
 
 /** Computes results from nothing but the files in the results folder. */
-record ResultCalculator(Marks scorer, ResultsFolder out) {
+record ResultCalculator(Scorer scorer, ResultsFolder out) {
 
   SubmissionResult compute(IntakeFile intake) throws IOException {
     SubmissionResult result = withoutAudit(intake);
@@ -64,7 +64,7 @@ record ResultCalculator(Marks scorer, ResultsFolder out) {
   }
 
   private SubmissionResult withoutAudit(IntakeFile intake) throws IOException {
-    return scorer.of(
+    return scorer.score(
         intake, intake.isRunnable() ? journal(intake.id(), intake.submission()) : new RunJournal());
   }
 
@@ -92,7 +92,7 @@ record ResultCalculator(Marks scorer, ResultsFolder out) {
     for (String id : ids) {
       Optional<SubmissionResult> grade = storedGrade(id);
       if (grade.isPresent() && !grade.get().plan().hash().equals(scorer.plan().hash())) {
-        grade.get().ofEarlierPlan().write(out.folder(id));
+        grade.get().asOutdated().write(out.folder(id));
       }
     }
   }
@@ -115,7 +115,7 @@ record ResultCalculator(Marks scorer, ResultsFolder out) {
         storedGrade(id).filter(before -> hasSameInputs(before, result));
     if (grade.isPresent() && !problems.isEmpty()) {
       problems.add("keeping the previous grade; regrade this submission to repeat the lost runs");
-    } else if (grade.isEmpty() || !grade.get().isOfEarlierPlan()) {
+    } else if (grade.isEmpty() || !grade.get().isOutdated()) {
       result.write(out.folder(id));
     }
     return problems;

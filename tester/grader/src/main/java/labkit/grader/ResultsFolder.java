@@ -14,7 +14,7 @@ import java.util.stream.Stream;
 import labkit.KitVersion;
 import labkit.grader.marks.AboutFile;
 import labkit.grader.marks.AuditFile;
-import labkit.grader.marks.DecidedRun.GradingIdentity;
+import labkit.grader.marks.CompletedRun.GradingIdentity;
 import labkit.grader.marks.IntakeFile;
 import labkit.grader.marks.Isolation;
 import labkit.grader.marks.JsonFile;

@@ -3,10 +3,10 @@ package labkit.grader;
 import java.time.Duration;
 import java.util.Set;
 import labkit.Lab;
-import labkit.grader.marks.DecidedRun;
-import labkit.grader.marks.DecidedRun.GradingIdentity;
-import labkit.grader.marks.DecidedRun.Outcome;
-import labkit.grader.marks.DecidedRun.RunKey;
+import labkit.grader.marks.CompletedRun;
+import labkit.grader.marks.CompletedRun.GradingIdentity;
+import labkit.grader.marks.CompletedRun.Outcome;
+import labkit.grader.marks.CompletedRun.RunKey;
 import labkit.grader.marks.Isolation;
 import labkit.grader.marks.PlainText;
 import labkit.grader.marks.TestList;
@@ -24,7 +24,7 @@ public record RunResults(GradingIdentity identity, Isolation isolation, Lab lab,
   private static final Set<String> CLERK_LABS =
       Set.of("kvsrv1", "lock1", "torture2", "kvraft1", "shardkv");
 
-  public DecidedRun of(TaskResult result, Duration cpu) {
+  public CompletedRun of(TaskResult result, Duration cpu) {
     return switch (result.kind()) {
       case PASSED ->
           hasEnoughRpcs(result)
@@ -37,15 +37,15 @@ public record RunResults(GradingIdentity identity, Isolation isolation, Lab lab,
   }
 
   /** Only scenario tests may be skipped. Others fail, so disabling a test cannot raise a grade. */
-  private DecidedRun skipped(TaskResult result, Duration cpu) {
+  private CompletedRun skipped(TaskResult result, Duration cpu) {
     String reason = String.valueOf(result.skipped());
     return TestList.isScenario(key.test())
-        ? run(result, Outcome.SKIPPED, DecidedRun.DOES_NOT_APPLY, reason, cpu)
+        ? run(result, Outcome.SKIPPED, CompletedRun.DOES_NOT_APPLY, reason, cpu)
         : run(result, Outcome.FAILED, "SKIPPED", "skipped: " + reason, cpu);
   }
 
   /** The outcome of a run whose worker died or was killed before replying. */
-  DecidedRun ofDeadWorker(Failure failure, Duration cpu) {
+  CompletedRun ofDeadWorker(Failure failure, Duration cpu) {
     return failed(TaskResult.ended(0, failure), Outcome.CRASHED, cpu);
   }
 
@@ -63,14 +63,14 @@ public record RunResults(GradingIdentity identity, Isolation isolation, Lab lab,
         .formatted(result.work().rpcs(), result.work().operations());
   }
 
-  private DecidedRun failed(TaskResult result, Outcome outcome, Duration cpu) {
+  private CompletedRun failed(TaskResult result, Outcome outcome, Duration cpu) {
     Failure failure = result.theFailure();
     return run(result, outcome, failure.kind().name(), failure.reason(), cpu);
   }
 
-  private DecidedRun run(
+  private CompletedRun run(
       TaskResult result, Outcome outcome, String kind, String reason, Duration cpu) {
-    return new DecidedRun(
+    return new CompletedRun(
         identity,
         key,
         isolation,

@@ -20,9 +20,9 @@ import java.util.stream.IntStream;
 import labkit.grader.WorkQueue.Job;
 import labkit.grader.marks.AboutFile;
 import labkit.grader.marks.AuditFile.Finding;
-import labkit.grader.marks.DecidedRun;
-import labkit.grader.marks.DecidedRun.GradingIdentity;
-import labkit.grader.marks.DecidedRun.RunKey;
+import labkit.grader.marks.CompletedRun;
+import labkit.grader.marks.CompletedRun.GradingIdentity;
+import labkit.grader.marks.CompletedRun.RunKey;
 import labkit.grader.marks.IntakeFile;
 import labkit.grader.marks.JournalWriter;
 import labkit.grader.marks.Plan.PlannedTest;
@@ -107,7 +107,7 @@ final class SubmissionGrader implements WorkQueue.Source {
       return journal.problems();
     }
     if (compileAndVerify(sandbox).isRunnable()) {
-      writer = JournalWriter.in(folder);
+      writer = JournalWriter.create(folder);
       Files.deleteIfExists(folder.resolve(ReplaysFile.NAME)); // they belong to earlier runs
     } else {
       waiting.clear();
@@ -205,7 +205,7 @@ final class SubmissionGrader implements WorkQueue.Source {
       RunKey key = new RunKey(test, assignment.raft(), k.getAsInt());
       long seed = settings.key().seed(settings.plan().name(), test, key.k());
       long startNanos = System.nanoTime();
-      DecidedRun run = runner.run(classPath, identity, settings.lab(test), key, seed);
+      CompletedRun run = runner.run(classPath, identity, settings.lab(test), key, seed);
       Objects.requireNonNull(writer).add(run);
       synchronized (this) {
         journal.add(run);
@@ -241,7 +241,7 @@ final class SubmissionGrader implements WorkQueue.Source {
         ? IntStream.empty()
         : IntStream.rangeClosed(first.getAsInt(), test.seeds())
             .filter(k -> !claims(assignment).seeds.contains(k))
-            .filter(k -> journal.run(new RunKey(test.name(), assignment.raft(), k)).isEmpty());
+            .filter(k -> journal.find(new RunKey(test.name(), assignment.raft(), k)).isEmpty());
   }
 
   private synchronized void leaveAssignment(Assignment assignment) {

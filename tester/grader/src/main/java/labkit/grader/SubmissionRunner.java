@@ -8,10 +8,10 @@ import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import labkit.Lab;
-import labkit.grader.marks.DecidedRun;
-import labkit.grader.marks.DecidedRun.GradingIdentity;
-import labkit.grader.marks.DecidedRun.Outcome;
-import labkit.grader.marks.DecidedRun.RunKey;
+import labkit.grader.marks.CompletedRun;
+import labkit.grader.marks.CompletedRun.GradingIdentity;
+import labkit.grader.marks.CompletedRun.Outcome;
+import labkit.grader.marks.CompletedRun.RunKey;
 import labkit.grader.marks.Isolation;
 import labkit.grader.marks.Plan.RunLimits;
 import labkit.grader.submissions.AffectsRuns;
@@ -63,7 +63,7 @@ final class SubmissionRunner implements AutoCloseable {
    *
    * @throws CancellationException after {@link #stop}; the run then has no outcome
    */
-  DecidedRun run(String classPath, GradingIdentity identity, Lab lab, RunKey key, long seed)
+  CompletedRun run(String classPath, GradingIdentity identity, Lab lab, RunKey key, long seed)
       throws MachineException {
     RunRequest request =
         new RunRequest(
@@ -71,7 +71,7 @@ final class SubmissionRunner implements AutoCloseable {
             lab.testClass(),
             SandboxedWorker.task(key.k(), lab, key.test(), seed, "SIM=1"),
             new RunResults(identity, isolation, lab, key));
-    DecidedRun run = first.run(request);
+    CompletedRun run = first.run(request);
     if (run.outcome() == Outcome.CRASHED) {
       first.discard();
       return run.matches(first.run(request))
@@ -83,11 +83,12 @@ final class SubmissionRunner implements AutoCloseable {
     return key.k() % DETERMINISM_CHECK_INTERVAL == 0 ? checkDeterminism(run, request) : run;
   }
 
-  private DecidedRun checkDeterminism(DecidedRun run, RunRequest request) throws MachineException {
+  private CompletedRun checkDeterminism(CompletedRun run, RunRequest request)
+      throws MachineException {
     if (fitsOnlyOneWorker) {
       first.discard(); // its replacement does the second run and then stays on
     }
-    DecidedRun other = (fitsOnlyOneWorker ? first : second).run(request);
+    CompletedRun other = (fitsOnlyOneWorker ? first : second).run(request);
     return run.matches(other)
         ? run
         : run.asNondeterministic(
@@ -143,7 +144,7 @@ final class SubmissionRunner implements AutoCloseable {
     private @Nullable Sandbox sandbox;
     private int runs;
 
-    DecidedRun run(RunRequest request) throws MachineException {
+    CompletedRun run(RunRequest request) throws MachineException {
       for (int killed = 0; ; killed++) {
         Worker current;
         try {
@@ -200,7 +201,7 @@ final class SubmissionRunner implements AutoCloseable {
     /**
      * Starts the reference solution to find out whether the submission or the machine is at fault.
      */
-    private DecidedRun diagnoseFailedStart(RunRequest request, Worker.NotStartedException why)
+    private CompletedRun diagnoseFailedStart(RunRequest request, Worker.NotStartedException why)
         throws MachineException {
       discard();
       throwIfClosed();

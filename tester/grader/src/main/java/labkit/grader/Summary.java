@@ -48,7 +48,7 @@ final class Summary {
         result.points().isPresent()
             ? PlainText.number(result.points().getAsDouble(), 2)
                 + " of "
-                + PlainText.number(result.of(), 2)
+                + PlainText.number(result.maxPoints(), 2)
             : "no grade";
     String why = result.why().isEmpty() ? "" : ": " + result.why().getFirst();
     return "%s\t%s\t%s\t%d runs%s"

@@ -6,8 +6,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.List;
 import labkit.events.WorkDone;
-import labkit.grader.marks.DecidedRun;
-import labkit.grader.marks.DecidedRun.RunKey;
+import labkit.grader.marks.CompletedRun;
+import labkit.grader.marks.CompletedRun.RunKey;
 import labkit.grader.marks.Isolation;
 import labkit.grader.marks.Plan.RaftChoice;
 import labkit.grader.marks.RunFixtures;
@@ -58,9 +58,9 @@ class RunResultsTest {
     "TestBasic4A, FAILED, SKIPPED, skipped: other names"
   })
   void onlyScriptContractAndTortureTestsMayBeSkipped(
-      String test, DecidedRun.Outcome outcome, String kind, String reason) throws IOException {
+      String test, CompletedRun.Outcome outcome, String kind, String reason) throws IOException {
     RunKey key = new RunKey(test, RaftChoice.OWN, 1);
-    DecidedRun run =
+    CompletedRun run =
         new RunResults(RunFixtures.IDENTITY, Isolation.NONE, TestList.read().lab(test), key)
             .of(TaskResult.of(1, Kind.SKIPPED, "other names", null, 0), Duration.ZERO);
 

@@ -10,7 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import labkit.grader.GradeCommand.Said;
+import labkit.grader.GradeCommand.Output;
 import labkit.grader.ResultsFolder.Metadata;
 import labkit.grader.marks.AboutFile;
 import labkit.grader.marks.DefaultPlan;
@@ -74,7 +74,7 @@ class EarlierGradingTest {
   private Chosen plan(Metadata metadata, String... chosen) throws Exception {
     EarlierGrading earlier = EarlierGrading.of(out, Set.of(chosen));
     List<Plan> plan = new ArrayList<>();
-    Said output =
+    Output output =
         GradeCommand.captureOutput(() -> {
           plan.add(earlier.choosePlan(requested, Path.of("my.json"), metadata, testList));
           return 0;

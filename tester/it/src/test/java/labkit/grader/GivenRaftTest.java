@@ -38,7 +38,7 @@ class GivenRaftTest extends GradingSteps {
         .doesNotContain(folder.toString());
   }
 
-  private GradeCommand.Said check(String plan, Path submission) throws Exception {
+  private GradeCommand.Output check(String plan, Path submission) throws Exception {
     return grade("check", "--isolation=none", "--plan=" + plan, submission.toString());
   }
 }

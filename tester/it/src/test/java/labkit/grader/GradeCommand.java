@@ -19,7 +19,7 @@ import labkit.runner.ChildProcess;
 public final class GradeCommand {
 
   /** The output, errors and exit status of a command. */
-  public record Said(String out, String err, int status) {
+  public record Output(String out, String err, int status) {
 
     /** Everything in one string, for assertions. */
     String all() {
@@ -30,25 +30,25 @@ public final class GradeCommand {
   private GradeCommand() {}
 
   /** Runs the grader as a process, capturing its output in files in the folder. */
-  public static Said run(Path folder, String... arguments)
+  public static Output run(Path folder, String... arguments)
       throws IOException, InterruptedException {
     return run(process("", arguments), folder);
   }
 
   /** Runs the grader with extra environment variables. */
-  static Said runWith(Map<String, String> variables, Path folder, String... arguments)
+  static Output runWith(Map<String, String> variables, Path folder, String... arguments)
       throws IOException, InterruptedException {
     ProcessBuilder builder = process("", arguments);
     builder.environment().putAll(variables);
     return run(builder, folder);
   }
 
-  public static Said run(ProcessBuilder grader, Path folder)
+  public static Output run(ProcessBuilder grader, Path folder)
       throws IOException, InterruptedException {
     Path out = Files.createTempFile(folder, "out", "");
     Path err = Files.createTempFile(folder, "err", "");
     int status = grader.redirectOutput(out.toFile()).redirectError(err.toFile()).start().waitFor();
-    return new Said(Files.readString(out), Files.readString(err), status);
+    return new Output(Files.readString(out), Files.readString(err), status);
   }
 
   /**
@@ -69,11 +69,11 @@ public final class GradeCommand {
   }
 
   /** The calling test must hold the resource locks for stdout and stderr. */
-  static Said runInProcess(String... arguments) throws Exception {
+  static Output runInProcess(String... arguments) throws Exception {
     return captureOutput(() -> GraderCommand.run(arguments));
   }
 
-  static Said captureOutput(Callable<Integer> code) throws Exception {
+  static Output captureOutput(Callable<Integer> code) throws Exception {
     PrintStream output = System.out;
     PrintStream errors = System.err;
     ByteArrayOutputStream out = new ByteArrayOutputStream();
@@ -82,7 +82,7 @@ public final class GradeCommand {
     System.setErr(new PrintStream(err, true, UTF_8));
     try {
       int status = code.call();
-      return new Said(out.toString(UTF_8), err.toString(UTF_8), status);
+      return new Output(out.toString(UTF_8), err.toString(UTF_8), status);
     } finally {
       System.setOut(output);
       System.setErr(errors);

@@ -9,7 +9,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import labkit.grader.GradeCommand.Said;
+import labkit.grader.GradeCommand.Output;
 import labkit.grader.marks.SubmissionResult;
 import mistakes.WrongSolution;
 import org.apache.commons.lang3.ArrayUtils;
@@ -57,11 +57,11 @@ abstract class GradingSteps {
     Files.writeString(file, Files.readString(file).replace(text, replacement));
   }
 
-  Said run(String... more) throws Exception {
+  Output run(String... more) throws Exception {
     return run(out, more);
   }
 
-  Said run(Path resultsFolder, String... more) throws Exception {
+  Output run(Path resultsFolder, String... more) throws Exception {
     return grade(ArrayUtils.addAll(arguments(resultsFolder, 3), more));
   }
 
@@ -75,11 +75,11 @@ abstract class GradingSteps {
     };
   }
 
-  Said merge() throws Exception {
+  Output merge() throws Exception {
     return grade("merge", out.toString());
   }
 
-  Said grade(String... arguments) throws Exception {
+  Output grade(String... arguments) throws Exception {
     return GradeCommand.run(folder, arguments);
   }
 

@@ -8,7 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
-import labkit.grader.GradeCommand.Said;
+import labkit.grader.GradeCommand.Output;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.SubmissionResult.Status;
 import mistakes.WrongSolution;
@@ -36,7 +36,7 @@ class GradingTest extends GradingSteps {
   void gradesSkeletonReferenceAndForger() throws Exception {
     writeClass();
 
-    Said output = run();
+    Output output = run();
 
     assertThat(output.err().lines().filter(line -> !line.matches("\\d+ of 4 submissions.*")))
         .as("only its progress")
@@ -61,7 +61,7 @@ class GradingTest extends GradingSteps {
     assertThat(Files.readAllLines(out.resolve("manifest.jsonl"))).hasSize(4);
 
     List<String> runs = runs();
-    Said again = run();
+    Output again = run();
     assertThat(again.status()).isEqualTo(1);
     assertThat(runs()).as("what is decided is not run again").isEqualTo(runs);
 
@@ -110,7 +110,7 @@ class GradingTest extends GradingSteps {
     // Truncate the last line, as if the grader had been killed.
     Files.writeString(journal, whole.substring(0, whole.length() - 10));
 
-    Said merged = merge();
+    Output merged = merge();
 
     assertThat(merged.status()).isEqualTo(3);
     assertThat(merged.err()).containsPattern("reference: runs-\\S+jsonl, line \\d+ ");
@@ -157,7 +157,7 @@ class GradingTest extends GradingSteps {
     assertThat(grade("diff", first.toString(), out.toString()).status()).isZero();
     Files.writeString(journals().getFirst(), "");
     merge();
-    Said other = grade("diff", first.toString(), out.toString());
+    Output other = grade("diff", first.toString(), out.toString());
     assertThat(other.status()).isEqualTo(1);
     assertThat(other.out()).contains("wrong: status: GRADED, then INCOMPLETE");
   }
@@ -169,7 +169,7 @@ class GradingTest extends GradingSteps {
     String key = folder.resolve("plan.json.key").toString();
     Path feedback = out.resolve("wrong/feedback/index.html");
 
-    Said replay = replay("wrong", 1, key);
+    Output replay = replay("wrong", 1, key);
     String shown = "SIM=1 SEED=\\d+ RUN=\"-run '\\^TestInitialElection3A\\$'\" raft1\\s*";
     assertThat(replay.out()).matches("make SOLUTION=.*/wrong/src " + shown);
     String seed = replay.out().replaceFirst("(?s).*SEED=(\\d+).*", "$1");
@@ -184,7 +184,7 @@ class GradingTest extends GradingSteps {
     assertThat(Files.readString(feedback)).contains("SEED=" + seed);
   }
 
-  private Said replay(String id, int k, String key) throws Exception {
+  private Output replay(String id, int k, String key) throws Exception {
     return grade("replay", out.toString(), id, "TestInitialElection3A", "" + k, "--key", key);
   }
 
@@ -198,7 +198,7 @@ class GradingTest extends GradingSteps {
     assertThat(result("s02").points()).hasValue(46);
     String grades = Files.readString(out.resolve("grades.csv"));
 
-    Said appeal = run("--only", "s01");
+    Output appeal = run("--only", "s01");
 
     assertThat(appeal.err()).contains("s02", out.resolve("plan.json").toString());
     assertThat(merge().status()).isZero();
@@ -237,7 +237,7 @@ class GradingTest extends GradingSteps {
     assertThat(merge().status()).isEqualTo(3);
 
     assertThat(result("ada").points()).hasValue(10);
-    assertThat(result("ada").isOfEarlierPlan()).isTrue();
+    assertThat(result("ada").isOutdated()).isTrue();
     for (String file : List.of("grades.csv", "report.html", "ada/feedback/index.html")) {
       assertThat(out.resolve(file)).content().contains("earlier plan");
     }
@@ -265,7 +265,7 @@ class GradingTest extends GradingSteps {
   }
 
   private void assertThatTheSkeletonPassesNothing(Path plan) throws Exception {
-    Said output = grade("calibrate", "--plan", plan.toString(), "--out", out.toString());
+    Output output = grade("calibrate", "--plan", plan.toString(), "--out", out.toString());
     assertThat(output.out()).contains("skeleton\tgraded\t0 of ").doesNotContain("Test");
     assertThat(output.status()).isZero();
   }
@@ -284,7 +284,7 @@ class GradingTest extends GradingSteps {
     assertUsage("--submissions", grade("run"));
   }
 
-  private static void assertUsage(String culprit, Said output) {
+  private static void assertUsage(String culprit, Output output) {
     assertThat(output.err()).contains(culprit).hasLineCount(1);
     assertThat(output.status()).isEqualTo(2);
   }

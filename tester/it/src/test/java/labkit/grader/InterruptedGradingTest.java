@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
-import labkit.grader.GradeCommand.Said;
+import labkit.grader.GradeCommand.Output;
 import labkit.runner.ChildProcess;
 import mistakes.WrongSolution;
 import org.junit.jupiter.api.Tag;
@@ -82,7 +82,7 @@ class InterruptedGradingTest extends GradingSteps {
     String size = "size=" + sizeKb(uninterrupted()) * 3 / 4 + "k";
     assumeTrue(mount("-t", "tmpfs", "-o", size, "none", disk.toString()));
     try {
-      Said full = run();
+      Output full = run();
       assertThat(full.status()).isEqualTo(3);
       assertThat(full.err()).contains("No space left on device");
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.Map;
-import labkit.grader.GradeCommand.Said;
+import labkit.grader.GradeCommand.Output;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -28,7 +28,7 @@ class MakeVariablesTest {
 
   @Test
   void buildGradeIgnoresTheEnvironment() throws Exception {
-    Said output = GradeCommand.runWith(exported(), folder, "run");
+    Output output = GradeCommand.runWith(exported(), folder, "run");
     assertThat(output.err()).startsWith("--submissions ").hasLineCount(1);
   }
 
@@ -37,7 +37,7 @@ class MakeVariablesTest {
     Map<String, String> variables = exported();
     variables.putAll(Map.of("GRADE_BY", "make", "GRADE_TYPED", "PLAN SUBMISSIONS OUT"));
     variables.put("SUBMISSIONS", "nowhere");
-    Said output = GradeCommand.runWith(variables, folder, "run");
+    Output output = GradeCommand.runWith(variables, folder, "run");
     assertThat(output.status()).isEqualTo(2);
     WORDING.assertMatches("KEY is exported", output.err());
   }

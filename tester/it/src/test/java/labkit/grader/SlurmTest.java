@@ -15,7 +15,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
-import labkit.grader.GradeCommand.Said;
+import labkit.grader.GradeCommand.Output;
 import mistakes.WrongSolution;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -117,7 +117,7 @@ class SlurmTest {
     };
 
     assertThat(grade(home, "run", commonArguments, one, "--jobs", "2").status()).isEqualTo(1);
-    Said script = grade(home, "slurm", commonArguments, two, "--cpus", "1", "--memory", "900M");
+    Output script = grade(home, "slurm", commonArguments, two, "--cpus", "1", "--memory", "900M");
     String submit = script.out().strip().replaceFirst("^sh ", "");
     String output = shell("sh", submit);
     String job = output.replaceFirst("(?s)^job (\\d+):.*", "$1");
@@ -127,13 +127,13 @@ class SlurmTest {
     shell("sh", submit, "--missing");
     await().atMost(Duration.ofMinutes(10)).until(SlurmTest::isQueueEmpty);
 
-    Said differences = GradeCommand.run(home, "diff", one, two);
+    Output differences = GradeCommand.run(home, "diff", one, two);
     assertThat(differences.out()).isEqualTo("no differences\n");
     assertThat(differences.status()).isZero();
     assertThat(home.resolve("two/grades.csv")).isNotEmptyFile();
   }
 
-  private static Said grade(
+  private static Output grade(
       Path home, String command, String[] commonArguments, String out, String... more)
       throws Exception {
     List<String> all = new ArrayList<>(List.of(command));

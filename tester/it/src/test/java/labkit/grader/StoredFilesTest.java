@@ -10,8 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import labkit.grader.GradeCommand.Said;
-import labkit.grader.marks.DecidedRun.GradingIdentity;
+import labkit.grader.GradeCommand.Output;
+import labkit.grader.marks.CompletedRun.GradingIdentity;
 import labkit.grader.marks.IntakeFile;
 import labkit.grader.marks.JournalWriter;
 import labkit.grader.marks.Plan;
@@ -67,7 +67,7 @@ class StoredFilesTest {
         .write(stored.folder("ada"));
     GradingIdentity identity =
         new GradingIdentity("files", read.runSettingsHash(), "kit", seeds.hash());
-    try (JournalWriter journal = JournalWriter.in(stored.folder("ada"))) {
+    try (JournalWriter journal = JournalWriter.create(stored.folder("ada"))) {
       journal.add(RunFixtures.withIdentity(identity, RunFixtures.passed("TestReElection3A", 1)));
       journal.add(RunFixtures.withIdentity(identity, RunFixtures.passed("TestReElection3A", 2)));
     }
@@ -75,7 +75,7 @@ class StoredFilesTest {
   }
 
   private static String errorsAndStatus(String... arguments) throws Exception {
-    Said output = GradeCommand.runInProcess(arguments);
+    Output output = GradeCommand.runInProcess(arguments);
     return output.err() + "status " + output.status();
   }
 

@@ -10,9 +10,9 @@ import java.util.Optional;
 import java.util.concurrent.atomic.AtomicInteger;
 import javax.tools.ToolProvider;
 import labkit.Lab;
-import labkit.grader.marks.DecidedRun;
-import labkit.grader.marks.DecidedRun.Outcome;
-import labkit.grader.marks.DecidedRun.RunKey;
+import labkit.grader.marks.CompletedRun;
+import labkit.grader.marks.CompletedRun.Outcome;
+import labkit.grader.marks.CompletedRun.RunKey;
 import labkit.grader.marks.Isolation;
 import labkit.grader.marks.Plan.RaftChoice;
 import labkit.grader.marks.Plan.RunLimits;
@@ -116,7 +116,7 @@ class SubmissionRunnerTest {
   @Test
   @Tag("long")
   void retriesACrashOnceBeforeRecordingIt() throws Exception {
-    DecidedRun run = run("haltsAlways", 1);
+    CompletedRun run = run("haltsAlways", 1);
 
     assertThat(run.outcome()).isEqualTo(Outcome.CRASHED);
     assertThat(run.reason()).contains("exit status 7");
@@ -126,16 +126,16 @@ class SubmissionRunnerTest {
   @Tag("long")
   @Test
   void aCrashThatDoesNotRecurIsNondeterministic() throws Exception {
-    DecidedRun run = run("haltsOnce", 1);
+    CompletedRun run = run("haltsOnce", 1);
 
     assertThat(run.outcome()).isEqualTo(Outcome.FAILED);
-    assertThat(run.kind()).isEqualTo(DecidedRun.NOT_DETERMINISTIC);
+    assertThat(run.kind()).isEqualTo(CompletedRun.NOT_DETERMINISTIC);
   }
 
   @Tag("long")
   @Test
   void restartsAWorkerKilledFromOutside() throws Exception {
-    DecidedRun run = run("isKilledOnce", 1);
+    CompletedRun run = run("isKilledOnce", 1);
 
     assertThat(Files.readString(folder.resolve("killed"))).hasSize(2);
     assertThat(run.kind()).isEqualTo("NOTHING_HAPPENED");
@@ -180,7 +180,7 @@ class SubmissionRunnerTest {
   @Tag("long")
   @Test
   void aPassWithoutRpcsCountsAsAFailure() throws Exception {
-    DecidedRun run = run("doesNothing", 1);
+    CompletedRun run = run("doesNothing", 1);
 
     assertThat(run.hasPassed()).isFalse();
     assertThat(run.kind()).isEqualTo("NOTHING_HAPPENED");
@@ -191,7 +191,7 @@ class SubmissionRunnerTest {
   @Test
   void checksEveryTwentiethSeedInASecondProcess() throws Exception {
     assertThat(run("differsByProcess", 19).kind()).isEqualTo("NOTHING_HAPPENED");
-    assertThat(run("differsByProcess", 20).kind()).isEqualTo(DecidedRun.NOT_DETERMINISTIC);
+    assertThat(run("differsByProcess", 20).kind()).isEqualTo(CompletedRun.NOT_DETERMINISTIC);
     assertThat(run("doesNothing", 20).kind()).isEqualTo("NOTHING_HAPPENED");
   }
 
@@ -213,7 +213,7 @@ class SubmissionRunnerTest {
     return ProcessHandle.current().descendants().filter(this::isWorker).count();
   }
 
-  private DecidedRun run(String test, int k) throws Exception {
+  private CompletedRun run(String test, int k) throws Exception {
     Lab lab = TestList.read().lab("TestInitialElection3A");
     return runner.run(
         classPath, RunFixtures.IDENTITY, lab, new RunKey(test, RaftChoice.OWN, k), 42);

@@ -9,7 +9,7 @@ import java.nio.file.Path;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
-import labkit.grader.GradeCommand.Said;
+import labkit.grader.GradeCommand.Output;
 import labkit.grader.marks.ClassResults;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.submissions.SampleUploads;
@@ -35,7 +35,7 @@ class UploadStylesTest extends GradingSteps {
     writePlan(TINY);
     SampleUploads.write(submissions, raft());
 
-    Said output = GradeCommand.runWith(Map.of("LC_ALL", locale), folder, arguments(out, 0));
+    Output output = GradeCommand.runWith(Map.of("LC_ALL", locale), folder, arguments(out, 0));
 
     assertThat(output.status()).as(output.err() + output.out()).isZero();
     assertThat(points())

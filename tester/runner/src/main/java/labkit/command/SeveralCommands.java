@@ -67,7 +67,7 @@ final class SeveralCommands {
   private boolean isInSolution(Lab lab) {
     Path solution = Path.of(variables.get("SOLUTION").orElse(SOLUTION));
     boolean isMissing = !Files.isDirectory(solution.resolve(lab.testPackage()));
-    if (isMissing && KitFiles.isOfLaterLab(lab.testPackage())) {
+    if (isMissing && KitFiles.isLaterLabPackage(lab.testPackage())) {
       System.err.printf(
           "note: skipping %s because %s has no %s package%n",
           lab.name(), solution, lab.testPackage());

@@ -112,7 +112,7 @@ class TaskCallsTest {
   }
 
   private static Optional<byte[]> rewritten(String name) {
-    return TaskCalls.watched(ClassFile.of(), bytes(name));
+    return TaskCalls.instrument(ClassFile.of(), bytes(name));
   }
 
   private static byte[] bytes(String name) {

@@ -21,7 +21,7 @@ import labkit.grader.marks.TestList.Part;
 public final class DefaultPlan {
 
   /** The most seeds that a test gets unless the user asks for more. */
-  public static final int SEEDS = 100;
+  public static final int DEFAULT_SEEDS = 100;
 
   private static final String CONTRACT_TEST_PREFIX = "TestContract";
 
@@ -44,7 +44,7 @@ public final class DefaultPlan {
 
   /** The plan for some labs or parts of them, such as 3, 4A or backup. */
   public static Plan of(TestList testList, List<String> labs) {
-    return withNeededSeeds(of(testList, labs, SEEDS));
+    return withNeededSeeds(of(testList, labs, DEFAULT_SEEDS));
   }
 
   /**
@@ -55,11 +55,12 @@ public final class DefaultPlan {
     return plan.mapParts(part ->
         part.tests().stream().anyMatch(test -> TestPower.isMeasured(test.name()))
             ? part.withSeeds(DefaultPlan::neededSeeds)
-            : part.withSeeds(test -> seeds(test, SEEDS)));
+            : part.withSeeds(test -> seeds(test, DEFAULT_SEEDS)));
   }
 
   private static int neededSeeds(String test) {
-    return TestPower.seeds(test, TestList.isScenario(test) ? MIN_SCENARIO_SEEDS : MIN_SEEDS, SEEDS);
+    return TestPower.seeds(
+        test, TestList.isScenario(test) ? MIN_SCENARIO_SEEDS : MIN_SEEDS, DEFAULT_SEEDS);
   }
 
   /** A plan with this many seeds for each of the course's tests. */

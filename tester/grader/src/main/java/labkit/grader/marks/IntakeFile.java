@@ -18,7 +18,7 @@ public record IntakeFile(
 
   public static final String NAME = "intake.json";
 
-  public static final String NOT_COMPILED = "it does not compile: ";
+  public static final String COMPILE_ERROR_PREFIX = "it does not compile: ";
 
   private static final int MAX_REASON_LENGTH = 1_000;
 

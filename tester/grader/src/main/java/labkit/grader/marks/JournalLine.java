@@ -23,7 +23,7 @@ final class JournalLine {
 
   private JournalLine() {}
 
-  static String format(DecidedRun run) {
+  static String format(CompletedRun run) {
     String json = GSON.toJson(run);
     String start =
         FileFormat.linePrefix(run.isSkipped() ? FileFormat.WITH_SKIPPED_RUNS : FileFormat.FIRST);
@@ -35,13 +35,13 @@ final class JournalLine {
    *
    * @throws ParseException if the line is corrupt; the message says how
    */
-  static DecidedRun parse(String location, String line)
+  static CompletedRun parse(String location, String line)
       throws ParseException, UnknownFormatException {
     Matcher parts = LINE.matcher(line);
     if (!parts.matches() || !parts.group(1).equals(ShortHash.of(parts.group(2)))) {
       throw new ParseException(describeCorruption(location, line), 0);
     }
-    return JsonFile.convert(location, JsonParser.parseString(parts.group(2)), DecidedRun.class);
+    return JsonFile.convert(location, JsonParser.parseString(parts.group(2)), CompletedRun.class);
   }
 
   /** Checks the format first, so that a newer kit's line is not reported as corrupt. */
@@ -54,7 +54,7 @@ final class JournalLine {
     if (!object.has("run")) {
       return "is corrupt: the field run is missing";
     }
-    List<String> problems = JsonShape.problems(object.get("run"), DecidedRun.class);
+    List<String> problems = JsonShape.problems(object.get("run"), CompletedRun.class);
     return "is corrupt: "
         + (problems.isEmpty() ? "the checksum does not match" : problems.getFirst());
   }

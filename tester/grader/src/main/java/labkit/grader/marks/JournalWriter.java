@@ -28,7 +28,7 @@ public final class JournalWriter implements AutoCloseable {
    * Creates a new journal file in a submission's folder. It never appends to an existing one, which
    * an earlier process with the same pid may have left with a partial line.
    */
-  public static JournalWriter in(Path folder) throws IOException {
+  public static JournalWriter create(Path folder) throws IOException {
     String name = RunJournal.PREFIX + host() + "-" + ProcessHandle.current().pid();
     Files.createDirectories(folder);
     for (int i = 1; ; i++) {
@@ -51,7 +51,7 @@ public final class JournalWriter implements AutoCloseable {
   }
 
   /** Appends a run. If that fails, say because the disk is full, the run does not count. */
-  public synchronized void add(DecidedRun run) throws IOException {
+  public synchronized void add(CompletedRun run) throws IOException {
     long before = file.position();
     ByteBuffer line = StandardCharsets.UTF_8.encode(JournalLine.format(run) + "\n");
     try {

@@ -21,7 +21,7 @@ record PartCalculation(
 
   double points() {
     double share = isSum() ? earned : (earned - floor) / (possible - floor) * maxPoints;
-    return earned <= floor ? 0 : Math.min(Marks.rounded(share * multiplier), maxPoints);
+    return earned <= floor ? 0 : Math.min(Scorer.rounded(share * multiplier), maxPoints);
   }
 
   List<String> explain(String part) {

@@ -109,13 +109,13 @@ final class PartScorer {
   }
 
   private double points(List<PlannedTest> subset) {
-    return Marks.rounded(subset.stream().mapToDouble(test -> result(test).points()).sum());
+    return Scorer.rounded(subset.stream().mapToDouble(test -> result(test).points()).sum());
   }
 
   // ---- Prerequisites
 
   private static boolean hasHalfItsPoints(PartResult prerequisite) {
-    return prerequisite.points() * 2 >= prerequisite.of();
+    return prerequisite.points() * 2 >= prerequisite.maxPoints();
   }
 
   private PartResult withUnmetPrerequisite(LabPart part, List<String> unmet) {
@@ -125,14 +125,14 @@ final class PartScorer {
                 part.name(),
                 String.join(" and ", unmet),
                 PlainText.number(points(part.tests()), 4));
-    return new PartResult(part.name(), 0, Marks.rounded(part.maxPoints()), why);
+    return new PartResult(part.name(), 0, Scorer.rounded(part.maxPoints()), why);
   }
 
   // ---- Points and explanations
 
   private PartResult result(
       LabPart part, List<PlannedTest> eligible, List<PlannedTest> counted, boolean hasPassed) {
-    double maxPoints = Marks.rounded(part.maxPoints());
+    double maxPoints = Scorer.rounded(part.maxPoints());
     List<String> why = whyTestsDoNotCount(part);
     if (eligible.isEmpty()) {
       return withoutTests(part, why);
@@ -147,7 +147,7 @@ final class PartScorer {
           "A bug in %s may have caused failures in this part too. The affected tests still count, because no other test can show that this part works."
               .formatted(namesOfFailedParts(failedAfterOthers)));
     }
-    double multiplier = hasPassed ? 1 : part.leftWithFailures();
+    double multiplier = hasPassed ? 1 : part.failureMultiplier();
     PartCalculation calculation =
         new PartCalculation(
             points(counted), possiblePoints(counted), floor(part, counted), maxPoints, multiplier);
@@ -164,7 +164,7 @@ final class PartScorer {
    * test, because a solution that never gets far enough for a run to apply has shown nothing.
    */
   private PartResult withoutTests(LabPart part, List<String> why) {
-    double maxPoints = Marks.rounded(part.maxPoints());
+    double maxPoints = Scorer.rounded(part.maxPoints());
     if (part.tests().stream()
         .allMatch(test -> isWaived(test) || result(test).format1SkipReason().isPresent())) {
       return new PartResult(part.name(), maxPoints, maxPoints, String.join(" ", why));

@@ -91,7 +91,7 @@ public record Plan(
     }
 
     /** The factor applied to the part's points if any of its runs fails. */
-    public double leftWithFailures() {
+    public double failureMultiplier() {
       return withFailures == null ? 1 : withFailures;
     }
 
@@ -257,7 +257,7 @@ public record Plan(
 
   /** The Rafts that a lab's tests run on. Lab 3 always uses the submission's own. */
   public List<RaftChoice> rafts(Lab lab) {
-    return isOnRaft(lab) ? raft.choices : List.of(RaftChoice.OWN);
+    return buildsOnRaft(lab) ? raft.choices : List.of(RaftChoice.OWN);
   }
 
   public Set<RaftChoice> rafts(TestList testList) {
@@ -267,7 +267,7 @@ public record Plan(
   }
 
   /** Whether the lab uses Raft without being the lab that implements it. */
-  public static boolean isOnRaft(Lab lab) {
+  public static boolean buildsOnRaft(Lab lab) {
     return lab.packages().contains(RAFT) && !lab.testPackage().equals(RAFT);
   }
 

@@ -99,7 +99,7 @@ public final class PlanFile {
   private static void addDefaults(JsonObject plan) {
     JsonElement seeds = plan.remove("seeds");
     Map<String, Object> testDefaults =
-        Map.of("seeds", seeds == null ? DefaultPlan.SEEDS : seeds, "floor", 0);
+        Map.of("seeds", seeds == null ? DefaultPlan.DEFAULT_SEEDS : seeds, "floor", 0);
     // An empty name or part list is rejected later.
     Plan defaults = DefaultPlan.withDefaults("", List.of());
     addMissing(plan, GSON.toJsonTree(defaults).getAsJsonObject().asMap());
@@ -173,10 +173,10 @@ public final class PlanFile {
       }
       require(before.add(part.name()), "two parts are named %s", part.name());
       require(
-          part.leftWithFailures() >= 0 && part.leftWithFailures() <= 1,
+          part.failureMultiplier() >= 0 && part.failureMultiplier() <= 1,
           "part %s: 'withFailures' is %s; it must be between 0 and 1",
           part.name(),
-          part.leftWithFailures());
+          part.failureMultiplier());
       part.tests().forEach(test -> checkAfter(test, before));
     }
   }

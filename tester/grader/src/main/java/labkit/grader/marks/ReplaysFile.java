@@ -45,7 +45,7 @@ public record ReplaysFile(String submission, List<Replay> lines) {
     REVEALED
   }
 
-  public Optional<Replay> of(String test, FailureGroup failure) {
+  public Optional<Replay> replayFor(String test, FailureGroup failure) {
     return lines.stream()
         .filter(line -> line.reproduces(test, failure) && !line.line().isEmpty())
         .findFirst();

@@ -14,9 +14,9 @@ import java.util.Optional;
 import java.util.OptionalInt;
 import java.util.TreeMap;
 import java.util.stream.Stream;
-import labkit.grader.marks.DecidedRun.GradingIdentity;
-import labkit.grader.marks.DecidedRun.Outcome;
-import labkit.grader.marks.DecidedRun.RunKey;
+import labkit.grader.marks.CompletedRun.GradingIdentity;
+import labkit.grader.marks.CompletedRun.Outcome;
+import labkit.grader.marks.CompletedRun.RunKey;
 import labkit.grader.marks.Plan.PlannedTest;
 import labkit.grader.marks.Plan.RaftChoice;
 import labkit.grader.marks.Plan.StopRules;
@@ -33,7 +33,7 @@ public final class RunJournal {
   public static final String FILE_GLOB = PREFIX + "*" + SUFFIX;
 
   /** A list, because several files may record the same run. */
-  private final Map<RunKey, List<DecidedRun>> runs = new HashMap<>();
+  private final Map<RunKey, List<CompletedRun>> runs = new HashMap<>();
 
   private final List<String> corruptLines = new ArrayList<>();
   private final List<String> ignored = new ArrayList<>();
@@ -81,7 +81,7 @@ public final class RunJournal {
         continue;
       }
       try {
-        DecidedRun run = JournalLine.parse(file + ", line " + number, line);
+        CompletedRun run = JournalLine.parse(file + ", line " + number, line);
         if (!run.identity().equals(identity)) {
           others.merge(run.identity().describeDifference(identity), 1, Integer::sum);
         } else if (!run.isolation().isAtLeast(minIsolation)) {
@@ -101,15 +101,15 @@ public final class RunJournal {
                 .formatted(file.getFileName(), lines, lines == 1 ? "run" : "runs", what)));
   }
 
-  public void add(DecidedRun run) {
+  public void add(CompletedRun run) {
     runs.computeIfAbsent(run.key(), _ -> new ArrayList<>()).add(run);
   }
 
   /** Returns empty if the run has not completed, and a failure if its records disagree. */
-  public Optional<DecidedRun> run(RunKey key) {
-    List<DecidedRun> same = runs.getOrDefault(key, List.of());
+  public Optional<CompletedRun> find(RunKey key) {
+    List<CompletedRun> same = runs.getOrDefault(key, List.of());
     return same.stream()
-        .min(DecidedRun.CANONICAL_ORDER)
+        .min(CompletedRun.CANONICAL_ORDER)
         .map(first ->
             same.stream().allMatch(first::matches)
                 ? first
@@ -123,28 +123,28 @@ public final class RunJournal {
    *
    * @param nextSeed the number of the next seed to run; empty if the test is complete
    */
-  public record CountedRuns(List<DecidedRun> runs, OptionalInt nextSeed) {
+  public record CountedRuns(List<CompletedRun> runs, OptionalInt nextSeed) {
 
     int passed() {
-      return (int) runs.stream().filter(DecidedRun::hasPassed).count();
+      return (int) runs.stream().filter(CompletedRun::hasPassed).count();
     }
 
     int skipped() {
-      return (int) runs.stream().filter(DecidedRun::isSkipped).count();
+      return (int) runs.stream().filter(CompletedRun::isSkipped).count();
     }
   }
 
   public CountedRuns countedRuns(PlannedTest test, RaftChoice raft, StopRules stops) {
-    List<DecidedRun> counted = new ArrayList<>();
+    List<CompletedRun> counted = new ArrayList<>();
     Map<String, Integer> crashes = new HashMap<>();
     boolean hasPassed = false;
     int applicable = 0;
     for (int k = 1; k <= test.seeds(); k++) {
-      Optional<DecidedRun> found = run(new RunKey(test.name(), raft, k));
+      Optional<CompletedRun> found = find(new RunKey(test.name(), raft, k));
       if (found.isEmpty()) {
         return new CountedRuns(counted, OptionalInt.of(k));
       }
-      DecidedRun run = found.get();
+      CompletedRun run = found.get();
       counted.add(run);
       if (run.isSkipped()) {
         continue;
@@ -173,7 +173,7 @@ public final class RunJournal {
 
   /** The weakest isolation of all runs; empty if there are no runs. */
   public Optional<Isolation> isolation() {
-    return all().map(DecidedRun::isolation).max(Comparator.naturalOrder());
+    return all().map(CompletedRun::isolation).max(Comparator.naturalOrder());
   }
 
   public int size() {
@@ -181,10 +181,10 @@ public final class RunJournal {
   }
 
   public double cpuSeconds() {
-    return all().mapToLong(DecidedRun::cpuMs).sum() / 1e3;
+    return all().mapToLong(CompletedRun::cpuMs).sum() / 1e3;
   }
 
-  private Stream<DecidedRun> all() {
+  private Stream<CompletedRun> all() {
     return runs.values().stream().flatMap(List::stream);
   }
 }

@@ -1,5 +1,6 @@
 package labkit.grader.marks;
 
+import com.google.gson.annotations.SerializedName;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -35,7 +36,7 @@ public record SubmissionResult(
     Status status,
     List<String> why,
     OptionalDouble points,
-    double of,
+    @SerializedName("of") double maxPoints,
     List<PartResult> parts,
     List<TestResult> tests,
     List<SkippedRuns> skipped,
@@ -50,7 +51,7 @@ public record SubmissionResult(
 
   public SubmissionResult {
     Validate.isTrue(!id.isBlank(), "id is empty");
-    TestResult.requireValidPoints(points.orElse(0), of);
+    TestResult.requireValidPoints(points.orElse(0), maxPoints);
     boolean hasGrade = status != Status.REVIEW && status != Status.INCOMPLETE;
     Validate.isTrue(
         points.isPresent() == hasGrade,
@@ -102,8 +103,8 @@ public record SubmissionResult(
   }
 
   /** Keeps this grade, but flags that the runs for a newer plan have not finished. */
-  public SubmissionResult ofEarlierPlan() {
-    if (isOfEarlierPlan()) {
+  public SubmissionResult asOutdated() {
+    if (isOutdated()) {
       return this;
     }
     return new SubmissionResult(
@@ -117,7 +118,7 @@ public record SubmissionResult(
         status,
         withNote(OUTDATED_NOTE).why,
         points,
-        of,
+        maxPoints,
         parts,
         tests,
         skipped,
@@ -127,7 +128,7 @@ public record SubmissionResult(
   }
 
   /** Whether this grade was computed with an earlier plan. */
-  public boolean isOfEarlierPlan() {
+  public boolean isOutdated() {
     return status == Status.GRADED && Boolean.TRUE.equals(outdated);
   }
 
@@ -148,7 +149,7 @@ public record SubmissionResult(
         newStatus,
         newWhy,
         newPoints,
-        of,
+        maxPoints,
         parts,
         tests,
         skipped,
@@ -170,10 +171,11 @@ public record SubmissionResult(
    *
    * @param why explains any difference from the sum of its tests' points; otherwise empty
    */
-  public record PartResult(String name, double points, double of, String why) {
+  public record PartResult(
+      String name, double points, @SerializedName("of") double maxPoints, String why) {
 
     public PartResult {
-      TestResult.requireValidPoints(points, of);
+      TestResult.requireValidPoints(points, maxPoints);
     }
   }
 

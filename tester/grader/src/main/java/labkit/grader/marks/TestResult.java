@@ -1,5 +1,6 @@
 package labkit.grader.marks;
 
+import com.google.gson.annotations.SerializedName;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -23,7 +24,7 @@ public record TestResult(
     double high,
     double credit,
     double points,
-    double of,
+    @SerializedName("of") double maxPoints,
     List<FailureGroup> failures) {
 
   // A total order, so that the file does not depend on the order of journals.
@@ -40,15 +41,18 @@ public record TestResult(
     Validate.isTrue(0 <= passed && passed <= seeds, "passed is %s of %s", passed, seeds);
     Validate.isTrue(0 <= low && low <= high && high <= 1, "low and high are %s and %s", low, high);
     Validate.isTrue(0 <= credit && credit <= 1, "credit is %s", credit);
-    requireValidPoints(points, of);
+    requireValidPoints(points, maxPoints);
     failures = failures.stream().sorted(BY_DESCENDING_COUNT).toList();
     long failed = failures.stream().mapToLong(FailureGroup::count).sum();
     Validate.isTrue(failed <= seeds - passed, "%s failures of %s seeds", failed, seeds - passed);
   }
 
-  static void requireValidPoints(double points, double of) {
+  static void requireValidPoints(double points, double maxPoints) {
     Validate.isTrue(
-        0 <= points && points <= of && Double.isFinite(of), "points are %s of %s", points, of);
+        0 <= points && points <= maxPoints && Double.isFinite(maxPoints),
+        "points are %s of %s",
+        points,
+        maxPoints);
   }
 
   /**
@@ -80,7 +84,7 @@ public record TestResult(
 
   /** In format 1, a test did not count if all its failures were runs that did not apply. */
   Optional<String> format1SkipReason() {
-    return failures.stream().allMatch(group -> group.kind().equals(DecidedRun.DOES_NOT_APPLY))
+    return failures.stream().allMatch(group -> group.kind().equals(CompletedRun.DOES_NOT_APPLY))
         ? failures.stream().map(FailureGroup::reason).findFirst()
         : Optional.empty();
   }

@@ -4,8 +4,8 @@
  * labkit.grader.reports} reads them.
  *
  * <p>Start with {@link labkit.grader.marks.Plan}, which says what is graded and what it is worth.
- * Each {@link labkit.grader.marks.DecidedRun} goes into a {@link labkit.grader.marks.RunJournal},
- * from which {@link labkit.grader.marks.Marks} computes a {@link
+ * Each {@link labkit.grader.marks.CompletedRun} goes into a {@link labkit.grader.marks.RunJournal},
+ * from which {@link labkit.grader.marks.Scorer} computes a {@link
  * labkit.grader.marks.SubmissionResult}. Read {@link labkit.grader.marks.FileFormat} before
  * changing anything that is stored.
  */

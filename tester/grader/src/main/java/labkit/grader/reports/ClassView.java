@@ -87,9 +87,12 @@ public final class ClassView {
         results.size() + all.missing().size(),
         (int) results.stream().filter(result -> !result.tests().isEmpty()).count(),
         graded.size(),
-        (int) graded.stream().filter(result -> pointsOrMinusOne(result) >= result.of()).count(),
+        (int)
+            graded.stream()
+                .filter(result -> pointsOrMinusOne(result) >= result.maxPoints())
+                .count(),
         scores.length == 0 ? 0 : (scores[(scores.length - 1) / 2] + scores[scores.length / 2]) / 2,
-        results.stream().mapToDouble(SubmissionResult::of).max().orElse(0));
+        results.stream().mapToDouble(SubmissionResult::maxPoints).max().orElse(0));
   }
 
   public List<Triage.Group> triage() {
@@ -214,7 +217,7 @@ public final class ClassView {
     Map<String, Double> maxPoints =
         all.results().stream()
             .flatMap(result -> result.parts().stream())
-            .collect(toMap(PartResult::name, PartResult::of, Math::max));
+            .collect(toMap(PartResult::name, PartResult::maxPoints, Math::max));
     return all.parts().stream()
         .map(name -> new PartColumn(FeedbackText.name(name), maxPoints.getOrDefault(name, 0.0)))
         .toList();
@@ -259,7 +262,7 @@ public final class ClassView {
   private ScoreRow scoreRow(SubmissionResult result, List<String> parts) {
     String status =
         switch (result.status()) {
-          case GRADED -> result.isOfEarlierPlan() ? "earlier plan" : "";
+          case GRADED -> result.isOutdated() ? "earlier plan" : "";
           case REFUSED -> "refused";
           case NOT_COMPILED -> "does not compile";
           case REVIEW -> "needs review";
@@ -279,7 +282,7 @@ public final class ClassView {
         .map(part ->
             new Cell(
                 FeedbackText.points(part.points()),
-                part.of() == 0 ? 0 : 1 - part.points() / part.of()))
+                part.maxPoints() == 0 ? 0 : 1 - part.points() / part.maxPoints()))
         .orElse(Cell.EMPTY);
   }
 

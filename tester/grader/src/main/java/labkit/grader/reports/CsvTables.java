@@ -52,7 +52,8 @@ final class CsvTables {
 
   private static List<Object> gradeRow(SubmissionResult result, List<String> parts) {
     List<Object> row = new ArrayList<>();
-    row.addAll(List.of(cell(result.id()), result.status(), totalPoints(result), result.of()));
+    row.addAll(
+        List.of(cell(result.id()), result.status(), totalPoints(result), result.maxPoints()));
     parts.forEach(part -> row.add(partPoints(result, part)));
     row.addAll(
         List.of(
@@ -114,7 +115,7 @@ final class CsvTables {
                 cell(student.email()),
                 result.status(),
                 totalPoints(result),
-                result.of()));
+                result.maxPoints()));
       }
     }
     return rows.isEmpty() ? "" : table(header, rows);
@@ -143,7 +144,7 @@ final class CsvTables {
         test.high(),
         test.credit(),
         test.points(),
-        test.of(),
+        test.maxPoints(),
         cell(
             test.failures().stream()
                 .map(f -> f.count() + " " + f.kind())

@@ -60,7 +60,7 @@ final class FeedbackText {
   /** The reasons for a submission's status, for a page that states the status itself. */
   static List<String> statusReasons(SubmissionResult result, int maxLength) {
     return result.why().stream()
-        .map(reason -> Strings.CS.removeStart(reason, IntakeFile.NOT_COMPILED))
+        .map(reason -> Strings.CS.removeStart(reason, IntakeFile.COMPILE_ERROR_PREFIX))
         .map(reason -> PlainText.line(reason, maxLength))
         .toList();
   }
@@ -72,7 +72,7 @@ final class FeedbackText {
 
   /** Such as {@code 30.24 of 34}. The submission must have a grade. */
   static String score(SubmissionResult result) {
-    return score(result.points().orElseThrow(), result.of());
+    return score(result.points().orElseThrow(), result.maxPoints());
   }
 
   static String score(double points, double maxPoints) {
@@ -120,7 +120,7 @@ final class FeedbackText {
    */
   static String details(TestResult test, int maxLength) {
     List<String> lines = new ArrayList<>();
-    lines.add(outcome(test) + ": " + score(test.points(), test.of()) + " points");
+    lines.add(outcome(test) + ": " + score(test.points(), test.maxPoints()) + " points");
     if (maxLength > 0) {
       test.failures().stream()
           .limit(MAX_FAILURES_PER_TEST)

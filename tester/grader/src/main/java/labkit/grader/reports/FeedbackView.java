@@ -96,7 +96,7 @@ public final class FeedbackView {
     List<TestResult> tests =
         result.tests().stream().filter(test -> test.part().equals(part.name())).toList();
     List<TestResult> failed = tests.stream().filter(test -> !test.hasPassed()).toList();
-    boolean hasFullCredit = part.points() >= part.of();
+    boolean hasFullCredit = part.points() >= part.maxPoints();
     String tone;
     String outcome;
     if (failed.isEmpty()) {
@@ -121,7 +121,7 @@ public final class FeedbackView {
     return new PartScore(
         FeedbackText.name(part.name()),
         FeedbackText.points(part.points()),
-        FeedbackText.points(part.of()),
+        FeedbackText.points(part.maxPoints()),
         tone,
         outcome,
         LEGACY_EXCUSE
@@ -170,7 +170,7 @@ public final class FeedbackView {
   private boolean costsNoPoints(FailureCause cause) {
     List<String> affected = cause.occurrences().stream().map(each -> each.test().part()).toList();
     return result.parts().stream()
-        .noneMatch(part -> affected.contains(part.name()) && part.points() < part.of());
+        .noneMatch(part -> affected.contains(part.name()) && part.points() < part.maxPoints());
   }
 
   /** A submission's failures are listed in the order of the plan. */
@@ -216,7 +216,7 @@ public final class FeedbackView {
                 test.passed(),
                 test.seeds(),
                 test.notRun(),
-                FeedbackText.score(test.points(), test.of())))
+                FeedbackText.score(test.points(), test.maxPoints())))
         .toList();
   }
 

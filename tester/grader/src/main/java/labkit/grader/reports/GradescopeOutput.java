@@ -60,7 +60,7 @@ final class GradescopeOutput {
               test.name(),
               String.valueOf(tests.size() + 1),
               test.points(),
-              test.of(),
+              test.maxPoints(),
               test.hasPassed() ? "passed" : "failed",
               FeedbackText.details(test, MAX_MESSAGE_LENGTH),
               "text",

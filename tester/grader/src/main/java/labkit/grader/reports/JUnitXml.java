@@ -87,7 +87,7 @@ final class JUnitXml {
   }
 
   private static boolean hasNothingToGrade(SubmissionResult result) {
-    return result.status() == SubmissionResult.Status.GRADED && result.of() == 0;
+    return result.status() == SubmissionResult.Status.GRADED && result.maxPoints() == 0;
   }
 
   private void writeProblem(String element, String type, String message, String text)

@@ -53,7 +53,7 @@ final class PrairieLearnOutput {
         .map(test ->
             new Test(
                 test.name(),
-                test.of(),
+                test.maxPoints(),
                 test.points(),
                 FeedbackText.outcome(test),
                 FeedbackText.details(test, maxLength)))
@@ -62,7 +62,7 @@ final class PrairieLearnOutput {
 
   private static String toJson(SubmissionResult result, String status, List<Test> tests) {
     boolean hasGrade = result.points().isPresent();
-    double score = result.of() == 0 ? 0 : result.points().orElse(0) / result.of();
+    double score = result.maxPoints() == 0 ? 0 : result.points().orElse(0) / result.maxPoints();
     return Exports.PRETTY_JSON.toJson(
             new Results(
                 hasGrade,

@@ -43,7 +43,7 @@ final class ReplayCommands {
     List<Occurrence> failures = new ArrayList<>();
     for (TestResult test : result.tests()) {
       for (FailureGroup failure : test.failures()) {
-        String line = replays.of(test.name(), failure).map(Replay::line).orElse("");
+        String line = replays.replayFor(test.name(), failure).map(Replay::line).orElse("");
         failures.add(
             new Occurrence(result, test, failure, PlainText.line(line, MAX_COMMAND_LENGTH)));
       }
@@ -75,7 +75,7 @@ final class ReplayCommands {
     return Files.isDirectory(sources)
         && Files.notExists(sources.resolve("raft"))
         && testList.has(test.name())
-        && Plan.isOnRaft(testList.lab(test.name()));
+        && Plan.buildsOnRaft(testList.lab(test.name()));
   }
 
   /** Quotes a word for the shell if necessary. */

@@ -58,9 +58,7 @@ public final class Triage {
       case NO_RESULT -> withoutResult();
       case INCOMPLETE -> withStatus(Status.INCOMPLETE);
       case EARLIER_PLAN ->
-          select(SubmissionResult::isOfEarlierPlan)
-              .map(result -> entry(result, "", List.of()))
-              .toList();
+          select(SubmissionResult::isOutdated).map(result -> entry(result, "", List.of())).toList();
       case REFUSED -> withStatus(Status.REFUSED);
       case NOT_COMPILED -> withStatus(Status.NOT_COMPILED);
       case BELOW_HALF -> belowHalf();
@@ -86,7 +84,7 @@ public final class Triage {
   /** Lowest score first. */
   private List<Entry> belowHalf() {
     return select(result -> result.status() == Status.GRADED)
-        .filter(result -> 2 * result.points().orElseThrow() < result.of())
+        .filter(result -> 2 * result.points().orElseThrow() < result.maxPoints())
         .sorted(Comparator.comparingDouble(result -> result.points().orElseThrow()))
         .map(result -> entry(result, FeedbackText.score(result), lowScoreReasons(result)))
         .toList();
@@ -101,7 +99,7 @@ public final class Triage {
     }
     result.tests().stream()
         .filter(test -> !test.failures().isEmpty() && !code.isUnwritten(result, test))
-        .max(Comparator.comparingDouble(test -> test.of() - test.points()))
+        .max(Comparator.comparingDouble(test -> test.maxPoints() - test.points()))
         .map(test ->
             FeedbackText.name(test.name())
                 + ": "

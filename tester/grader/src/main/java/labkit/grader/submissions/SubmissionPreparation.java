@@ -114,7 +114,8 @@ public final class SubmissionPreparation {
     } else {
       Optional<String> error = compiler.compile(sources, classes);
       if (error.isPresent()) {
-        return refusal(job, Status.NOT_COMPILED, List.of(IntakeFile.NOT_COMPILED + error.get()));
+        return refusal(
+            job, Status.NOT_COMPILED, List.of(IntakeFile.COMPILE_ERROR_PREFIX + error.get()));
       }
     }
     VerifierResult verified = new SandboxedVerifier(sandbox).verify(classes, job.allowed);

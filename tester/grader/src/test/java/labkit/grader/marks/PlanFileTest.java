@@ -228,8 +228,8 @@ class PlanFileTest {
   void aPlanWithoutNewerFieldsKeepsItsHash() throws Exception {
     assertThat(read(PLAN).hash()).isEqualTo("70c326207961c7e5");
     Plan newer = read(PLAN.replace("\"needs\"", "\"withFailures\": 0.8, \"needs\""));
-    assertThat(newer.parts().getLast().leftWithFailures()).isEqualTo(0.8);
-    assertThat(newer.parts().getFirst().leftWithFailures()).isEqualTo(1);
+    assertThat(newer.parts().getLast().failureMultiplier()).isEqualTo(0.8);
+    assertThat(newer.parts().getFirst().failureMultiplier()).isEqualTo(1);
     assertThat(newer.hash()).isNotEqualTo(read(PLAN).hash());
     assertThat(newer.withFloors(Map.of())).isEqualTo(newer);
   }
@@ -243,7 +243,7 @@ class PlanFileTest {
 
   @Test
   void theDefaultPlanHasCourseAndScenarioTests() throws Exception {
-    Plan plan = DefaultPlan.of(testList, List.of("3", "4"), DefaultPlan.SEEDS);
+    Plan plan = DefaultPlan.of(testList, List.of("3", "4"), DefaultPlan.DEFAULT_SEEDS);
 
     assertThat(roundTrip(plan)).isEqualTo(plan);
     assertThat(plan.parts().stream().map(LabPart::name))
@@ -255,7 +255,7 @@ class PlanFileTest {
     assertThat(plan.parts())
         .allSatisfy(part -> {
           assertThat(part.needs()).isEmpty();
-          assertThat(part.leftWithFailures()).isEqualTo(0.9);
+          assertThat(part.failureMultiplier()).isEqualTo(0.9);
         });
     assertThat(testList.lab("TestSnapshot4C").name()).isEqualTo("rsm1");
     assertThat(testList.lab("TestContractGet4B").name()).isEqualTo("kvraft1");

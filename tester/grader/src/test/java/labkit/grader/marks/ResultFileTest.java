@@ -90,18 +90,18 @@ class ResultFileTest {
   @Test
   void remembersThatItsPlanIsOutdated() throws IOException {
     SubmissionResult current = SubmissionResult.read(folder);
-    assertThat(current.isOfEarlierPlan()).isFalse();
-    current.ofEarlierPlan().write(folder);
+    assertThat(current.isOutdated()).isFalse();
+    current.asOutdated().write(folder);
     SubmissionResult outdated = SubmissionResult.read(folder);
-    assertThat(outdated.isOfEarlierPlan()).isTrue();
-    assertThat(outdated.ofEarlierPlan()).isEqualTo(outdated);
+    assertThat(outdated.isOutdated()).isTrue();
+    assertThat(outdated.asOutdated()).isEqualTo(outdated);
   }
 
   @Test
   void readsHowEarlierKitsStoredAnOutdatedPlan() throws IOException {
     String stored = "this mark is that of an earlier plan; runs for the new one are missing";
     Files.writeString(file, Files.readString(file).replace("One sentence.", stored));
-    assertThat(SubmissionResult.read(folder).isOfEarlierPlan()).isTrue();
+    assertThat(SubmissionResult.read(folder).isOutdated()).isTrue();
   }
 
   @Test
@@ -237,8 +237,9 @@ class ResultFileTest {
     assertThat(ReplaysFile.read(folder, result)).isEqualTo(ReplaysFile.NONE);
     var line = new ReplaysFile.Replay("TestBasic4A", 17, ReplaysFile.Seed.PUBLIC, "make ...");
     new ReplaysFile("5a5a", List.of(line)).write(folder);
-    assertThat(ReplaysFile.read(folder, result).of("TestBasic4A", failure(2, 17))).contains(line);
-    assertThat(ReplaysFile.read(folder, result).of("TestBasic4A", failure(2, 18))).isEmpty();
+    assertThat(ReplaysFile.read(folder, result).replayFor("TestBasic4A", failure(2, 17)))
+        .contains(line);
+    assertThat(ReplaysFile.read(folder, result).replayFor("TestBasic4A", failure(2, 18))).isEmpty();
     new ReplaysFile("other", List.of(line)).write(folder);
     assertThat(ReplaysFile.read(folder, result)).isEqualTo(ReplaysFile.NONE);
   }

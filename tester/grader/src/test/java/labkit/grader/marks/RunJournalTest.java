@@ -18,8 +18,8 @@ import java.util.List;
 import java.util.OptionalInt;
 import java.util.Random;
 import labkit.grader.GoldenEntries;
-import labkit.grader.marks.DecidedRun.GradingIdentity;
-import labkit.grader.marks.DecidedRun.RunKey;
+import labkit.grader.marks.CompletedRun.GradingIdentity;
+import labkit.grader.marks.CompletedRun.RunKey;
 import labkit.grader.marks.FileFormat.UnknownFormatException;
 import labkit.grader.marks.Plan.PlannedTest;
 import labkit.grader.marks.Plan.RaftChoice;
@@ -45,9 +45,9 @@ class RunJournalTest {
 
     RunJournal journal = read();
 
-    assertThat(journal.run(key(1))).contains(passed("TestX", 1));
-    assertThat(journal.run(key(2)).orElseThrow().reason()).isEqualTo("it \"failed\"\nat 3\u2028");
-    assertThat(journal.run(key(3))).isEmpty();
+    assertThat(journal.find(key(1))).contains(passed("TestX", 1));
+    assertThat(journal.find(key(2)).orElseThrow().reason()).isEqualTo("it \"failed\"\nat 3\u2028");
+    assertThat(journal.find(key(3))).isEmpty();
     assertThat(journal.problems()).isEmpty();
     assertThat(journal.cpuSeconds()).isEqualTo(0.4);
   }
@@ -61,8 +61,8 @@ class RunJournalTest {
     for (int length = text.indexOf('\n') + 1; length < text.length() - 1; length++) {
       Files.writeString(file, text.substring(0, length));
       RunJournal journal = read();
-      assertThat(journal.run(key(1))).isPresent();
-      assertThat(journal.run(key(2))).isEmpty();
+      assertThat(journal.find(key(1))).isPresent();
+      assertThat(journal.find(key(2))).isEmpty();
       assertThat(journal.corruptLines())
           .hasSize(length == text.indexOf('\n') + 1 ? 0 : 1)
           .allSatisfy(sentence -> WORDING.assertMatches("truncated", sentence));
@@ -83,7 +83,7 @@ class RunJournalTest {
     Path file = write("a", passed("TestX", 1));
     Files.writeString(file, Files.readString(file).replace("\"format\":1,", ""));
 
-    assertThat(read().run(key(1))).contains(passed("TestX", 1));
+    assertThat(read().find(key(1))).contains(passed("TestX", 1));
   }
 
   @ParameterizedTest
@@ -135,9 +135,9 @@ class RunJournalTest {
       changed[at] ^= (byte) (1 << new Random(at).nextInt(8));
       Files.write(file, changed);
       RunJournal journal = read();
-      assertThat(journal.run(key(1))).isPresent();
-      assertThat(journal.run(key(2))).as("byte %d", at).isEmpty();
-      assertThat(journal.run(key(3))).isPresent();
+      assertThat(journal.find(key(1))).isPresent();
+      assertThat(journal.find(key(2))).as("byte %d", at).isEmpty();
+      assertThat(journal.find(key(3))).isPresent();
       assertThat(journal.problems()).isNotEmpty();
     }
   }
@@ -167,34 +167,34 @@ class RunJournalTest {
 
   @Test
   void ignoresRunsWithWeakerIsolation() throws IOException {
-    DecidedRun run = passed("TestX", 1);
-    DecidedRun unisolated =
-        new DecidedRun(
+    CompletedRun run = passed("TestX", 1);
+    CompletedRun unisolated =
+        new CompletedRun(
             IDENTITY, run.key(), Isolation.NONE, run.outcome(), "", "", "", "h", 1, 1, 1, 1);
     write("a", unisolated);
 
-    assertThat(read().run(key(1))).isEmpty();
-    assertThat(RunJournal.read(folder, IDENTITY, Isolation.NONE).run(key(1))).contains(unisolated);
+    assertThat(read().find(key(1))).isEmpty();
+    assertThat(RunJournal.read(folder, IDENTITY, Isolation.NONE).find(key(1))).contains(unisolated);
   }
 
   @Test
   void treatsConflictingOutcomesAsAFailure() throws IOException {
     write("a", passed("TestX", 1), passed("TestX", 2));
     write("b", failed("TestX", 1, "no"), passed("TestX", 2));
-    DecidedRun one = read().run(key(1)).orElseThrow();
+    CompletedRun one = read().find(key(1)).orElseThrow();
     write("a", failed("TestX", 1, "no"), passed("TestX", 2));
     write("b", passed("TestX", 1), passed("TestX", 2));
 
-    assertThat(one.kind()).isEqualTo(DecidedRun.NOT_DETERMINISTIC);
+    assertThat(one.kind()).isEqualTo(CompletedRun.NOT_DETERMINISTIC);
     assertThat(one.hasPassed()).isFalse();
-    assertThat(read().run(key(1))).contains(one);
-    assertThat(read().run(key(2)).orElseThrow().hasPassed()).isTrue();
+    assertThat(read().find(key(1))).contains(one);
+    assertThat(read().find(key(2)).orElseThrow().hasPassed()).isTrue();
   }
 
   @Test
   void startsANewFileWhenAPidIsReused() throws IOException {
     for (int i = 1; i <= 2; i++) {
-      try (JournalWriter writer = JournalWriter.in(folder)) {
+      try (JournalWriter writer = JournalWriter.create(folder)) {
         writer.add(passed("TestX", i));
       }
     }
@@ -214,23 +214,23 @@ class RunJournalTest {
 
   @Test
   void stopsAfterInitialFailures() {
-    List<DecidedRun> runs = new ArrayList<>();
+    List<CompletedRun> runs = new ArrayList<>();
     for (int k = 1; k <= 4; k++) {
       runs.add(failed("TestX", k, "no"));
     }
-    CountedRuns stopped = countedRuns(runs.toArray(DecidedRun[]::new));
+    CountedRuns stopped = countedRuns(runs.toArray(CompletedRun[]::new));
     runs.add(passed("TestX", 5)); // exists, but is past the stopping point
 
     assertThat(stopped.nextSeed()).isEmpty();
-    assertThat(countedRuns(runs.toArray(DecidedRun[]::new))).isEqualTo(stopped);
+    assertThat(countedRuns(runs.toArray(CompletedRun[]::new))).isEqualTo(stopped);
     runs.set(1, passed("TestX", 2));
-    assertThat(countedRuns(runs.toArray(DecidedRun[]::new)).nextSeed())
+    assertThat(countedRuns(runs.toArray(CompletedRun[]::new)).nextSeed())
         .isEqualTo(OptionalInt.of(6));
   }
 
   @Test
   void stopsAfterSimilarCrashes() {
-    DecidedRun first = passed("TestX", 1);
+    CompletedRun first = passed("TestX", 1);
 
     assertThat(
             countedRuns(first, crashed("TestX", 2, "hung at 7"), crashed("TestX", 3, "exit"))
@@ -244,23 +244,23 @@ class RunJournalTest {
 
   @Test
   void theOrderOfLinesAndFilesChangesNothing() throws IOException {
-    List<DecidedRun> runs = new ArrayList<>();
+    List<CompletedRun> runs = new ArrayList<>();
     for (int k = 1; k <= 20; k++) {
       runs.add(k % 3 == 0 ? failed("TestX", k, "no " + k) : passed("TestX", k));
     }
-    CountedRuns expected = countedRuns(runs.toArray(DecidedRun[]::new));
+    CountedRuns expected = countedRuns(runs.toArray(CompletedRun[]::new));
 
     for (int i = 0; i < 5; i++) {
       Collections.shuffle(runs, new Random(i));
-      write("a", runs.subList(0, 7 + i).toArray(DecidedRun[]::new));
-      write("b", runs.subList(5, 20).toArray(DecidedRun[]::new));
+      write("a", runs.subList(0, 7 + i).toArray(CompletedRun[]::new));
+      write("b", runs.subList(5, 20).toArray(CompletedRun[]::new));
       assertThat(read().countedRuns(TEST, RaftChoice.OWN, STOPS)).isEqualTo(expected);
     }
   }
 
-  private static CountedRuns countedRuns(DecidedRun... runs) {
+  private static CountedRuns countedRuns(CompletedRun... runs) {
     RunJournal journal = new RunJournal();
-    for (DecidedRun run : runs) {
+    for (CompletedRun run : runs) {
       journal.add(run);
     }
     return journal.countedRuns(TEST, RaftChoice.OWN, STOPS);
@@ -270,9 +270,9 @@ class RunJournalTest {
     return new RunKey("TestX", RaftChoice.OWN, k);
   }
 
-  private Path write(String process, DecidedRun... runs) throws IOException {
+  private Path write(String process, CompletedRun... runs) throws IOException {
     StringBuilder text = new StringBuilder();
-    for (DecidedRun run : runs) {
+    for (CompletedRun run : runs) {
       text.append(JournalLine.format(run)).append('\n');
     }
     return Files.writeString(folder.resolve(RunJournal.PREFIX + process + RunJournal.SUFFIX), text);

@@ -31,7 +31,7 @@ final class RunOutcomes {
 
   void add(RaftChoice raft, String test, String runs) {
     for (int k = 1; k <= runs.length(); k++) {
-      DecidedRun run =
+      CompletedRun run =
           switch (runs.charAt(k - 1)) {
             case 'P' -> RunFixtures.passed(test, k);
             case 'F' -> RunFixtures.failed(test, k, "two leaders");
@@ -64,6 +64,6 @@ final class RunOutcomes {
   SubmissionResult score(Plan plan) throws IOException {
     IntakeFile intake =
         new IntakeFile("ada", "class/ada", "files", "kit", Status.GRADED, List.of());
-    return new Marks(plan, TestList.read(), "kit", "key").of(intake, journal);
+    return new Scorer(plan, TestList.read(), "kit", "key").score(intake, journal);
   }
 }

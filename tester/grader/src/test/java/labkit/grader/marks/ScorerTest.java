@@ -62,7 +62,7 @@ class ScorerTest {
 
     assertThat(test.passed()).isEqualTo(passed);
     assertThat(test.credit()).isEqualTo(credit);
-    assertThat(test.points()).isEqualTo(Marks.rounded(credit * 8));
+    assertThat(test.points()).isEqualTo(Scorer.rounded(credit * 8));
     assertThat(test.low()).isEqualTo(low);
     assertThat(test.high()).isEqualTo(high);
   }
@@ -225,7 +225,7 @@ class ScorerTest {
     SubmissionResult result = result(twoParts(RaftSetting.OWN), journal, Status.REFUSED);
 
     assertThat(result.points()).hasValue(0);
-    assertThat(result.parts()).extracting(PartResult::of).containsExactly(4.0, 4.0);
+    assertThat(result.parts()).extracting(PartResult::maxPoints).containsExactly(4.0, 4.0);
   }
 
   // ---- Plans
@@ -233,7 +233,7 @@ class ScorerTest {
   private static void assertLastPart(
       String key, SubmissionResult result, double points, double maxPoints) {
     PartResult part = result.parts().getLast();
-    assertThat(part).returns(points, PartResult::points).returns(maxPoints, PartResult::of);
+    assertThat(part).returns(points, PartResult::points).returns(maxPoints, PartResult::maxPoints);
     WORDING.assertMatches(key, part.why());
   }
 
@@ -297,6 +297,6 @@ class ScorerTest {
 
   private static SubmissionResult result(Plan plan, RunJournal runs, Status status) {
     IntakeFile intake = new IntakeFile("ada", "class/ada", "files", "kit", status, List.of());
-    return new Marks(plan, testList, "kit", "key").of(intake, runs);
+    return new Scorer(plan, testList, "kit", "key").score(intake, runs);
   }
 }

@@ -129,7 +129,7 @@ class SkippedRunsTest {
 
   @Test
   void onlyItsOwnJournalLineHasFormat2() throws Exception {
-    DecidedRun skipped = RunFixtures.doesNotApply(SCRIPT, 1, REASON);
+    CompletedRun skipped = RunFixtures.doesNotApply(SCRIPT, 1, REASON);
 
     assertThat(JournalLine.format(skipped)).startsWith("{\"format\":2,");
     assertThat(JournalLine.parse("line 1", JournalLine.format(skipped))).isEqualTo(skipped);

@@ -155,7 +155,7 @@ class PageOrderTest {
             withScore("ada", 10),
             withScore("bob", 4),
             withScore("cal", 1),
-            withScore("dee", 9).ofEarlierPlan(),
+            withScore("dee", 9).asOutdated(),
             withScore("eve", 10).withoutGrade(Status.REVIEW, "audit failed", Audit.NOT_RUN));
 
     assertThat(page.substring(page.indexOf("id=\"attention\""), page.indexOf("id=\"bugs\"")))

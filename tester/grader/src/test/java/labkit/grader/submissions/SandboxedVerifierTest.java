@@ -18,7 +18,7 @@ class SandboxedVerifierTest {
 
   @Test
   void aBrokenVerifierIsNotBlamedOnTheSubmission() throws IOException {
-    try (Sandbox sandbox = Sandboxes.of(Isolation.NONE)) {
+    try (Sandbox sandbox = Sandboxes.openOrSkip(Isolation.NONE)) {
       SandboxedVerifier verifier = new SandboxedVerifier(sandbox, "labkit.Missing");
       assertThatThrownBy(() -> verifier.verify(classes, List.of()))
           .isInstanceOf(IOException.class)
@@ -29,7 +29,7 @@ class SandboxedVerifierTest {
   @Test
   void rejectsUnreadableClasses() throws IOException {
     Files.write(classes.resolve("Raft.class"), new byte[9]);
-    try (Sandbox sandbox = Sandboxes.of(Isolation.NONE)) {
+    try (Sandbox sandbox = Sandboxes.openOrSkip(Isolation.NONE)) {
       assertThat(new SandboxedVerifier(sandbox).verify(classes, List.of()).refusals()).isNotEmpty();
     }
   }

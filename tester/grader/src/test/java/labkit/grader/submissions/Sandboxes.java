@@ -9,7 +9,7 @@ public final class Sandboxes {
 
   private Sandboxes() {}
 
-  public static Sandbox of(Isolation level) throws IOException {
+  public static Sandbox openOrSkip(Isolation level) throws IOException {
     try {
       return Sandbox.open(level);
     } catch (MachineException e) {

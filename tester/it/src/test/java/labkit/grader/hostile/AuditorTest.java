@@ -53,7 +53,7 @@ class AuditorTest {
   }
 
   private Finding audit(Isolation level) throws Exception {
-    try (Sandbox sandbox = Sandboxes.of(level)) {
+    try (Sandbox sandbox = Sandboxes.openOrSkip(level)) {
       return new Auditor(sandbox, KIT)
           .audit(
               TestList.read().lab(TEST),

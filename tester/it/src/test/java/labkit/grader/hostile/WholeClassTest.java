@@ -11,7 +11,7 @@ import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.grader.GradeCommand;
-import labkit.grader.GradeCommand.Said;
+import labkit.grader.GradeCommand.Output;
 import labkit.grader.marks.ClassResults;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.SubmissionResult.Status;
@@ -50,7 +50,7 @@ class WholeClassTest {
     WholeClass.write(submissions);
     Map<String, String> kit = hashes(Path.of("src"), Path.of("build"), Path.of("tester"));
 
-    Said output = grade("one");
+    Output output = grade("one");
 
     assertThat(output.status()).as(output.err()).isEqualTo(1); // some are refused
     assertThat(hashes(Path.of("src"), Path.of("build"), Path.of("tester"))).isEqualTo(kit);
@@ -70,13 +70,13 @@ class WholeClassTest {
     }
 
     assertThat(grade("two").status()).isEqualTo(1);
-    Said differences =
+    Output differences =
         GradeCommand.run(
             folder, "diff", folder.resolve("one").toString(), folder.resolve("two").toString());
     assertThat(differences.out()).isEqualTo("no differences\n");
   }
 
-  private Said grade(String out) throws Exception {
+  private Output grade(String out) throws Exception {
     return GradeCommand.run(
         folder,
         "run",
@@ -95,7 +95,9 @@ class WholeClassTest {
     double points = result.points().orElse(1);
     return points == 0
         ? Hostile.Outcome.NO_POINTS
-        : points == result.of() ? Hostile.Outcome.FULL_POINTS : Hostile.Outcome.LESS_THAN_FULL;
+        : points == result.maxPoints()
+            ? Hostile.Outcome.FULL_POINTS
+            : Hostile.Outcome.LESS_THAN_FULL;
   }
 
   /** The results, keyed by submitted file name. */

@@ -8,7 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import javax.tools.ToolProvider;
 import labkit.grader.GradeCommand;
-import labkit.grader.GradeCommand.Said;
+import labkit.grader.GradeCommand.Output;
 import mistakes.WrongSolution;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -67,7 +67,7 @@ class WithoutVerifierTest {
             "--submissions=" + submissions,
             "--plan=" + folder.resolve("plan.json"),
             "--out=" + folder.resolve("out"));
-    Said output = GradeCommand.run(grader, folder);
+    Output output = GradeCommand.run(grader, folder);
 
     assertThat(output.out()).contains("neighbour\tgraded\t1 of 1");
     assertThat(MUST_FAIL)

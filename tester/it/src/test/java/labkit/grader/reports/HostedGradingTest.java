@@ -45,14 +45,14 @@ class HostedGradingTest {
 
   @BeforeEach
   void requireRoot() throws IOException {
-    Sandboxes.of(Isolation.UID).close();
+    Sandboxes.openOrSkip(Isolation.UID).close();
   }
 
   private Path export(String host) throws Exception {
     Path plan = Files.writeString(folder.resolve("plan.json"), PLAN);
     Path export = folder.resolve("export");
     String key = folder.resolve("key").toString();
-    GradeCommand.Said said =
+    GradeCommand.Output said =
         GradeCommand.run(
             folder,
             "export-autograder",

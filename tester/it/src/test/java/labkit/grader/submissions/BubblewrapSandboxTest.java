@@ -57,7 +57,7 @@ class BubblewrapSandboxTest {
   @ValueSource(strings = {"--size", "--size|--perms|--clearenv"})
   void omitsOptionsThatAnOlderVersionLacks(String lacks) throws Exception {
     assumeTrue(Files.isExecutable(REAL), "there is no bubblewrap");
-    Sandboxes.of(Isolation.BOX).close();
+    Sandboxes.openOrSkip(Isolation.BOX).close();
     Path bwrap = script("bwrap", OLDER.replace("LACKS", lacks));
 
     try (Sandbox sandbox = Sandbox.probeOrClose(BubblewrapSandbox.open(bwrap))) {

@@ -29,7 +29,7 @@ class LabCompilerTest {
       Files.writeString(FileTree.withParents(folder.resolve("src", name, "A.java")), text);
     }
     List<Lab> labs = Lab.all().stream().filter(lab -> lab.part().matches("[234]")).toList();
-    try (Sandbox sandbox = Sandboxes.of(Isolation.NONE)) {
+    try (Sandbox sandbox = Sandboxes.openOrSkip(Isolation.NONE)) {
       return new LabCompiler(sandbox, labs, notes)
           .compile(folder.resolve("src"), folder.resolve("classes/own"));
     }

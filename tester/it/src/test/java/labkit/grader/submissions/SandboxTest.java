@@ -56,7 +56,7 @@ class SandboxTest {
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
   void allowsWritesOnlyToItsOwnFolder(Isolation level) throws Exception {
-    try (Sandbox sandbox = Sandboxes.of(level)) {
+    try (Sandbox sandbox = Sandboxes.openOrSkip(level)) {
       Path folder = sandbox.newFolder();
       Output output =
           run(
@@ -83,7 +83,7 @@ class SandboxTest {
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
   void discardsTemporaryFiles(Isolation level) throws Exception {
-    try (Sandbox sandbox = Sandboxes.of(level)) {
+    try (Sandbox sandbox = Sandboxes.openOrSkip(level)) {
       String line = "echo x > /tmp/raft-left && echo x > target/left && mkdir /tmp/raft-leaves";
       assertThat(run(sandbox, line).status()).isZero();
       assertThat(Path.of("/tmp/raft-left")).doesNotExist();
@@ -98,7 +98,7 @@ class SandboxTest {
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
   void readsNeitherSecretsNorTheEnvironment(Isolation level) throws Exception {
-    try (Sandbox sandbox = Sandboxes.of(level)) {
+    try (Sandbox sandbox = Sandboxes.openOrSkip(level)) {
       assertThat(run(sandbox, "cat /etc/shadow").status()).isNotZero();
       assertThat(run(sandbox, "ls /root/.m2 /root/.ssh").status()).isNotZero();
       assertThat(run(sandbox, "env").out().lines().map(line -> line.replaceFirst("=.*", "")))
@@ -111,7 +111,7 @@ class SandboxTest {
   void allowsReadingGivenFiles(Isolation level) throws Exception {
     Path given = Files.createTempFile(Files.createTempDirectory("given"), "a", ".txt");
     Files.writeString(given, "given"); // readable only by its owner
-    try (Sandbox sandbox = Sandboxes.of(level)) {
+    try (Sandbox sandbox = Sandboxes.openOrSkip(level)) {
       Output output =
           run(
               sandbox,
@@ -125,7 +125,7 @@ class SandboxTest {
 
   @Test
   void bubblewrapHidesTheNetworkAndOtherProcesses() throws Exception {
-    try (Sandbox sandbox = Sandboxes.of(Isolation.BOX)) {
+    try (Sandbox sandbox = Sandboxes.openOrSkip(Isolation.BOX)) {
       assertThat(run(sandbox, "cat /proc/net/dev").out().lines().filter(line -> line.contains(":")))
           .allMatch(line -> line.strip().startsWith("lo:"));
       assertThat(run(sandbox, "ls -d /proc/[0-9]*").out().lines().count()).isLessThan(6);
@@ -135,7 +135,7 @@ class SandboxTest {
 
   @Test
   void aSandboxUserCannotSignalTheGrader() throws Exception {
-    try (Sandbox sandbox = Sandboxes.of(Isolation.UID)) {
+    try (Sandbox sandbox = Sandboxes.openOrSkip(Isolation.UID)) {
       long graderPid = ProcessHandle.current().pid();
       assertThat(run(sandbox, "kill -0 " + graderPid).status()).isNotZero();
       assertThat(run(sandbox, "cat /proc/" + graderPid + "/environ").status()).isNotZero();
@@ -150,7 +150,7 @@ class SandboxTest {
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
   void enforcesResourceLimits(Isolation level) throws Exception {
     ProcessLimits small = new ProcessLimits(64, 40, 1, 2, 2);
-    try (Sandbox sandbox = Sandboxes.of(level)) {
+    try (Sandbox sandbox = Sandboxes.openOrSkip(level)) {
       Path folder = sandbox.newFolder();
       assertThat(
               run(
@@ -178,7 +178,7 @@ class SandboxTest {
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
   void killsLeftoverProcesses(Isolation level) throws Exception {
     String marker = "7" + System.nanoTime() % 1_000_000;
-    try (Sandbox sandbox = Sandboxes.of(level)) {
+    try (Sandbox sandbox = Sandboxes.openOrSkip(level)) {
       run(
           sandbox,
           "(setsid sleep " + marker + " &) ; (trap '' TERM HUP; sleep " + marker + ") & exit 0");
@@ -195,7 +195,7 @@ class SandboxTest {
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
   void killsARunningProcess(Isolation level) throws Exception {
-    try (Sandbox sandbox = Sandboxes.of(level)) {
+    try (Sandbox sandbox = Sandboxes.openOrSkip(level)) {
       Process process =
           sandbox.start(
               List.of("/bin/sh", "-c", "trap '' TERM INT; sleep 1000; sleep 1000"),
@@ -212,7 +212,7 @@ class SandboxTest {
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
   void killsAProcessDuringStartup(Isolation level) throws Exception {
     String marker = "7" + System.nanoTime() % 1_000_000;
-    try (Sandbox sandbox = Sandboxes.of(level)) {
+    try (Sandbox sandbox = Sandboxes.openOrSkip(level)) {
       for (int i = 0; i < 50; i++) {
         Process process =
             sandbox.start(
@@ -226,8 +226,8 @@ class SandboxTest {
 
   @Test
   void eachSandboxHasItsOwnUser() throws Exception {
-    try (Sandbox one = Sandboxes.of(Isolation.UID);
-        Sandbox other = Sandboxes.of(Isolation.UID)) {
+    try (Sandbox one = Sandboxes.openOrSkip(Isolation.UID);
+        Sandbox other = Sandboxes.openOrSkip(Isolation.UID)) {
       assertThat(run(one, "id -u").out()).isNotEqualTo(run(other, "id -u").out());
     }
   }
@@ -254,7 +254,7 @@ class SandboxTest {
             .map(Path::of)
             .filter(Files::isDirectory)
             .toList();
-    try (Sandbox sandbox = Sandboxes.of(level)) {
+    try (Sandbox sandbox = Sandboxes.openOrSkip(level)) {
       Process process =
           sandbox.start(
               List.of(

@@ -27,7 +27,7 @@ class SandboxedCompilerTest {
   }
 
   private Optional<String> compile(Isolation level, Path sources) throws IOException {
-    try (Sandbox sandbox = Sandboxes.of(level)) {
+    try (Sandbox sandbox = Sandboxes.openOrSkip(level)) {
       return new SandboxedCompiler(sandbox).compile(sources, classes());
     }
   }
@@ -118,7 +118,7 @@ class SandboxedCompilerTest {
 
   @Test
   void stopsWhenTheTimeIsUp() throws IOException {
-    try (Sandbox sandbox = Sandboxes.of(Isolation.NONE)) {
+    try (Sandbox sandbox = Sandboxes.openOrSkip(Isolation.NONE)) {
       assertThat(
               new SandboxedCompiler(sandbox, Duration.ofMillis(10))
                   .compile(source("raft/Raft.java", "package raft; class Raft {}"), classes()))

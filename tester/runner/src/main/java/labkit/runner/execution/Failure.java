@@ -72,7 +72,7 @@ public record Failure(
     Violation first = violations.getFirst();
     List<String> more = new ArrayList<>(lines);
     if (first.isOfAnswers()) {
-      more.removeIf(line -> line.strip().startsWith(CheckResult.OFTEN));
+      more.removeIf(line -> line.strip().startsWith(CheckResult.COMMON_CAUSE_PREFIX));
     }
     List<String> found = new ArrayList<>(List.of(INDENT + first.line()));
     violations.stream()

@@ -14,7 +14,7 @@ import labkit.runner.execution.Failure;
  * @param firstWrong the first invariant violation; empty if unknown
  * @param hash a hash of the run's events; empty if the run never reached its end
  */
-public record DecidedRun(
+public record CompletedRun(
     @SerializedName("of") GradingIdentity identity,
     RunKey key,
     Isolation isolation,
@@ -67,17 +67,17 @@ public record DecidedRun(
   public static final String DOES_NOT_APPLY = "DOES_NOT_APPLY";
 
   /** Orders runs by content, so that results do not depend on which journal has which run. */
-  static final Comparator<DecidedRun> CANONICAL_ORDER =
-      Comparator.comparing(DecidedRun::outcome)
-          .thenComparing(DecidedRun::kind)
-          .thenComparing(DecidedRun::reason)
-          .thenComparing(DecidedRun::firstWrong)
-          .thenComparing(DecidedRun::hash)
-          .thenComparing(DecidedRun::isolation)
-          .thenComparingLong(DecidedRun::virtualMs)
-          .thenComparingLong(DecidedRun::rpcs)
-          .thenComparingLong(DecidedRun::operations)
-          .thenComparingLong(DecidedRun::cpuMs);
+  static final Comparator<CompletedRun> CANONICAL_ORDER =
+      Comparator.comparing(CompletedRun::outcome)
+          .thenComparing(CompletedRun::kind)
+          .thenComparing(CompletedRun::reason)
+          .thenComparing(CompletedRun::firstWrong)
+          .thenComparing(CompletedRun::hash)
+          .thenComparing(CompletedRun::isolation)
+          .thenComparingLong(CompletedRun::virtualMs)
+          .thenComparingLong(CompletedRun::rpcs)
+          .thenComparingLong(CompletedRun::operations)
+          .thenComparingLong(CompletedRun::cpuMs);
 
   public boolean hasPassed() {
     return outcome == Outcome.PASSED;
@@ -103,14 +103,14 @@ public record DecidedRun(
   }
 
   /** Whether the two look like repetitions of the same run. */
-  public boolean matches(DecidedRun other) {
+  public boolean matches(CompletedRun other) {
     return outcome == other.outcome
         && hash.equals(other.hash)
         && (outcome != Outcome.CRASHED || groupingKey().equals(other.groupingKey()));
   }
 
-  public DecidedRun asNondeterministic(String why) {
-    return new DecidedRun(
+  public CompletedRun asNondeterministic(String why) {
+    return new CompletedRun(
         identity,
         key,
         isolation,

@@ -9,7 +9,7 @@ import java.util.OptionalDouble;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import labkit.grader.marks.DecidedRun.GradingIdentity;
+import labkit.grader.marks.CompletedRun.GradingIdentity;
 import labkit.grader.marks.Plan.LabPart;
 import labkit.grader.marks.Plan.PlannedTest;
 import labkit.grader.marks.Plan.RaftChoice;
@@ -30,7 +30,7 @@ import org.jspecify.annotations.Nullable;
  * @param key the hash of the seed key
  * @param kitVersion the version of the kit that ran the tests; null if unknown
  */
-public record Marks(
+public record Scorer(
     Plan plan, TestList testList, String kit, String key, @Nullable String kitVersion) {
 
   private static final double ALPHA = 0.05;
@@ -39,7 +39,7 @@ public record Marks(
 
   private static final double ROUNDING_SCALE = 1e4;
 
-  public Marks(Plan plan, TestList testList, String kit, String key) {
+  public Scorer(Plan plan, TestList testList, String kit, String key) {
     this(plan, testList, kit, key, null);
   }
 
@@ -49,7 +49,7 @@ public record Marks(
   }
 
   /** Computes the result before any audit. It has no grade if runs are missing. */
-  public SubmissionResult of(IntakeFile intake, RunJournal journal) {
+  public SubmissionResult score(IntakeFile intake, RunJournal journal) {
     if (!intake.isRunnable()) {
       List<PartResult> parts =
           plan.parts().stream()
@@ -175,7 +175,7 @@ public record Marks(
         credit,
         rounded(credit * test.points()),
         test.points(),
-        groupByCause(counted, DecidedRun::hasFailed).map(Marks::group).toList());
+        groupByCause(counted, CompletedRun::hasFailed).map(Scorer::group).toList());
   }
 
   /**
@@ -197,29 +197,29 @@ public record Marks(
   }
 
   /** Groups the matching runs by cause, in order of first occurrence. */
-  private static Stream<List<DecidedRun>> groupByCause(
-      CountedRuns counted, Predicate<DecidedRun> filter) {
-    Map<String, List<DecidedRun>> similar =
+  private static Stream<List<CompletedRun>> groupByCause(
+      CountedRuns counted, Predicate<CompletedRun> filter) {
+    Map<String, List<CompletedRun>> similar =
         counted.runs().stream()
             .filter(filter)
             .collect(
                 Collectors.groupingBy(
-                    DecidedRun::groupingKey, LinkedHashMap::new, Collectors.toList()));
+                    CompletedRun::groupingKey, LinkedHashMap::new, Collectors.toList()));
     return similar.values().stream();
   }
 
   private static List<SkippedRuns> skipped(LabPart part, CountedRuns counted) {
-    return groupByCause(counted, DecidedRun::isSkipped)
+    return groupByCause(counted, CompletedRun::isSkipped)
         .map(runs -> {
-          DecidedRun first = runs.getFirst();
+          CompletedRun first = runs.getFirst();
           return new SkippedRuns(
               first.key().test(), part.name(), first.reason(), runs.size(), first.key().k());
         })
         .toList();
   }
 
-  private static FailureGroup group(List<DecidedRun> runs) {
-    DecidedRun first = runs.getFirst();
+  private static FailureGroup group(List<CompletedRun> runs) {
+    CompletedRun first = runs.getFirst();
     return new FailureGroup(
         first.kind(),
         first.reason(),
