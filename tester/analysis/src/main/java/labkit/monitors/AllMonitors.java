@@ -59,7 +59,7 @@ final class AllMonitors {
                 new LockRules(),
                 new JobRules(),
                 new RequestSuspicions.LeaderRefuses(),
-                new BackingUpSuspicions.RefusedAgain(),
+                new BacktrackingSuspicions.RefusedAgain(),
                 new LeaderSuspicions.HeartbeatPace(),
                 new ServerSuspicions.RepeatedTasks(),
                 new ServerSuspicions.FailedLookups(),
@@ -70,9 +70,9 @@ final class AllMonitors {
               new LeaderSuspicions.CommitsInTime(),
               new ReplicationSuspicions.CommittedNotApplied(),
               new ReplicationSuspicions.LeftBehind(),
-              new BackingUpSuspicions.AcknowledgedSnapshots(),
+              new BacktrackingSuspicions.AcknowledgedSnapshots(),
               new ReplicationSuspicions.DelayedEntries(),
-              new BackingUpSuspicions.OneEntryAHeartbeat(),
+              new BacktrackingSuspicions.OneEntryAHeartbeat(),
               new ElectionSuspicions.EndlessElections(),
               new LeaderSuspicions.SilentLeader(),
               new VotingSuspicions.RefusedVotes(),
@@ -90,8 +90,8 @@ final class AllMonitors {
     return all;
   }
 
-  /** Whether other monitors rely on what it has learned, and so cannot go on without it. */
-  static boolean isUsedByOthers(Monitor monitor) {
+  /** Whether other monitors depend on this one's state, and so cannot continue without it. */
+  static boolean isSharedTracker(Monitor monitor) {
     return monitor instanceof AppliedOperations || monitor instanceof RequestNumbers;
   }
 
@@ -105,13 +105,13 @@ final class AllMonitors {
         .collect(Collectors.toCollection(ArrayList::new));
   }
 
-  /** The rules of a lab that its own tests check. */
+  /** Reports the violations that a lab's own tests record with {@code TestRun.breaksRule}. */
   private static final class OwnRules extends Monitor {
 
     @Override
-    public void event(Event event) {
+    public void onEvent(Event event) {
       if (event instanceof Event.RuleBroken(String headline, var servers)) {
-        wrong(Evidence.of(ViolationKind.CUSTOM, headline))
+        reportViolation(Evidence.of(ViolationKind.CUSTOM, headline))
             .at(servers.toArray(Integer[]::new))
             .lastsWhile(() -> true);
       }

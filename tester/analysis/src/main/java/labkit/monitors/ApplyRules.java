@@ -12,160 +12,167 @@ import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
 
-/** What a server may commit and apply. */
+/** Invariants on what a server may commit and apply. */
 final class ApplyRules {
 
   private ApplyRules() {}
 
   /**
-   * A leader's commit index, and every entry that a server applies, must be justified in one of
-   * three ways: a majority has acknowledged the log up to an entry of the leader's own term (§5.3,
-   * §5.4.2, Figure 8); a leader told the commit index, limited to the entries that were accepted
-   * (Figure 2: min(leaderCommit, index of last new entry)); or a leader's snapshot covers the
-   * entry. A server may also know in another way that an entry is committed, if it is.
+   * A leader's commit index, and every applied entry, must be justified in one of three ways: a
+   * majority has acknowledged an entry from the leader's term (§5.3, §5.4.2, Figure 8); a leader
+   * announced the commit index (Figure 2); or a leader's snapshot covers the entry. An entry that
+   * really is committed is always allowed.
    *
-   * <p>Does not catch a commit index that no message contains. Judges nothing if indices do not
-   * begin with 1, if messages lack prevLogIndex or success, or if there are other messages.
+   * <p>Misses a commit index that is never sent. Checks nothing unless indices start at 1, messages
+   * have prevLogIndex and success, and there are no custom RPCs.
    */
   static final class CommitRule extends Monitor {
 
     @Override
-    public void sent(RaftExchange rpc, ServerFacts from) {
-      if (!rpc.isAppend() || rpc.before < 0 || !isJudged()) {
+    public void onRequestSent(RaftExchange rpc, ServerFacts from) {
+      if (!rpc.isAppend() || rpc.before < 0 || !canCheck()) {
         return;
       }
-      if (rpc.commit > from.justifiedByNow()
-          && !facts.committed.allows(rpc.commit, from.leads.termAt(rpc.commit))) {
+      if (rpc.commit > from.maxLegalCommitIndex()
+          && !facts.committed.mayApply(rpc.commit, from.leadership.termAt(rpc.commit))) {
         Evidence headline = about(from, ViolationKind.COMMITTED_TOO_EARLY, rpc.term, rpc.commit);
-        wrong(tooEarly(from, rpc.commit, headline));
+        reportViolation(diagnoseEarlyCommit(from, rpc.commit, headline));
       }
     }
 
-    /** Names the rule that the leader has broken, if that is known. */
-    private Evidence tooEarly(ServerFacts leader, int index, Evidence headline) {
-      int term = leader.leads.termAt(index);
-      int others = leader.leads.followersWith(index);
-      long asked = leader.offered.values().stream().filter(end -> end >= index).count();
-      RaftExchange late = leader.leads.lateAcknowledgement;
-      Evidence said = headline;
-      if (others + 1 >= facts.majority() && term > 0 && term < leader.leads.term) {
-        said =
-            about(leader, ViolationKind.COMMITTED_OLD_TERM_ENTRY, index, term, leader.leads.term);
-      } else if (late != null && late.end() >= index && others + 2 >= facts.majority()) {
-        said =
+    /** Replaces the headline with a more specific cause, if one is known. */
+    private Evidence diagnoseEarlyCommit(ServerFacts leader, int index, Evidence headline) {
+      int term = leader.leadership.termAt(index);
+      int acks = leader.leadership.followersWith(index);
+      long recipients = leader.lastSentTo.values().stream().filter(end -> end >= index).count();
+      RaftExchange staleAck = leader.leadership.staleAck;
+      Evidence evidence = headline;
+      if (acks + 1 >= facts.majority() && term > 0 && term < leader.leadership.term) {
+        evidence =
+            about(
+                leader,
+                ViolationKind.COMMITTED_OLD_TERM_ENTRY,
+                index,
+                term,
+                leader.leadership.term);
+      } else if (staleAck != null && staleAck.end() >= index && acks + 2 >= facts.majority()) {
+        evidence =
             about(
                 leader,
                 ViolationKind.COMMITTED_WITH_STALE_REPLY,
-                leader.leads.term,
-                late.term,
+                leader.leadership.term,
+                staleAck.term,
                 index);
-      } else if (asked + 1 < facts.majority()) {
-        said = about(leader, ViolationKind.COMMITTED_BEFORE_SENDING, leader.leads.term, index);
+      } else if (recipients + 1 < facts.majority()) {
+        evidence =
+            about(leader, ViolationKind.COMMITTED_BEFORE_SENDING, leader.leadership.term, index);
       }
-      return said.because(
+      return evidence.because(
           "%s acknowledged entry %d%s, so commitIndex may be at most %d",
-          Counted.of(others, "other server has", "other servers have"),
+          Counted.of(acks, "other server has", "other servers have"),
           index,
           term < 0 ? "" : " (term " + term + ")",
-          leader.justifiedByNow());
+          leader.maxLegalCommitIndex());
     }
 
     @Override
-    public void applied(ServerFacts server, int index, LogCommand command) {
-      if (!isJudged()
-          || index <= server.justified
-          || index <= server.justifiedByNow()
-          || facts.committed.allows(index, server.log.term(index))) {
+    public void onApplied(ServerFacts server, int index, LogCommand command) {
+      if (!canCheck()
+          || index <= server.legalCommitIndex
+          || index <= server.maxLegalCommitIndex()
+          || facts.committed.mayApply(index, server.log.term(index))) {
         return;
       }
       Evidence headline = about(server, ViolationKind.APPLIED_UNCOMMITTED, index);
-      AnnouncedCommits.Told told = server.followed.newest();
-      wrong(
-          server.leads.term > told.term()
-              ? tooEarly(server, index, headline)
+      AnnouncedCommits.Announcement announced = server.announcedCommits.newest();
+      reportViolation(
+          server.leadership.term > announced.term()
+              ? diagnoseEarlyCommit(server, index, headline)
               : headline.because(
                   "it has accepted entries through index %d from the leader of term %d, whose"
                       + " leaderCommit was %d",
-                  told.upTo(), told.term(), told.commit()));
+                  announced.lastIndex(), announced.term(), announced.leaderCommit()));
     }
 
-    private boolean isJudged() {
+    private boolean canCheck() {
       return facts.size() > 1
-          && facts.areIndicesKnown
-          && facts.areSuccessesTold
-          && !facts.areOthersSent
-          && !facts.areTakenPartly;
+          && facts.areIndicesComparable
+          && facts.canReadSuccess
+          && !facts.hasCustomRpcs
+          && !facts.hasPartialAcks;
     }
   }
 
   /**
-   * A server applies the entries in order (§5.3), each once between restarts, and a snapshot never
-   * takes its service back to an earlier index (§7).
+   * A server applies entries in order (§5.3) and only once between restarts, and a snapshot never
+   * rolls its service back (§7).
    *
-   * <p>Does not catch entries skipped right after a restart if the server had reached them before.
+   * <p>Misses entries that are skipped right after a restart, if the server had reached them
+   * before.
    */
   static final class AppliedInOrder extends Monitor {
 
     @Override
-    public void applied(ServerFacts server, int index, LogCommand command) {
-      boolean isFirst = server.applied == 0;
-      if (isFirst && index > server.reachedEver() + 1) {
-        wrong(server, ViolationKind.SKIPPED_FIRST_ENTRIES, index)
+    public void onApplied(ServerFacts server, int index, LogCommand command) {
+      boolean isFirst = server.lastApplied == 0;
+      if (isFirst && index > server.maxSnapshotIndex() + 1) {
+        reportViolation(server, ViolationKind.SKIPPED_FIRST_ENTRIES, index)
             .because(
                 "it had applied entries only through index %d, and has received no snapshot"
                     + " that covers later ones",
-                server.appliedEver);
-      } else if (!isFirst && index != server.applied + 1) {
-        wrong(server, ViolationKind.APPLIED_OUT_OF_ORDER, index, server.applied);
+                server.maxApplied);
+      } else if (!isFirst && index != server.lastApplied + 1) {
+        reportViolation(server, ViolationKind.APPLIED_OUT_OF_ORDER, index, server.lastApplied);
       }
     }
 
     @Override
-    public void event(Event event) {
+    public void onEvent(Event event) {
       if (event instanceof Event.SnapshotApplied(int id, int index) && id >= 0) {
-        int applied = facts.peer(id).applied;
+        int applied = facts.server(id).lastApplied;
         if (index < applied) {
-          wrong(Evidence.of(ViolationKind.SNAPSHOT_ROLLED_BACK_SERVICE, id, applied, index)).at(id);
+          reportViolation(
+                  Evidence.of(ViolationKind.SNAPSHOT_ROLLED_BACK_SERVICE, id, applied, index))
+              .at(id);
         }
       }
     }
   }
 
   /**
-   * If a server has applied a command at an index, no server ever applies a different command
-   * there, not even after a restart: State Machine Safety (Figure 3).
+   * State Machine Safety (Figure 3): no two servers apply different commands at the same index,
+   * even across restarts.
    *
-   * <p>Commands are compared by the values of their fields. Does not catch different commands with
-   * equal fields, or commands whose fields cannot be read.
+   * <p>Commands are compared field by field, so unreadable commands are not checked.
    */
   static final class StateMachineSafety extends Monitor {
 
-    private record Known(LogCommand command, int server) {}
+    private record FirstApplied(LogCommand command, int server) {}
 
-    private final List<Known> sequence = new ArrayList<>();
+    private final List<FirstApplied> sequence = new ArrayList<>();
 
     @Override
-    public void applied(ServerFacts server, int index, LogCommand command) {
+    public void onApplied(ServerFacts server, int index, LogCommand command) {
       if (index == sequence.size() + 1) {
-        sequence.add(new Known(command, server.id));
+        sequence.add(new FirstApplied(command, server.id));
         return;
       }
       if (index < 1 || index > sequence.size()) {
         return;
       }
-      Known known = sequence.get(index - 1);
-      if (known.command.isReadable()
+      FirstApplied first = sequence.get(index - 1);
+      if (first.command.isReadable()
           && command.isReadable()
-          && !known.command.text().equals(command.text())) {
-        wrong(differing(facts.peer(known.server), server, index))
+          && !first.command.text().equals(command.text())) {
+        reportViolation(diagnoseMismatch(facts.server(first.server), server, index))
             .because(
                 "S%d applied %s, then S%d applied %s",
-                known.server, known.command.shown(), server.id, command.shown());
+                first.server, first.command.abbreviated(), server.id, command.abbreviated());
       }
     }
 
-    /** Names the server with the wrong command if only one had another entry there before. */
-    private static Evidence differing(ServerFacts first, ServerFacts second, int index) {
+    /** If only one of the two servers had its entry at this index replaced, blames that server. */
+    private static Evidence diagnoseMismatch(ServerFacts first, ServerFacts second, int index) {
       if (first.id == second.id) {
         return about(second, ViolationKind.REAPPLIED_DIFFERENT_COMMAND, index);
       }
@@ -173,8 +180,8 @@ final class ApplyRules {
       boolean isReplaced = first.log.hasReplaced(index);
       if (isReplaced != second.log.hasReplaced(index)
           && first.log.term(index) == second.log.term(index)) {
-        int wrong = isReplaced ? first.id : second.id;
-        return Evidence.of(ViolationKind.APPLIED_REPLACED_ENTRY, wrong, index)
+        int culprit = isReplaced ? first.id : second.id;
+        return Evidence.of(ViolationKind.APPLIED_REPLACED_ENTRY, culprit, index)
             .at(first.id, second.id);
       }
       return Evidence.of(ViolationKind.STATE_MACHINE_SAFETY, first, second, index)

@@ -17,37 +17,32 @@ import labkit.monitors.clients.ShardMonitors;
 import labkit.monitors.clients.WaitingCalls;
 import labkit.monitors.facts.ClusterFacts;
 
-/**
- * Runs the monitors for each group of servers by itself, because each group has a log and a
- * majority of its own.
- */
+/** Runs a separate set of monitors for each group, since each has its own log and majority. */
 public final class ClusterMonitors implements EventListener {
 
   private static final int ALL_GROUPS = -1;
 
   private final MonitorRunner.Pace pace;
   private final MonitorRunner.FailureHandler onFailure;
-  private final MonitorRunner first;
+  private final MonitorRunner groupZero;
   private final TreeMap<Integer, MonitorRunner> groups = new TreeMap<>();
 
-  /** These see the requests to all groups. */
-  private final ClusterFacts allGroups = new ClusterFacts();
+  /** The shard monitors see the requests to all groups. */
+  private final ClusterFacts sharedFacts = new ClusterFacts();
 
-  private final ShardMonitors ofAllGroups = new ShardMonitors(allGroups);
+  private final ShardMonitors shardMonitors = new ShardMonitors(sharedFacts);
 
-  private final WaitingCalls waiting = ofAllGroups.waitingCalls();
+  private final WaitingCalls waiting = shardMonitors.waitingCalls();
 
-  /** What groups have found that have left. */
-  private final List<Violation> earlier = new ArrayList<>();
+  private final List<Violation> removedGroupViolations = new ArrayList<>();
 
-  /** How the network has treated messages so far. A new group must know it. */
-  private final List<RecordedEvent> treatments = new ArrayList<>();
+  /** Replayed to each new group's monitors. */
+  private final List<RecordedEvent> networkSettings = new ArrayList<>();
 
-  /** Whether there has never been another group than the first one. */
-  private boolean isOnlyGroup = true;
+  private boolean isSingleGroup = true;
 
-  /** Those that have seen the last event. */
-  private Collection<MonitorRunner> latest;
+  /** The runners that received the last event. */
+  private Collection<MonitorRunner> lastNotified;
 
   /** Creates monitors whose exceptions reach the caller; see {@link GuardedMonitors}. */
   public ClusterMonitors(MonitorRunner.Pace pace) {
@@ -57,9 +52,9 @@ public final class ClusterMonitors implements EventListener {
   ClusterMonitors(MonitorRunner.Pace pace, MonitorRunner.FailureHandler onFailure) {
     this.pace = pace;
     this.onFailure = onFailure;
-    first = new MonitorRunner(pace, onFailure);
-    latest = List.of(first);
-    groups.put(0, first);
+    groupZero = new MonitorRunner(pace, onFailure);
+    lastNotified = List.of(groupZero);
+    groups.put(0, groupZero);
   }
 
   @Override
@@ -68,41 +63,40 @@ public final class ClusterMonitors implements EventListener {
     switch (entry.event()) {
       case Event.GroupAdded(int group, int _) -> add(group);
       case Event.GroupRemoved(int group) -> remove(group);
-      case Event.NetworkSet _ -> treatments.add(entry);
+      case Event.NetworkSet _ -> networkSettings.add(entry);
       default -> {}
     }
-    if (isOnlyGroup) {
-      first.take(entry);
+    if (isSingleGroup) {
+      groupZero.take(entry);
       return;
     }
-    ofAllGroups.take(entry);
+    shardMonitors.take(entry);
     int group = groupOf(entry.event());
-    MonitorRunner its = groups.get(group);
+    MonitorRunner runner = groups.get(group);
     if (group == ALL_GROUPS) {
-      latest = groups.values();
+      lastNotified = groups.values();
     } else {
-      latest = its == null ? List.of() : List.of(its);
+      lastNotified = runner == null ? List.of() : List.of(runner);
     }
-    latest.forEach(monitors -> monitors.take(entry));
+    lastNotified.forEach(monitors -> monitors.take(entry));
   }
 
   private void add(int group) {
     remove(group);
     MonitorRunner added = new MonitorRunner(pace, onFailure);
-    treatments.forEach(added::take);
+    networkSettings.forEach(added::take);
     groups.put(group, added);
-    groups.values().forEach(MonitorRunner::isNotAlone);
-    isOnlyGroup = false;
+    groups.values().forEach(MonitorRunner::dropSingleGroupMonitors);
+    isSingleGroup = false;
   }
 
   private void remove(int group) {
     MonitorRunner leaving = groups.remove(group);
     if (leaving != null) {
-      earlier.addAll(leaving.violations());
+      removedGroupViolations.addAll(leaving.violations());
     }
   }
 
-  /** The group that an event belongs to. */
   private static int groupOf(Event event) {
     return switch (event) {
       // Only in group 0 does the test name the server to which it submits an operation.
@@ -121,31 +115,31 @@ public final class ClusterMonitors implements EventListener {
 
   @Override
   public List<RecordedEvent> lasting() {
-    return ofAllGroups.moves();
+    return shardMonitors.moves();
   }
 
   @Override
   public Optional<String> whoWaits() {
-    return waiting.sentence();
+    return waiting.describe();
   }
 
   @Override
   public List<Violation> latest() {
-    return isOnlyGroup
-        ? first.latest()
+    return isSingleGroup
+        ? groupZero.latest()
         : Stream.concat(
-                allGroups.latestViolations().stream(),
-                latest.stream().flatMap(monitors -> monitors.latest().stream()))
+                sharedFacts.latestViolations().stream(),
+                lastNotified.stream().flatMap(monitors -> monitors.latest().stream()))
             .toList();
   }
 
   @Override
   public List<Violation> violations() {
-    if (isOnlyGroup) {
-      return first.violations();
+    if (isSingleGroup) {
+      return groupZero.violations();
     }
     return Stream.concat(
-            Stream.concat(allGroups.violations().stream(), earlier.stream()),
+            Stream.concat(sharedFacts.violations().stream(), removedGroupViolations.stream()),
             groups.values().stream().flatMap(monitors -> monitors.violations().stream()))
         .sorted(Comparator.comparing(Violation::certainty).thenComparingLong(Violation::nanos))
         .toList();

@@ -20,12 +20,12 @@ import labkit.events.Violation;
  */
 public final class GuardedMonitors implements EventListener {
 
-  /** How the note about a monitor that threw begins. */
+  /** The prefix of the note that reports a failed monitor. */
   public static final String NOTE = "note: the kit switched off ";
 
   private final Consumer<String> notes;
   private final EventListener monitors;
-  private volatile boolean isOff;
+  private volatile boolean isDisabled;
 
   /**
    * @param notes receives a line for the user whenever something is switched off
@@ -47,13 +47,13 @@ public final class GuardedMonitors implements EventListener {
 
   @Override
   public void take(RecordedEvent entry) {
-    if (isOff) {
+    if (isDisabled) {
       return;
     }
     try {
       monitors.take(entry);
     } catch (RuntimeException | Error thrown) {
-      switchOff(thrown);
+      disable(thrown);
     }
   }
 
@@ -64,36 +64,36 @@ public final class GuardedMonitors implements EventListener {
 
   @Override
   public List<Violation> latest() {
-    return isOff ? List.of() : ask(monitors::latest, List.of());
+    return isDisabled ? List.of() : guarded(monitors::latest, List.of());
   }
 
   @Override
   public List<RecordedEvent> lasting() {
-    return ask(monitors::lasting, List.of());
+    return guarded(monitors::lasting, List.of());
   }
 
   @Override
   public Optional<String> whoWaits() {
-    return isOff ? Optional.empty() : ask(monitors::whoWaits, Optional.empty());
+    return isDisabled ? Optional.empty() : guarded(monitors::whoWaits, Optional.empty());
   }
 
   @Override
   public List<Violation> violations() {
-    return ask(monitors::violations, List.of());
+    return guarded(monitors::violations, List.of());
   }
 
-  private <T> T ask(Supplier<T> question, T fallback) {
+  private <T> T guarded(Supplier<T> query, T fallback) {
     try {
-      return question.get();
+      return query.get();
     } catch (RuntimeException | Error thrown) {
-      switchOff(thrown);
+      disable(thrown);
       return fallback;
     }
   }
 
-  private void switchOff(Throwable thrown) {
-    if (!isOff) {
-      isOff = true;
+  private void disable(Throwable thrown) {
+    if (!isDisabled) {
+      isDisabled = true;
       notes.accept(note("its monitors", thrown));
     }
   }

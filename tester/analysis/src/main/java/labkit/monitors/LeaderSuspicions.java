@@ -21,55 +21,50 @@ final class LeaderSuspicions {
   private LeaderSuspicions() {}
 
   /**
-   * A suspicion: a leader does not commit an entry of its term that a majority has (§5.3), or has
-   * committed it and does not say so in its messages (Figure 2: leaderCommit), so that nobody else
-   * applies it.
+   * A leader fails to commit an entry from its term that a majority has (§5.3), or commits it but
+   * never advances leaderCommit (Figure 2), so that no follower applies it.
    *
-   * <p>Judges nothing if messages lack leaderCommit or prevLogIndex, or if other messages may tell
-   * commits.
+   * <p>Checks nothing if messages lack leaderCommit or prevLogIndex, or if there are custom RPCs.
    */
   static final class CommitsInTime extends Monitor {
 
-    private static final long LONG_NANOS = 1_000_000_000;
+    private static final long TIMEOUT_NANOS = 1_000_000_000;
 
-    /** A message may have been made before the leader learned that a majority has the entry. */
-    private static final int SEVERAL_MESSAGES = 5;
+    /** A few messages may have been built before the leader saw the majority. */
+    private static final int MESSAGE_THRESHOLD = 5;
 
     private final Map<Integer, Due> due = new HashMap<>();
 
-    /**
-     * The first entry that a leader should commit, and how many messages it has sent since without
-     * it.
-     */
+    /** An entry that should be committed, and how many messages have failed to say so. */
     private record Due(int term, int index, long sinceNanos, int messages) {
-      Due andAMessage() {
+      Due plusMessage() {
         return new Due(term, index, sinceNanos, messages + 1);
       }
     }
 
     @Override
-    public void arrived(RaftExchange rpc, ServerFacts at) {
-      Due known = due.get(at.id);
-      if (rpc.term == at.leads.term
-          && at.leads.isOwnEntryReplicated()
+    public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
+      Due known = due.get(sender.id);
+      if (rpc.term == sender.leadership.term
+          && sender.leadership.isCurrentTermReplicated()
           && (known == null || known.term != rpc.term)) {
-        due.put(at.id, new Due(rpc.term, at.leads.replicated, facts.nanos(), 0));
+        due.put(sender.id, new Due(rpc.term, sender.leadership.majorityIndex, facts.nanos(), 0));
       }
     }
 
     @Override
-    public void sent(RaftExchange rpc, ServerFacts from) {
+    public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       Due first = due.get(from.id);
-      if (first == null || !rpc.isAppend() || rpc.commit < 0 || facts.areOthersSent) {
+      if (first == null || !rpc.isAppend() || rpc.commit < 0 || facts.hasCustomRpcs) {
         return;
       }
       if (first.term != rpc.term || rpc.commit >= first.index) {
         due.remove(from.id);
         return;
       }
-      due.put(from.id, first.andAMessage());
-      if (first.messages >= SEVERAL_MESSAGES && facts.nanos() - first.sinceNanos > LONG_NANOS) {
-        suspicious(from, kindOf(from, first), first.index)
+      due.put(from.id, first.plusMessage());
+      if (first.messages >= MESSAGE_THRESHOLD && facts.nanos() - first.sinceNanos > TIMEOUT_NANOS) {
+        reportSuspicion(from, kindOf(from, first), first.index)
             .because("its AppendEntries still carry leaderCommit %d", rpc.commit)
             .since(first.sinceNanos);
         due.remove(from.id);
@@ -77,56 +72,52 @@ final class LeaderSuspicions {
     }
 
     private static ViolationKind kindOf(ServerFacts leader, Due entry) {
-      return leader.applied >= entry.index
+      return leader.lastApplied >= entry.index
           ? ViolationKind.COMMIT_NOT_ANNOUNCED
           : ViolationKind.COMMIT_OVERDUE;
     }
   }
 
   /**
-   * A suspicion: a leader sends nothing for a second, or for so long that a server begins an
-   * election (Figure 2: "repeat during idle periods to prevent election timeouts").
-   *
-   * <p>Does not catch a leader that getState() does not report.
+   * A leader sends nothing for a second, or for long enough that a follower starts an election
+   * (Figure 2). Only servers that {@code getState()} reports as leaders are checked.
    */
   static final class SilentLeader extends Monitor {
 
-    private static final long LONG_NANOS = 1_000_000_000;
+    private static final long MAX_SILENCE_NANOS = 1_000_000_000;
 
-    /** Also long, if another server begins an election meanwhile. */
-    private static final long SEVERAL_HEARTBEATS = 300_000_000;
+    /** A shorter silence is reported only if it causes an election. */
+    private static final long MAX_HEARTBEAT_GAP_NANOS = 300_000_000;
 
-    /** The last request of a leader on this way, and when it was sent. */
-    private record Last(RaftExchange rpc, long atNanos) {}
+    private record LastRequest(RaftExchange rpc, long atNanos) {}
 
-    private final Map<Link, Last> requests = new HashMap<>();
+    private final Map<Link, LastRequest> requests = new HashMap<>();
 
     private final Map<Integer, Long> lastSent = new HashMap<>();
 
     private final OpenCalls calls = new OpenCalls();
 
-    /** The leaders that are silent until now. */
     private final Set<Integer> silent = new HashSet<>();
 
-    /** The servers that each one can reach, since the last partition or its end; else all. */
+    /** Each server's side of the current partition. A missing server can reach everyone. */
     private final Map<Integer, List<Integer>> sides = new HashMap<>();
 
-    private long partedNanos;
+    private long partitionNanos;
 
     @Override
-    public void event(Event event) {
-      calls.take(event, facts.treatments.contains(Event.Treatment.LONG_DELAYS));
+    public void onEvent(Event event) {
+      calls.onEvent(event, facts.treatments.contains(Event.Treatment.LONG_DELAYS));
       switch (event) {
         case Event.Observed(int server, int _, boolean isLeader) when server >= 0 -> {
           if (isLeader) {
             lastSent.put(server, facts.nanos());
           } else {
-            ends(server);
+            stopTracking(server);
           }
         }
-        case Event.Crashed(int server) -> ends(server);
+        case Event.Crashed(int server) -> stopTracking(server);
         case Event.Parted(List<List<Integer>> all) -> {
-          partedNanos = facts.nanos();
+          partitionNanos = facts.nanos();
           sides.clear();
           all.forEach(side -> side.forEach(server -> sides.put(server, side)));
         }
@@ -134,35 +125,35 @@ final class LeaderSuspicions {
       }
       if (facts.size() > 1) {
         lastSent.forEach((server, since) -> {
-          if (facts.nanos() - since > LONG_NANOS && reachesMajority(server)) {
-            isSilent(server, since, about(facts.peer(server), ViolationKind.SILENT_LEADER));
+          if (facts.nanos() - since > MAX_SILENCE_NANOS && reachesMajority(server)) {
+            reportSilence(server, since, about(facts.server(server), ViolationKind.SILENT_LEADER));
           }
         });
       }
     }
 
-    /** Without one, it does not matter what a leader sends. */
+    /** A leader in a minority cannot make progress anyway. */
     private boolean reachesMajority(int server) {
       List<Integer> side = sides.get(server);
       return side == null || side.size() >= facts.majority();
     }
 
-    private void ends(int server) {
+    private void stopTracking(int server) {
       lastSent.remove(server);
       silent.remove(server);
     }
 
-    private void speaks(int server) {
+    private void onLeaderSent(int server) {
       lastSent.replace(server, facts.nanos());
       silent.remove(server);
     }
 
-    private void isSilent(int server, long sinceNanos, Evidence otherwise) {
+    private void reportSilence(int server, long sinceNanos, Evidence otherwise) {
       int awaited = awaitedBy(server);
-      suspicious(
+      reportSuspicion(
               awaited == OpenCalls.NOBODY
                   ? otherwise
-                  : about(facts.peer(server), ViolationKind.SILENT_LEADER_AWAITS_REPLY, awaited))
+                  : about(facts.server(server), ViolationKind.SILENT_LEADER_AWAITS_REPLY, awaited))
           .because("the gap has lasted %.1f s", (facts.nanos() - sinceNanos) / 1e9)
           .since(sinceNanos)
           .lastsWhile(() -> silent.contains(server));
@@ -172,51 +163,51 @@ final class LeaderSuspicions {
 
     /** The peer whose reply may be holding up the leader's other RPCs, or {@code NOBODY}. */
     private int awaitedBy(int server) {
-      return facts.size() > 2 ? calls.awaited(server) : OpenCalls.NOBODY;
+      return facts.size() > 2 ? calls.onlyAwaitedPeer(server) : OpenCalls.NOBODY;
     }
 
     @Override
-    public void sent(RaftExchange rpc, ServerFacts from) {
+    public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       if (rpc.isLeaders()) {
-        speaks(from.id);
-        requests.put(rpc.link(), new Last(rpc, facts.nanos()));
-      } else if (from.beginsElection(rpc)) {
+        onLeaderSent(from.id);
+        requests.put(rpc.link(), new LastRequest(rpc, facts.nanos()));
+      } else if (from.isNewElection(rpc)) {
         lastSent.forEach((server, since) -> {
           if (server != from.id) {
-            losesItsFollower(facts.peer(server), since, from);
+            diagnoseElection(facts.server(server), since, from);
           }
         });
       }
     }
 
-    /** It may be a heartbeat. */
+    /** The message might be a heartbeat. */
     @Override
-    public void unread(ServerFacts from, ServerFacts to) {
-      speaks(from.id);
+    public void onUnknownMessage(ServerFacts from, ServerFacts to) {
+      onLeaderSent(from.id);
       requests.remove(new Link(from.id, to.id));
     }
 
-    /** A server begins an election: because the leader was silent, or cannot be reached? */
-    private void losesItsFollower(ServerFacts leader, long sinceNanos, ServerFacts follower) {
+    /** Reports the leader if its silence, rather than a partition, caused this election. */
+    private void diagnoseElection(ServerFacts leader, long sinceNanos, ServerFacts follower) {
       List<Integer> side = sides.get(leader.id);
-      if (partedNanos > sinceNanos || (side != null && !side.contains(follower.id))) {
+      if (partitionNanos > sinceNanos || (side != null && !side.contains(follower.id))) {
         return;
       }
 
-      if (facts.nanos() - sinceNanos > SEVERAL_HEARTBEATS) {
-        isSilent(
+      if (facts.nanos() - sinceNanos > MAX_HEARTBEAT_GAP_NANOS) {
+        reportSilence(
             leader.id,
             sinceNanos,
             about(leader, ViolationKind.SILENT_LEADER_CAUSES_ELECTION, follower.id));
         return;
       }
-      Last last = requests.get(new Link(leader.id, follower.id));
+      LastRequest last = requests.get(new Link(leader.id, follower.id));
       if (last != null
-          && last.rpc.term == leader.leads.term
-          && last.rpc.hasArrived // else it may be cut off, or the leader waits for its answer
-          && facts.nanos() - last.atNanos > SEVERAL_HEARTBEATS) {
+          && last.rpc.term == leader.leadership.term
+          && last.rpc.isReplyReceived // otherwise the follower may be unreachable or slow
+          && facts.nanos() - last.atNanos > MAX_HEARTBEAT_GAP_NANOS) {
         int awaited = awaitedBy(leader.id);
-        suspicious(
+        reportSuspicion(
                 awaited == OpenCalls.NOBODY
                     ? about(leader, ViolationKind.NEGLECTED_FOLLOWER_STARTS_ELECTION, follower.id)
                     : about(
@@ -228,39 +219,41 @@ final class LeaderSuspicions {
   }
 
   /**
-   * A suspicion: a leader sends many more heartbeats than the ten a second that Lab 3A allows.
-   *
-   * <p>Counts only messages without entries that tell no new commit index.
+   * A leader sends far more than the ten heartbeats per second that Lab 3A allows. Messages that
+   * carry entries or a new commit index are not counted.
    */
   static final class HeartbeatPace extends Monitor {
 
-    private static final int MANY = 25;
-    private static final long SHORT_NANOS = 1_000_000_000;
+    private static final int MAX_HEARTBEATS = 25;
+    private static final long WINDOW_NANOS = 1_000_000_000;
 
-    /** The messages in a row that tell the same commit index. */
-    private final Streaks<Integer> rows = new Streaks<>();
+    /** Streaks of messages with the same leaderCommit. */
+    private final Streaks<Integer> heartbeats = new Streaks<>();
 
-    /** A leader may go on at once when a follower has refused something. */
+    /** A leader may retry immediately after a rejection. */
     @Override
-    public void arrived(RaftExchange rpc, ServerFacts at) {
-      if (rpc.isRefusedInItsTerm()) {
-        rows.end(rpc.link());
+    public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
+      if (rpc.isRejectedInTerm()) {
+        heartbeats.end(rpc.link());
       }
     }
 
     @Override
-    public void sent(RaftExchange rpc, ServerFacts from) {
+    public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       if (!rpc.isAppend()) {
         return;
       }
-      rows.endIf(
-          rpc.link(), row -> rpc.entries() > 0 || facts.nanos() - row.sinceNanos() > SHORT_NANOS);
-      Streak<Integer> now = rows.add(rpc.link(), rpc.commit, facts.nanos());
-      if (now.count() == MANY + 1) {
-        suspicious(from, ViolationKind.TOO_MANY_HEARTBEATS, rpc.to)
-            .because("%d heartbeats in %.3f s", MANY, (facts.nanos() - now.sinceNanos()) / 1e9)
+      heartbeats.endIf(
+          rpc.link(),
+          streak -> rpc.entries() > 0 || facts.nanos() - streak.sinceNanos() > WINDOW_NANOS);
+      Streak<Integer> current = heartbeats.add(rpc.link(), rpc.commit, facts.nanos());
+      if (current.count() == MAX_HEARTBEATS + 1) {
+        reportSuspicion(from, ViolationKind.TOO_MANY_HEARTBEATS, rpc.to)
+            .because(
+                "%d heartbeats in %.3f s",
+                MAX_HEARTBEATS, (facts.nanos() - current.sinceNanos()) / 1e9)
             .harms(Harm.MESSAGES)
-            .since(now.sinceNanos());
+            .since(current.sinceNanos());
       }
     }
   }

@@ -13,40 +13,36 @@ import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
 
-/** Which entries a log must have, and which it must keep. */
+/** Invariants on which entries a log must contain and keep. */
 final class LogRules {
 
   private LogRules() {}
 
   /**
-   * A server accepts entries only if its log has an entry of prevLogTerm at prevLogIndex (§5.3,
-   * Figure 2). Log Matching (Figure 3) follows from this. Also, a log is never longer than what
-   * leaders have sent.
+   * A server accepts entries only if its log has prevLogTerm at prevLogIndex (Figure 2), which
+   * gives Log Matching (Figure 3). A log is also never longer than what leaders have sent.
    *
-   * <p>Does not catch a wrong acceptance if the receiver's log is unknown, such as after it has
-   * led, or if it handles two messages of leaders at once.
+   * <p>Misses a wrong acceptance if the receiver's log is unknown, as it is after leading, or if it
+   * is handling two requests from leaders at once.
    */
   static final class LogMatching extends Monitor {
 
-    /**
-     * A request of an earlier term, or of one that has a leader now, tells what was true when it
-     * was made: it is sent late, or once more.
-     */
+    /** Skips a RequestVote for a term that is over or decided, since it describes an older log. */
     @Override
-    public void sent(RaftExchange rpc, ServerFacts from) {
-      boolean isOfNow = rpc.term >= from.termShown && rpc.term > from.leadersTerm;
-      if (rpc.isVote() && isOfNow && from.isLongestKnown && rpc.last > from.longest) {
-        wrong(from, ViolationKind.CLAIMED_UNSENT_ENTRIES)
+    public void onRequestSent(RaftExchange rpc, ServerFacts from) {
+      boolean isCurrent = rpc.term >= from.maxTerm && rpc.term > from.maxLeaderTerm;
+      if (rpc.isVote() && isCurrent && from.isLogLengthBounded && rpc.last > from.maxLogLength) {
+        reportViolation(from, ViolationKind.CLAIMED_UNSENT_ENTRIES)
             .because(
                 "its RequestVote for term %d has lastLogIndex %d, but leaders have sent it"
                     + " entries only through index %d",
-                rpc.term, rpc.last, from.longest);
+                rpc.term, rpc.last, from.maxLogLength);
       }
     }
 
     @Override
-    public void delivered(RaftExchange rpc, ServerFacts to) {
-      if (!rpc.isAppend() || rpc.before < 0 || !facts.areIndicesKnown) {
+    public void onRequestDelivered(RaftExchange rpc, ServerFacts to) {
+      if (!rpc.isAppend() || rpc.before < 0 || !facts.areIndicesComparable) {
         return;
       }
       if (to.pending.isEmpty()) {
@@ -54,55 +50,59 @@ final class LogRules {
         if (known > 0
             && rpc.termBefore >= 0
             && known != rpc.termBefore
-            && rpc.before > to.appliedEver) {
-          rpc.mustRefuse = "the follower's entry %d is from term %d".formatted(rpc.before, known);
-        } else if (to.isLongestKnown && rpc.before > to.longest) {
-          rpc.mustRefuse = "the follower's log has only %s".formatted(Counted.entries(to.longest));
+            && rpc.before > to.maxApplied) {
+          rpc.rejectionReason =
+              "the follower's entry %d is from term %d".formatted(rpc.before, known);
+        } else if (to.isLogLengthBounded && rpc.before > to.maxLogLength) {
+          rpc.rejectionReason =
+              "the follower's log has only %s".formatted(Counted.entries(to.maxLogLength));
         }
       }
     }
 
     @Override
-    public void answered(RaftExchange rpc, ServerFacts by) {
-      if (rpc.mustRefuse != null
+    public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
+      if (rpc.rejectionReason != null
           && rpc.isAppend()
-          && rpc.isTaken()
-          && by.leadersMessages == rpc.leadersMessages) {
-        wrong(by, ViolationKind.LOG_MATCHING)
+          && rpc.isAccepted()
+          && receiver.leaderRpcCount == rpc.leaderRpcCount) {
+        reportViolation(receiver, ViolationKind.LOG_MATCHING)
             .because(
                 "S%d, leader of term %d, sent prevLogIndex %d and prevLogTerm %d, but %s",
-                rpc.from, rpc.term, rpc.before, rpc.termBefore, rpc.mustRefuse);
+                rpc.from, rpc.term, rpc.before, rpc.termBefore, rpc.rejectionReason);
       }
     }
   }
 
   /**
-   * An entry that a server has acknowledged stays in its log, even over restarts, until a leader's
-   * message conflicts with it (§5.3, Figure 2: "If an existing entry conflicts").
-   *
-   * <p>Does not catch a lost entry that no later message mentions.
+   * An acknowledged entry stays in the log, even across restarts, until a leader sends a
+   * conflicting one (§5.3, Figure 2). Misses a lost entry that no later message mentions.
    */
   static final class AcknowledgedEntries extends Monitor {
 
     @Override
-    public void sent(RaftExchange rpc, ServerFacts from) {
+    public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       if (rpc.isVote()) {
-        asksForVotes(rpc, from);
-      } else if (rpc.tellsLog()) {
-        leads(rpc, from);
+        checkVoteRequest(rpc, from);
+      } else if (rpc.hasKnownEntries()) {
+        checkSentEntries(rpc, from);
       }
     }
 
-    private void asksForVotes(RaftExchange rpc, ServerFacts from) {
+    private void checkVoteRequest(RaftExchange rpc, ServerFacts from) {
       int index = from.log.last();
-      while (index > 0 && from.log.leadersTerm(index) >= rpc.term) {
+      while (index > 0 && from.log.leaderTerm(index) >= rpc.term) {
         index--;
       }
       int term = from.log.term(index);
-      boolean isTold = rpc.last >= 0 && rpc.lastTerm >= 0;
-      boolean isCovered = index <= from.covered; // a snapshot may have replaced it by an older one
-      if (!isCovered && term > 0 && isTold && VoteRules.UpToDateVotes.isBehind(rpc, index, term)) {
-        lost(
+      boolean hasLogFields = rpc.last >= 0 && rpc.lastTerm >= 0;
+      boolean isCovered =
+          index <= from.maxSnapshotReceived; // a snapshot may have discarded the entry
+      if (!isCovered
+          && term > 0
+          && hasLogFields
+          && VoteRules.UpToDateVotes.isBehind(rpc, index, term)) {
+        reportLoss(
             from,
             index,
             rpc.last,
@@ -112,14 +112,14 @@ final class LogRules {
       }
     }
 
-    private void leads(RaftExchange rpc, ServerFacts from) {
+    private void checkSentEntries(RaftExchange rpc, ServerFacts from) {
       for (int i = rpc.before; i <= rpc.end(); i++) {
         int term = from.log.term(i);
         if (term > 0
             && rpc.termAt(i) > 0
             && rpc.termAt(i) != term
-            && from.log.leadersTerm(i) < rpc.term) {
-          lost(
+            && from.log.leaderTerm(i) < rpc.term) {
+          reportLoss(
               from,
               i,
               i,
@@ -132,15 +132,15 @@ final class LogRules {
     }
 
     @Override
-    public void answered(RaftExchange rpc, ServerFacts by) {
-      if (rpc.isRefusedInItsTerm()
-          && rpc.before > by.reachedEver()
+    public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
+      if (rpc.isRejectedInTerm()
+          && rpc.before > receiver.maxSnapshotIndex()
           && rpc.replyTerm() >= 0
-          && facts.areIndicesKnown
-          && by.log.isKnownBefore(rpc.before, rpc.deliveredAt)
-          && by.log.term(rpc.before) == rpc.termBefore) {
-        lost(
-            by,
+          && facts.areIndicesComparable
+          && receiver.log.isKnownBefore(rpc.before, rpc.deliveredEvent)
+          && receiver.log.term(rpc.before) == rpc.termBefore) {
+        reportLoss(
+            receiver,
             rpc.before,
             0,
             KnownLog.UNKNOWN,
@@ -150,97 +150,97 @@ final class LogRules {
     }
 
     /**
-     * @param other an entry that the server has now, in place of this one or behind it
-     * @param otherTerm its term; -1 if unknown
-     * @param now what the server says instead
+     * @param other the index of an entry that the server now has, at or after the lost one
+     * @param otherTerm that entry's term, or -1 if unknown
      */
-    private void lost(ServerFacts server, int index, int other, int otherTerm, String now) {
+    private void reportLoss(
+        ServerFacts server, int index, int other, int otherTerm, String contradiction) {
       boolean isKept = other >= index && server.log.hasReplaced(other, otherTerm);
       Evidence evidence =
           isKept
               ? about(server, ViolationKind.KEPT_CONFLICTING_ENTRY, other, otherTerm)
               : diagnoseLoss(server, index);
-      wrong(evidence)
+      reportViolation(evidence)
           .because(
               "it had acknowledged an entry from term %d to the leader of term %d; %s",
-              server.log.term(index), server.log.leadersTerm(index), now);
+              server.log.term(index), server.log.leaderTerm(index), contradiction);
     }
 
     private static Evidence diagnoseLoss(ServerFacts server, int index) {
       RaftExchange snapshot = server.lastSnapshot;
       if (snapshot != null
           && snapshot.last < index
-          && server.log.isKnownBefore(index, snapshot.deliveredAt)) {
+          && server.log.isKnownBefore(index, snapshot.deliveredEvent)) {
         return about(server, ViolationKind.ENTRY_LOST_TO_SNAPSHOT, index, snapshot.last);
       }
       if (server.isRestarted()
-          && server.acceptedAt < 0
-          && server.log.isKnownBefore(index, server.crashedAt)) {
+          && server.firstAcceptEvent < 0
+          && server.log.isKnownBefore(index, server.crashEvent)) {
         return about(server, ViolationKind.ENTRY_LOST_IN_RESTART, index);
       }
-      return server.inDoubtFrom < index && server.log.isKnownBefore(index, server.inDoubtBefore)
-          ? about(server, ViolationKind.ENTRY_LOST_TO_TRUNCATION, index, server.inDoubtFrom)
+      return server.shortAppendEnd < index
+              && server.log.isKnownBefore(index, server.shortAppendEvent)
+          ? about(server, ViolationKind.ENTRY_LOST_TO_TRUNCATION, index, server.shortAppendEnd)
           : about(server, ViolationKind.ENTRY_LOST, index);
     }
   }
 
   /**
-   * A leader never overwrites or deletes entries in its log; it only appends: Leader Append-Only
-   * (Figure 3). So its messages always have the same entry at an index, and {@code start()} returns
-   * each index once.
+   * Leader Append-Only (Figure 3): a leader always sends the same entry for an index, and {@code
+   * start()} returns each index only once.
    *
-   * <p>Does not catch changes that no message of the leader shows. Compares commands only if they
-   * are in a field of that name, or in the only one besides the entry's term and index.
+   * <p>Sees only entries that the leader sends. Commands are compared only if they are in a field
+   * named command, or in the entry's only field besides term and index.
    */
   static final class LeaderAppendOnly extends Monitor {
 
     private final Map<ServerTerm, Set<Integer>> accepted = new HashMap<>();
 
     @Override
-    public void sent(RaftExchange rpc, ServerFacts from) {
-      if (rpc.rewrites >= 0) {
-        wrong(from, ViolationKind.LEADER_OVERWROTE_LOG, rpc.term)
+    public void onRequestSent(RaftExchange rpc, ServerFacts from) {
+      if (rpc.overwrittenIndex >= 0) {
+        reportViolation(from, ViolationKind.LEADER_OVERWROTE_LOG, rpc.term)
             .because(
                 "its entry %d is now from term %d but used to be from a different term",
-                rpc.rewrites, rpc.termAt(rpc.rewrites));
-      } else if (rpc.exchanges >= 0) {
-        wrong(from, ViolationKind.LEADER_CHANGED_COMMAND, rpc.term, rpc.exchanges)
+                rpc.overwrittenIndex, rpc.termAt(rpc.overwrittenIndex));
+      } else if (rpc.changedCommandIndex >= 0) {
+        reportViolation(
+                from, ViolationKind.LEADER_CHANGED_COMMAND, rpc.term, rpc.changedCommandIndex)
             .because(
                 "the command it sends S%d differs from one it sent earlier, and both are from"
                     + " term %d",
-                rpc.to, rpc.termAt(rpc.exchanges));
+                rpc.to, rpc.termAt(rpc.changedCommandIndex));
       }
     }
 
     @Override
-    public void event(Event event) {
+    public void onEvent(Event event) {
       if (event instanceof Event.Accepted(int server, int index, int term)) {
-        ServerTerm office = new ServerTerm(server, term);
-        if (!accepted.computeIfAbsent(office, _ -> new HashSet<>()).add(index)) {
-          wrong(Evidence.of(ViolationKind.LEADER_REUSED_INDEX, server, term, index).at(server));
+        ServerTerm leaderTerm = new ServerTerm(server, term);
+        if (!accepted.computeIfAbsent(leaderTerm, _ -> new HashSet<>()).add(index)) {
+          reportViolation(
+              Evidence.of(ViolationKind.LEADER_REUSED_INDEX, server, term, index).at(server));
         }
       }
     }
   }
 
   /**
-   * A committed entry is in the logs of all leaders of later terms: Leader Completeness (Figure 3,
-   * §5.4.3).
-   *
-   * <p>Does not catch a missing entry if no message tells the term at its index.
+   * Leader Completeness (Figure 3, §5.4.3): every later leader has all committed entries. Misses a
+   * lost entry if no message reveals the term at its index.
    */
   static final class LeaderCompleteness extends Monitor {
 
     @Override
-    public void sent(RaftExchange rpc, ServerFacts from) {
-      for (int i = Math.max(1, rpc.before); rpc.tellsLog() && i <= rpc.end(); i++) {
+    public void onRequestSent(RaftExchange rpc, ServerFacts from) {
+      for (int i = Math.max(1, rpc.before); rpc.hasKnownEntries() && i <= rpc.end(); i++) {
         int term = rpc.termAt(i);
         int committed = facts.committed.term(i);
         if (term > 0
             && committed > 0
             && committed != term
             && rpc.term > facts.committed.committedIn(i)) {
-          wrong(howLost(rpc, from, i))
+          reportViolation(diagnoseLoss(rpc, from, i))
               .because(
                   "the current leader's entry at that index is from term %d, but the entry from"
                       + " term %d was committed in term %d",
@@ -251,19 +251,19 @@ final class LogRules {
     }
 
     /**
-     * A majority has voted for the leader, so one of these servers had the entry. If that is only
-     * the one that committed it, it has lost the entry.
+     * At least one of the leader's voters had the entry. If the only such voter is the server that
+     * committed it and has since restarted, the crash lost the entry.
      */
-    private Evidence howLost(RaftExchange rpc, ServerFacts leader, int index) {
-      Set<Integer> voters = leader.votesWithItsOwn(rpc.term);
-      boolean hasAnother =
+    private Evidence diagnoseLoss(RaftExchange rpc, ServerFacts leader, int index) {
+      Set<Integer> voters = leader.voters(rpc.term);
+      boolean hasOtherHolder =
           voters.stream()
-              .map(facts::peer)
+              .map(facts::server)
               .anyMatch(voter -> voter.log.term(index) == facts.committed.term(index));
       return facts
           .committed
           .restartedCommitter(index)
-          .filter(committer -> !hasAnother && voters.contains(committer.id))
+          .filter(committer -> !hasOtherHolder && voters.contains(committer.id))
           .map(committer -> about(committer, ViolationKind.COMMITTED_ENTRY_LOST_IN_CRASH, index))
           .orElseGet(() -> about(leader, ViolationKind.LEADER_COMPLETENESS, rpc.term, index));
     }

@@ -23,9 +23,7 @@ import labkit.timeline.PreVoteMarks;
 import labkit.timeline.RaftMessage;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Passes each event of a group of servers to all monitors, and updates the facts that they share.
- */
+/** Runs all monitors on the events of one group of servers. */
 public final class MonitorRunner implements EventListener {
 
   private static final Monitor SWITCHED_OFF = new Monitor() {};
@@ -59,22 +57,22 @@ public final class MonitorRunner implements EventListener {
   MonitorRunner(Pace pace, FailureHandler onFailure) {
     this.onFailure = onFailure;
     List<Monitor> all = AllMonitors.of(facts, pace);
-    sent = AllMonitors.thatOverride("sent", all);
-    unread = AllMonitors.thatOverride("unread", all);
-    delivered = AllMonitors.thatOverride("delivered", all);
-    answered = AllMonitors.thatOverride("answered", all);
-    arrived = AllMonitors.thatOverride("arrived", all);
-    applied = AllMonitors.thatOverride("applied", all);
-    event = AllMonitors.thatOverride("event", all);
+    sent = AllMonitors.thatOverride("onRequestSent", all);
+    unread = AllMonitors.thatOverride("onUnknownMessage", all);
+    delivered = AllMonitors.thatOverride("onRequestDelivered", all);
+    answered = AllMonitors.thatOverride("onReplySent", all);
+    arrived = AllMonitors.thatOverride("onReplyReceived", all);
+    applied = AllMonitors.thatOverride("onApplied", all);
+    event = AllMonitors.thatOverride("onEvent", all);
   }
 
-  /** Monitors that depend on time are left out if the servers may be held up by long pauses. */
+  /** Whether servers may be paused for long. If so, monitors with timeouts are not run. */
   public enum Pace {
     STEADY,
     HELD_UP
   }
 
-  /** Learns of a monitor that threw, and that receives no more events. */
+  /** Is notified when a monitor throws. That monitor receives no further events. */
   @FunctionalInterface
   interface FailureHandler {
 
@@ -87,8 +85,8 @@ public final class MonitorRunner implements EventListener {
   }
 
   /** There are other groups, too. */
-  void isNotAlone() {
-    subscribers().forEach(monitors -> monitors.removeIf(Monitor::needsOnlyGroup));
+  void dropSingleGroupMonitors() {
+    subscribers().forEach(monitors -> monitors.removeIf(Monitor::requiresSingleGroup));
   }
 
   private Stream<List<Monitor>> subscribers() {
@@ -100,7 +98,7 @@ public final class MonitorRunner implements EventListener {
       try {
         call.accept(monitor);
       } catch (RuntimeException | Error thrown) {
-        if (AllMonitors.isUsedByOthers(monitor)) {
+        if (AllMonitors.isSharedTracker(monitor)) {
           throw thrown;
         }
         // Replaced rather than removed, because this loop is iterating over one of the lists.
@@ -112,7 +110,7 @@ public final class MonitorRunner implements EventListener {
 
   @Override
   public void take(RecordedEvent entry) {
-    facts.happens(entry);
+    facts.advance(entry);
     switch (entry.event()) {
       case Event.Sent sent -> sent(sent);
       case Event.Delivered(long rpc, int _) -> delivered(rpc);
@@ -120,23 +118,25 @@ public final class MonitorRunner implements EventListener {
       case Event.Answered(long rpc, int _, MessageJson reply) -> answered(rpc, reply);
       case Event.Arrived(long rpc, Caller _) -> arrived(rpc);
       case Event.Lost(long rpc, Caller _, Event.Loss why) -> lost(rpc, why);
-      case Event.Started(int server) -> facts.starts(server);
-      case Event.Found found when found.server() >= 0 -> facts.peer(found.server()).found(found);
-      case Event.Crashed(int server) -> facts.stops(server);
-      case Event.Ended(int server) -> facts.stops(server);
-      case Event.SnapshotMade(int _, int index, int bytes) -> facts.madeSnapshots.put(bytes, index);
+      case Event.Started(int server) -> facts.onServerStarted(server);
+      case Event.Found found when found.server() >= 0 ->
+          facts.server(found.server()).onStateRestored(found);
+      case Event.Crashed(int server) -> facts.onServerStopped(server);
+      case Event.Ended(int server) -> facts.onServerStopped(server);
+      case Event.SnapshotMade(int _, int index, int bytes) ->
+          facts.snapshotIndexBySize.put(bytes, index);
       case Event.Saved saved when saved.server() >= 0 ->
-          facts.peer(saved.server()).saved(saved, facts.madeSnapshots);
+          facts.server(saved.server()).onSaved(saved, facts.snapshotIndexBySize);
       case Event.Applied(int server, int index, Object command) -> applied(server, index, command);
-      case Event.NetworkSet(Event.Treatment how, boolean isOn) -> facts.treats(how, isOn);
+      case Event.NetworkSet(Event.Treatment how, boolean isOn) -> facts.onNetworkSet(how, isOn);
       default -> {}
     }
-    tell(event, monitor -> monitor.event(entry.event()));
+    tell(event, monitor -> monitor.onEvent(entry.event()));
     if (entry.event() instanceof Event.SnapshotApplied(int server, int index) && server >= 0) {
-      facts.peer(server).appliesSnapshot(index);
+      facts.server(server).onSnapshotApplied(index);
     }
     if (entry.event() instanceof Event.Accepted(int server, int _, int term)) {
-      facts.peer(server).beginsToLead(term);
+      facts.server(server).becomeLeader(term);
     }
   }
 
@@ -155,23 +155,23 @@ public final class MonitorRunner implements EventListener {
 
   private void sent(Event.Sent sent) {
     RaftExchange rpc = read(sent);
-    if (rpc == null || !facts.peer(rpc.from).isUp) {
+    if (rpc == null || !facts.server(rpc.from).isUp) {
       return;
     }
-    ServerFacts sender = facts.peer(rpc.from);
+    ServerFacts sender = facts.server(rpc.from);
     rpc.senderStarts = sender.starts;
     exchanges.put(sent.rpc(), rpc);
     if (rpc.isLeaders()) {
-      messages.leads(rpc, sender);
+      messages.learnLeaderLog(rpc, sender);
     }
-    tell(this.sent, monitor -> monitor.sent(rpc, sender));
-    messages.sent(rpc, sender);
+    tell(this.sent, monitor -> monitor.onRequestSent(rpc, sender));
+    messages.onRequestSent(rpc, sender);
   }
 
   /** Reads a request; null unless it is one of the paper's RPCs between servers and has a term. */
   private @Nullable RaftExchange read(Event.Sent sent) {
     RaftMessage.Kind kind = kinds.computeIfAbsent(sent.method(), RaftMessage::kind);
-    facts.areRequestsPassedOn |=
+    facts.areRequestsForwarded |=
         kind == RaftMessage.Kind.CLIENT && sent.from().kind() == Caller.Kind.SERVER;
     if (kind == RaftMessage.Kind.CLIENT
         || sent.from().kind() != Caller.Kind.SERVER
@@ -182,9 +182,9 @@ public final class MonitorRunner implements EventListener {
     if (rpc.tellsTerm() && (!rpc.isVote() || preVotes.isVote(rpc.from, rpc))) {
       return rpc;
     }
-    facts.areOtherTermsSent = true;
+    facts.hasCustomTermRpcs = true;
     if (!rpc.isVote() && !rpc.isPreVote()) {
-      facts.areOthersSent = true;
+      facts.hasCustomRpcs = true;
       unreadRequests.put(sent.rpc(), rpc);
       tellUnread(rpc);
     }
@@ -192,7 +192,7 @@ public final class MonitorRunner implements EventListener {
   }
 
   private void tellUnread(RaftExchange rpc) {
-    tell(unread, monitor -> monitor.unread(facts.peer(rpc.from), facts.peer(rpc.to)));
+    tell(unread, monitor -> monitor.onUnknownMessage(facts.server(rpc.from), facts.server(rpc.to)));
   }
 
   /** The network delivers a copy of a request. No reply to it reaches the sender. */
@@ -208,47 +208,47 @@ public final class MonitorRunner implements EventListener {
     RaftExchange unreadRequest = unreadRequests.remove(number);
     if (unreadRequest != null) {
       tellUnread(unreadRequest);
-      if (unreadRequest.mayBringEntries) {
-        messages.unreadCame(facts.peer(unreadRequest.to));
+      if (unreadRequest.mayCarryEntries) {
+        messages.onUnknownMessage(facts.server(unreadRequest.to));
       }
     }
     RaftExchange rpc = exchanges.get(number);
-    if (rpc == null || rpc.deliveredAt >= 0) {
+    if (rpc == null || rpc.deliveredEvent >= 0) {
       return;
     }
-    ServerFacts receiver = facts.peer(rpc.to);
-    messages.comes(rpc, receiver);
-    tell(delivered, monitor -> monitor.delivered(rpc, receiver));
-    messages.delivered(rpc, receiver);
+    ServerFacts receiver = facts.server(rpc.to);
+    messages.recordReceiverState(rpc, receiver);
+    tell(delivered, monitor -> monitor.onRequestDelivered(rpc, receiver));
+    messages.onRequestDelivered(rpc, receiver);
   }
 
   private void answered(long number, MessageJson reply) {
     RaftExchange rpc = exchanges.get(number);
-    if (rpc == null || rpc.isAnswered) {
+    if (rpc == null || rpc.hasReply) {
       return;
     }
-    ServerFacts receiver = facts.peer(rpc.to);
+    ServerFacts receiver = facts.server(rpc.to);
     receiver.pending.remove(rpc);
-    if (rpc.senderStarts == RaftExchange.NOBODY) {
+    if (rpc.senderStarts == RaftExchange.DUPLICATE) {
       exchanges.remove(number);
     }
     if (!receiver.isUp || rpc.receiverStarts != receiver.starts) {
       return;
     }
-    rpc.answer(reply);
-    tell(answered, monitor -> monitor.answered(rpc, receiver));
-    messages.answered(rpc, receiver);
+    rpc.setReply(reply);
+    tell(answered, monitor -> monitor.onReplySent(rpc, receiver));
+    messages.onReplySent(rpc, receiver);
   }
 
   private void arrived(long number) {
     RaftExchange rpc = exchanges.remove(number);
-    if (rpc == null || !rpc.isAnswered) {
+    if (rpc == null || !rpc.hasReply) {
       return;
     }
-    ServerFacts sender = facts.peer(rpc.from);
+    ServerFacts sender = facts.server(rpc.from);
     if (sender.isUp && rpc.senderStarts == sender.starts) {
-      messages.arrived(rpc, sender);
-      tell(arrived, monitor -> monitor.arrived(rpc, sender));
+      messages.onReplyReceived(rpc, sender);
+      tell(arrived, monitor -> monitor.onReplyReceived(rpc, sender));
     }
   }
 
@@ -261,12 +261,12 @@ public final class MonitorRunner implements EventListener {
   }
 
   private void applied(int server, int index, Object command) {
-    if (server < 0 || !facts.peer(server).isUp) {
+    if (server < 0 || !facts.server(server).isUp) {
       return;
     }
-    ServerFacts known = facts.peer(server);
+    ServerFacts known = facts.server(server);
     LogCommand read = commands.read(command);
-    tell(applied, monitor -> monitor.applied(known, index, read));
-    known.applies(index);
+    tell(applied, monitor -> monitor.onApplied(known, index, read));
+    known.onApplied(index);
   }
 }

@@ -18,146 +18,140 @@ import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.SavedState;
 import labkit.monitors.facts.ServerFacts;
 
-/** What a server must save before it speaks: its term, its vote and its log. */
+/** Invariants on what a server must persist before it sends a message: term, vote and log. */
 final class PersistenceRules {
 
   private PersistenceRules() {}
 
   /**
-   * The current term of a server only grows (Figure 2: "increases monotonically"), even over
-   * restarts, since it is persistent. A server that hears of a later term adopts it before it
-   * answers (§5.1), unless it disregards a request for its vote because it hears a leader (§6).
+   * A server's term never decreases, even across restarts (Figure 2). It adopts a later term before
+   * replying (§5.1), unless it ignores a RequestVote because it has a live leader (§6). A rejection
+   * may echo the term of an old request.
    *
-   * <p>A refusal may repeat the term of an old request, for a sender that compares the two.
-   *
-   * <p>Does not catch a term that falls and rises again before any message shows it, unless the
-   * server saves it as JSON that begins with it. Ignores replies without a term or with term 0.
+   * <p>Misses a term that falls and rises again between messages, unless the persisted state is
+   * JSON that starts with the term. Ignores replies whose term is missing or 0.
    */
   static final class TermsGrow extends Monitor {
 
     /**
-     * A later term that a reply does not show. It may have been written before the server took the
-     * term over, if it was begun with the own term; the next one must show it.
+     * A later term that a reply failed to show. One such reply is tolerated, because a handler may
+     * fill in its term before adopting the new one.
      */
-    private record Untaken(int term, int starts, long answeredAt) {}
+    private record IgnoredTerm(int term, int starts, long replyEvent) {}
 
-    private final Map<Integer, Untaken> untaken = new HashMap<>();
+    private final Map<Integer, IgnoredTerm> ignoredTerms = new HashMap<>();
 
     @Override
-    public void sent(RaftExchange rpc, ServerFacts from) {
-      // A candidate has begun a new term, and only a candidate can become leader.
+    public void onRequestSent(RaftExchange rpc, ServerFacts from) {
+      // After a restart, a server sends requests only once it has started a new election.
       if (from.isRestarted() && rpc.term <= from.termBeforeStart) {
-        forgotten(from, "it sends %s with term %d".formatted(rpc.kind.paperName, rpc.term));
+        reportLostTerm(from, "it sends %s with term %d".formatted(rpc.kind.paperName, rpc.term));
       }
     }
 
     @Override
-    public void event(Event event) {
+    public void onEvent(Event event) {
       switch (event) {
-        case Event.Saved save when save.server() >= 0 -> saved(facts.peer(save.server()));
+        case Event.Saved save when save.server() >= 0 -> onSaved(facts.server(save.server()));
         case Event.Observed(int server, int term, boolean _) when server >= 0 -> {
-          ServerFacts known = facts.peer(server);
+          ServerFacts known = facts.server(server);
           if (known.isUp && known.isRestarted() && term < known.termBeforeStart) {
-            forgotten(known, "getState() returns term " + term);
+            reportLostTerm(known, "getState() returns term " + term);
           }
         }
         default -> {}
       }
     }
 
-    private void saved(ServerFacts server) {
+    private void onSaved(ServerFacts server) {
       int now = server.saved.term();
       int before = server.savedBefore.term();
-      boolean isTerm = before == server.termShown; // or it is something else with that name
+      boolean isTerm = before == server.maxTerm; // otherwise the field is not currentTerm
       if (isTerm && now >= 0 && now < before) {
-        wrong(server, ViolationKind.TERM_DECREASED, before, now)
+        reportViolation(server, ViolationKind.TERM_DECREASED, before, now)
             .because("it persisted the lower term, but terms must never decrease");
       }
     }
 
     @Override
-    public void answered(RaftExchange rpc, ServerFacts by) {
+    public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
       int term = rpc.replyTerm();
-      boolean isRepeated = term == rpc.term && !rpc.isTaken() && !rpc.isGranted();
-      if (term <= 0 || (isRepeated && term < rpc.termToldBefore)) {
+      boolean echoesRequestTerm = term == rpc.term && !rpc.isAccepted() && !rpc.isGranted();
+      if (term <= 0 || (echoesRequestTerm && term < rpc.replyTermBefore)) {
         return;
       }
-      if (by.isRestarted() && term < by.termBeforeStart) {
-        forgotten(by, "it replies with term " + term);
-      } else if (term < rpc.termToldBefore) {
-        wrong(by, ViolationKind.TERM_DECREASED, rpc.termToldBefore, term)
+      if (receiver.isRestarted() && term < receiver.termBeforeStart) {
+        reportLostTerm(receiver, "it replies with term " + term);
+      } else if (term < rpc.replyTermBefore) {
+        reportViolation(receiver, ViolationKind.TERM_DECREASED, rpc.replyTermBefore, term)
             .because("it replies to S%d's %s with term %d", rpc.from, rpc.kind.paperName, term);
       } else {
-        takesLaterTerm(rpc, by);
+        checkTermAdopted(rpc, receiver);
       }
     }
 
-    private void takesLaterTerm(RaftExchange rpc, ServerFacts by) {
+    private void checkTermAdopted(RaftExchange rpc, ServerFacts receiver) {
       int term = rpc.replyTerm();
-      Untaken open = untaken.get(by.id);
-      if (open != null && open.starts == by.starts && term < open.term) {
-        if (rpc.deliveredAt > open.answeredAt) {
-          wrong(by, ViolationKind.LATER_TERM_IGNORED, open.term)
+      IgnoredTerm ignored = ignoredTerms.get(receiver.id);
+      if (ignored != null && ignored.starts == receiver.starts && term < ignored.term) {
+        if (rpc.deliveredEvent > ignored.replyEvent) {
+          reportViolation(receiver, ViolationKind.LATER_TERM_IGNORED, ignored.term)
               .because("it replies to S%d's %s with term %d", rpc.from, rpc.kind.paperName, term);
         }
       } else if (term < rpc.term && (rpc.isLeaders() || rpc.isGranted())) {
-        untaken.put(by.id, new Untaken(rpc.term, by.starts, facts.event()));
+        ignoredTerms.put(
+            receiver.id, new IgnoredTerm(rpc.term, receiver.starts, facts.eventNumber()));
       }
     }
 
-    private void forgotten(ServerFacts server, String what) {
-      wrong(server, ViolationKind.TERM_LOST_IN_RESTART)
+    private void reportLostTerm(ServerFacts server, String what) {
+      reportViolation(server, ViolationKind.TERM_LOST_IN_RESTART)
           .because("before the restart it was in term %d; now %s", server.termBeforeStart, what)
           .harms(Harm.DATA_OVER_RESTART);
     }
   }
 
   /**
-   * A server saves a new term, vote or entry before it sends a message that depends on it (Figure
-   * 2: "Updated on stable storage before responding to RPCs").
-   *
-   * <p>Only counts saves, so any save in between is enough. {@link SavedTermAndVote} checks their
-   * contents.
+   * A server persists a new term, vote or entry before it sends a message that depends on it
+   * (Figure 2). This only counts saves; {@link SavedTermAndVote} checks their contents.
    */
   static final class SavedFirst extends Monitor {
 
-    private static final long NANOS_UNTIL_SURE = 1_000_000_000;
+    private static final long CONFIRMATION_NANOS = 1_000_000_000;
 
-    /**
-     * A server that answered with a term and had saved nothing since it first heard of that term.
-     */
+    /** A server that replied with a term without having persisted since it first saw that term. */
     private record Suspect(ServerFacts server, int starts, int term, long nanos) {}
 
     private record Vote(int candidate, int term, int voter) {}
 
-    /** Votes that were given, also before a restart: the same vote once more changes nothing. */
-    private final Set<Vote> given = new HashSet<>();
+    /** Survives restarts, because granting the same vote again needs no save. */
+    private final Set<Vote> grantedVotes = new HashSet<>();
 
     private final List<Suspect> suspects = new ArrayList<>();
 
     @Override
-    public void delivered(RaftExchange rpc, ServerFacts to) {
+    public void onRequestDelivered(RaftExchange rpc, ServerFacts to) {
       if (rpc.isAppend() && rpc.entries() > 0) {
-        rpc.bringsNew |= to.isLongestKnown && rpc.end() > to.longest;
+        rpc.hasNewEntries |= to.isLogLengthBounded && rpc.end() > to.maxLogLength;
       }
     }
 
-    /** It does harm only if the server crashes before its next save. */
-    private Evidence unsaved(ServerFacts server, ViolationKind kind, Object... values) {
+    /** The violation is harmful only if the server crashes before its next save. */
+    private Evidence reportUnpersisted(ServerFacts server, ViolationKind kind, Object... values) {
       int saves = server.saves;
-      return wrong(server, kind, values)
+      return reportViolation(server, kind, values)
           .harms(Harm.DATA_IN_CRASH)
           .lastsWhile(() -> server.saves == saves);
     }
 
     @Override
-    public void sent(RaftExchange rpc, ServerFacts from) {
+    public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       if (!rpc.isVote()) {
         return;
       }
-      int campaigns = from.campaigns.size() + (from.campaigns.contains(rpc.term) ? 0 : 1);
+      int campaigns = from.campaignTerms.size() + (from.campaignTerms.contains(rpc.term) ? 0 : 1);
       if (from.saves - from.savesBeforeStart < campaigns) {
-        unsaved(from, ViolationKind.CAMPAIGN_NOT_PERSISTED, rpc.term)
+        reportUnpersisted(from, ViolationKind.CAMPAIGN_NOT_PERSISTED, rpc.term)
             .because(
                 "since it came up, it has started %s and %s",
                 Counted.of(campaigns, "election", "elections"),
@@ -168,58 +162,61 @@ final class PersistenceRules {
     }
 
     @Override
-    public void answered(RaftExchange rpc, ServerFacts by) {
-      // A vote may have been saved before a crash, and be given when asked again.
+    public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
+      // The vote may have been persisted before a crash, and granted when the candidate retried.
       if (rpc.isGranted()
-          && rpc.from != by.id
-          && given.add(new Vote(rpc.from, rpc.term, by.id))
-          && rpc.firstForVote.savesBefore == by.saves) {
-        unsaved(by, ViolationKind.VOTE_NOT_PERSISTED, rpc.term)
+          && rpc.from != receiver.id
+          && grantedVotes.add(new Vote(rpc.from, rpc.term, receiver.id))
+          && rpc.firstVoteRequest.savesBefore == receiver.saves) {
+        reportUnpersisted(receiver, ViolationKind.VOTE_NOT_PERSISTED, rpc.term)
             .because(
                 "it has persisted nothing since S%d's RequestVote arrived; persist before replying",
                 rpc.from);
       }
-      if (rpc.isAppend() && rpc.bringsNew && rpc.isTaken() && rpc.savesBefore == by.saves) {
-        unsaved(by, ViolationKind.ENTRIES_NOT_PERSISTED)
+      if (rpc.isAppend()
+          && rpc.hasNewEntries
+          && rpc.isAccepted()
+          && rpc.savesBefore == receiver.saves) {
+        reportUnpersisted(receiver, ViolationKind.ENTRIES_NOT_PERSISTED)
             .because(
                 "it has persisted nothing since S%d's entries through index %d arrived;"
                     + " persist before replying",
                 rpc.from, rpc.end());
       }
-      answersWithNewTerm(rpc, by);
-      judge(by);
+      suspectUnpersistedTerm(rpc, receiver);
+      resolveSuspects(receiver);
     }
 
     /**
-     * Suspects the server, but does not report it yet: it may have saved the term for an election
-     * of its own before it heard of the term. Its requests for votes would show that later.
-     * Messages that are not the paper's may have told it the term before.
+     * Defers the report, because the server may have persisted this term for its own election,
+     * which its RequestVote will reveal later. A custom RPC may also have delivered the term
+     * earlier.
      */
-    private void answersWithNewTerm(RaftExchange rpc, ServerFacts by) {
+    private void suspectUnpersistedTerm(RaftExchange rpc, ServerFacts receiver) {
       int term = rpc.replyTerm();
-      Integer saves = by.savesWhenHeard.get(term);
-      if (!facts.areOtherTermsSent
-          && term > by.termShown
+      Integer saves = receiver.savesWhenTermSeen.get(term);
+      if (!facts.hasCustomTermRpcs
+          && term > receiver.maxTerm
           && saves != null
-          && saves == by.saves
-          && !by.campaigns.contains(term)
-          && !by.mayHaveSavedMore
-          && suspects.stream().noneMatch(known -> known.server == by && known.term == term)) {
-        suspects.add(new Suspect(by, by.starts, term, facts.nanos()));
+          && saves == receiver.saves
+          && !receiver.campaignTerms.contains(term)
+          && !receiver.mayHaveUnseenTerm
+          && suspects.stream().noneMatch(known -> known.server == receiver && known.term == term)) {
+        suspects.add(new Suspect(receiver, receiver.starts, term, facts.nanos()));
       }
     }
 
-    private void judge(ServerFacts server) {
+    private void resolveSuspects(ServerFacts server) {
       for (Iterator<Suspect> all = suspects.iterator(); all.hasNext(); ) {
         Suspect suspect = all.next();
         if (suspect.server != server) {
           continue;
         }
         boolean isCleared =
-            suspect.starts != server.starts || server.campaigns.contains(suspect.term);
-        boolean isSure = facts.nanos() - suspect.nanos > NANOS_UNTIL_SURE;
+            suspect.starts != server.starts || server.campaignTerms.contains(suspect.term);
+        boolean isSure = facts.nanos() - suspect.nanos > CONFIRMATION_NANOS;
         if (!isCleared && isSure) {
-          unsaved(server, ViolationKind.TERM_NOT_PERSISTED, suspect.term)
+          reportUnpersisted(server, ViolationKind.TERM_NOT_PERSISTED, suspect.term)
               .because(
                   "when it replied at %.6f s, it had persisted nothing since learning of that term",
                   suspect.nanos / 1e9);
@@ -232,29 +229,28 @@ final class PersistenceRules {
   }
 
   /**
-   * The term and the vote in a message are those that were saved last (Figure 2). Checked only if
-   * the saved state is JSON that begins with them.
+   * The term and vote in a message match those last persisted (Figure 2).
    *
-   * <p>The meaning of the saved fields is confirmed by a candidate, which must have saved its own
-   * term and its vote for itself. Judges nothing before that, and nothing in other formats.
+   * <p>Checked only if the state is JSON that starts with them, and only after a candidate has
+   * confirmed the fields' meaning by persisting its own term and a vote for itself.
    */
   static final class SavedTermAndVote extends Monitor {
 
-    private boolean isTermKnown;
-    private boolean isVoteKnown;
+    private boolean isTermFieldConfirmed;
+    private boolean isVoteFieldConfirmed;
 
     @Override
-    public void sent(RaftExchange rpc, ServerFacts from) {
+    public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       if (!rpc.isVote() || from.saved.term() < 0) {
         return;
       }
-      isTermKnown |= from.saved.term() == rpc.term;
-      isVoteKnown |=
+      isTermFieldConfirmed |= from.saved.term() == rpc.term;
+      isVoteFieldConfirmed |=
           from.saved.term() == rpc.term
               && from.saved.vote() == from.id
               && ServerId.numberOf(from.id) > 0;
-      if (isTermKnown && from.saved.term() < rpc.term) {
-        wrong(from, ViolationKind.CAMPAIGN_NOT_PERSISTED, rpc.term)
+      if (isTermFieldConfirmed && from.saved.term() < rpc.term) {
+        reportViolation(from, ViolationKind.CAMPAIGN_NOT_PERSISTED, rpc.term)
             .because("the last term it persisted is %d", from.saved.term())
             .harms(Harm.DATA_IN_CRASH)
             .lastsWhile(() -> from.saved.term() < rpc.term);
@@ -262,21 +258,21 @@ final class PersistenceRules {
     }
 
     @Override
-    public void event(Event event) {
+    public void onEvent(Event event) {
       if (event instanceof Event.Saved save && save.server() >= 0) {
-        saved(facts.peer(save.server()));
+        onSaved(facts.server(save.server()));
       }
     }
 
-    /** A vote stays saved until the term is over, whatever else is saved meanwhile. */
-    private void saved(ServerFacts server) {
+    /** A persisted vote must stay until the term changes. */
+    private void onSaved(ServerFacts server) {
       SavedState now = server.saved;
       SavedState before = server.savedBefore;
-      if (isVoteKnown
+      if (isVoteFieldConfirmed
           && before.term() == now.term()
           && before.vote() >= 0
           && now.vote() == SavedState.NOBODY) {
-        wrong(server, ViolationKind.PERSISTED_VOTE_ERASED, now.term())
+        reportViolation(server, ViolationKind.PERSISTED_VOTE_ERASED, now.term())
             .because(
                 "it had persisted a vote for S%d, and votedFor must not change until the term does",
                 before.vote())
@@ -286,26 +282,28 @@ final class PersistenceRules {
     }
 
     @Override
-    public void answered(RaftExchange rpc, ServerFacts by) {
-      if (by.saved.term() < 0 || !isTermKnown) {
+    public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
+      if (receiver.saved.term() < 0 || !isTermFieldConfirmed) {
         return;
       }
-      int told = rpc.isGranted() ? Math.max(rpc.term, rpc.replyTerm()) : rpc.replyTerm();
-      if (told > by.saved.term()) {
-        wrong(by, ViolationKind.TERM_NOT_PERSISTED, told)
-            .because("the last term it persisted is %d", by.saved.term())
+      int repliedTerm = rpc.isGranted() ? Math.max(rpc.term, rpc.replyTerm()) : rpc.replyTerm();
+      if (repliedTerm > receiver.saved.term()) {
+        reportViolation(receiver, ViolationKind.TERM_NOT_PERSISTED, repliedTerm)
+            .because("the last term it persisted is %d", receiver.saved.term())
             .harms(Harm.DATA_IN_CRASH)
-            .lastsWhile(() -> by.saved.term() < told);
-      } else if (isVoteKnown
-          && rpc.isVoteInItsTerm()
-          && by.saved.term() == rpc.term
-          && by.saved.vote() != SavedState.UNKNOWN_VOTE
-          && by.saved.vote() != rpc.from) {
-        String saved = by.saved.vote() < 0 ? "no vote" : "a vote for S" + by.saved.vote();
-        wrong(by, ViolationKind.VOTE_NOT_PERSISTED, rpc.term)
+            .lastsWhile(() -> receiver.saved.term() < repliedTerm);
+      } else if (isVoteFieldConfirmed
+          && rpc.isGrantedInTerm()
+          && receiver.saved.term() == rpc.term
+          && receiver.saved.vote() != SavedState.UNKNOWN_VOTE
+          && receiver.saved.vote() != rpc.from) {
+        String saved =
+            receiver.saved.vote() < 0 ? "no vote" : "a vote for S" + receiver.saved.vote();
+        reportViolation(receiver, ViolationKind.VOTE_NOT_PERSISTED, rpc.term)
             .because("it votes for S%d, but its persisted state has %s", rpc.from, saved)
             .harms(Harm.DATA_IN_CRASH)
-            .lastsWhile(() -> by.saved.term() == rpc.term && by.saved.vote() != rpc.from);
+            .lastsWhile(
+                () -> receiver.saved.term() == rpc.term && receiver.saved.vote() != rpc.from);
       }
     }
   }

@@ -20,260 +20,255 @@ final class ReplicationSuspicions {
   private ReplicationSuspicions() {}
 
   /**
-   * A suspicion: a leader does nothing for a while in many operations, before it sends a new entry
-   * or before it applies one that a majority has. It probably waits for its next heartbeat or for
-   * the next round of a loop.
+   * A leader often pauses before it sends a new entry or applies a replicated one. It is probably
+   * waiting for its next heartbeat or polling in a loop.
    *
-   * <p>Does not catch a leader that is slow only now and then. Judges nothing if there are several
-   * groups: there a request may wait until its shard has moved.
+   * <p>Not checked with several groups, where a request may be waiting for its shard to move.
    */
   static final class DelayedEntries extends Monitor {
 
-    private static final long LONG_NANOS = 8_000_000;
-    private static final int SEVERAL = 60;
+    private static final long SLOW_NANOS = 8_000_000;
+    private static final int SAMPLE_SIZE = 60;
 
-    private final Map<Integer, Steps> leaders = new HashMap<>();
+    private final Map<Integer, LeaderTimings> leaders = new HashMap<>();
 
-    /** The steps of a leader's last operations. */
-    private static final class Steps {
+    private static final class LeaderTimings {
 
-      /** The last entry that it has sent to anybody. */
-      private int sent;
+      private int lastSentIndex;
 
-      /** When each request came that it has not answered, and after which it has sent no entry. */
-      private final TreeMap<Long, Long> asked = new TreeMap<>();
+      /** By RPC, the arrival time of each client request that has not yet led to an entry. */
+      private final TreeMap<Long, Long> requestNanos = new TreeMap<>();
 
-      /** By index: since when a majority has the entry. */
-      private final TreeMap<Integer, Long> replicated = new TreeMap<>();
+      /** By index, when the entry reached a majority. */
+      private final TreeMap<Integer, Long> replicatedNanos = new TreeMap<>();
 
       private final Delays sending = new Delays();
       private final Delays applying = new Delays();
     }
 
-    /** How long a step took in the last operations. */
     private static final class Delays {
       private int count;
-      private int countOfLong;
+      private int slowCount;
       private long sumNanos;
 
-      /** Returns the average in milliseconds if it took long in many operations; mostly 0. */
+      /** Returns the mean delay in ms after a full sample that is at least a third slow, or 0. */
       private long add(long nanos) {
         count++;
-        if (nanos >= LONG_NANOS) {
-          countOfLong++;
+        if (nanos >= SLOW_NANOS) {
+          slowCount++;
           sumNanos += nanos;
         }
-        if (count < SEVERAL) {
+        if (count < SAMPLE_SIZE) {
           return 0;
         }
-        long average = countOfLong * 3 >= count ? sumNanos / countOfLong / 1_000_000 : 0;
+        long average = slowCount * 3 >= count ? sumNanos / slowCount / 1_000_000 : 0;
         count = 0;
-        countOfLong = 0;
+        slowCount = 0;
         sumNanos = 0;
         return average;
       }
     }
 
     @Override
-    public boolean needsOnlyGroup() {
+    public boolean requiresSingleGroup() {
       return true;
     }
 
     @Override
-    public void event(Event event) {
+    public void onEvent(Event event) {
       switch (event) {
         case Event.Delivered(long rpc, int server)
             when leaders.containsKey(server)
                 && facts.request().filter(ClientExchange::isDeliveredInTime).isPresent() ->
-            leaders.get(server).asked.put(rpc, facts.nanos());
+            leaders.get(server).requestNanos.put(rpc, facts.nanos());
         case Event.Answered answered when leaders.containsKey(answered.server()) ->
-            leaders.get(answered.server()).asked.remove(answered.rpc());
+            leaders.get(answered.server()).requestNanos.remove(answered.rpc());
         case Event.Crashed(int server) -> leaders.remove(server);
         default -> {}
       }
     }
 
     @Override
-    public void sent(RaftExchange rpc, ServerFacts from) {
+    public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       if (!rpc.isAppend() || rpc.end() < 0) {
         return;
       }
-      Steps steps = leaders.computeIfAbsent(from.id, _ -> new Steps());
-      if (rpc.end() <= steps.sent) {
+      LeaderTimings timings = leaders.computeIfAbsent(from.id, _ -> new LeaderTimings());
+      if (rpc.end() <= timings.lastSentIndex) {
         return;
       }
-      steps.sent = rpc.end();
-      if (!steps.asked.isEmpty()) {
-        // Not the first one, which may wait for something else.
-        long delay = steps.sending.add(facts.nanos() - steps.asked.lastEntry().getValue());
-        steps.asked.clear();
+      timings.lastSentIndex = rpc.end();
+      if (!timings.requestNanos.isEmpty()) {
+        // Use the latest request, because an earlier one may be waiting for something else.
+        long delay =
+            timings.sending.add(facts.nanos() - timings.requestNanos.lastEntry().getValue());
+        timings.requestNanos.clear();
         if (delay > 0) {
-          suspicious(from, ViolationKind.SLOW_REPLICATION, delay)
+          reportSuspicion(from, ViolationKind.SLOW_REPLICATION, delay)
               .because(
                   "this affects at least a third of %d operations; check whether it waits for"
                       + " the next heartbeat",
-                  SEVERAL)
+                  SAMPLE_SIZE)
               .harms(Harm.TIME);
         }
       }
     }
 
     @Override
-    public void arrived(RaftExchange rpc, ServerFacts at) {
-      Steps steps = leaders.get(at.id);
-      int index = at.leads.replicated;
-      if (steps != null
-          && rpc.term == at.leads.term
-          && index > at.applied
-          && at.leads.isOwnEntryReplicated()) {
-        steps.replicated.putIfAbsent(index, facts.nanos());
+    public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
+      LeaderTimings timings = leaders.get(sender.id);
+      int index = sender.leadership.majorityIndex;
+      if (timings != null
+          && rpc.term == sender.leadership.term
+          && index > sender.lastApplied
+          && sender.leadership.isCurrentTermReplicated()) {
+        timings.replicatedNanos.putIfAbsent(index, facts.nanos());
       }
     }
 
     @Override
-    public void applied(ServerFacts server, int index, LogCommand command) {
-      Steps steps = leaders.get(server.id);
-      if (steps == null) {
+    public void onApplied(ServerFacts server, int index, LogCommand command) {
+      LeaderTimings timings = leaders.get(server.id);
+      if (timings == null) {
         return;
       }
-      Long since = steps.replicated.get(index);
-      steps.replicated.headMap(index, true).clear();
+      Long since = timings.replicatedNanos.get(index);
+      timings.replicatedNanos.headMap(index, true).clear();
       if (since == null) {
         return;
       }
-      long delay = steps.applying.add(facts.nanos() - since);
+      long delay = timings.applying.add(facts.nanos() - since);
       if (delay > 0) {
-        suspicious(server, ViolationKind.SLOW_APPLIER, delay)
+        reportSuspicion(server, ViolationKind.SLOW_APPLIER, delay)
             .because(
                 "this affects at least a third of %d operations; check that advancing"
                     + " commitIndex wakes the applier",
-                SEVERAL)
+                SAMPLE_SIZE)
             .harms(Harm.TIME);
       }
     }
   }
 
   /**
-   * A suspicion: a follower accepts what a leader sends, but for a second that never reaches the
-   * entries that are committed. Heartbeats must bring what the follower lacks (§5.3), or the
-   * follower has dropped entries that it had acknowledged.
+   * A follower accepts the leader's requests for a second without ever reaching the commit index.
+   * Either heartbeats omit the missing entries (§5.3), or the follower dropped acknowledged ones.
    *
-   * <p>Does not catch a follower that gets a little more each time.
+   * <p>Misses a follower that is catching up slowly.
    */
   static final class LeftBehind extends Monitor {
 
-    private static final long LONG_NANOS = 1_000_000_000;
-    private static final int SEVERAL = 5;
+    private static final long TIMEOUT_NANOS = 1_000_000_000;
+    private static final int REPLY_THRESHOLD = 5;
 
-    /** A message of a leader that ends with this entry. */
-    private record Message(int term, int end) {}
+    /** A request's term and last index. */
+    private record Position(int term, int end) {}
 
-    private final Streaks<Message> behind = new Streaks<>();
+    private final Streaks<Position> behind = new Streaks<>();
 
     @Override
-    public void sent(RaftExchange rpc, ServerFacts from) {
+    public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       if (rpc.isLeaders()) {
-        behind.endIf(rpc.link(), last -> rpc.end() < 0 || rpc.end() > last.same().end);
+        behind.endIf(rpc.link(), last -> rpc.end() < 0 || rpc.end() > last.value().end);
       }
     }
 
     @Override
-    public void arrived(RaftExchange rpc, ServerFacts at) {
-      ServerFacts follower = facts.peer(rpc.to);
+    public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
+      ServerFacts follower = facts.server(rpc.to);
       if (!rpc.isAppend()
-          || !rpc.isTaken()
+          || !rpc.isAccepted()
           || rpc.end() < 0
-          || Math.max(rpc.end(), follower.applied) >= rpc.commit
-          || !facts.areIndicesKnown) {
+          || Math.max(rpc.end(), follower.lastApplied) >= rpc.commit
+          || !facts.areIndicesComparable) {
         behind.end(rpc.link());
         return;
       }
-      Streak<Message> now = behind.add(rpc.link(), new Message(rpc.term, rpc.end()), facts.nanos());
-      if (now.count() > SEVERAL && facts.nanos() - now.sinceNanos() > LONG_NANOS) {
-        suspicious(diagnose(rpc, follower).at(at.id))
-            .because("S%d has committed entry %d", at.id, rpc.commit)
-            .since(now.sinceNanos());
+      Streak<Position> streak =
+          behind.add(rpc.link(), new Position(rpc.term, rpc.end()), facts.nanos());
+      if (streak.count() > REPLY_THRESHOLD && facts.nanos() - streak.sinceNanos() > TIMEOUT_NANOS) {
+        reportSuspicion(diagnose(rpc, follower).at(sender.id))
+            .because("S%d has committed entry %d", sender.id, rpc.commit)
+            .since(streak.sinceNanos());
         behind.end(rpc.link());
       }
     }
 
     private static Evidence diagnose(RaftExchange rpc, ServerFacts follower) {
-      return follower.hasStoppedAfterOldMessage()
-          ? stopped(follower)
+      return follower.isStalledAfterShortAppend()
+          ? stalledAfterTruncation(follower)
           : Evidence.of(ViolationKind.FOLLOWER_LEFT_BEHIND, rpc.from, rpc.to, rpc.end());
     }
   }
 
-  private static Evidence stopped(ServerFacts server) {
-    return Evidence.of(ViolationKind.STALLED_AFTER_TRUNCATION, server, server.applied)
+  private static Evidence stalledAfterTruncation(ServerFacts server) {
+    return Evidence.of(ViolationKind.STALLED_AFTER_TRUNCATION, server, server.lastApplied)
         .at(server.id);
   }
 
   /**
-   * A suspicion: a server knows that an entry is committed and has not applied it a second later.
-   *
-   * <p>Does not catch a server that was not told of the commit, or that sends no more messages.
+   * A server learned that an entry is committed, but has not applied it a second later. Misses a
+   * server that never learns of the commit or stops sending messages.
    */
   static final class CommittedNotApplied extends Monitor {
 
-    private static final long LONG_NANOS = 1_000_000_000;
+    private static final long TIMEOUT_NANOS = 1_000_000_000;
 
-    /** For each server: the commit indices that it knows, and since when. */
-    private final Map<Integer, TreeMap<Integer, Long>> known = new HashMap<>();
+    /** By server and commit index, when the server learned of it. */
+    private final Map<Integer, TreeMap<Integer, Long>> commitTimes = new HashMap<>();
 
     @Override
-    public void sent(RaftExchange rpc, ServerFacts from) {
+    public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       if (rpc.isAppend()) {
-        knows(from, rpc.commit);
+        recordCommit(from, rpc.commit);
       }
-      look(from);
+      checkApplied(from);
     }
 
     @Override
-    public void answered(RaftExchange rpc, ServerFacts by) {
-      if (rpc.isAppend() && rpc.isTaken() && rpc.end() >= 0) {
-        knows(by, Math.min(rpc.commit, rpc.end()));
+    public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
+      if (rpc.isAppend() && rpc.isAccepted() && rpc.end() >= 0) {
+        recordCommit(receiver, Math.min(rpc.commit, rpc.end()));
       }
-      look(by);
+      checkApplied(receiver);
     }
 
-    private void knows(ServerFacts server, int index) {
-      // A restarted server continues after its snapshot, and no event tells the snapshot's last
-      // index.
-      boolean isCovered = server.applied == 0 && index <= server.reachedEver();
-      if (index > server.applied && !isCovered && facts.areIndicesKnown) {
-        TreeMap<Integer, Long> itsOwn = known.computeIfAbsent(server.id, _ -> new TreeMap<>());
-        if (itsOwn.isEmpty() || itsOwn.lastKey() < index) {
-          itsOwn.put(index, facts.nanos());
+    private void recordCommit(ServerFacts server, int index) {
+      // A restarted server resumes after its snapshot, whose last index no event reveals.
+      boolean isCovered = server.lastApplied == 0 && index <= server.maxSnapshotIndex();
+      if (index > server.lastApplied && !isCovered && facts.areIndicesComparable) {
+        TreeMap<Integer, Long> unapplied =
+            commitTimes.computeIfAbsent(server.id, _ -> new TreeMap<>());
+        if (unapplied.isEmpty() || unapplied.lastKey() < index) {
+          unapplied.put(index, facts.nanos());
         }
       }
     }
 
-    private void look(ServerFacts server) {
-      TreeMap<Integer, Long> itsOwn = known.get(server.id);
-      if (itsOwn == null) {
+    private void checkApplied(ServerFacts server) {
+      TreeMap<Integer, Long> unapplied = commitTimes.get(server.id);
+      if (unapplied == null) {
         return;
       }
-      itsOwn.headMap(server.applied, true).clear();
-      Map.Entry<Integer, Long> first = itsOwn.firstEntry();
-      if (first != null && server.isUp && facts.nanos() - first.getValue() > LONG_NANOS) {
+      unapplied.headMap(server.lastApplied, true).clear();
+      Map.Entry<Integer, Long> first = unapplied.firstEntry();
+      if (first != null && server.isUp && facts.nanos() - first.getValue() > TIMEOUT_NANOS) {
         Evidence evidence =
-            server.hasStoppedAfterOldMessage()
-                ? stopped(server)
+            server.isStalledAfterShortAppend()
+                ? stalledAfterTruncation(server)
                 : about(server, ViolationKind.COMMITTED_NOT_APPLIED, first.getKey());
-        suspicious(evidence)
+        reportSuspicion(evidence)
             .because(
                 "%.1f s later, it has applied entries only through index %d",
-                (facts.nanos() - first.getValue()) / 1e9, server.applied)
+                (facts.nanos() - first.getValue()) / 1e9, server.lastApplied)
             .since(first.getValue());
-        itsOwn.clear();
+        unapplied.clear();
       }
     }
 
     @Override
-    public void event(Event event) {
+    public void onEvent(Event event) {
       if (event instanceof Event.Started(int server)) {
-        known.remove(server);
+        commitTimes.remove(server);
       }
     }
   }

@@ -5,24 +5,20 @@ import java.util.Map;
 import java.util.function.Predicate;
 import labkit.monitors.facts.Monitor.Link;
 
-/**
- * Counts how often in a row the same has happened between two servers.
- *
- * @param <T> what must stay the same
- */
+/** Counts consecutive occurrences of the same value on each link between two servers. */
 final class Streaks<T> {
 
-  record Streak<T>(T same, int count, long sinceNanos) {}
+  record Streak<T>(T value, int count, long sinceNanos) {}
 
   private final Map<Link, Streak<T>> streaks = new HashMap<>();
 
-  /** Counts once more, or from 1 if something else has happened before. */
-  Streak<T> add(Link link, T what, long nanos) {
+  /** Extends the link's streak, or starts a new one if the value has changed. */
+  Streak<T> add(Link link, T value, long nanos) {
     return streaks.merge(
         link,
-        new Streak<>(what, 1, nanos),
+        new Streak<>(value, 1, nanos),
         (old, first) ->
-            old.same.equals(what) ? new Streak<>(what, old.count + 1, old.sinceNanos) : first);
+            old.value.equals(value) ? new Streak<>(value, old.count + 1, old.sinceNanos) : first);
   }
 
   void end(Link link) {

@@ -14,16 +14,14 @@ import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
 
-/** Who may vote for whom, and who may lead. */
+/** Invariants on voting and leadership. */
 final class VoteRules {
 
   private VoteRules() {}
 
   /**
-   * A server votes for at most one candidate in a term (§5.2), even over restarts, since the vote
-   * is persistent (Figure 2). A candidate votes for itself.
-   *
-   * <p>Does not catch a vote in reply to a request that the network has reported as lost.
+   * A server votes for at most one candidate per term (§5.2), even across restarts (Figure 2). A
+   * candidate votes for itself. Misses a vote for a request that the network reported as lost.
    */
   static final class OneVote extends Monitor {
 
@@ -32,24 +30,24 @@ final class VoteRules {
     private final Map<ServerTerm, Vote> votes = new HashMap<>();
 
     @Override
-    public void sent(RaftExchange rpc, ServerFacts from) {
+    public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       if (rpc.isVote()) {
-        votes(from, rpc.term, from.id);
+        recordVote(from, rpc.term, from.id);
       }
     }
 
     @Override
-    public void answered(RaftExchange rpc, ServerFacts by) {
-      if (rpc.isVoteInItsTerm()) {
-        votes(by, rpc.term, rpc.from);
+    public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
+      if (rpc.isGrantedInTerm()) {
+        recordVote(receiver, rpc.term, rpc.from);
       }
     }
 
-    private void votes(ServerFacts server, int term, int candidate) {
+    private void recordVote(ServerFacts server, int term, int candidate) {
       Vote before =
           votes.putIfAbsent(new ServerTerm(server.id, term), new Vote(candidate, server.starts));
       if (before != null && before.candidate != candidate) {
-        wrong(
+        reportViolation(
                 server,
                 before.starts == server.starts
                     ? ViolationKind.VOTED_TWICE
@@ -61,67 +59,62 @@ final class VoteRules {
   }
 
   /**
-   * A candidate becomes leader only with votes from a majority in its term (§5.2).
+   * A candidate becomes leader only with a majority of the votes in its term (§5.2).
    *
-   * <p>Does not catch a leader that sends nothing: see {@link SaidToLead}. {@link OneVote} and
-   * {@link UpToDateVotes} check whether the votes were correct. Judges nothing if replies lack
-   * voteGranted.
+   * <p>{@link SaidToLead} catches a leader that sends nothing, and {@link OneVote} and {@link
+   * UpToDateVotes} check the votes themselves. Checks nothing if replies lack voteGranted.
    */
   static final class LeadersVotes extends Monitor {
 
     private final Set<ServerTerm> seen = new HashSet<>();
 
     @Override
-    public void sent(RaftExchange rpc, ServerFacts from) {
+    public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       if (!rpc.isLeaders() || !seen.add(new ServerTerm(from.id, rpc.term))) {
         return;
       }
-      Set<Integer> votes = from.votesWithItsOwn(rpc.term);
-      if (facts.areVotesTold && votes.size() < facts.majority()) {
-        wrong(withoutMajority(from, rpc.term))
+      Set<Integer> votes = from.voters(rpc.term);
+      if (facts.canReadVotes && votes.size() < facts.majority()) {
+        reportViolation(diagnose(from, rpc.term))
             .because(
-                "in this term it received only %s, out of %d servers", shown(votes), facts.size());
+                "in this term it received only %s, out of %d servers",
+                describeVotes(votes), facts.size());
       }
     }
 
-    private Evidence withoutMajority(ServerFacts leader, int term) {
+    private Evidence diagnose(ServerFacts leader, int term) {
       ServerFacts.LateVote late = leader.lateVote;
-      if (late != null && late.cameIn() == term) {
+      if (late != null && late.arrivalTerm() == term) {
         return about(leader, ViolationKind.ELECTED_WITH_STALE_VOTE, term, late.term());
       }
-      return leader.campaigns.stream()
-          .filter(
-              before -> before < term && leader.votesWithItsOwn(before).size() >= facts.majority())
+      return leader.campaignTerms.stream()
+          .filter(before -> before < term && leader.voters(before).size() >= facts.majority())
           .max(Comparator.naturalOrder())
           .map(before -> about(leader, ViolationKind.ELECTED_WITH_EARLIER_VOTES, term, before))
           .orElseGet(() -> about(leader, ViolationKind.ELECTED_WITHOUT_MAJORITY, term));
     }
 
-    static String shown(Set<Integer> votes) {
+    static String describeVotes(Set<Integer> votes) {
       return (votes.size() == 1 ? "a vote from " : "votes from ")
           + votes.stream().map(server -> "S" + server).collect(Collectors.joining(", "));
     }
   }
 
   /**
-   * {@code getState()} calls only a server the leader that has a majority of votes in its term
-   * (§5.2).
-   *
-   * <p>Does not catch a server that is called the leader for a moment. {@link LeadersVotes} tells
-   * of one that also acts as the leader.
+   * {@code getState()} reports leadership only after a majority has voted (§5.2). Brief claims are
+   * missed, and {@link LeadersVotes} reports a server that also acts as leader.
    */
   static final class SaidToLead extends Monitor {
 
     /** Longer than a leader needs to send its first heartbeat. */
-    private static final long A_WHILE = 250_000_000;
+    private static final long GRACE_NANOS = 250_000_000;
 
     private record Claim(int term, long sinceNanos, boolean isReported) {}
 
-    /** The servers that say that they lead. */
     private final Map<Integer, Claim> claims = new HashMap<>();
 
     @Override
-    public void event(Event event) {
+    public void onEvent(Event event) {
       switch (event) {
         case Event.Observed(int server, int term, boolean isLeader) when server >= 0 -> {
           Claim before = claims.remove(server);
@@ -133,22 +126,22 @@ final class VoteRules {
         case Event.Crashed(int server) -> claims.remove(server);
         default -> {}
       }
-      if (facts.hasTimePassed() && facts.areVotesTold) {
-        claims.replaceAll((server, claim) -> look(facts.peer(server), claim));
+      if (facts.isTick() && facts.canReadVotes) {
+        claims.replaceAll((server, claim) -> check(facts.server(server), claim));
       }
     }
 
-    private Claim look(ServerFacts server, Claim claim) {
+    private Claim check(ServerFacts server, Claim claim) {
       if (claim.isReported
-          || facts.nanos() - claim.sinceNanos < A_WHILE
+          || facts.nanos() - claim.sinceNanos < GRACE_NANOS
           || !isUnfounded(server, claim)) {
         return claim;
       }
-      wrong(server, ViolationKind.CLAIMED_LEADERSHIP, claim.term)
+      reportViolation(server, ViolationKind.CLAIMED_LEADERSHIP, claim.term)
           .because(
               "getState() returns isLeader = true, but in this term it received only %s and"
                   + " has sent no AppendEntries",
-              LeadersVotes.shown(server.votesWithItsOwn(claim.term)))
+              LeadersVotes.describeVotes(server.voters(claim.term)))
           .since(claim.sinceNanos)
           .lastsWhile(
               () -> claims.containsKey(server.id) && isUnfounded(server, claims.get(server.id)));
@@ -156,94 +149,97 @@ final class VoteRules {
     }
 
     private boolean isUnfounded(ServerFacts server, Claim claim) {
-      return server.leads.term != claim.term
-          && server.votesWithItsOwn(claim.term).size() < facts.majority();
+      return server.leadership.term != claim.term
+          && server.voters(claim.term).size() < facts.majority();
     }
   }
 
   /**
-   * At most one leader is elected in a term: Election Safety (Figure 3, §5.2). A server that sends
-   * AppendEntries or InstallSnapshot counts as leader.
-   *
-   * <p>Does not catch a second leader that sends nothing.
+   * Election Safety (Figure 3, §5.2): each term has at most one leader. A server counts as leader
+   * once it sends AppendEntries or InstallSnapshot.
    */
   static final class OneLeader extends Monitor {
 
     private final Map<Integer, Integer> leaders = new HashMap<>();
 
     @Override
-    public void sent(RaftExchange rpc, ServerFacts from) {
+    public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       if (!rpc.isLeaders()) {
         return;
       }
       Integer first = leaders.putIfAbsent(rpc.term, from.id);
       if (first != null && first != from.id) {
-        wrong(Evidence.of(ViolationKind.TWO_LEADERS, rpc.term))
+        reportViolation(Evidence.of(ViolationKind.TWO_LEADERS, rpc.term))
             .at(first, from.id)
-            .because("%s and %s", leader(facts.peer(first), rpc.term), leader(from, rpc.term));
+            .because(
+                "%s and %s",
+                describeLeader(facts.server(first), rpc.term), describeLeader(from, rpc.term));
       }
     }
 
-    private static String leader(ServerFacts server, int term) {
-      return "S%d (%s)".formatted(server.id, LeadersVotes.shown(server.votesWithItsOwn(term)));
+    private static String describeLeader(ServerFacts server, int term) {
+      return "S%d (%s)".formatted(server.id, LeadersVotes.describeVotes(server.voters(term)));
     }
   }
 
   /**
-   * A server votes only for a candidate whose log is at least as up-to-date as its own (§5.4.1).
+   * A server votes only for a candidate whose log is at least as up to date as its own (§5.4.1). A
+   * repeated request gets the same vote, so the log at the time of the first request counts.
    *
-   * <p>A request that comes again gets the same vote again, though the voter's log has grown: what
-   * counts is its log when the first one came.
-   *
-   * <p>Does not catch a vote if the voter's last entries are unknown, because it appended them as
-   * leader and never sent them, or got them in messages that cannot be read.
+   * <p>Misses a bad vote if the voter's last entries are unknown, because it never sent them as
+   * leader or received them in unrecognized messages.
    */
   static final class UpToDateVotes extends Monitor {
 
     @Override
-    public void answered(RaftExchange rpc, ServerFacts by) {
+    public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
       if (!rpc.isGranted() || rpc.last < 0 || rpc.lastTerm < 0) {
         return;
       }
-      int own = lastKnownBefore(rpc.firstForVote.deliveredAt, by.log);
-      int ownTerm = by.log.term(own);
-      if (own > 0 && isBehind(rpc, own, ownTerm)) {
-        wrong(diagnose(rpc, by, own))
+      int lastIndex = lastKnownBefore(rpc.firstVoteRequest.deliveredEvent, receiver.log);
+      int lastTerm = receiver.log.term(lastIndex);
+      if (lastIndex > 0 && isBehind(rpc, lastIndex, lastTerm)) {
+        reportViolation(diagnose(rpc, receiver, lastIndex))
             .because(
                 "S%d's log ends at index %d (term %d), but %s has index %d (term %d)",
-                rpc.from, rpc.last, rpc.lastTerm, by, own, ownTerm);
+                rpc.from, rpc.last, rpc.lastTerm, receiver, lastIndex, lastTerm);
       }
     }
 
-    /** It may compare rightly, with a log that is not what it should be. */
-    private static Evidence diagnose(RaftExchange rpc, ServerFacts by, int own) {
-      RaftExchange snapshot = by.lastSnapshot;
+    /** The comparison may be correct, and the real bug an earlier loss of entries. */
+    private static Evidence diagnose(RaftExchange rpc, ServerFacts receiver, int lastIndex) {
+      RaftExchange snapshot = receiver.lastSnapshot;
       if (snapshot != null
           && 0 < snapshot.last
-          && snapshot.last < own
-          && by.log.isKnownBefore(own, snapshot.deliveredAt)
+          && snapshot.last < lastIndex
+          && receiver.log.isKnownBefore(lastIndex, snapshot.deliveredEvent)
           && !isBehind(rpc, snapshot.last, snapshot.lastTerm)) {
         return about(
-            by, ViolationKind.VOTED_AFTER_SNAPSHOT_TRUNCATION, rpc.from, rpc.term, snapshot.last);
+            receiver,
+            ViolationKind.VOTED_AFTER_SNAPSHOT_TRUNCATION,
+            rpc.from,
+            rpc.term,
+            snapshot.last);
       }
-      if (by.isRestarted()
-          && by.acceptedAt < 0
-          && by.log.isKnownBefore(own, by.crashedAt)
-          && !by.hasKeptItsLog()) {
-        return about(by, ViolationKind.VOTED_AFTER_LOSING_LOG, rpc.from, rpc.term);
+      if (receiver.isRestarted()
+          && receiver.firstAcceptEvent < 0
+          && receiver.log.isKnownBefore(lastIndex, receiver.crashEvent)
+          && !receiver.hasKeptItsLog()) {
+        return about(receiver, ViolationKind.VOTED_AFTER_LOSING_LOG, rpc.from, rpc.term);
       }
-      if (!by.log.isKnownBefore(own, by.inDoubtBefore)) {
-        return about(by, ViolationKind.VOTED_FOR_STALE_LOG, rpc.from, rpc.term);
+      if (!receiver.log.isKnownBefore(lastIndex, receiver.shortAppendEvent)) {
+        return about(receiver, ViolationKind.VOTED_FOR_STALE_LOG, rpc.from, rpc.term);
       }
-      int end = by.inDoubtFrom;
-      boolean isShortened = 0 < end && end < own && !isBehind(rpc, end, by.log.term(end));
-      if (isShortened) {
-        return about(by, ViolationKind.VOTED_AFTER_TRUNCATION, rpc.from, rpc.term, end);
+      int end = receiver.shortAppendEnd;
+      boolean isTruncated =
+          0 < end && end < lastIndex && !isBehind(rpc, end, receiver.log.term(end));
+      if (isTruncated) {
+        return about(receiver, ViolationKind.VOTED_AFTER_TRUNCATION, rpc.from, rpc.term, end);
       }
-      int removed = by.log.lastRemoved();
-      return removed > own && !isBehind(rpc, removed, by.log.formerTerm(removed))
-          ? about(by, ViolationKind.VOTED_WITH_DELETED_ENTRY, rpc.from, rpc.term, removed)
-          : about(by, ViolationKind.VOTED_AGAINST_ACKNOWLEDGED_LOG, rpc.from, rpc.term);
+      int removed = receiver.log.lastRemoved();
+      return removed > lastIndex && !isBehind(rpc, removed, receiver.log.formerTerm(removed))
+          ? about(receiver, ViolationKind.VOTED_WITH_DELETED_ENTRY, rpc.from, rpc.term, removed)
+          : about(receiver, ViolationKind.VOTED_AGAINST_ACKNOWLEDGED_LOG, rpc.from, rpc.term);
     }
 
     private static int lastKnownBefore(long event, KnownLog log) {
@@ -254,7 +250,7 @@ final class VoteRules {
       return index;
     }
 
-    /** Whether the candidate's log is less up-to-date than a log that has this entry. */
+    /** Whether the candidate's log is less up to date than one that contains this entry. */
     static boolean isBehind(RaftExchange candidate, int index, int term) {
       return candidate.lastTerm < term || (candidate.lastTerm == term && candidate.last < index);
     }

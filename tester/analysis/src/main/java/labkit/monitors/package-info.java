@@ -1,14 +1,12 @@
 /**
- * Checks during a run what must hold in every run, and what hardly ever happens in a correct one.
+ * Checks invariants while a test runs, so that a failure can be traced to its first cause. Classes
+ * named {@code ...Rules} report what no correct run does, and classes named {@code ...Suspicions}
+ * report what a correct run rarely does.
  *
- * <p>Read first: {@link labkit.monitors.ClusterMonitors} has a {@link
- * labkit.monitors.MonitorRunner} for each group of servers, which passes each event to all
- * monitors; {@link labkit.monitors.AllMonitors} lists them. A {@link labkit.monitors.facts.Monitor}
- * knows what the events so far prove, from {@link labkit.monitors.facts}. Classes called Rules,
- * such as {@link labkit.monitors.VoteRules}, find what no correct run does; those called
- * Suspicions, what a correct run hardly ever does.
- *
- * <p>Called by {@link labkit.events.EventLog}, through {@link labkit.monitors.GuardedMonitors}.
+ * <p>Start with {@link labkit.monitors.VoteRules} for an example, and {@link
+ * labkit.monitors.AllMonitors} for the full list. Events flow from {@link labkit.events.EventLog}
+ * through {@link labkit.monitors.GuardedMonitors} and {@link labkit.monitors.ClusterMonitors} to
+ * one {@link labkit.monitors.MonitorRunner} per group.
  */
 @NullMarked
 package labkit.monitors;

@@ -12,14 +12,14 @@ import labkit.timeline.UnreadMessages;
 public final class FailureSummary {
 
   /** A failure should fit on a screen. */
-  private static final int LINES_OF_A_SCREEN = 40;
+  private static final int SCREEN_LINES = 40;
 
-  private static final int MOST_EVENTS = 8;
+  private static final int MAX_EVENTS = 8;
   private static final String INDENT = "    ";
 
   private FailureSummary() {}
 
-  /** The lines below the failure, of which {@code printedLines} lines are printed already. */
+  /** Returns as many lines as fit on a screen that already shows {@code printedLines}. */
   public static List<String> of(RecordedRun recording, int printedLines) {
     Timeline timeline = Timeline.of(recording);
     List<String> lines = new ArrayList<>();
@@ -30,9 +30,9 @@ public final class FailureSummary {
           lines.add(INDENT + "RPCs before the failure, by type, sender and receiver:");
           counts.lines().forEach(line -> lines.add(INDENT + "  " + line));
         });
-    int left = LINES_OF_A_SCREEN - printedLines - lines.size();
+    int linesLeft = SCREEN_LINES - printedLines - lines.size();
     List<String> events =
-        left > 0 ? LastEvents.of(timeline, Math.min(left, MOST_EVENTS)) : List.of();
+        linesLeft > 0 ? LastEvents.of(timeline, Math.min(linesLeft, MAX_EVENTS)) : List.of();
     if (!events.isEmpty()) {
       lines.add(INDENT + "last events:");
       events.forEach(line -> lines.add(INDENT + line));

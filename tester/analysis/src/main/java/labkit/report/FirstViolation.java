@@ -14,15 +14,15 @@ import labkit.timeline.RecordedRpc;
 import labkit.timeline.Timeline;
 
 /**
- * What was wrong first in a run: its time, its servers, and the messages that led to it.
+ * The first thing that went wrong in a run, as the timeline highlights it.
  *
  * @param nanos when it began
- * @param foundNanos when it was certain: later, if it is something that a server fails to do
+ * @param foundNanos when it was detected, which is later for something that failed to happen
  * @param isSure whether no correct run does this
- * @param what a short text for the lanes of the servers
- * @param evidence how it is known
- * @param servers the servers in whose lanes it is shown
- * @param messages the messages that led to it, in the order in which they were found
+ * @param what a short label for the servers' lanes
+ * @param evidence the supporting details
+ * @param servers the servers in whose lanes it appears
+ * @param messages the RPCs that led to it
  */
 record FirstViolation(
     long nanos,
@@ -33,27 +33,29 @@ record FirstViolation(
     List<Integer> servers,
     Set<RecordedRpc> messages) {
 
-  /** What explains the failure best, as far as the monitors have found it. */
+  /** The violation that best explains the failure, if the monitors found any. */
   static Optional<FirstViolation> found(Timeline timeline) {
     return timeline.findings().stream().findFirst().map(violation -> of(timeline, violation));
   }
 
   /** Finds the servers and messages of a violation. */
   static FirstViolation of(Timeline timeline, Violation violation) {
-    List<RecordedEvent> then =
+    List<RecordedEvent> simultaneous =
         timeline.entries().stream()
             .filter(entry ->
                 entry.nanos() == violation.nanos() || entry.nanos() == violation.sinceNanos())
             .filter(entry -> entry.event().lane().filter(violation.servers()::contains).isPresent())
             .toList();
-    List<Integer> lanes = then.stream().flatMap(entry -> entry.event().lane().stream()).toList();
+    List<Integer> lanes =
+        simultaneous.stream().flatMap(entry -> entry.event().lane().stream()).toList();
     Set<RecordedRpc> messages = new LinkedHashSet<>();
-    for (RecordedEvent entry : then) {
-      // A suspicion is reported when a timeout ends: other events at that time have no part in it.
+    for (RecordedEvent entry : simultaneous) {
+      // A suspicion is reported on a timeout, so other events at that time are unrelated.
       rpc(timeline, entry.event())
-          .filter(rpc -> violation.isSure() || rpc.isRefused() || isBegin(violation, entry))
-          .ifPresent(rpc -> leadUp(timeline, violation, rpc, messages));
-      appliedBy(timeline, entry).ifPresent(messages::add);
+          .filter(
+              rpc -> violation.isSure() || rpc.isRefused() || isTriggeringReply(violation, entry))
+          .ifPresent(rpc -> collectCauses(timeline, violation, rpc, messages));
+      commitNotice(timeline, entry).ifPresent(messages::add);
     }
     String prefix = violation.isSure() ? "" : Violation.Certainty.SUSPECTED.words;
     return new FirstViolation(
@@ -66,14 +68,14 @@ record FirstViolation(
         messages);
   }
 
-  /** Whether it is the reply with which a suspicion began: what it told a server was wrong. */
-  private static boolean isBegin(Violation violation, RecordedEvent entry) {
+  /** Whether this is the misleading reply with which a suspicion began. */
+  private static boolean isTriggeringReply(Violation violation, RecordedEvent entry) {
     return violation.sinceNanos() < violation.nanos()
         && entry.nanos() == violation.sinceNanos()
         && entry.event() instanceof Event.Arrived;
   }
 
-  private static void leadUp(
+  private static void collectCauses(
       Timeline timeline, Violation violation, RecordedRpc rpc, Set<RecordedRpc> messages) {
     messages.add(rpc);
     boolean isElection = rpc.request().isVote() || violation.servers().size() > 1;
@@ -83,7 +85,7 @@ record FirstViolation(
         break;
       }
       if ((isElection && isVote(other, rpc.request().term, violation.servers()))
-          || (isCommit && isLast(messages, other, rpc))) {
+          || (isCommit && isFirstToReplicate(messages, other, rpc))) {
         messages.add(other);
       }
     }
@@ -97,8 +99,8 @@ record FirstViolation(
         && (servers.contains(rpc.sent().from().number()) || servers.contains(rpc.sent().to()));
   }
 
-  /** Whether it was the first message to bring the committed entry to its receiver. */
-  private static boolean isLast(
+  /** Whether this RPC was the first to deliver the committed entry to its receiver. */
+  private static boolean isFirstToReplicate(
       Set<RecordedRpc> messages, RecordedRpc rpc, RecordedRpc committing) {
     int commit = committing.request().commit;
     return rpc.request().isAppend()
@@ -121,8 +123,8 @@ record FirstViolation(
     };
   }
 
-  /** The message that told a server that the entry that it applies is committed. */
-  private static Optional<RecordedRpc> appliedBy(Timeline timeline, RecordedEvent entry) {
+  /** The RPC that told a server that the entry it is applying was committed. */
+  private static Optional<RecordedRpc> commitNotice(Timeline timeline, RecordedEvent entry) {
     if (!(entry.event() instanceof Event.Applied(int server, int index, Object _))) {
       return Optional.empty();
     }
@@ -143,18 +145,18 @@ record FirstViolation(
             .filter(warned -> warned.kind() == Event.Warning.DEADLOCK)
             .findFirst();
     return deadlock.map(warned -> {
-      Set<Integer> circle = new HashSet<>(warned.servers());
-      Set<RecordedRpc> calls = firstCalls(timeline, circle);
+      Set<Integer> cycle = new HashSet<>(warned.servers());
+      Set<RecordedRpc> calls = firstCalls(timeline, cycle);
       long closedNanos =
           calls.stream()
               .mapToLong(rpc -> rpc.delivered().orElseThrow().nanos())
               .max()
-              .orElseGet(() -> lastMoveNanos(timeline, circle));
+              .orElseGet(() -> lastActivityNanos(timeline, cycle));
       return new FirstViolation(closedNanos, closedNanos, true, "", "", warned.servers(), calls);
     });
   }
 
-  /** The exception that has ended the test, with the request that its handler had just got. */
+  /** The exception that ended the test, and the request that its handler was processing. */
   static Optional<FirstViolation> thrown(Timeline timeline) {
     for (RecordedEvent entry : timeline.untilFailure()) {
       if (entry.event() instanceof Event.Threw(int server, String exception)) {
@@ -174,7 +176,7 @@ record FirstViolation(
     return Optional.empty();
   }
 
-  /** The last restart of each of these servers before that time. First starts do not count. */
+  /** Each involved server's last restart before the violation. Initial starts do not count. */
   List<RecordedEvent> starts(Timeline timeline) {
     return servers.stream()
         .flatMap(server -> {
@@ -188,14 +190,14 @@ record FirstViolation(
         .toList();
   }
 
-  /** The first unanswered call between each two servers of the cycle. */
-  private static Set<RecordedRpc> firstCalls(Timeline timeline, Set<Integer> circle) {
+  /** The first unanswered call between each pair of servers in the cycle. */
+  private static Set<RecordedRpc> firstCalls(Timeline timeline, Set<Integer> cycle) {
     Set<List<Integer>> pairs = new HashSet<>();
     Set<RecordedRpc> found = new LinkedHashSet<>();
     for (RecordedRpc rpc : timeline.rpcs().all()) {
       int from = rpc.sent().from().server().orElse(Caller.TESTER);
-      boolean isWithin = circle.contains(from) && circle.contains(rpc.sent().to());
-      if (isWithin
+      boolean isInCycle = cycle.contains(from) && cycle.contains(rpc.sent().to());
+      if (isInCycle
           && rpc.delivered().isPresent()
           && rpc.answered().isEmpty()
           && pairs.add(List.of(from, rpc.sent().to()))) {
@@ -205,10 +207,10 @@ record FirstViolation(
     return found;
   }
 
-  private static long lastMoveNanos(Timeline timeline, Set<Integer> circle) {
+  private static long lastActivityNanos(Timeline timeline, Set<Integer> cycle) {
     return timeline.untilFailure().stream()
         .filter(entry -> entry.event().isMove())
-        .filter(entry -> entry.event().lane().filter(circle::contains).isPresent())
+        .filter(entry -> entry.event().lane().filter(cycle::contains).isPresent())
         .mapToLong(RecordedEvent::nanos)
         .max()
         .orElse(0);

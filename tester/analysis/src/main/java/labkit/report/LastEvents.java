@@ -23,18 +23,18 @@ import labkit.timeline.Timeline;
 import shardkv.ShardConfig;
 
 /**
- * The last events before a failure that are likely to matter, in the form of the text log. Messages
- * are left out. Of many similar events only the first and the last are shown.
+ * Selects the last events before a failure that are likely to matter, formatted as in the text log.
+ * Messages are omitted, and a run of similar events is folded to its first and last.
  */
 final class LastEvents {
 
   private static final int COLUMNS = 100;
-  private static final int MOST_SHARDS = 2;
+  private static final int MAX_SHARDS = 2;
 
-  /** The kinds of lines. Lines of one kind can be folded. */
+  /** Consecutive lines of the same kind can be folded. */
   private enum Kind {
     ELECTION(3),
-    LIFE(3),
+    LIFECYCLE(3),
     PARTITION(3),
     NETWORK(3),
     OPERATION(8),
@@ -44,27 +44,24 @@ final class LastEvents {
     NOTE(3),
     FAILURE(3);
 
-    /** The longest run of such lines that is not folded. */
-    private final int longestRun;
+    private final int maxUnfolded;
 
-    Kind(int longestRun) {
-      this.longestRun = longestRun;
+    Kind(int maxUnfolded) {
+      this.maxUnfolded = maxUnfolded;
     }
   }
 
-  /** A line of the output. The label is the plural name of such lines. */
+  /** The label is a plural noun, as in "4 more crashes". */
   private record Line(Kind kind, String label, String text) {}
 
   private final Timeline timeline;
   private final TextLog log;
   private final PartitionEnds partitionEnds;
 
-  /** The operations that the checker's explanation mentions, or else those without an answer. */
+  /** The operations that the checker's explanation mentions, or else the unanswered ones. */
   private final Set<Integer> operations = new HashSet<>();
 
-  /**
-   * The shards of Lab 5 whose moves are shown: the one that is wrong, or those of the operations.
-   */
+  /** The shards whose moves are shown: the one in the violation, or those of the operations. */
   private final Set<Integer> shards = new HashSet<>();
 
   private final Optional<CommandConflict> conflict;
@@ -80,12 +77,12 @@ final class LastEvents {
     chooseShards();
   }
 
-  /** At most this many lines, with the failure last; empty if nothing has happened. */
-  static List<String> of(Timeline timeline, int most) {
+  /** Returns at most {@code maxLines} lines, ending with the failure. */
+  static List<String> of(Timeline timeline, int maxLines) {
     LastEvents events = new LastEvents(timeline);
     List<Line> lines =
         timeline.untilFailure().stream().flatMap(entry -> events.relevant(entry).stream()).toList();
-    return newest(folded(lines), most);
+    return newest(folded(lines), maxLines);
   }
 
   private void chooseOperations(List<RecordedEvent> entries) {
@@ -113,7 +110,7 @@ final class LastEvents {
             .findFirst()
             .map(Violation::shard)
             .filter(shard -> shard != Violation.NO_SHARD);
-    Set<Integer> ofKeys =
+    Set<Integer> keyShards =
         timeline.operations().values().stream()
             .map(Timeline.ClientCall::called)
             .filter(called -> operations.contains(called.operation()) && !called.key().isEmpty())
@@ -121,8 +118,8 @@ final class LastEvents {
             .collect(Collectors.toSet());
     if (named.isPresent()) {
       shards.add(named.get());
-    } else if (ofKeys.size() <= MOST_SHARDS) {
-      shards.addAll(ofKeys);
+    } else if (keyShards.size() <= MAX_SHARDS) {
+      shards.addAll(keyShards);
     }
   }
 
@@ -130,20 +127,19 @@ final class LastEvents {
     Optional<String> election = log.take(entry, ServerState::electionSince);
     Optional<Line> line =
         entry.event() instanceof Event.Answered answered
-            ? refusedAgain(entry, answered).or(() -> ofMove(entry, answered))
-            : ofKind(entry);
+            ? repeatedRejectionLine(entry, answered).or(() -> migrationLine(entry, answered))
+            : standardLine(entry);
     return line.or(() -> election.map(change -> line(Kind.ELECTION, "elections", entry, change)));
   }
 
-  /** One line for a whole series of equal refusals, at its last one. */
-  private Optional<Line> refusedAgain(RecordedEvent entry, Event.Answered answered) {
+  /** Summarizes a series of identical rejections in one line, at the last of them. */
+  private Optional<Line> repeatedRejectionLine(RecordedEvent entry, Event.Answered answered) {
     return refusals
         .filter(row -> answered.rpc() == row.rpcs().getLast().number())
         .map(row -> line(Kind.FAILURE, "failures", entry, row.words()));
   }
 
-  /** The line of a step of a move that a group has confirmed. */
-  private Optional<Line> ofMove(RecordedEvent entry, Event.Answered answered) {
+  private Optional<Line> migrationLine(RecordedEvent entry, Event.Answered answered) {
     Optional<Event.Sent> sent = timeline.rpcs().get(answered.rpc()).map(RecordedRpc::sent);
     if (shards.isEmpty()
         || sent.isEmpty()
@@ -158,13 +154,13 @@ final class LastEvents {
         .map(what -> line(Kind.MOVE, "shard migration steps", entry, what));
   }
 
-  /** The line of an event that is always relevant. Warnings are not: they are printed already. */
-  private Optional<Line> ofKind(RecordedEvent entry) {
+  /** Warnings are omitted, because they have already been printed. */
+  private Optional<Line> standardLine(RecordedEvent entry) {
     return switch (entry.event()) {
-      case Event.GroupAdded _, Event.GroupRemoved _ -> line(Kind.LIFE, "groups", entry);
-      case Event.Started _ -> line(Kind.LIFE, "starts", entry);
-      case Event.Crashed _ -> line(Kind.LIFE, "crashes", entry);
-      case Event.Ended _ -> line(Kind.LIFE, "exits", entry);
+      case Event.GroupAdded _, Event.GroupRemoved _ -> line(Kind.LIFECYCLE, "groups", entry);
+      case Event.Started _ -> line(Kind.LIFECYCLE, "starts", entry);
+      case Event.Crashed _ -> line(Kind.LIFECYCLE, "crashes", entry);
+      case Event.Ended _ -> line(Kind.LIFECYCLE, "exits", entry);
       case Event.Parted(List<List<Integer>> sides) -> {
         boolean isHealed = sides.size() <= 1 && !partitionEnds.isByCrash(entry);
         yield line(Kind.PARTITION, isHealed ? "heals" : "partitions", entry);
@@ -209,7 +205,7 @@ final class LastEvents {
       while (end < lines.size() && lines.get(end).kind() == kind) {
         end++;
       }
-      if (end - first > kind.longestRun) {
+      if (end - first > kind.maxUnfolded) {
         folded.add(lines.get(first));
         folded.add(fold(lines.subList(first + 1, end - 1)));
         folded.add(lines.get(end - 1));
@@ -232,12 +228,11 @@ final class LastEvents {
     return new Line(similar.getFirst().kind(), labels, text);
   }
 
-  // Reserves up to half of the lines for operations, since the failure is about them even if they
-  // are old.
-  private static List<String> newest(List<Line> lines, int most) {
+  // Reserves up to half of the lines for the operations involved, however old they are.
+  private static List<String> newest(List<Line> lines, int maxLines) {
     long operations = lines.stream().filter(LastEvents::isAlwaysShown).count();
-    long reserved = Math.min(operations, most / 2);
-    long free = most - reserved;
+    long reserved = Math.min(operations, maxLines / 2);
+    long free = maxLines - reserved;
     Deque<String> newest = new ArrayDeque<>();
     for (Line line : lines.reversed()) {
       if (isAlwaysShown(line) && reserved > 0) {

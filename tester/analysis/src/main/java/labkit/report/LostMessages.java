@@ -10,24 +10,24 @@ import labkit.timeline.RecordedRpc;
 import labkit.timeline.Timeline;
 
 /**
- * The messages that the network has lost, as lines of a script. If there are many, no single one
- * matters, and the script says only that the network is unreliable.
+ * Turns lost messages into script lines. If there are many, no single loss matters, and the script
+ * just makes the network unreliable.
  */
 final class LostMessages {
 
-  private static final int MOST_LOSSES = 20;
+  private static final int MAX_LOSSES = 20;
 
   private final ScriptNames names;
   private final List<RecordedRpc> lost;
 
-  /** By a lost request or reply of a client: the call of its operation. */
+  /** For each lost client RPC, the call that sent it. */
   private final Map<RecordedRpc, Event.Called> calls = new HashMap<>();
 
   LostMessages(Timeline timeline, ScriptNames names) {
     this.names = names;
     List<RecordedRpc> all =
-        timeline.rpcs().all().stream().filter(rpc -> why(rpc).isPresent()).toList();
-    lost = all.size() > MOST_LOSSES ? List.of() : all;
+        timeline.rpcs().all().stream().filter(rpc -> lossOf(rpc).isPresent()).toList();
+    lost = all.size() > MAX_LOSSES ? List.of() : all;
     for (RecordedRpc rpc : lost) {
       timeline.operations().values().stream()
           .filter(call -> rpc.sent().from().equals(Caller.client(call.called().client())))
@@ -37,22 +37,21 @@ final class LostMessages {
     }
   }
 
-  private static Optional<Event.Loss> why(RecordedRpc rpc) {
+  private static Optional<Event.Loss> lossOf(RecordedRpc rpc) {
     return rpc.lost()
         .map(entry -> ((Event.Lost) entry.event()).why())
-        .filter(why -> why == Event.Loss.REQUEST_LOST || why == Event.Loss.REPLY_LOST);
+        .filter(lossOf -> lossOf == Event.Loss.REQUEST_LOST || lossOf == Event.Loss.REPLY_LOST);
   }
 
-  /** The lines before the call of an operation. */
-  List<String> before(Event.Called called, String client) {
+  List<String> linesBefore(Event.Called called, String client) {
     return lost.stream()
         .filter(rpc -> called.equals(calls.get(rpc)))
         .flatMap(rpc -> line(rpc, client).stream())
         .toList();
   }
 
-  /** The line before a server sends a request; empty if it arrives and is answered. */
-  Optional<String> before(Event.Sent sent) {
+  /** The line that drops this request or its reply, or empty if neither was lost. */
+  Optional<String> linesBefore(Event.Sent sent) {
     return lost.stream()
         .filter(rpc -> rpc.number() == sent.rpc())
         .findFirst()
@@ -66,7 +65,7 @@ final class LostMessages {
         .map(to ->
             "try lose %s%s from %s to %s"
                 .formatted(
-                    why(rpc).orElseThrow() == Event.Loss.REPLY_LOST ? "reply to " : "",
+                    lossOf(rpc).orElseThrow() == Event.Loss.REPLY_LOST ? "reply to " : "",
                     method.substring(method.lastIndexOf('.') + 1),
                     from,
                     to));

@@ -12,8 +12,8 @@ import labkit.timeline.EventFormatter;
 import labkit.timeline.Timeline;
 
 /**
- * Tells a partition that was healed from one whose other side went down. {@link Event.Parted} lists
- * only running servers, so it has a single side in both cases.
+ * Distinguishes a partition that healed from one whose other side crashed. {@link Event.Parted}
+ * lists only running servers, so it has a single side in both cases.
  */
 final class PartitionEnds {
 
@@ -37,7 +37,7 @@ final class PartitionEnds {
     return entry.event() instanceof Event.Parted && byCrash.contains(entry);
   }
 
-  /** Describes such an event; empty for any other. */
+  /** Describes a partition that ended by a crash, or returns empty for any other event. */
   Optional<String> describe(RecordedEvent entry) {
     return entry.event() instanceof Event.Parted(List<List<Integer>> sides) && isByCrash(entry)
         ? Optional.of("partition: " + EventFormatter.sides(sides) + " | the other servers are down")

@@ -14,17 +14,17 @@ import labkit.timeline.Timeline;
 /** Describes the result of a run. */
 final class ResultText {
 
-  private static final int LINE_CHARACTERS = 500;
-  private static final int MOST_LINES = 300;
-  private static final int MOST_DETAILS = 50;
+  private static final int MAX_LINE_LENGTH = 500;
+  private static final int MAX_LINES = 300;
+  private static final int MAX_DETAILS = 50;
 
   private ResultText() {}
 
   static PageData.Verdict of(Timeline timeline, RunSummary summary) {
     List<String> lines =
         summary.lines().stream()
-            .limit(MOST_LINES)
-            .map(line -> OneLine.of(line.stripTrailing(), LINE_CHARACTERS))
+            .limit(MAX_LINES)
+            .map(line -> OneLine.of(line.stripTrailing(), MAX_LINE_LENGTH))
             .toList();
     return new PageData.Verdict(
         summary.result(),
@@ -44,14 +44,14 @@ final class ResultText {
   private static PageData.Found found(Event.Warned warned) {
     return new PageData.Found(
         line(warned.what()),
-        warned.details().stream().limit(MOST_DETAILS).map(ResultText::line).toList());
+        warned.details().stream().limit(MAX_DETAILS).map(ResultText::line).toList());
   }
 
   private static String line(ThreadSentence sentence) {
-    return OneLine.of(sentence.text(), LINE_CHARACTERS);
+    return OneLine.of(sentence.text(), MAX_LINE_LENGTH);
   }
 
-  /** What was wrong, in one line. */
+  /** Summarizes the result in one line. */
   static String sentence(Timeline timeline, RunSummary summary) {
     return OneLine.of(
         switch (summary.result()) {
@@ -64,7 +64,7 @@ final class ResultText {
         });
   }
 
-  /** What the monitors, the checker or an exception have shown. */
+  /** The cause according to the monitors, the checker or an uncaught exception. */
   private static Optional<String> cause(Timeline timeline) {
     return firstWrong(timeline)
         .map(Violation::line)
@@ -90,7 +90,7 @@ final class ResultText {
         .orElse(reason);
   }
 
-  /** The first sure violation. */
+  /** The best explanation, if it is a certain violation rather than a suspicion. */
   static Optional<Violation> firstWrong(Timeline timeline) {
     return timeline.findings().stream().findFirst().filter(Violation::isSure);
   }
@@ -103,7 +103,7 @@ final class ResultText {
         .flatMap(ResultText::firstLine);
   }
 
-  /** The first line that is not empty. */
+  /** The first nonblank line. */
   static Optional<String> firstLine(String text) {
     return text.lines().map(String::strip).filter(line -> !line.isEmpty()).findFirst();
   }

@@ -10,29 +10,22 @@ import labkit.timeline.SimilarRun;
 import labkit.timeline.Timeline;
 import org.apache.commons.lang3.StringUtils;
 
-/** Writes all files about a run: the page, the text log, and the trace for Perfetto. */
+/** Writes a run's timeline, text log, Perfetto trace and playground script. */
 public final class RunFiles {
 
   public static final Path FOLDER = Path.of("target", "timeline");
 
-  private static final int NAME_CHARACTERS = 80;
+  private static final int MAX_NAME_LENGTH = 80;
 
   private RunFiles() {}
 
-  /**
-   * Where they are.
-   *
-   * @param script what the test has done to its cluster; empty if no script can say it
-   */
+  /** The paths of the written files. There is no script if the run cannot be expressed as one. */
   public record Files(Path page, Path log, Path trace, Optional<Path> script) {}
 
-  /**
-   * The folder for the files, created if missing. They go beside the page if that has a path of its
-   * own.
-   */
+  /** Where to write: next to {@code pageFile} if it is given, and otherwise in {@code folder}. */
   public record Place(Path folder, Optional<Path> pageFile) {}
 
-  /** Writes all files, named by test and seed. The page shows the similar run beside this one. */
+  /** Names the files after the test and seed. The timeline also shows the similar run, if any. */
   public static Files write(
       RecordedRun recording,
       RunSummary summary,
@@ -40,21 +33,21 @@ public final class RunFiles {
       EventFormatter.Messages messages,
       Optional<SimilarRun> similarRun)
       throws IOException {
-    // A test's name should be a Java name, but this does not rely on it.
+    // Sanitize the name, although it is normally a Java identifier.
     String test =
-        StringUtils.left(recording.test().replaceAll("[^A-Za-z0-9_-]", "_"), NAME_CHARACTERS);
+        StringUtils.left(recording.test().replaceAll("[^A-Za-z0-9_-]", "_"), MAX_NAME_LENGTH);
     Path page =
         place.pageFile.orElse(place.folder.resolve(test + "-" + recording.seed() + ".html"));
-    String besides = page.getFileName().toString().replaceFirst("\\.html?$", "");
+    String baseName = page.getFileName().toString().replaceFirst("\\.html?$", "");
     java.nio.file.Files.createDirectories(page.toAbsolutePath().getParent());
     Timeline timeline = Timeline.of(recording);
-    Path script = page.resolveSibling(besides + ".play");
-    Optional<PageData.AsScript> asScript = CourseScript.of(timeline, summary, script);
+    Path script = page.resolveSibling(baseName + ".play");
+    Optional<PageData.AsScript> asScript = ReproScriptWriter.of(timeline, summary, script);
     Files files =
         new Files(
             page,
-            page.resolveSibling(besides + ".log"),
-            page.resolveSibling(besides + ".trace.json.gz"),
+            page.resolveSibling(baseName + ".log"),
+            page.resolveSibling(baseName + ".trace.json.gz"),
             asScript.map(_ -> script));
     TextLog.write(files.log(), timeline, summary, messages);
     PageWriter.write(page, PageBuilder.build(timeline, summary, similarRun, asScript));

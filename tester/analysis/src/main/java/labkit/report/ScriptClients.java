@@ -14,17 +14,17 @@ import labkit.events.OperationText;
 import labkit.timeline.Timeline;
 import labkit.timeline.Timeline.ClientCall;
 
-/** What the clients of a test have done, as lines of a script. */
+/** Turns the clients' operations into script lines. */
 final class ScriptClients {
 
-  /** More operations are hard to read. */
-  private static final int MOST_OPERATIONS = 300;
+  /** A longer script would be hard to read. */
+  private static final int MAX_OPERATIONS = 300;
 
   private final Timeline timeline;
   private final ScriptNames names;
   private final Set<String> shownKeys;
   private Set<String> members = Set.of();
-  private int values;
+  private int valueCount;
 
   ScriptClients(Timeline timeline, ScriptNames names) {
     this.timeline = timeline;
@@ -32,7 +32,7 @@ final class ScriptClients {
     shownKeys = shownKeys(timeline);
   }
 
-  /** A server that does not lead refuses an operation at once: nothing has happened. */
+  /** A server that is not the leader rejects an operation without any effect. */
   private boolean isRefused(int operation) {
     return Optional.ofNullable(timeline.operations().get(operation))
         .flatMap(ClientCall::returned)
@@ -40,7 +40,7 @@ final class ScriptClients {
         .isPresent();
   }
 
-  /** The keys that the checker speaks of, and others as long as there are not too many calls. */
+  /** The keys in the checker's explanation, plus others while the operation limit allows. */
   private static Set<String> shownKeys(Timeline timeline) {
     Map<String, Integer> calls = new LinkedHashMap<>();
     timeline.judgement().map(Event.Judged::operations).orElse(List.of()).stream()
@@ -53,19 +53,19 @@ final class ScriptClients {
         .forEach(call -> calls.merge(call.called().key(), 1, Integer::sum));
     Set<String> shown = new HashSet<>();
     int sum = 0;
-    for (Map.Entry<String, Integer> ofKey : calls.entrySet()) {
-      sum += ofKey.getValue();
-      if (shown.isEmpty() || sum <= MOST_OPERATIONS) {
-        shown.add(ofKey.getKey());
+    for (Map.Entry<String, Integer> keyCalls : calls.entrySet()) {
+      sum += keyCalls.getValue();
+      if (shown.isEmpty() || sum <= MAX_OPERATIONS) {
+        shown.add(keyCalls.getKey());
       }
     }
     return shown;
   }
 
-  /** The line by which a client reaches other servers; empty if no script can say it. */
+  /** The line that changes which servers a client can reach, if a script can express it. */
   Optional<String> connection(String client, Event.Reaches reaches) {
-    if (names.groups() > 0) { // a script cannot connect such a client again
-      names.keep(reaches.client());
+    if (names.groupCount() > 0) { // a script cannot reconnect such a client
+      names.retireName(reaches.client());
       return reaches.areAll() ? Optional.empty() : Optional.of("disconnect " + client);
     }
     String servers = names.servers(reaches.servers());
@@ -74,7 +74,7 @@ final class ScriptClients {
         : Optional.of("connect " + client + " to " + servers);
   }
 
-  /** The lines of a call; none if no script can say it. */
+  /** The lines for a call, or none if a script cannot express it. */
   List<String> call(String client, Event.Called called) {
     String what = called.what();
     if (what.equals(OperationText.RECOVERY)) {
@@ -82,7 +82,7 @@ final class ScriptClients {
     }
     return OperationText.asSubmit(what)
         .map(submit -> submit(called.operation(), submit))
-        .or(() -> OperationText.groupsOf(what).map(groups -> change(client, groups)))
+        .or(() -> OperationText.groupsOf(what).map(groups -> configChange(client, groups)))
         .or(() -> OperationText.asLockCall(what).map(lock -> lock(client, lock)))
         .orElseGet(() -> getOrPut(client, called));
   }
@@ -90,7 +90,7 @@ final class ScriptClients {
   private List<String> submit(int operation, OperationText.Submit submit) {
     return isRefused(operation)
         ? List.of()
-        : List.of("try submit S%s x%d".formatted(submit.server(), ++values));
+        : List.of("try submit S%s x%d".formatted(submit.server(), ++valueCount));
   }
 
   private List<String> lock(String client, OperationText.LockCall call) {
@@ -105,23 +105,21 @@ final class ScriptClients {
     long version = OperationText.versionIn(called.what());
     if (OperationText.isPut(called.what()) && version >= 0 && version != OperationText.NO_VERSION) {
       return List.of(
-          "put %s %s x%d %s".formatted(client, names.key(called.key()), ++values, version));
+          "put %s %s x%d %s".formatted(client, names.key(called.key()), ++valueCount, version));
     }
     return OperationText.isGet(called.what())
         ? List.of("get %s %s".formatted(client, names.key(called.key())))
         : List.of();
   }
 
-  /**
-   * The groups that join and leave, in comparison with the last configuration that was asked for.
-   */
-  private List<String> change(String client, List<Integer> groups) {
+  /** Join and leave lines for the difference from the last requested configuration. */
+  private List<String> configChange(String client, List<Integer> groups) {
     Set<String> next =
         groups.stream()
             .flatMap(group -> names.group(group).stream())
             .collect(Collectors.toCollection(TreeSet::new));
     List<String> lines = new ArrayList<>();
-    if (!members.isEmpty()) { // a script begins with the first configuration
+    if (!members.isEmpty()) { // a script already starts in the first configuration
       next.stream()
           .filter(group -> !members.contains(group))
           .forEach(group -> lines.add("join %s %s".formatted(client, group)));

@@ -4,16 +4,16 @@ import java.math.BigDecimal;
 import java.util.ArrayList;
 import java.util.List;
 
-/** The actions of a script, with the time that goes on between them. */
+/** Collects a script's actions, and inserts the waits between them. */
 final class ScriptLines {
 
   private static final long NANOS_PER_MILLI = 1_000_000;
 
-  /** How much of the time before an election is left: what was sent before has arrived then. */
+  /** The wait before an election, which is long enough for earlier messages to arrive. */
   private static final long BEFORE_ELECTION_NANOS = 50 * NANOS_PER_MILLI;
 
-  /** A little less than a script may wait. */
-  private static final long MOST_MILLIS = 50_000;
+  /** Slightly less than a script's time limit. */
+  private static final long MAX_TOTAL_MILLIS = 50_000;
 
   private record Action(long nanos, String line) {
 
@@ -28,12 +28,11 @@ final class ScriptLines {
     actions.add(new Action(nanos, line));
   }
 
-  /** The time of the last action; this one if there is none yet. */
-  long lastNanos(long otherwise) {
-    return actions.isEmpty() ? otherwise : actions.getLast().nanos;
+  long lastNanos(long fallback) {
+    return actions.isEmpty() ? fallback : actions.getLast().nanos;
   }
 
-  /** A test cuts and heals one server after another: only the last line of a moment counts. */
+  /** A test builds a partition one server at a time, so only the final state is kept. */
   void addPartition(long nanos, String line) {
     if (!actions.isEmpty()
         && actions.getLast().isPartition()
@@ -43,24 +42,24 @@ final class ScriptLines {
     add(nanos, line);
   }
 
-  /** Timeouts differ, so a server is elected as soon as it could be: no other one comes before. */
+  /** Moves the election as early as possible, so that no other server times out first. */
   void addElection(long nanos, String line) {
     add(Math.min(nanos, lastNanos(0) + BEFORE_ELECTION_NANOS), line);
   }
 
-  /** All lines. If the run was longer than a script may be, only the longest waits are shorter. */
-  List<String> until(long nanos) {
+  /** Returns all lines, shortening the longest waits if the run exceeds a script's time limit. */
+  List<String> linesUntil(long nanos) {
     add(nanos, "");
-    long mostMillis = MOST_MILLIS;
-    while (waits(mostMillis) > MOST_MILLIS) {
-      mostMillis /= 2;
+    long maxWaitMillis = MAX_TOTAL_MILLIS;
+    while (totalWaitMillis(maxWaitMillis) > MAX_TOTAL_MILLIS) {
+      maxWaitMillis /= 2;
     }
     List<String> lines = new ArrayList<>();
     long beforeMillis = 0;
     for (Action action : actions) {
       long atMillis = action.nanos / NANOS_PER_MILLI;
       if (atMillis > beforeMillis) {
-        lines.add("wait " + seconds(Math.min(atMillis - beforeMillis, mostMillis)));
+        lines.add("wait " + seconds(Math.min(atMillis - beforeMillis, maxWaitMillis)));
         beforeMillis = atMillis;
       }
       lines.add(action.line);
@@ -69,12 +68,12 @@ final class ScriptLines {
     return lines;
   }
 
-  private long waits(long mostMillis) {
+  private long totalWaitMillis(long maxWaitMillis) {
     long sum = 0;
     long beforeMillis = 0;
     for (Action action : actions) {
       long atMillis = action.nanos / NANOS_PER_MILLI;
-      sum += Math.min(atMillis - beforeMillis, mostMillis);
+      sum += Math.min(atMillis - beforeMillis, maxWaitMillis);
       beforeMillis = atMillis;
     }
     return sum;

@@ -12,24 +12,21 @@ import java.util.stream.Collectors;
 import labkit.events.ServerId;
 import labkit.timeline.Timeline;
 
-/**
- * The names that servers, groups, clients and keys of a test have in a script, which has ten
- * clients and four groups at most.
- */
+/** Maps a test's servers, groups, clients and keys to the limited names that a script has. */
 final class ScriptNames {
 
-  static final int MOST_SERVERS = 9;
-  private static final int MOST_GROUPS = 4;
-  private static final int MOST_CLIENTS = 10;
+  static final int MAX_SERVERS = 9;
+  private static final int MAX_GROUPS = 4;
+  private static final int MAX_CLIENTS = 10;
   private static final Pattern WORD = Pattern.compile("[A-Za-z0-9_-]+");
 
   private final List<Integer> groups;
 
-  /** By client: what it does last. A client that does nothing more leaves its name to others. */
+  /** By client, the time of its last activity, after which its name can be reused. */
   private final Map<Integer, Long> lastNanos = new HashMap<>();
 
   private final Map<Integer, Integer> clients = new HashMap<>();
-  private final Set<Integer> usedUp = new HashSet<>();
+  private final Set<Integer> retired = new HashSet<>();
   private final Map<String, String> keys = new HashMap<>();
 
   ScriptNames(Timeline timeline) {
@@ -38,7 +35,7 @@ final class ScriptNames {
             .map(ServerId::groupOf)
             .filter(group -> group > 0)
             .distinct()
-            .limit(MOST_GROUPS)
+            .limit(MAX_GROUPS)
             .toList();
     timeline
         .operations()
@@ -50,14 +47,16 @@ final class ScriptNames {
                 Math::max));
   }
 
-  /** How many groups there are besides group 0. */
-  int groups() {
+  /** Excludes group 0. */
+  int groupCount() {
     return groups.size();
   }
 
   /** Such as {@code G1}. */
   Optional<String> group(int number) {
-    return Optional.of(groups.indexOf(number)).filter(place -> place >= 0).map(p -> "G" + (p + 1));
+    return Optional.of(groups.indexOf(number))
+        .filter(position -> position >= 0)
+        .map(p -> "G" + (p + 1));
   }
 
   /** Such as {@code S2}, or {@code S102} in group 1. */
@@ -66,13 +65,13 @@ final class ScriptNames {
     if (groups.isEmpty()) {
       return Optional.of("S" + id);
     }
-    int place = groups.indexOf(group);
-    return place < 0
+    int position = groups.indexOf(group);
+    return position < 0
         ? Optional.empty()
-        : Optional.of("S" + ServerId.of(place + 1, ServerId.numberOf(id)));
+        : Optional.of("S" + ServerId.of(position + 1, ServerId.numberOf(id)));
   }
 
-  /** Such as {@code C0}; empty if all names belong to clients that are still at work. */
+  /** Returns a name such as {@code C0}, or empty if active clients hold all the names. */
   Optional<String> client(int number, long nanos) {
     if (number < 0) {
       return Optional.empty();
@@ -89,29 +88,29 @@ final class ScriptNames {
   }
 
   private Optional<Integer> freeName(long nanos) {
-    if (clients.size() < MOST_CLIENTS) {
+    if (clients.size() < MAX_CLIENTS) {
       return Optional.of(clients.size());
     }
     return clients.entrySet().stream()
         .filter(entry -> lastNanos.getOrDefault(entry.getKey(), Long.MAX_VALUE) < nanos)
-        .filter(entry -> !usedUp.contains(entry.getValue()))
+        .filter(entry -> !retired.contains(entry.getValue()))
         .min(Comparator.comparing(entry -> lastNanos.get(entry.getKey())))
         .map(Map.Entry::getValue);
   }
 
-  /** No other client gets the name of this one, which reaches no server any more. */
-  void keep(int client) {
-    Optional.ofNullable(clients.get(client)).ifPresent(usedUp::add);
+  /** Prevents the reuse of a disconnected client's name. */
+  void retireName(int client) {
+    Optional.ofNullable(clients.get(client)).ifPresent(retired::add);
   }
 
-  /** The key, or another one if it is no word. */
+  /** Returns the key itself, or a substitute if it is not a single word. */
   String key(String key) {
     return WORD.matcher(key).matches()
         ? key
         : keys.computeIfAbsent(key, _ -> "key" + (keys.size() + 1));
   }
 
-  /** Such as {@code S0 S2}, without those that have no name. */
+  /** Returns a list such as {@code S0 S2}, omitting servers that have no name. */
   String servers(List<Integer> ids) {
     return ids.stream().flatMap(id -> server(id).stream()).collect(Collectors.joining(" "));
   }

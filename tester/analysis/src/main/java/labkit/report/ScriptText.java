@@ -12,8 +12,8 @@ import labkit.timeline.ServerTable;
 import labkit.timeline.Timeline;
 
 /**
- * The lines of a script, each with what it has done, without times: two solutions that do the same
- * have the same text.
+ * Formats a script's transcript: each line followed by its effects. Times are omitted, so that two
+ * solutions that behave alike produce the same text.
  */
 public final class ScriptText {
 
@@ -21,11 +21,11 @@ public final class ScriptText {
 
   private ScriptText() {}
 
-  /** The text of a run, and the state of its servers at the end; empty if it had no script. */
+  /** Returns the transcript and the servers' final state, or nothing if the run had no script. */
   public static List<String> of(RecordedRun run) {
     Timeline timeline = Timeline.of(run);
-    EventFormatter words = new EventFormatter(timeline);
-    TextLog log = new TextLog(timeline, words);
+    EventFormatter formatter = new EventFormatter(timeline);
+    TextLog log = new TextLog(timeline, formatter);
     PartitionEnds partitionEnds = new PartitionEnds(timeline);
     List<String> lines = new ArrayList<>();
     boolean hasBegun = false;
@@ -35,11 +35,11 @@ public final class ScriptText {
       if (event instanceof Event.ScriptLine(int _, String text)) {
         lines.add(text);
         hasBegun = true;
-      } else if (hasBegun && isTold(event) && !partitionEnds.isByCrash(entry)) {
-        lines.add(INDENT + words.lane(event) + " " + log.what(entry));
+      } else if (hasBegun && isIncluded(event) && !partitionEnds.isByCrash(entry)) {
+        lines.add(INDENT + formatter.lane(event) + " " + log.what(entry));
       }
       if (hasBegun && change.isPresent()) {
-        lines.add(INDENT + words.lane(event) + " " + change.get());
+        lines.add(INDENT + formatter.lane(event) + " " + change.get());
       }
     }
     if (hasBegun) {
@@ -48,7 +48,7 @@ public final class ScriptText {
     return lines;
   }
 
-  private static boolean isTold(Event event) {
+  private static boolean isIncluded(Event event) {
     return switch (event) {
       case Event.Applied _,
           Event.SnapshotApplied _,

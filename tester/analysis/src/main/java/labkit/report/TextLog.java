@@ -35,18 +35,18 @@ import org.apache.commons.lang3.StringUtils;
  */
 final class TextLog {
 
-  private static final int LANE = 4;
-  private static final int TERM = 4;
-  private static final int ROLE = 9;
+  private static final int LANE_WIDTH = 4;
+  private static final int TERM_WIDTH = 4;
+  private static final int ROLE_WIDTH = 9;
 
-  private static final int HEADER_CHARACTERS = 500;
+  private static final int MAX_HEADER_LENGTH = 500;
 
-  private final EventFormatter words;
+  private final EventFormatter formatter;
   private final ServerStates servers;
   private final PartitionEnds partitionEnds;
 
-  TextLog(Timeline timeline, EventFormatter words) {
-    this.words = words;
+  TextLog(Timeline timeline, EventFormatter formatter) {
+    this.formatter = formatter;
     servers = new ServerStates(timeline);
     partitionEnds = new PartitionEnds(timeline);
   }
@@ -58,9 +58,9 @@ final class TextLog {
     try (Writer out = Files.newBufferedWriter(file)) {
       header(out, timeline, summary);
       for (RecordedEvent entry : timeline.entries()) {
-        boolean isKnown = log.isKnown(entry.event());
+        boolean isRedundant = log.isRedundant(entry.event());
         Optional<String> change = log.take(entry, ServerState::changeSince);
-        if (!isKnown) {
+        if (!isRedundant) {
           String code = entry.code().isEmpty() ? "" : "  [" + entry.code() + "]";
           out.write(log.line(entry, log.what(entry)) + code + "\n");
         }
@@ -77,49 +77,49 @@ final class TextLog {
   }
 
   /** Whether getState() returned what is already known, which happens thousands of times. */
-  private boolean isKnown(Event event) {
+  private boolean isRedundant(Event event) {
     return event instanceof Event.Observed(int server, int term, boolean isLeader)
         && servers.of(server).term() == term
         && servers.of(server).isLeader() == isLeader;
   }
 
   /**
-   * Takes the next event, which must happen before its line is asked for.
+   * Advances to an event. Call this before formatting the event's line.
    *
-   * @param change says in words what is new in the state of a server, compared with that before
-   * @return what the event has changed at its server
+   * @param change describes how a server's state differs from its previous state
+   * @return the change that the event caused at its server, if any
    */
   Optional<String> take(
       RecordedEvent entry, BiFunction<ServerState, ServerState, Optional<String>> change) {
     Optional<Integer> server = entry.event().lane();
     Optional<ServerState> before = server.map(servers::of);
     servers.take(entry);
-    return before.flatMap(was -> change.apply(servers.of(server.orElseThrow()), was));
+    return before.flatMap(previous -> change.apply(servers.of(server.orElseThrow()), previous));
   }
 
-  /** What happened, with what the state of the server tells of it. */
+  /** Describes an event in light of its server's current state. */
   String what(RecordedEvent entry) {
     return partitionEnds
         .describe(entry)
-        .orElseGet(() -> words.of(entry.event(), entry.event().lane().map(servers::of)));
+        .orElseGet(() -> formatter.of(entry.event(), entry.event().lane().map(servers::of)));
   }
 
-  /** The line of an event with this description. */
+  /** Prefixes a description with the event's time, lane, term and role. */
   String line(RecordedEvent entry, String what) {
     Optional<ServerState> state = entry.event().lane().map(servers::of);
     return String.join(
         " ",
         LogLine.time(entry.nanos()),
-        StringUtils.rightPad(words.lane(entry.event()), LANE),
+        StringUtils.rightPad(formatter.lane(entry.event()), LANE_WIDTH),
         StringUtils.rightPad(
-            state.map(it -> it.term() < 0 ? "-" : "t" + it.term()).orElse(""), TERM),
-        StringUtils.rightPad(state.map(it -> it.role().label()).orElse(""), ROLE),
+            state.map(it -> it.term() < 0 ? "-" : "t" + it.term()).orElse(""), TERM_WIDTH),
+        StringUtils.rightPad(state.map(it -> it.role().label()).orElse(""), ROLE_WIDTH),
         what);
   }
 
   /** Indents a text to the last column, for lines that are not events. */
   static String remark(String text) {
-    return " ".repeat(LogLine.TIME + 1 + LANE + 1 + TERM + 1 + ROLE + 1) + text;
+    return " ".repeat(LogLine.TIME + 1 + LANE_WIDTH + 1 + TERM_WIDTH + 1 + ROLE_WIDTH + 1) + text;
   }
 
   private static void header(Writer out, Timeline timeline, RunSummary summary) throws IOException {
@@ -139,6 +139,6 @@ final class TextLog {
   }
 
   private static void comment(Writer out, String text) throws IOException {
-    out.write("# " + OneLine.of(text, HEADER_CHARACTERS) + "\n");
+    out.write("# " + OneLine.of(text, MAX_HEADER_LENGTH) + "\n");
   }
 }

@@ -35,10 +35,10 @@ import labkit.timeline.Timeline;
  */
 final class TraceEvents {
 
-  /** A thread of a process. What belongs to a whole process is written to its thread 0. */
+  /** A row in the trace. Events that belong to a whole process go on its thread 0. */
   private record Track(int process, int thread) {
 
-    /** The test itself is a client with number -1. */
+    /** The test itself is client -1. */
     static Track of(Caller caller) {
       return caller.server().isPresent()
           ? SERVERS.with(caller.number())
@@ -55,13 +55,13 @@ final class TraceEvents {
   private static final Track TEST = new Track(3, 0);
   private static final Track NETWORK = TEST.with(1);
 
-  /** The most threads of a process, so that thread numbers are unique over all processes. */
-  private static final int MOST_THREADS = 10_000;
+  /** Spaces out thread IDs, so that they are unique across processes. */
+  private static final int THREADS_PER_PROCESS = 10_000;
 
   /** The first thread for operations that overlap others of the same client. */
-  private static final int SPARE_THREADS = 5000;
+  private static final int FIRST_SPARE_THREAD = 5000;
 
-  private static final int BUFFER = 1 << 16;
+  private static final int BUFFER_BYTES = 1 << 16;
 
   private final Timeline timeline;
   private final JsonWriter out;
@@ -73,13 +73,13 @@ final class TraceEvents {
 
   /** Writes the trace, compressed with gzip. */
   static void write(Path file, Timeline timeline, RunSummary summary) throws IOException {
-    try (OutputStream bytes = new GZIPOutputStream(Files.newOutputStream(file), BUFFER);
+    try (OutputStream bytes = new GZIPOutputStream(Files.newOutputStream(file), BUFFER_BYTES);
         JsonWriter out =
             new JsonWriter(
                 new BufferedWriter(
-                    new OutputStreamWriter(bytes, StandardCharsets.UTF_8), BUFFER))) {
+                    new OutputStreamWriter(bytes, StandardCharsets.UTF_8), BUFFER_BYTES))) {
       out.beginObject().name("displayTimeUnit").value("ms").name("traceEvents").beginArray();
-      new TraceEvents(timeline, out).events();
+      new TraceEvents(timeline, out).writeEvents();
       out.endArray().name("otherData").beginObject();
       out.name("test").value(OneLine.of(timeline.recording().test()));
       out.name("seed").value(String.valueOf(timeline.recording().seed()));
@@ -90,7 +90,7 @@ final class TraceEvents {
     }
   }
 
-  private void events() throws IOException {
+  private void writeEvents() throws IOException {
     endWith(begin("M", "process_name", SERVERS, 0), "name", "servers");
     endWith(begin("M", "process_name", CLIENTS, 0), "name", "clients");
     endWith(begin("M", "process_name", TEST, 0), "name", "test");
@@ -98,26 +98,25 @@ final class TraceEvents {
     thread(NETWORK, "network");
     PageServers servers = new PageServers(timeline);
     for (PageData.Server lane : servers.lanes()) {
-      server(lane);
+      writeServer(lane);
     }
     for (Mark mark : servers.marks()) {
       Track track = mark.server() == Caller.TESTER ? TEST : SERVERS.with(mark.server());
       instant(track, mark.atMicros(), mark.text());
     }
-    // Perfetto ties an arrow to the slice that has begun last in its thread, and of events at the
-    // same time it reads the first one first. A client's operation ends with a reply, and the next
-    // one begins with a request.
+    // The order matters: Perfetto attaches an arrow to the thread's latest slice, and reads
+    // simultaneous events in file order. So write replies, then operations, then requests.
     for (RecordedRpc rpc : timeline.rpcs().all()) {
-      reply(rpc);
+      writeReply(rpc);
     }
-    operations();
+    writeOperations();
     for (RecordedRpc rpc : timeline.rpcs().all()) {
-      request(rpc);
+      writeRequest(rpc);
     }
-    test();
+    writeTestEvents();
   }
 
-  private void server(PageData.Server lane) throws IOException {
+  private void writeServer(PageData.Server lane) throws IOException {
     Track track = SERVERS.with(lane.number());
     String name = "S" + lane.number();
     thread(track, name);
@@ -136,7 +135,7 @@ final class TraceEvents {
     counter(name + " applied", lane.applied());
   }
 
-  private void request(RecordedRpc rpc) throws IOException {
+  private void writeRequest(RecordedRpc rpc) throws IOException {
     Caller from = rpc.sent().from();
     String name = rpc.request().what();
     if (rpc.lost().isPresent()) {
@@ -144,7 +143,7 @@ final class TraceEvents {
       long atMicros = rpc.lost().get().micros();
       if (from.server().isPresent()) {
         instant(Track.of(from), atMicros, text);
-      } else { // beside the operation: the arrows of its next requests would begin here
+      } else { // not on the client's track, where it would capture the arrows of later requests
         begin("i", from + " " + text, CLIENTS, atMicros).name("s").value("p").endObject();
       }
     }
@@ -155,13 +154,13 @@ final class TraceEvents {
     }
   }
 
-  private void reply(RecordedRpc rpc) throws IOException {
+  private void writeReply(RecordedRpc rpc) throws IOException {
     if (rpc.delivered().isEmpty() || rpc.answered().isEmpty()) {
       return;
     }
     Track server = SERVERS.with(rpc.sent().to());
     long answeredMicros = rpc.answered().get().micros();
-    // The time of a handler is an asynchronous slice, because several may run at the same time.
+    // Handlers are asynchronous slices, because several can run at once.
     String name = rpc.request().what();
     String handlers = "S" + server.thread + " handlers";
     begin("b", name, server, rpc.delivered().get().micros());
@@ -177,15 +176,15 @@ final class TraceEvents {
 
   // Slices of one thread must not overlap. A client has only one operation at a time, but the test
   // itself may have several.
-  private void operations() throws IOException {
-    Map<Caller, List<Track>> tracksOfClients = new HashMap<>();
+  private void writeOperations() throws IOException {
+    Map<Caller, List<Track>> tracksByClient = new HashMap<>();
     Map<Track, Long> busyUntilMicros = new HashMap<>();
-    int spare = SPARE_THREADS;
+    int spare = FIRST_SPARE_THREAD;
     for (Timeline.ClientCall call : timeline.operations().values()) {
       Caller client = Caller.client(call.called().client());
       long fromMicros = call.entry().micros();
       long toMicros = call.returned().map(end -> end.entry().micros()).orElse(timeline.endMicros());
-      List<Track> tracks = tracksOfClients.computeIfAbsent(client, _ -> new ArrayList<>());
+      List<Track> tracks = tracksByClient.computeIfAbsent(client, _ -> new ArrayList<>());
       Track free =
           tracks.stream()
               .filter(track -> busyUntilMicros.getOrDefault(track, 0L) <= fromMicros)
@@ -207,8 +206,8 @@ final class TraceEvents {
     }
   }
 
-  private void test() throws IOException {
-    EventFormatter words = new EventFormatter(timeline);
+  private void writeTestEvents() throws IOException {
+    EventFormatter formatter = new EventFormatter(timeline);
     PartitionEnds partitionEnds = new PartitionEnds(timeline);
     for (RecordedEvent entry : timeline.entries()) {
       switch (entry.event()) {
@@ -219,18 +218,18 @@ final class TraceEvents {
             Event.GroupRemoved _,
             Event.Failed _,
             Event.Judged _ ->
-            instant(TEST, entry.micros(), words.of(entry.event()));
+            instant(TEST, entry.micros(), formatter.of(entry.event()));
         case Event.Parted _, Event.NetworkSet _ ->
             instant(
                 NETWORK,
                 entry.micros(),
-                partitionEnds.describe(entry).orElseGet(() -> words.of(entry.event())));
+                partitionEnds.describe(entry).orElseGet(() -> formatter.of(entry.event())));
         default -> {}
       }
     }
   }
 
-  // ---- The format
+  // ---- Trace event format
 
   private void thread(Track track, String name) throws IOException {
     endWith(begin("M", "thread_name", track, 0), "name", name);
@@ -265,17 +264,17 @@ final class TraceEvents {
     id("message", id).name("bp").value("e").endObject();
   }
 
-  /** Begins an event. The caller adds what its kind needs, and ends it. */
+  /** Opens an event's JSON object. The caller adds the remaining fields and closes it. */
   @CanIgnoreReturnValue
   private JsonWriter begin(String kind, String name, Track track, long atMicros)
       throws IOException {
     out.beginObject().name("ph").value(kind).name("name").value(OneLine.of(name));
     out.name("pid").value(track.process);
-    out.name("tid").value(track.process * MOST_THREADS + track.thread);
+    out.name("tid").value(track.process * THREADS_PER_PROCESS + track.thread);
     return out.name("ts").value(atMicros);
   }
 
-  /** Adds what joins two events. */
+  /** Adds the ID that pairs a start event with its end event. */
   private JsonWriter id(String category, long id) throws IOException {
     return out.name("cat").value(category).name("id").value(id);
   }

@@ -22,11 +22,11 @@ class GuardedMonitorsTest {
 
   private List<String> violationsIn(Event... events) {
     GuardedMonitors monitors = new GuardedMonitors(MonitorRunner.Pace.STEADY, notes::add);
-    show(monitors, events);
+    feed(monitors, events);
     return monitors.violations().stream().map(Violation::headline).toList();
   }
 
-  private static void show(EventListener monitors, Event... events) {
+  private static void feed(EventListener monitors, Event... events) {
     for (int i = 0; i < events.length; i++) {
       monitors.take(new RecordedEvent(i, i, events[i], null));
     }
@@ -37,7 +37,7 @@ class GuardedMonitorsTest {
   }
 
   @Test
-  void aMonitorThatThrowsIsSwitchedOffAndTheOthersGoOn() {
+  void disablesOnlyTheMonitorThatThrows() {
     assertThat(violationsIn(BREAKS_ONE_MONITOR, BREAKS_ONE_MONITOR, violation("late")))
         .containsExactly("late");
     assertThat(notes)
@@ -48,17 +48,17 @@ class GuardedMonitorsTest {
   }
 
   @Test
-  void anExceptionInSharedCodeSwitchesAllOffAndKeepsEarlierViolations() {
+  void disablesAllWhenSharedCodeThrowsButKeepsEarlierViolations() {
     assertThat(violationsIn(violation("early"), BREAKS_SHARED_CODE, violation("late")))
         .containsExactly("early");
     assertThat(notes).singleElement().asString().startsWith(GuardedMonitors.NOTE + "its monitors");
   }
 
   @Test
-  void theKitsOwnTestsSeeTheException() {
+  void unguardedMonitorsRethrow() {
     EventListener unguarded = new ClusterMonitors(MonitorRunner.Pace.STEADY);
 
-    assertThatThrownBy(() -> show(unguarded, BREAKS_ONE_MONITOR))
+    assertThatThrownBy(() -> feed(unguarded, BREAKS_ONE_MONITOR))
         .hasMessage("FailedLookups threw")
         .hasCauseInstanceOf(NullPointerException.class);
   }

@@ -25,10 +25,10 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What is said of runs that were made up. People type a title and the steps of {@link MadeUpRun};
- * {@code make golden} writes the indented lines anew. They tell what is wrong, at {@code ?} or at
- * the end, and at {@code S1?} what is known of S1: its role, term, vote, log, and how much of that
- * is committed and applied. {@link #answer} has further questions.
+ * Checks the analysis of synthetic runs. You write a title and the steps of a {@link MadeUpRun},
+ * and {@code make golden} regenerates the indented answers. A {@code ?} line, or the end of the
+ * run, lists the violations. {@code S1?} shows S1's role, term, vote, log, commit index and last
+ * applied index. See {@link #answer} for the other questions.
  */
 @Tag("golden")
 class MadeUpRunsTest {
@@ -57,22 +57,22 @@ class MadeUpRunsTest {
 
   @ParameterizedTest
   @MethodSource("runs")
-  void saysWhatItHasSaid(Run known) throws IOException {
+  void matchesTheRecordedAnswers(Run known) throws IOException {
     MadeUpRun run = new MadeUpRun();
-    List<String> now = new ArrayList<>();
-    List<String> typed = known.text.lines().filter(it -> !it.startsWith(" ")).toList();
-    for (String line : typed) {
-      now.add(line);
+    List<String> actual = new ArrayList<>();
+    List<String> input = known.text.lines().filter(it -> !it.startsWith(" ")).toList();
+    for (String line : input) {
+      actual.add(line);
       if (line.endsWith("?")) {
-        answer(line, run.script()).forEach(row -> now.add("    " + row));
+        answer(line, run.script()).forEach(row -> actual.add("    " + row));
       } else if (!line.startsWith("#")) {
         run.step(line);
       }
     }
-    if (typed.stream().noneMatch(line -> line.endsWith("?"))) {
-      wrong(run.script()).forEach(row -> now.add("    " + row));
+    if (input.stream().noneMatch(line -> line.endsWith("?"))) {
+      violations(run.script()).forEach(row -> actual.add("    " + row));
     }
-    String text = String.join("\n", now);
+    String text = String.join("\n", actual);
     if (GoldenFile.isRewriting()) {
       Files.writeString(known.file, Files.readString(known.file).replace(known.text, text));
     } else {
@@ -83,7 +83,7 @@ class MadeUpRunsTest {
   private static List<String> answer(String question, Script script) {
     Timeline timeline = script.timeline();
     return switch (question) {
-      case "?" -> wrong(script);
+      case "?" -> violations(script);
       case "S0?", "S1?", "S2?" ->
           ServerTable.of(timeline).stream()
               .filter(row -> row.startsWith(question.substring(0, 2)))
@@ -111,7 +111,7 @@ class MadeUpRunsTest {
     return script.shownTo(new ClusterMonitors(MonitorRunner.Pace.STEADY));
   }
 
-  private static List<String> wrong(Script script) {
+  private static List<String> violations(Script script) {
     List<String> found =
         monitors(script).violations().stream()
             .map(it ->

@@ -9,31 +9,33 @@ import labkit.timeline.MadeUpRun;
 import labkit.timeline.Script;
 import org.junit.jupiter.api.Test;
 
-/** What the monitors say where a text cannot tell the run; {@link MadeUpRunsTest} has the rest. */
+/** The cases that the text format of {@link MadeUpRunsTest} cannot express. */
 class MonitorRunnerTest {
 
-  private static Violation firstWrongIn(Script script) {
+  private static Violation firstViolationIn(Script script) {
     return script.shownTo(new ClusterMonitors(MonitorRunner.Pace.STEADY)).violations().getFirst();
   }
 
   @Test
-  void aMistakeIsThatOfItsServerInItsGroup() {
+  void attributesAViolationToTheServerInItsGroup() {
     MadeUpRun run = new MadeUpRun();
     run.step("group 2 begins; S200 asks S201 t1 0: granted; S202 asks S201 t1 0: granted");
-    assertThat(firstWrongIn(run.script()).servers()).containsExactly(201);
+    assertThat(firstViolationIn(run.script()).servers()).containsExactly(201);
   }
 
   @Test
-  void theMethodsOfACommandAreNotCalled() {
+  void neverCallsACommandsMethods() {
     Script script = new Script().start(3);
-    script.add(new Event.Applied(0, 1, new Touchy(1))).add(new Event.Applied(1, 1, new Touchy(2)));
-    Violation violation = firstWrongIn(script);
+    script
+        .add(new Event.Applied(0, 1, new ThrowingCommand(1)))
+        .add(new Event.Applied(1, 1, new ThrowingCommand(2)));
+    Violation violation = firstViolationIn(script);
     assertThat(violation.kind()).isEqualTo(ViolationKind.STATE_MACHINE_SAFETY);
     assertThat(violation.evidence()).contains("Touchy[id=1]", "Touchy[id=2]");
   }
 
-  @SuppressWarnings("UnusedMethod") // nobody must call them
-  private record Touchy(int id) {
+  @SuppressWarnings("UnusedMethod") // they must never be called
+  private record ThrowingCommand(int id) {
 
     @Override
     public int id() {

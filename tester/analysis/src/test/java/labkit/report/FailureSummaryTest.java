@@ -33,13 +33,13 @@ class FailureSummaryTest {
   }
 
   @Test
-  void theTableIsThatOfTheMomentOfTheFailure() {
+  void tableShowsTheStateAtTheFailure() {
     script.start(3).fail("here").add(new Event.Crashed(0));
     assertThat(ServerTable.of(script.timeline())).anyMatch(line -> line.startsWith("S0      foll"));
   }
 
   @Test
-  void aSnapshotIsSeenInTheTable() {
+  void tableShowsSnapshots() {
     script.start(3).add(new Event.SnapshotApplied(0, 1_000_040));
     script.appendEntries(1, 2, 7, 11, 3, 11).accept(2, 7).add(new Event.Saved(2, 10, 10, true));
     assertGolden("servers-with-snapshots", ServerTable.of(script.timeline()));
@@ -48,7 +48,7 @@ class FailureSummaryTest {
   @Test
   void theTableSaysThatEventsWereNotKept() throws InterruptedException {
     script.start(2).add(new Event.Applied(0, 5, "x"));
-    // The log searches the stack for each event, and that of a new thread is short.
+    // The log walks the stack for each event, so use a new thread, whose stack is short.
     Event saved = new Event.Saved(0, 10, 0, false);
     Thread.startVirtualThread(() -> Collections.nCopies(60_000, saved).forEach(script::add)).join();
     assertThat(ServerTable.of(script.timeline()))
@@ -59,7 +59,7 @@ class FailureSummaryTest {
   }
 
   @Test
-  void whatIsFoldedIsCalledWhatItIs() {
+  void labelsFoldedEventsByKind() {
     script.start(6).fail("here");
     assertThat(LastEvents.of(script.timeline(), 20))
         .anyMatch(line -> line.endsWith("… 4 more starts"));
@@ -75,13 +75,13 @@ class FailureSummaryTest {
   }
 
   @Test
-  void thereIsNoTableOfNothing() {
+  void printsNothingWithoutServersOrEvents() {
     assertThat(ServerTable.of(script.call(0, "Put").timeline())).isEmpty();
     assertThat(LastEvents.of(new Script().timeline(), 10)).isEmpty();
   }
 
   @Test
-  void theLastEventsAreThoseThatMatter() {
+  void selectsTheRelevantEvents() {
     script.start(2).call(0, "Put(\"x\")").done("OK").call(1, "Get(\"x\")");
     script.requestVote(0, 1, 7, 0).vote(1, 7).appendEntries(0, 1, 7, 0, 0, 0).accept(1, 7);
     script.parted(List.of(List.of(0), List.of(1)));
@@ -93,7 +93,7 @@ class FailureSummaryTest {
   }
 
   @Test
-  void whatHappensOverAndOverIsFolded() {
+  void foldsRepeatedEvents() {
     script.start(2);
     for (int term = 1; term <= 16; term++) {
       script.requestVote(term % 2, 1 - term % 2, term, 0);
@@ -103,7 +103,7 @@ class FailureSummaryTest {
   }
 
   @Test
-  void theOperationsOfTheExplanationAreAmongTheLastEvents() {
+  void includesTheOperationsThatTheCheckerNames() {
     script.call(0, "Put(\"x\")").done("OK").call(1, "Get(\"x\")").done("old").call(2, "Get(\"y\")");
     script.add(new Event.Judged("stale read", List.of(), List.of(2)));
     assertGolden("not-linearizable", LastEvents.of(script.timeline(), 20));
@@ -117,7 +117,7 @@ class FailureSummaryTest {
   }
 
   @Test
-  void bothOfTwoConflictingAppliesAndTheSnapshotsAreAmongTheLastEvents() {
+  void includesConflictingAppliesAndSnapshots() {
     script.start(2).add(new Event.Applied(0, 5, "a")).add(new Event.Applied(0, 6, "other"));
     script.add(new Event.SnapshotApplied(1, 4)).add(new Event.Applied(1, 5, "b"));
     for (int term = 1; term <= 30; term++) {
@@ -132,7 +132,7 @@ class FailureSummaryTest {
   }
 
   @Test
-  void theOperationThatACheckHasLookedAtIsAmongTheLastEvents() {
+  void includesTheLastCompletedOperation() {
     script.start(1).call(0, "first").done("OK").call(0, "Get(\"x\")").done("wrong");
     script.fail("Wrong value");
     assertThat(LastEvents.of(script.timeline(), 8))
@@ -142,7 +142,7 @@ class FailureSummaryTest {
   }
 
   @Test
-  void anEndlessExchangeIsALine() {
+  void summarizesRepeatedRejectionsInOneLine() {
     script.start(2);
     for (int i = 0; i < 40; i++) {
       script.appendEntries(0, 1, 7, 11, 1, 0).refuse(1, 7);
@@ -153,7 +153,7 @@ class FailureSummaryTest {
   }
 
   @Test
-  void whichRpcsWereTooManyIsToldByKindAndPair() {
+  void breaksDownExcessRpcsByTypeAndLink() {
     script.start(3);
     for (int i = 0; i < 30; i++) {
       script.appendEntries(0, 1 + i % 2, 1, 0, 0, 0);

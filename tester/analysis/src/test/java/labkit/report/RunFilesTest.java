@@ -28,7 +28,7 @@ import labkit.timeline.ScriptCommand;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The files of a run; the trace as Perfetto needs it. */
+/** A run's files, and the trace format that Perfetto requires. */
 class RunFilesTest {
 
   private static final Set<String> PHASES = Set.of("M", "X", "i", "C", "s", "f", "b", "e");
@@ -37,7 +37,7 @@ class RunFilesTest {
 
   private record Trace(List<TraceEvent> traceEvents, Map<String, String> otherData) {}
 
-  /** What all events have is boxed, so that it is null if it is missing. */
+  /** Required fields are boxed, so that a missing one shows up as null. */
   private record TraceEvent(
       String ph,
       String name,
@@ -54,7 +54,7 @@ class RunFilesTest {
   private final Script script = new Script();
 
   @Test
-  void thePicturesAreNamedByTestAndSeed() throws IOException {
+  void namesFilesAfterTestAndSeed() throws IOException {
     Path target = folder.resolve("new").resolve("pictures");
     RunFiles.Files files = write(script.recording(), target, Optional.empty());
     assertThat(files.page()).isEqualTo(target.resolve("TestSomething-17.html")).isNotEmptyFile();
@@ -65,14 +65,14 @@ class RunFilesTest {
   }
 
   @Test
-  void thePageGoesWhereItIsWanted() throws IOException {
+  void writesTheTimelineToTheRequestedPath() throws IOException {
     Path page = folder.resolve("other").resolve("my.html");
     RunFiles.Files files = write(script.recording(), folder, Optional.of(page));
     assertThat(files.page()).isEqualTo(page).isNotEmptyFile();
   }
 
   @Test
-  void whatTheTestHasDoneIsAScript() throws IOException {
+  void writesAScriptThatRepeatsTheRun() throws IOException {
     script.start(3).at(0.41).add(new Event.Observed(1, 1, true));
     script.at(0.5).add(new Event.Accepted(1, 1, 1));
     script.at(0.7).parted(List.of(List.of(0, 2), List.of(1))).at(0.701).fail("no");
@@ -100,7 +100,7 @@ class RunFilesTest {
   }
 
   @Test
-  void noNameOfATestLeadsOutOfTheFolder() throws IOException {
+  void sanitizesTheTestName() throws IOException {
     RecordedRun recording = new RecordedRun("../../a b/é", -3, script.recording().log());
     RunFiles.Files files = write(recording, folder, Optional.empty());
     assertThat(files.log()).isEqualTo(folder.resolve("______a_b__--3.log"));
@@ -108,38 +108,38 @@ class RunFilesTest {
 
   @Test
   void theTraceIsValid() throws IOException {
-    aRun();
+    recordSampleRun();
     Trace trace = trace();
     assertThat(trace.traceEvents)
         .allMatch(it -> PHASES.contains(it.ph) && it.ts >= 0 && it.tid >= 0)
         .allMatch(it -> it.pid != null && it.name != null);
-    assertThat(of(trace, "X", TraceEvent::dur)).allMatch(micros -> micros >= 0);
-    assertThat(of(trace, "s", TraceEvent::id))
-        .containsExactlyInAnyOrderElementsOf(of(trace, "f", TraceEvent::id))
+    assertThat(extract(trace, "X", TraceEvent::dur)).allMatch(micros -> micros >= 0);
+    assertThat(extract(trace, "s", TraceEvent::id))
+        .containsExactlyInAnyOrderElementsOf(extract(trace, "f", TraceEvent::id))
         .doesNotHaveDuplicates()
         .isNotEmpty();
-    assertThat(of(trace, "b", TraceEvent::id))
-        .containsExactlyInAnyOrderElementsOf(of(trace, "e", TraceEvent::id))
+    assertThat(extract(trace, "b", TraceEvent::id))
+        .containsExactlyInAnyOrderElementsOf(extract(trace, "e", TraceEvent::id))
         .isNotEmpty();
   }
 
   @Test
-  void theTraceTellsWhichRunItIsAndWhatHappened() throws IOException {
-    aRun();
+  void traceIdentifiesTheRunAndItsEvents() throws IOException {
+    recordSampleRun();
     Trace trace = trace();
     assertThat(trace.otherData)
         .containsEntry("test", "TestSomething")
         .containsEntry("seed", "17")
         .containsEntry("verdict", "no")
         .containsEntry("replay", "make SEED=17 kvraft1");
-    assertThat(of(trace, "X", TraceEvent::name))
+    assertThat(extract(trace, "X", TraceEvent::name))
         .contains("leader t7", "op1 Put(\"x\"): OK", "op2 Get(\"x\"): no reply");
-    assertThat(of(trace, "i", TraceEvent::name))
+    assertThat(extract(trace, "i", TraceEvent::name))
         .contains("applied 1: x", "partition: S0 | S1", "FAILED: no")
         .anyMatch(name -> name.startsWith("requestVote t8 last 14 (t1) -> S0 lost:"));
-    assertThat(of(trace, "C", TraceEvent::name))
+    assertThat(extract(trace, "C", TraceEvent::name))
         .contains("S0 commit", "S0 applied", "S1 commit", "S0 term", "S1 term");
-    assertThat(of(trace, "M", event -> event.args.toString()))
+    assertThat(extract(trace, "M", event -> event.args.toString()))
         .contains("{\"name\":\"servers\"}", "{\"name\":\"S1\"}", "{\"name\":\"C0\"}");
   }
 
@@ -148,13 +148,13 @@ class RunFilesTest {
     script.call(-1, "Start(1)").call(-1, "Start(2)").call(-1, "Start(3)");
     script.add(new Event.Returned(2, Event.Answer.DONE, "")).call(-1, "Start(4)").at(1);
     script.add(new Event.Step("end", Event.StepResult.OK));
-    List<Integer> threads = of(trace(), "X", TraceEvent::tid);
+    List<Integer> threads = extract(trace(), "X", TraceEvent::tid);
     assertThat(threads).hasSize(4).contains(20_000);
     assertThat(threads.get(3)).isEqualTo(threads.get(1));
     assertThat(Set.copyOf(threads)).hasSize(3);
   }
 
-  /** Perfetto reads the events by time, and ties an arrow to the last slice of its thread. */
+  /** Perfetto sorts events by time, and attaches an arrow to its thread's latest slice. */
   @Test
   void arrowsBeginAndEndAtTheOperationOfTheirClient() throws IOException {
     script.start(1).at(1).call(0, "Get(\"a\")").at(1).request(0, "a").at(1);
@@ -181,7 +181,7 @@ class RunFilesTest {
             "f op2 Get(\"b\"): 2");
   }
 
-  private void aRun() {
+  private void recordSampleRun() {
     script.start(2).call(0, "Put(\"x\")").done("OK").call(1, "Get(\"x\")");
     script.appendEntries(0, 1, 7, 11, 3, 11).accept(1, 7).arrive(0);
     script.appendEntries(0, 1, 7, 14, 0, 11).accept(1, 7).lose(0, Event.Loss.REPLY_LOST);
@@ -198,8 +198,8 @@ class RunFilesTest {
     }
   }
 
-  /** A part of all events of one kind. */
-  private static <T> List<T> of(Trace trace, String phase, Function<TraceEvent, T> part) {
+  /** Extracts one field from every event in the given phase. */
+  private static <T> List<T> extract(Trace trace, String phase, Function<TraceEvent, T> part) {
     return trace.traceEvents.stream().filter(event -> event.ph.equals(phase)).map(part).toList();
   }
 

@@ -18,7 +18,6 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The events as lines. */
 @Tag("golden")
 class TextLogTest {
 
@@ -27,7 +26,7 @@ class TextLogTest {
   private final Script script = new Script();
 
   @Test
-  void eachEventIsOneLineInTheOrderOfTime() throws IOException {
+  void writesOneLinePerEventInOrder() throws IOException {
     script.start(2).at(1.305213).appendEntries(0, 1, 7, 11, 3, 11).accept(1, 7).arrive(0);
     script.requestVote(1, 0, 8, 14).lose(1, Event.Loss.REQUEST_LOST);
     script.call(0, "Put(\"x\", \"a\")").add(new Event.Returned(1, Event.Answer.MAYBE, "ErrMaybe"));
@@ -42,7 +41,7 @@ class TextLogTest {
   }
 
   @Test
-  void whatBelongsToNothingIsStillALine() throws IOException {
+  void writesOrphanedEvents() throws IOException {
     script.add(new Event.Answered(9, 0, Script.json("{'term':3}")));
     script.add(new Event.Arrived(9, Caller.server(0))).add(new Event.Delivered(8, 0));
     script.add(new Event.Returned(9, Event.Answer.REFUSED, "ErrVersion"));
@@ -50,7 +49,7 @@ class TextLogTest {
   }
 
   @Test
-  void aCopyOfARequestSaysWhoseItWas() throws IOException {
+  void namesTheSenderOfADuplicateRequest() throws IOException {
     script.start(2);
     var request = Script.json("{'term':3,'lastLogIndex':4,'lastLogTerm':2}");
     script.add(
@@ -62,7 +61,7 @@ class TextLogTest {
   }
 
   @Test
-  void getStateIsALineOnlyIfItTellsSomethingNew() throws IOException {
+  void omitsRedundantGetStateResults() throws IOException {
     script.start(1).requestVote(0, 0, 7, 0);
     script.add(new Event.Observed(0, 7, false)).add(new Event.Observed(0, 7, true));
     script.add(new Event.Observed(0, 7, true)).add(new Event.Observed(0, 8, false));
@@ -72,7 +71,7 @@ class TextLogTest {
   }
 
   @Test
-  void whatIsRefusedAgainAndAgainSaysSo() throws IOException {
+  void marksRepeatedRejections() throws IOException {
     script.start(2);
     for (int i = 0; i < 3; i++) {
       script.appendEntries(0, 1, 7, 11, 1, 0).refuse(1, 7);
@@ -82,14 +81,14 @@ class TextLogTest {
   }
 
   @Test
-  void aMessageThatIsNoneOfThePapersIsTold() throws IOException {
+  void showsTheContentsOfCustomRpcs() throws IOException {
     String data = "x".repeat(150);
     script.start(2).send(0, 1, "Raft.gossip", "{'data':'" + data + "'}");
     assertThat(written(Script.failed())).anyMatch(line -> line.contains(data));
   }
 
   @Test
-  void aLongMessageIsToldInFullIfThatIsAskedFor() throws IOException {
+  void showsLongMessagesInFullOnRequest() throws IOException {
     String data = "x".repeat(3000);
     script.start(2).send(0, 1, "Raft.gossip", "{'data':'" + data + "'}");
     assertThat(written(Script.failed())).noneMatch(line -> line.contains(data));
@@ -99,7 +98,7 @@ class TextLogTest {
   }
 
   @Test
-  void aHostileTextIsOneShortLine() throws IOException {
+  void escapesAndTruncatesText() throws IOException {
     String text = "a\u001b[2J\r\n\u2028".repeat(100_000);
     script.start(1).add(new Event.Logged(0, text, text)).add(new Event.Annotated(0, text));
     script.call(0, text).done(text).add(new Event.Applied(0, 1, text)).fail(text);
@@ -111,7 +110,7 @@ class TextLogTest {
   }
 
   @Test
-  void theDetailsOfAWarningStandBelowIt() throws IOException {
+  void printsDetailsBelowAWarning() throws IOException {
     script.start(1).add(SampleRuns.deadlock());
     assertThat(written(PASSED))
         .endsWith(
@@ -121,7 +120,7 @@ class TextLogTest {
   }
 
   @Test
-  void aCharacterIsNotCutInTwo() {
+  void neverSplitsASurrogatePair() {
     assertThat(OneLine.of("😀😀😀", 4)).isEqualTo("😀…");
     assertThat(OneLine.of("abcd", 4)).isEqualTo("abcd");
     assertThat(OneLine.of("abcde", 4)).isEqualTo("abc…");

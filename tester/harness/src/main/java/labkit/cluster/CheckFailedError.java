@@ -10,7 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 public sealed class CheckFailedError extends AssertionError permits DeadlockError {
 
-  /** Tells failures that a slow machine can cause from all others. */
+  /** Distinguishes the failures that a slow machine can cause. */
   public enum Cause {
     /** A test that measures speed found the solution too slow. */
     TOO_SLOW,
@@ -63,7 +63,9 @@ public sealed class CheckFailedError extends AssertionError permits DeadlockErro
     return isUnsafe;
   }
 
-  /** The failure of an interrupted test: some solutions interrupt all threads that they find. */
+  /**
+   * The failure for an interrupted test thread. Some solutions interrupt every thread they find.
+   */
   static CheckFailedError interrupted(InterruptedException e) {
     return new CheckFailedError(
         "one of the test's threads was interrupted; a solution may interrupt only its"
@@ -90,25 +92,25 @@ public sealed class CheckFailedError extends AssertionError permits DeadlockErro
    * exception.
    */
   public static CheckFailedError fatal(String format, @Nullable Object... args) {
-    throw failTest(new CheckFailedError(String.format(format, args)));
+    throw recordFailure(new CheckFailedError(String.format(format, args)));
   }
 
   /** Like {@link #fatal}, for a safety violation. See {@link #isUnsafe}. */
   public static CheckFailedError unsafe(String format, @Nullable Object... args) {
-    throw failTest(new CheckFailedError(String.format(format, args), true, Cause.OTHER));
+    throw recordFailure(new CheckFailedError(String.format(format, args), true, Cause.OTHER));
   }
 
   /**
    * Like {@link #fatal}, for an exceeded limit on time, messages or space. Reports offer slowness
    * or waste as the cause only for this kind of failure.
    */
-  public static CheckFailedError tooMuch(Harm of, String format, @Nullable Object... args) {
-    TestRun.current().events().shows(of);
-    Cause cause = of == Harm.TIME ? Cause.TOO_SLOW : Cause.OTHER;
-    throw failTest(new CheckFailedError(String.format(format, args), false, cause));
+  public static CheckFailedError tooMuch(Harm limited, String format, @Nullable Object... args) {
+    TestRun.current().events().shows(limited);
+    Cause cause = limited == Harm.TIME ? Cause.TOO_SLOW : Cause.OTHER;
+    throw recordFailure(new CheckFailedError(String.format(format, args), false, cause));
   }
 
-  private static CheckFailedError failTest(CheckFailedError check) {
+  private static CheckFailedError recordFailure(CheckFailedError check) {
     ThreadOwner owner = ThreadOwner.OWNER.get();
     if (owner != null && !owner.isGone()) {
       owner.testRun().fail(check);

@@ -16,7 +16,7 @@ public final class ClerkConnections {
   private final List<ClientEnd> ends;
 
   /**
-   * @param servers their names on the network
+   * @param servers the servers' network names
    */
   ClerkConnections(ClientConnections connections, EventLog events, List<String> servers) {
     this.connections = connections;
@@ -29,18 +29,18 @@ public final class ClerkConnections {
     return ends;
   }
 
-  public void confineTo(Collection<Integer> some) {
-    reach(some.stream().sorted().toList(), false);
+  public void confineTo(Collection<Integer> reachable) {
+    setReachable(reachable.stream().sorted().toList(), false);
   }
 
   public void connectAll() {
-    reach(IntStream.range(0, servers.size()).boxed().toList(), true);
+    setReachable(IntStream.range(0, servers.size()).boxed().toList(), true);
   }
 
-  private void reach(List<Integer> some, boolean areAll) {
-    events.add(new Event.Reaches(connections.client(), some, areAll));
+  private void setReachable(List<Integer> reachable, boolean areAll) {
+    events.add(new Event.Reaches(connections.client(), reachable, areAll));
     for (int i = 0; i < servers.size(); i++) {
-      connections.enable(servers.get(i), some.contains(i));
+      connections.enable(servers.get(i), reachable.contains(i));
     }
   }
 

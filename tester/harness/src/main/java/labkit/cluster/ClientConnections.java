@@ -22,8 +22,8 @@ import labrpc.Servers;
  */
 public final class ClientConnections implements Servers {
 
-  /** A network that holds an answer back has taken it from its server. */
-  private static final Duration WAY_BACK = Duration.ofMillis(1);
+  /** A delayed reply has already left its server, so it survives a crash. */
+  private static final Duration REPLY_DELAY = Duration.ofMillis(1);
 
   private final Network network;
   private final NetworkRecorder recorder;
@@ -34,7 +34,7 @@ public final class ClientConnections implements Servers {
 
   // Guarded by this.
   private final Map<String, Connection> byServer = new HashMap<>();
-  private final Set<String> crashing = new HashSet<>();
+  private final Set<String> serversAboutToCrash = new HashSet<>();
   private boolean isConnected = true;
   private boolean isClosed;
 
@@ -70,8 +70,8 @@ public final class ClientConnections implements Servers {
     ClientEnd end = network.makeEnd(name);
     network.connect(name, server);
     network.enable(name, isConnected);
-    if (crashing.contains(server)) {
-      network.holdReplies(name, WAY_BACK);
+    if (serversAboutToCrash.contains(server)) {
+      network.holdReplies(name, REPLY_DELAY);
     }
     if (isClosed) {
       network.deleteEnd(name);
@@ -111,12 +111,12 @@ public final class ClientConnections implements Servers {
     }
   }
 
-  /** Lets the later answers of a server arrive even if it crashes while they are under way. */
-  synchronized void receiveLastAnswersOf(String server) {
-    crashing.add(server);
+  /** Lets the server's future replies arrive even if it crashes while they are in flight. */
+  synchronized void keepRepliesAfterCrash(String server) {
+    serversAboutToCrash.add(server);
     Connection known = byServer.get(server);
     if (known != null && !isClosed) {
-      network.holdReplies(known.name, WAY_BACK);
+      network.holdReplies(known.name, REPLY_DELAY);
     }
   }
 
@@ -125,7 +125,7 @@ public final class ClientConnections implements Servers {
     close(byServer.keySet());
   }
 
-  /** The same in this order, in which the calls that wait are released. */
+  /** Closes the connections in the given order, which is the order in which waiting calls fail. */
   synchronized void close(Collection<String> servers) {
     isClosed = true;
     servers.forEach(server -> network.deleteEnd(connection(server).name));

@@ -93,7 +93,8 @@ public final class ClientHistory {
     OverlappingCalls.warning(recorder.operations()).ifPresent(cluster.run()::warn);
     switch (result()) {
       case CheckResult.Legal _ -> cluster.run().passed("the history is linearizable");
-      case CheckResult.Illegal _ -> CheckFailedError.unsafe(NOT_LINEARIZABLE); // explain adds why
+      case CheckResult.Illegal _ ->
+          CheckFailedError.unsafe(NOT_LINEARIZABLE); // explain() adds the reason
     }
   }
 
@@ -116,21 +117,21 @@ public final class ClientHistory {
     return new KvChecker(conditions).check(recorder.operations());
   }
 
-  /** Adds what is wrong in the history to the message of a failed check. */
+  /** Adds any linearizability violation to the message of a failed check. */
   private String explain(String failed) {
     if (!(result() instanceof CheckResult.Illegal illegal)) {
       return failed;
     }
     recorder.judged(illegal);
-    cluster.run().events().shows(Harm.DATA); // whatever the check was that noticed it
-    boolean isOfCheck = headline == Headline.CHECK && !failed.equals(NOT_LINEARIZABLE);
+    cluster.run().events().shows(Harm.DATA); // regardless of which check failed
+    boolean leadsWithCheck = headline == Headline.CHECK && !failed.equals(NOT_LINEARIZABLE);
     List<String> lines = new ArrayList<>();
-    if (isOfCheck) {
+    if (leadsWithCheck) {
       lines.add(failed);
     }
     lines.add(NOT_LINEARIZABLE + ": " + illegal.form());
     lines.addAll(illegal.explanation());
-    if (!isOfCheck && !failed.equals(NOT_LINEARIZABLE)) {
+    if (!leadsWithCheck && !failed.equals(NOT_LINEARIZABLE)) {
       lines.add("the check that failed: " + failed);
     }
     lines.add(write());
@@ -141,8 +142,7 @@ public final class ClientHistory {
   private String write() {
     TestRun run = cluster.run();
     if (run.settings().traces() != Traces.KEPT) {
-      return "the full history: run the replay command to save it"; // of a thousand seeds they fill
-      // a disk
+      return "the full history: run the replay command to save it"; // a sweep would fill the disk
     }
     Path file = Path.of("target", "history", run + "-" + run.seed() + ".jsonl");
     try {

@@ -48,11 +48,11 @@ public final class Cluster {
   private static final DateTimeFormatter LOG_TIME =
       DateTimeFormatter.ofPattern("yyyy/MM/dd HH:mm:ss", Locale.ROOT);
 
-  private static final Duration PATIENCE_FOR_ANSWERS = Duration.ofSeconds(2);
+  private static final Duration REPLY_TIMEOUT = Duration.ofSeconds(2);
 
   private final TestRun run = TestRun.current();
   private final NetworkRecorder recorder =
-      new NetworkRecorder(run.events(), run.time.openRpcs, run.crashPoints(), this::flooded);
+      new NetworkRecorder(run.events(), run.time.openRpcs, run.crashPoints(), this::onFlood);
   private final Network network = new Network(faultInjector(), recorder);
   private final OperationRecorder runningOperations = new OperationRecorder(run.events(), 0);
   private final ServerGroup servers;
@@ -63,7 +63,7 @@ public final class Cluster {
   private final Map<Integer, ServerGroup> groups = new HashMap<>();
   private final List<ServerGroup> allGroups = new ArrayList<>();
   private final List<ClientConnections> connections = new ArrayList<>();
-  private Optional<String> crashingAfterAnswer = Optional.empty();
+  private Optional<String> serverAboutToCrash = Optional.empty();
   private boolean isClosed;
 
   // Written by the thread that begins and ends the parts of the test.
@@ -79,10 +79,11 @@ public final class Cluster {
     ExtraFaults.begin(run, network, servers);
   }
 
-  /** In a simulation, the faults of the network are choices of the simulator. */
+  /** In a simulation, the simulator decides the network's faults. */
   private FaultInjector faultInjector() {
     return Simulation.isRunning()
-        ? (matter, usual, draw) -> Simulation.choose(ChoiceKind.valueOf(matter.name()), usual, draw)
+        ? (decision, usual, draw) ->
+            Simulation.choose(ChoiceKind.valueOf(decision.name()), usual, draw)
         : FaultInjector.of(run.random());
   }
 
@@ -106,7 +107,7 @@ public final class Cluster {
     return servers;
   }
 
-  // ---- more groups
+  // ---- Groups
 
   /**
    * Adds a group of servers with empty disks. Start them with {@link ServerGroup#startAll}. The
@@ -166,7 +167,7 @@ public final class Cluster {
       throw new IllegalArgumentException("group 0 cannot be removed");
     }
     ServerGroup leaving = group(group);
-    leaving.leave();
+    leaving.crashPermanently();
     synchronized (this) {
       if (groups.remove(group, leaving)) {
         run.events().add(new Event.GroupRemoved(group));
@@ -174,12 +175,12 @@ public final class Cluster {
     }
   }
 
-  /** All groups of the test, also those that have left. */
+  /** All of the test's groups, including removed ones. */
   synchronized List<ServerGroup> groups() {
     return List.copyOf(allGroups);
   }
 
-  // ---- clients
+  // ---- Clients
 
   /**
    * Creates a new client's connections, which can reach any group's servers by name.
@@ -187,10 +188,10 @@ public final class Cluster {
    * @param client the client's number
    */
   public synchronized ClientConnections makeConnections(int client) {
-    ClientConnections made = new ClientConnections(network, recorder, run, client);
-    connections.add(made);
-    crashingAfterAnswer.ifPresent(made::receiveLastAnswersOf);
-    return made;
+    ClientConnections created = new ClientConnections(network, recorder, run, client);
+    connections.add(created);
+    serverAboutToCrash.ifPresent(created::keepRepliesAfterCrash);
+    return created;
   }
 
   /** Creates connections for the test's own use. */
@@ -223,12 +224,12 @@ public final class Cluster {
    */
   public void crashAfterAnswers(int server, int answers) throws InterruptedException {
     String name = servers.serverName(server);
-    synchronized (this) { // before the answers are counted: any of them can be the last
-      crashingAfterAnswer = Optional.of(name);
-      connections.forEach(client -> client.receiveLastAnswersOf(name));
+    synchronized (this) { // before counting starts, because any reply could be the last
+      serverAboutToCrash = Optional.of(name);
+      connections.forEach(client -> client.keepRepliesAfterCrash(name));
     }
     Watch watch = run.crashPoints().watch(List.of(server), Moment.ANSWERED, answers);
-    if (!watch.await(PATIENCE_FOR_ANSWERS, servers::crash)) {
+    if (!watch.await(REPLY_TIMEOUT, servers::crash)) {
       servers.crash(server);
     }
   }
@@ -251,15 +252,15 @@ public final class Cluster {
     int first = clients.getAndAdd(count);
     return CompletableFuture.allOf(
         IntStream.range(first, first + count)
-            .mapToObj(number -> run.fork("client-" + number, () -> returned(client, number)))
+            .mapToObj(number -> run.fork("client-" + number, () -> runClient(client, number)))
             .toArray(CompletableFuture[]::new));
   }
 
-  private static @Nullable Void returned(Client client, int number) throws Exception {
+  private static @Nullable Void runClient(Client client, int number) throws Exception {
     try {
       client.run(number);
     } catch (ClientHistory.NoAnswerException _) {
-      // Its server has crashed or is cut off.
+      // The client's server has crashed or is unreachable.
     }
     return null;
   }
@@ -321,7 +322,7 @@ public final class Cluster {
 
   /** Whether faults beyond the test's own are injected. This is never so in the course's runs. */
   public boolean hasExtraFaults() {
-    return ExtraFaults.areAskedFor();
+    return ExtraFaults.areRequested();
   }
 
   /** Whether faults beyond the test's own may stall a server and make it fall behind. */
@@ -333,13 +334,13 @@ public final class Cluster {
     operations.incrementAndGet();
   }
 
-  /** Ends the test and all calls: too many of them wait for the run to end by itself. */
-  private void flooded(String complaint) {
-    run.fatal("%s", complaint);
+  /** Fails the test and aborts all calls, because there are too many to wait for. */
+  private void onFlood(String message) {
+    run.fatal("%s", message);
     network.cleanup();
   }
 
-  /** Stops the servers and the network; threads that still wait in a call are released. */
+  /** Stops the servers and the network, which releases any threads that are blocked in a call. */
   private void close() {
     synchronized (this) {
       isClosed = true;

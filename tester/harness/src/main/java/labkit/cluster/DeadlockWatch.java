@@ -7,25 +7,24 @@ import labkit.cluster.environment.RealTimeDeadlock;
 import labkit.cluster.environment.RealTimeDeadlock.Kind;
 
 /**
- * Ends a test in real time when threads of servers wait for each other.
+ * Fails a real-time test when server threads are deadlocked.
  *
- * <p>If they wait in a circle, they wait for ever, even if other threads still send heartbeats. But
- * the threads are read one after the other, so two locks in much use may look like a circle. So a
- * circle counts only if each of many samples shows it.
+ * <p>A cycle of waiting threads is fatal even if other threads still send heartbeats. Threads are
+ * sampled one at a time, though, so two busy locks can look like a cycle. A cycle therefore counts
+ * only if many consecutive samples show it.
  *
- * <p>If there is no circle, the last thread may still go on. That counts only after a long time
- * without events. Time alone proves nothing, since the computer may have been busy or suspended. So
- * this class counts its own samples instead.
+ * <p>A chain without a cycle may still resolve, so it counts only after a long time without events.
+ * That time is measured in samples, because the machine may have been busy or suspended.
  */
 final class DeadlockWatch implements AutoCloseable {
 
   private static final Duration PERIOD = Duration.ofSeconds(5);
 
-  /** After this many periods without an event, nothing goes on any more. */
+  /** A chain counts as a deadlock after this many periods without an event. */
   private static final int QUIET_PERIODS = 2;
 
-  private static final int SAMPLES_OF_A_CIRCLE = 10;
-  private static final Duration BETWEEN_SAMPLES = Duration.ofMillis(200);
+  private static final int CYCLE_SAMPLES = 10;
+  private static final Duration SAMPLE_INTERVAL = Duration.ofMillis(200);
 
   private final TestRun run;
   private final Thread thread;
@@ -51,7 +50,7 @@ final class DeadlockWatch implements AutoCloseable {
         quiet = run.events().moves() == moves ? quiet + 1 : 0;
         moves = run.events().moves();
         List<RealTimeDeadlock> found = find(run);
-        Optional<RealTimeDeadlock> lasting = RealTimeDeadlock.lasting(suspected, found);
+        Optional<RealTimeDeadlock> lasting = RealTimeDeadlock.firstPersistent(suspected, found);
         if (lasting.isPresent() && isProven(lasting.get(), quiet) && !run.isDecided()) {
           run.fail(new DeadlockError(message(lasting.get())));
         }
@@ -66,9 +65,9 @@ final class DeadlockWatch implements AutoCloseable {
     if (deadlock.kind() == Kind.CHAIN) {
       return quiet >= QUIET_PERIODS;
     }
-    for (int i = 0; i < SAMPLES_OF_A_CIRCLE; i++) {
-      Thread.sleep(BETWEEN_SAMPLES);
-      if (RealTimeDeadlock.lasting(List.of(deadlock), find(run)).isEmpty()) {
+    for (int i = 0; i < CYCLE_SAMPLES; i++) {
+      Thread.sleep(SAMPLE_INTERVAL);
+      if (RealTimeDeadlock.firstPersistent(List.of(deadlock), find(run)).isEmpty()) {
         return false;
       }
     }
@@ -76,7 +75,7 @@ final class DeadlockWatch implements AutoCloseable {
   }
 
   private static String message(RealTimeDeadlock deadlock) {
-    return deadlock.kind() == Kind.CIRCLE
+    return deadlock.kind() == Kind.CYCLE
         ? deadlock.what()
         : "no progress for %d s; %s"
             .formatted(PERIOD.multipliedBy(QUIET_PERIODS).toSeconds(), deadlock.what());
@@ -86,13 +85,13 @@ final class DeadlockWatch implements AutoCloseable {
     return RealTimeDeadlock.find(ServerThreads.of(run), run.time.openRpcs);
   }
 
-  /** A deadlock at the end of a failed test, if two samples show it. */
-  static Optional<RealTimeDeadlock> atTheEndOf(TestRun run) throws InterruptedException {
+  /** Returns a deadlock that two consecutive samples show, if any. */
+  static Optional<RealTimeDeadlock> findAfterFailure(TestRun run) throws InterruptedException {
     List<RealTimeDeadlock> first = find(run);
     if (first.isEmpty()) {
       return Optional.empty();
     }
-    Thread.sleep(BETWEEN_SAMPLES);
-    return RealTimeDeadlock.lasting(first, find(run));
+    Thread.sleep(SAMPLE_INTERVAL);
+    return RealTimeDeadlock.firstPersistent(first, find(run));
   }
 }

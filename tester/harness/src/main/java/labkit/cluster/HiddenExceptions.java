@@ -19,20 +19,20 @@ import labrpc.NetworkClosedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The exceptions that the code under test may hide. They only explain a failure, and never make a
- * test fail.
+ * Collects exceptions that the code under test may have swallowed. They help to explain a failure,
+ * but never cause one.
  *
- * <p>The JDK keeps the exception of a task in its future, where nobody may look for it. And a
- * future or a catch block may hide that a call had no effect: an RPC that nobody can execute, one
- * of an interrupted thread, or what a simulation does not support.
+ * <p>A future holds its task's exception until someone asks for it. A future or catch block can
+ * also hide a call that had no effect: an invalid RPC, an RPC from an interrupted thread, or an
+ * operation that the simulator does not support.
  *
  * <p>Threading: any thread.
  */
 final class HiddenExceptions {
 
-  private static final int MOST_NOTES = 3;
+  private static final int MAX_NOTES = 3;
 
-  /** What becomes of a task that throws. */
+  /** Whether a task is periodic, which determines the effect of its exception. */
   enum Task {
     ONCE("captured by its future, and is never printed unless your code asks for the result"),
     REPEATED("captured by its future, which stopped the periodic task");
@@ -44,7 +44,7 @@ final class HiddenExceptions {
     }
   }
 
-  /** Exceptions of the same class and place are counted together; texts and threads may differ. */
+  /** Groups exceptions by class and source location, ignoring their messages and threads. */
   private record Kind(Class<?> thrown, String place) {}
 
   private record Note(String first, int count) {
@@ -64,14 +64,13 @@ final class HiddenExceptions {
   private final Map<Kind, Note> kinds = new LinkedHashMap<>();
   private final Set<String> rpcs = new LinkedHashSet<>();
 
-  /** Such a call is wrong only if the caller does not know that it is interrupted. */
+  /** RPCs from interrupted threads, which are a bug only if the caller is unaware of it. */
   private final Set<String> interrupted = new LinkedHashSet<>();
 
-  /** Notes what the calling thread has thrown in a task of an owner. */
-  void taskThrew(Throwable thrown, Task task, ThreadOwner owner) {
+  void onTaskFailed(Throwable thrown, Task task, ThreadOwner owner) {
     Throwable cause = unwrapped(RemoteThrowable.tame(thrown));
     String place = CodePosition.firstOf(cause);
-    if (!owner.isGone() && !isUsual(cause) && !place.isEmpty()) {
+    if (!owner.isGone() && !isExpected(cause) && !place.isEmpty()) {
       String thread = new OwnedThread(Thread.currentThread(), owner).fullName();
       String what = cause.toString().lines().findFirst().orElse("");
       String text = "%s at %s in %s was %s".formatted(what, place, thread, task.fate);
@@ -87,10 +86,9 @@ final class HiddenExceptions {
     kinds.merge(kind, new Note(text, 1), (old, _) -> new Note(old.first, old.count + 1));
   }
 
-  /** An RPC was not executed. */
-  synchronized void notSent(String method, Exception why) {
+  synchronized void onRpcNotSent(String method, Exception why) {
     Set<String> all = why instanceof InterruptedException ? interrupted : rpcs;
-    if (all.size() < MOST_NOTES) {
+    if (all.size() < MAX_NOTES) {
       String place = CodePosition.firstOf(why);
       all.add(
           "an RPC was not executed: %s%s: %s"
@@ -99,15 +97,15 @@ final class HiddenExceptions {
   }
 
   /**
-   * A few lines about tasks, and a few about calls that are not reported yet.
+   * Returns a few notes about failed tasks and calls that the failure does not already mention.
    *
-   * @param failure null if the test has passed: then only calls that are surely wrong count
+   * @param failure null if the test passed, in which case only certainly invalid calls are noted
    */
   synchronized List<String> notes(@Nullable Throwable failure) {
     List<String> notes = new ArrayList<>();
     List<String> calls = new ArrayList<>(rpcs);
     if (failure != null) {
-      kinds.values().stream().limit(MOST_NOTES).map(Note::line).forEach(notes::add);
+      kinds.values().stream().limit(MAX_NOTES).map(Note::line).forEach(notes::add);
       calls.addAll(interrupted);
     }
     if (Simulation.isRunning()) {
@@ -116,7 +114,7 @@ final class HiddenExceptions {
     String reported = failure + " " + notes;
     calls.stream()
         .filter(call -> !reported.contains(call.substring(call.lastIndexOf(": ") + 2)))
-        .limit(MOST_NOTES)
+        .limit(MAX_NOTES)
         .forEach(call -> notes.add("note: " + call));
     return notes;
   }
@@ -130,8 +128,8 @@ final class HiddenExceptions {
     return cause;
   }
 
-  /** Whether it is usual when a server stops, has ended the test, or is a call without effect. */
-  private static boolean isUsual(@Nullable Throwable thrown) {
+  /** Whether the exception is normal at shutdown, or is already reported in another way. */
+  private static boolean isExpected(@Nullable Throwable thrown) {
     return thrown instanceof InterruptedException
         || thrown instanceof CancellationException
         || thrown instanceof NetworkClosedException

@@ -33,9 +33,9 @@ public abstract class LinkedServers {
 
   private final NetworkRecorder recorder;
 
-  // All below are guarded by this.
+  // The fields below are guarded by this.
 
-  /** The names of the ends by which each server calls all others and itself; none if it is down. */
+  /** Each server's endpoint names, one per peer including itself. Empty while it is down. */
   private final List<List<String>> ends;
 
   /** Whether the link from one server to another is enabled. */
@@ -106,22 +106,22 @@ public abstract class LinkedServers {
     return all().stream().filter(this::hasLinks).toList();
   }
 
-  /** Makes the links by which a server that starts calls all others and itself. */
+  /** Creates a starting server's endpoints, one per peer including itself. */
   final List<ClientEnd> addLinks(int server) {
     List<String> names = new ArrayList<>();
-    List<ClientEnd> made = new ArrayList<>();
+    List<ClientEnd> created = new ArrayList<>();
     for (int to = 0; to < size; to++) {
       String name = Cluster.randomName(run.random());
       names.add(name);
       recorder.addEnd(name, Caller.server(id(server)));
-      made.add(network.makeEnd(name));
+      created.add(network.makeEnd(name));
       network.connect(name, serverName(to));
     }
     ends.set(server, names);
-    return made;
+    return created;
   }
 
-  /** Takes a server that stops off the network. {@link #recordSides} must follow. */
+  /** Takes a stopping server off the network. Call {@link #recordSides} afterward. */
   final void removeLinks(int server) {
     cutOff(server);
     network.deleteServer(serverName(server));
@@ -129,7 +129,7 @@ public abstract class LinkedServers {
     ends.set(server, List.of());
   }
 
-  // ---- cuts
+  // ---- Partitions
 
   /** Connects a server to all connected servers. */
   public void connect(int server) {
@@ -225,12 +225,12 @@ public abstract class LinkedServers {
     return haveBeenCut;
   }
 
-  /** Records which servers reach each other, if that has changed and there is or was a cut. */
+  /** Records a partition event if connectivity has changed and there is or was a partition. */
   final void recordSides() {
     List<List<Integer>> now = new ArrayList<>();
-    List<Integer> left = new ArrayList<>(running());
-    while (!left.isEmpty()) {
-      now.add(takeSide(left));
+    List<Integer> remaining = new ArrayList<>(running());
+    while (!remaining.isEmpty()) {
+      now.add(removeComponent(remaining));
     }
     haveBeenCut |= now.size() > 1;
     if (!now.equals(sides) && (now.size() > 1 || sides.size() > 1)) {
@@ -239,25 +239,25 @@ public abstract class LinkedServers {
     sides = now;
   }
 
-  /** Removes the first server, and all that it reaches even through others; returns their ids. */
-  private List<Integer> takeSide(List<Integer> left) {
-    List<Integer> side = new ArrayList<>(List.of(left.removeFirst()));
+  /** Removes the first server's connected component from the list, and returns its IDs. */
+  private List<Integer> removeComponent(List<Integer> remaining) {
+    List<Integer> side = new ArrayList<>(List.of(remaining.removeFirst()));
     for (int i = 0; i < side.size(); i++) {
       int from = side.get(i);
-      side.addAll(left.stream().filter(to -> enabled[from][to] && enabled[to][from]).toList());
-      left.removeAll(side);
+      side.addAll(remaining.stream().filter(to -> enabled[from][to] && enabled[to][from]).toList());
+      remaining.removeAll(side);
     }
     return side.stream().sorted().map(this::id).toList();
   }
 
-  // ---- faults of single links
+  // ---- Faults on single links
 
   /**
    * Sets whether everything that one server sends to another is lost. The opposite direction is
    * unaffected. The setting survives later connects and partitions.
    */
   public synchronized void cutOneWay(int from, int to, boolean isCut) {
-    // One of them may be down when the cut is healed.
+    // Either server may be down by the time the cut is healed.
     if (hasLinks(from)) {
       network.loseRequests(ends.get(from).get(to), isCut);
     }

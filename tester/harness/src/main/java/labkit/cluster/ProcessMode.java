@@ -13,7 +13,7 @@ public record ProcessMode(Which which, int debugPort, int debugged) {
   /** Everything in one JVM. */
   public static final ProcessMode NONE = new ProcessMode(Which.NONE, 0, -1);
 
-  private static final Duration WHILE_DEBUGGING = Duration.ofHours(8);
+  private static final Duration DEBUG_TIMEOUT = Duration.ofHours(8);
 
   public enum Which {
     NONE,
@@ -34,7 +34,7 @@ public record ProcessMode(Which which, int debugPort, int debugged) {
 
   /** Returns the given timeout, or a much longer one if a debugger may be attached. */
   public Duration patience(Duration limit) {
-    return debugPort > 0 ? WHILE_DEBUGGING : limit;
+    return debugPort > 0 ? DEBUG_TIMEOUT : limit;
   }
 
   String toText() {

@@ -9,8 +9,8 @@ import org.jspecify.annotations.Nullable;
 import raft.Persister;
 
 /**
- * A server instance in real time. Its code runs on threads of this process, which can only be asked
- * to stop; or its factory has put it into a process of its own, which is killed.
+ * A server instance in a real-time test. It runs either on threads of this process, which can only
+ * be asked to stop, or in its own process, which is killed.
  */
 final class RealTimeInstance extends ServerInstance {
 
@@ -19,8 +19,8 @@ final class RealTimeInstance extends ServerInstance {
   /** Null if this instance runs in this process. */
   private volatile @Nullable ProcessControl process;
 
-  /** The complaint about kill(), if {@link #leaveDisk} has called it. */
-  private Optional<CheckFailedError> complaint = Optional.empty();
+  /** Set if {@link #detach} called kill() and it failed. */
+  private Optional<CheckFailedError> killFailure = Optional.empty();
 
   RealTimeInstance(String name, int server, TestRun run, Persister disk, List<ClientEnd> peers) {
     super(name, server, run, disk, peers);
@@ -29,7 +29,7 @@ final class RealTimeInstance extends ServerInstance {
   @Override
   public void setControl(ProcessControl control) {
     process = control;
-    if (isGone()) { // while it was starting: the test is over
+    if (isGone()) { // the test ended while the server was starting
       control.end();
     }
   }
@@ -41,23 +41,23 @@ final class RealTimeInstance extends ServerInstance {
 
   @Override
   <T> Optional<T> ask(Supplier<T> question) {
-    Optional<T> answer = ServerGroup.askTheDead(() -> own(question));
+    Optional<T> answer = ServerGroup.askTheDead(() -> callAsOwner(question));
     return isCrashed ? Optional.empty() : answer;
   }
 
   @Override
-  Persister leaveDisk(Ending ending) {
+  Persister detach(StopMode ending) {
     ProcessControl control = process;
     if (control != null) {
-      complaint = ending == Ending.CRASH ? Optional.empty() : callKill();
+      killFailure = ending == StopMode.CRASH ? Optional.empty() : callKill();
       control.end();
     }
-    isCrashed = ending == Ending.CRASH;
-    return super.leaveDisk(ending);
+    isCrashed = ending == StopMode.CRASH;
+    return super.detach(ending);
   }
 
   @Override
-  Optional<CheckFailedError> stop(Ending ending) {
-    return stopThreads(() -> complaint.or(this::callKill));
+  Optional<CheckFailedError> stop(StopMode ending) {
+    return stopThreads(() -> killFailure.or(this::callKill));
   }
 }

@@ -12,7 +12,7 @@ import shardkv.ShardController;
  */
 public final class RecordedControllers {
 
-  /** The clerks' operations are numbered from 0. */
+  /** Avoids the clerks' operation numbers, which start at 0. */
   private static final int FIRST_OPERATION = 2_000_000;
 
   private final OperationRecorder operations;

@@ -35,7 +35,7 @@ public record RunSettings(
 
   public static final Duration LIMIT = Duration.ofSeconds(120);
 
-  private static final Duration TIME_OF_ATTACK = Duration.ofSeconds(60);
+  private static final Duration ATTACK_TIME = Duration.ofSeconds(60);
   private static final int SEED_BOUND = 1_000_000_000;
 
   // The names of JUnit's configuration parameters.
@@ -47,18 +47,17 @@ public record RunSettings(
     topics = Set.copyOf(topics);
   }
 
-  /** Settings without an attack. */
   public RunSettings(
       long seed, Set<String> topics, Traces traces, ProcessMode processes, Duration limit) {
     this(seed, topics, traces, processes, limit, Optional.empty(), Optional.empty());
   }
 
-  /** Settings with the usual time limit of a test. */
+  /** Creates settings with the default time limit. */
   public RunSettings(long seed, Set<String> topics, Traces traces, ProcessMode processes) {
     this(seed, topics, traces, processes, processes.patience(LIMIT));
   }
 
-  /** The same with everything in this process. */
+  /** Creates settings that run everything in this process. */
   public RunSettings(long seed, Set<String> topics, Traces traces) {
     this(seed, topics, traces, ProcessMode.NONE);
   }
@@ -67,33 +66,33 @@ public record RunSettings(
     return new RunSettings(seed, topics, others, processes, limit, attack, script);
   }
 
-  /** The same with the limit of a test class, if that is longer than the usual one. */
+  /** Returns a copy with the test class's time limit, if that is longer than the default. */
   RunSettings withLimitOf(Class<?> testClass) {
-    LabTest its = testClass.getAnnotation(LabTest.class);
-    Duration more =
-        its == null ? Duration.ZERO : Duration.ofSeconds(its.limitSeconds()).minus(LIMIT);
-    return more.isPositive()
-        ? new RunSettings(seed, topics, traces, processes, limit.plus(more), attack, script)
+    LabTest annotation = testClass.getAnnotation(LabTest.class);
+    Duration extra =
+        annotation == null
+            ? Duration.ZERO
+            : Duration.ofSeconds(annotation.limitSeconds()).minus(LIMIT);
+    return extra.isPositive()
+        ? new RunSettings(seed, topics, traces, processes, limit.plus(extra), attack, script)
         : this;
   }
 
-  /** The same with another seed. */
   public RunSettings with(long otherSeed) {
     return new RunSettings(otherSeed, topics, traces, processes, limit, attack, script);
   }
 
-  /** The same for a test that runs this script. */
-  public RunSettings with(Optional<ScriptFile> itsScript) {
-    return new RunSettings(seed, topics, traces, processes, limit, attack, itsScript);
+  public RunSettings with(Optional<ScriptFile> newScript) {
+    return new RunSettings(seed, topics, traces, processes, limit, attack, newScript);
   }
 
-  /** The same run until an attack begins, which gets some time of its own. */
-  public RunSettings with(AttackPlan itsAttack) {
-    Duration longer = limit.plus(TIME_OF_ATTACK);
-    return new RunSettings(seed, topics, traces, processes, longer, Optional.of(itsAttack), script);
+  /** Returns a copy that adds targeted fault injection, and extra time for it. */
+  public RunSettings with(AttackPlan newAttack) {
+    Duration longer = limit.plus(ATTACK_TIME);
+    return new RunSettings(seed, topics, traces, processes, longer, Optional.of(newAttack), script);
   }
 
-  /** Settings with this seed that print no lines of the solution's log and keep all traces. */
+  /** Creates settings that print none of the solution's log and keep all traces. */
   public static RunSettings withSeed(long seed) {
     return new RunSettings(seed, Set.of(), Traces.KEPT, ProcessMode.NONE);
   }
@@ -102,7 +101,7 @@ public record RunSettings(
     return withSeed(new Random().nextInt(SEED_BOUND));
   }
 
-  /** Parses a list of topics with commas between them. */
+  /** Parses a comma-separated list of topics. */
   public static Set<String> topics(String list) {
     return Stream.of(list.split(","))
         .map(String::strip)
@@ -110,13 +109,13 @@ public record RunSettings(
         .collect(Collectors.toUnmodifiableSet());
   }
 
-  /** These settings as parameters of JUnit, for a test that JUnit runs. */
+  /** Encodes these settings as JUnit configuration parameters. */
   public Map<String, String> asParameters() {
     return Map.of(
         SEED, Long.toString(seed), TOPICS, String.join(",", topics), PROCESSES, processes.toText());
   }
 
-  /** Reads such parameters. A test that an editor runs has none. */
+  /** Decodes {@link #asParameters}. A test that is run from an IDE has no parameters. */
   public static RunSettings ofParameters(Function<String, Optional<String>> parameters) {
     RunSettings settings =
         parameters

@@ -4,7 +4,7 @@ import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
-/** A call of the student's code on a thread of its server, and the future of its result. */
+/** A call into the student's code on one of its server's threads, and the call's result. */
 record ServerCall<T>(Supplier<T> code, CompletableFuture<Optional<T>> result) implements Runnable {
 
   ServerCall(Supplier<T> code) {
@@ -16,17 +16,17 @@ record ServerCall<T>(Supplier<T> code, CompletableFuture<Optional<T>> result) im
     try {
       result.complete(Optional.of(code.get()));
     } catch (Throwable failure) {
-      describe(failure);
+      probeToString(failure);
       result.completeExceptionally(failure);
     }
   }
 
-  /** Asks for its text here first: that may never end, and the future asks on the test's thread. */
-  private static void describe(Throwable failure) {
+  /** A student's toString() may hang, so try it here before the test's thread calls it. */
+  private static void probeToString(Throwable failure) {
     try {
       String _ = failure.toString();
     } catch (Throwable _) {
-      // It will be thrown again when the test asks.
+      // The test will hit the same exception when it calls toString().
     }
   }
 
@@ -35,7 +35,7 @@ record ServerCall<T>(Supplier<T> code, CompletableFuture<Optional<T>> result) im
     result.complete(Optional.empty());
   }
 
-  /** The exception of a call without its wrapper, so that it shows the student's frames. */
+  /** Unwraps a call's exception, so that its stack trace shows the student's frames. */
   static RuntimeException unwrapped(Exception wrapping) {
     return switch (wrapping.getCause()) {
       case RuntimeException e -> e;

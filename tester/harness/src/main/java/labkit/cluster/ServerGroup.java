@@ -14,7 +14,7 @@ import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import labkit.ProcessGoneException;
 import labkit.cluster.ProcessMode.Which;
-import labkit.cluster.ServerInstance.Ending;
+import labkit.cluster.ServerInstance.StopMode;
 import labkit.cluster.environment.NetworkRecorder;
 import labkit.events.Event;
 import labkit.events.ServerId;
@@ -40,13 +40,13 @@ public final class ServerGroup extends LinkedServers {
   private final ServerFactory factory;
   private final BlockingQueue<ProgramEnd> programEnds = new LinkedBlockingQueue<>();
 
-  // All guarded by this.
+  // The fields below are guarded by this.
   private final @Nullable ServerInstance[] instances;
   private final Persister[] disks;
   private final int[] applied;
   private boolean haveCrashed;
   private boolean isClosed;
-  private boolean isNoted;
+  private boolean hasPrintedProcessNote;
 
   ServerGroup(
       TestRun run,
@@ -96,14 +96,14 @@ public final class ServerGroup extends LinkedServers {
    */
   public <T> T callAsService(int server, Supplier<T> call) {
     ServerInstance instance = instance(server);
-    return instance == null ? call.get() : instance.own(call);
+    return instance == null ? call.get() : instance.callAsOwner(call);
   }
 
   private synchronized @Nullable ServerInstance instance(int server) {
     return instances[server];
   }
 
-  // ---- start and stop
+  // ---- Starting and stopping
 
   /** Starts a stopped server from its disk, and connects it to all connected servers. */
   public void start(int server) {
@@ -114,7 +114,7 @@ public final class ServerGroup extends LinkedServers {
   public synchronized void start(int server, Collection<Integer> others) {
     ServerInstance instance = prepare(server);
     instance.start(factory);
-    join(instance, others);
+    connectStarted(instance, others);
   }
 
   /** Starts all servers. Separate processes are slow to start, so they start in parallel. */
@@ -135,7 +135,7 @@ public final class ServerGroup extends LinkedServers {
     } catch (CompletionException e) {
       throw ServerCall.unwrapped(e);
     }
-    starting.forEach(instance -> join(instance, all()));
+    starting.forEach(instance -> connectStarted(instance, all()));
   }
 
   private boolean hasProcesses() {
@@ -166,10 +166,9 @@ public final class ServerGroup extends LinkedServers {
     return instance;
   }
 
-  /** Puts a server that has started on the network. */
-  private void join(ServerInstance instance, Collection<Integer> others) {
-    if (!isNoted && hasProcesses() && instance.process() == null) {
-      isNoted = true;
+  private void connectStarted(ServerInstance instance, Collection<Integer> others) {
+    if (!hasPrintedProcessNote && hasProcesses() && instance.process() == null) {
+      hasPrintedProcessNote = true;
       TestOutput.print(
           ("note: %s does not run in its own process, because its ServerFactory uses"
                   + " objects from the test")
@@ -177,10 +176,10 @@ public final class ServerGroup extends LinkedServers {
     }
     network.addServer(instance.toString(), instance.services);
     connect(ServerId.numberOf(instance.server()), others);
-    instance.runProgram(() -> run.forkOutside("end of " + instance, () -> end(instance, true)));
+    instance.runProgram(() -> run.forkFromServer("end of " + instance, () -> end(instance, true)));
   }
 
-  // ---- programs
+  // ---- Programs
 
   /**
    * Reports that a server's program has ended.
@@ -204,11 +203,11 @@ public final class ServerGroup extends LinkedServers {
     if (!(ThreadOwner.current() instanceof ServerInstance instance)) {
       throw new IllegalStateException("exit() must be called by a server's code, not by the test");
     }
-    run.forkOutside("exit of " + instance, () -> end(instance, false));
+    run.forkFromServer("exit of " + instance, () -> end(instance, false));
     try {
       Thread.sleep(Duration.ofDays(1));
     } catch (InterruptedException _) {
-      // In real time, this thread goes on after the crash.
+      // In real time, this thread survives the crash.
     }
     throw new ProcessGoneException();
   }
@@ -218,14 +217,14 @@ public final class ServerGroup extends LinkedServers {
     if (instances[server] == instance) {
       Event how =
           hasReturned ? new Event.Ended(instance.server()) : new Event.Crashed(instance.server());
-      stop(server, Ending.CRASH, how).ifPresent(run::fail);
+      stop(server, StopMode.CRASH, how).ifPresent(run::fail);
       programEnds.add(new ProgramEnd(server, hasReturned));
     }
   }
 
   /** Crashes a server. Its disk survives, and nothing that it does afterward has any effect. */
   public synchronized void crash(int server) {
-    stopOrFail(server, Ending.CRASH);
+    stopOrFail(server, StopMode.CRASH);
   }
 
   public synchronized void crashAll() {
@@ -237,41 +236,40 @@ public final class ServerGroup extends LinkedServers {
    * into their code can return.
    */
   public synchronized void shutDownAll() {
-    running().forEach(server -> stopOrFail(server, Ending.SHUT_DOWN));
+    running().forEach(server -> stopOrFail(server, StopMode.SHUT_DOWN));
   }
 
-  private void stopOrFail(int server, Ending ending) {
-    Optional<CheckFailedError> complaint = stop(server, ending, new Event.Crashed(id(server)));
-    if (complaint.isPresent()) {
-      throw complaint.get();
+  private void stopOrFail(int server, StopMode ending) {
+    Optional<CheckFailedError> killFailure = stop(server, ending, new Event.Crashed(id(server)));
+    if (killFailure.isPresent()) {
+      throw killFailure.get();
     }
   }
 
-  /** Stops all servers at the end of the test; a complaint is only a warning now. */
+  /** Stops all servers at the end of the test, when a failing kill() is only a warning. */
   synchronized void close() {
     isClosed = true;
     for (int server : running()) {
-      stop(server, Ending.TEST_OVER, new Event.Crashed(id(server)))
-          .ifPresent(complaint -> run.warn(String.valueOf(complaint.getMessage())));
+      stop(server, StopMode.TEST_OVER, new Event.Crashed(id(server)))
+          .ifPresent(killFailure -> run.warn(String.valueOf(killFailure.getMessage())));
     }
   }
 
-  /** Crashes all servers for good. */
-  synchronized void leave() {
+  synchronized void crashPermanently() {
     isClosed = true;
     crashAll();
   }
 
-  private Optional<CheckFailedError> stop(int server, Ending ending, Event event) {
+  private Optional<CheckFailedError> stop(int server, StopMode ending, Event event) {
     ServerInstance instance = instances[server];
     if (instance == null) {
       return Optional.empty();
     }
-    if (ending != Ending.CRASH) {
-      resume(server); // it has something to do when it ends
+    if (ending != StopMode.CRASH) {
+      resume(server); // a paused server could not run kill()
     }
     removeLinks(server);
-    disks[server] = instance.leaveDisk(ending);
+    disks[server] = instance.detach(ending);
     applied[server] = applied(server);
     instances[server] = null;
     haveCrashed = true;
@@ -311,7 +309,7 @@ public final class ServerGroup extends LinkedServers {
     return instance == null ? applied[server] : Math.max(applied[server], instance.service.index());
   }
 
-  // ---- disks
+  // ---- Disks
 
   public synchronized int snapshotSize(int server) {
     return disks[server].snapshotSize();

@@ -19,32 +19,29 @@ import org.jspecify.annotations.Nullable;
 import raft.Persister;
 
 /**
- * A server from its start to its crash: what an operating system's process is in the course. A
- * server that starts again is a new instance. All threads of the server have it as their owner.
+ * One incarnation of a server, from its start to its crash, like a process in the Go labs. A
+ * restart creates a new instance. The instance owns all of the server's threads.
  */
 abstract sealed class ServerInstance extends ThreadOwner
     permits RealTimeInstance, SimulatedInstance {
 
-  /** How a server instance ends. */
-  enum Ending {
-    /** By a power failure. */
+  enum StopMode {
+    /** Stops abruptly, as in a power failure. */
     CRASH,
     /** The student's code is asked to stop. */
     SHUT_DOWN,
-    /** The same at the end of the test. */
+    /** Like SHUT_DOWN, at the end of the test. */
     TEST_OVER
   }
 
-  /** How the names of the threads begin that handle requests. */
-  static final String HANDLER = "handler";
+  static final String HANDLER_THREAD_PREFIX = "handler";
 
-  /** A start that takes longer does long-running work, or hangs; its contract forbids both. */
+  /** The contracts require both starting and kill() to return promptly. */
   private static final Duration START_LIMIT = Duration.ofSeconds(10);
 
-  /** A kill() that takes longer does not return promptly, as its contract says. */
   private static final Duration KILL_LIMIT = Duration.ofSeconds(2);
 
-  private static final Duration ONCE_MORE = Duration.ofMillis(500);
+  private static final Duration RECHECK_INTERVAL = Duration.ofMillis(500);
 
   private final String name;
   private final int server;
@@ -64,26 +61,28 @@ abstract sealed class ServerInstance extends ThreadOwner
   private volatile Optional<Program> program = Optional.empty();
 
   /**
-   * @param server its {@link ServerId}
-   * @param disk the disk of the instance before; this one gets a copy of it
-   * @param peers one end for each server of the group
+   * @param server the {@link ServerId}
+   * @param disk the previous instance's disk, which is copied
+   * @param peers one endpoint for each server in the group
    */
   ServerInstance(String name, int server, TestRun run, Persister disk, List<ClientEnd> peers) {
     this.name = name;
     this.server = server;
     this.run = run;
-    this.disk = own(disk::copy);
+    this.disk = callAsOwner(disk::copy);
     this.peers = peers;
-    services = new Server(task -> newThread(Thread.ofVirtual(), HANDLER + " of " + name, task));
+    services =
+        new Server(
+            task -> newThread(Thread.ofVirtual(), HANDLER_THREAD_PREFIX + " of " + name, task));
   }
 
-  /** Starts the student's code. Throws what that code throws. */
+  /** Starts the student's code, and rethrows anything that it throws. */
   void start(ServerFactory factory) {
     try {
       callWithLimit(
           "start " + name,
           "starting " + name,
-          () -> startOnItsThread(factory),
+          () -> createReplica(factory),
           run.settings().processes().patience(START_LIMIT));
     } catch (ExecutionException e) {
       throw ServerCall.unwrapped(e);
@@ -96,7 +95,7 @@ abstract sealed class ServerInstance extends ThreadOwner
     }
   }
 
-  private void startOnItsThread(ServerFactory factory) {
+  private void createReplica(ServerFactory factory) {
     ServerFactory.Replica replica = factory.start(peers, ServerId.numberOf(server), disk);
     UncaughtExceptions.install();
     kill = replica.kill();
@@ -104,20 +103,22 @@ abstract sealed class ServerInstance extends ThreadOwner
     if (this instanceof SimulatedInstance simulated) {
       simulated.host.publish();
     }
-    if (gone) { // while it was starting: the test is over
+    if (gone) { // the test ended while the server was starting
       kill.run();
     }
     replica.services().forEach(services::addService);
     replica
         .raft()
         .ifPresent(raft ->
-            Thread.ofVirtual().name(StateSampler.NAME + name).start(new StateSampler(this, raft)));
+            Thread.ofVirtual()
+                .name(StateSampler.THREAD_NAME_PREFIX + name)
+                .start(new StateSampler(this, raft)));
   }
 
   /**
-   * Runs the program of the server, if it has one.
+   * Runs the server's main program, if it has one.
    *
-   * @param atEnd is called on a thread of the server when the program has returned
+   * @param atEnd runs on the program's thread after the program returns
    */
   void runProgram(Runnable atEnd) {
     if (program.isEmpty()) {
@@ -137,9 +138,9 @@ abstract sealed class ServerInstance extends ThreadOwner
   }
 
   /**
-   * Calls the student's code on a thread of this server, so that it cannot hang the test. It is a
-   * platform thread, because virtual threads that never block could keep a virtual one from
-   * running. The limit counts only the time that the code had to run.
+   * Calls the student's code on a new thread, so that it cannot hang the test. A platform thread is
+   * used, because spinning virtual threads could starve a virtual one. Only time in which the code
+   * could run counts toward the limit.
    *
    * @throws CheckFailedError if the code does not return in time
    */
@@ -160,63 +161,59 @@ abstract sealed class ServerInstance extends ThreadOwner
         return;
       } catch (TimeoutException _) {
         ProcessControl process = process();
-        if (process == null || process.hasHad(limit, begin)) {
+        if (process == null || process.hasRunFor(limit, begin)) {
           throw new CheckFailedError(
               "%s did not return within %d s%s"
                   .formatted(what, limit.toSeconds(), run.otherProcesses().placesOf(name)),
               thread.getStackTrace());
         }
-        next = ONCE_MORE;
+        next = RECHECK_INTERVAL;
       }
     }
   }
 
   /**
-   * Calls the student's code for the test. Threads that it starts belong to this server.
+   * Calls the student's code on the test's behalf. Threads that it starts belong to this server.
    *
-   * @return the answer; empty if the server is paused, or has crashed meanwhile
+   * @return the result, or empty if the server is paused or crashes during the call
    */
   abstract <T> Optional<T> ask(Supplier<T> question);
 
-  /** Its process; null if it has none of its own. */
+  /** The instance's own process, or null if it runs in this one. */
   @Nullable ProcessControl process() {
     return null;
   }
 
-  // ---- the end
+  // ---- Stopping
 
   /**
-   * Ends this instance for everybody else: nothing that it does from now on counts. The network
-   * must have been cut before, and {@link #stop} must follow.
+   * Makes the test ignore everything that this instance does from now on. Disconnect it first, and
+   * call {@link #stop} afterward.
    *
-   * @return the disk as it is at this moment, for the next instance
+   * @return a copy of the disk for the next instance
    */
-  Persister leaveDisk(Ending ending) {
-    gone = true; // before the copy: what counts as applied must be on the copied disk
+  Persister detach(StopMode mode) {
+    gone = true; // first, so that everything recorded as applied is on the copy
     return disk.copy();
   }
 
-  /**
-   * Stops the student's code.
-   *
-   * @return a complaint if kill() did not return, or threw
-   */
-  abstract Optional<CheckFailedError> stop(Ending ending);
+  /** Stops the student's code, and returns a failure if kill() hung or threw. */
+  abstract Optional<CheckFailedError> stop(StopMode mode);
 
-  /** Asks the threads to end: first by {@code killing}, then by interrupts. */
-  final Optional<CheckFailedError> stopThreads(Supplier<Optional<CheckFailedError>> killing) {
-    run.crashPoints().isOver(server);
-    Optional<CheckFailedError> complaint = killing.get();
+  /** Asks the threads to stop, first with {@code killer} and then with interrupts. */
+  final Optional<CheckFailedError> stopThreads(Supplier<Optional<CheckFailedError>> killer) {
+    run.crashPoints().onServerStopped(server);
+    Optional<CheckFailedError> killFailure = killer.get();
     ServerThreads.interrupt(this);
-    return complaint;
+    return killFailure;
   }
 
   final Optional<CheckFailedError> callKill() {
     try {
       callWithLimit("kill " + name, "kill() of " + name, kill, KILL_LIMIT);
       return Optional.empty();
-    } catch (CheckFailedError tooLate) {
-      return Optional.of(tooLate);
+    } catch (CheckFailedError timeout) {
+      return Optional.of(timeout);
     } catch (ExecutionException e) {
       CheckFailedError failure =
           new CheckFailedError("kill() of %s failed: %s".formatted(name, e.getCause()));
@@ -228,7 +225,7 @@ abstract sealed class ServerInstance extends ThreadOwner
     }
   }
 
-  // ---- the owner of threads
+  // ---- ThreadOwner
 
   @Override
   public int server() {

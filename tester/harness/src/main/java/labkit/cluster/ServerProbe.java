@@ -14,29 +14,28 @@ import org.jspecify.annotations.Nullable;
 import trace.Probe;
 
 /**
- * Records what servers report in the events of the test, and prints the requested lines of their
- * log. It reports for the server of the calling thread, unless it was made for one instance.
+ * Records what servers report as events, and prints the requested topics of their logs. Reports are
+ * attributed to the calling thread's server, unless the probe is bound to one instance.
  */
 final class ServerProbe extends Probe {
 
   private static final String ALL = "all";
 
-  /** How many bytes of a saved state the monitors see: enough for the term and the vote. */
-  private static final int WRITTEN_BYTES = 80;
+  /** How much of a persisted state the monitors see, which is enough for the term and vote. */
+  private static final int STATE_PREFIX_BYTES = 80;
 
   private final EventLog events;
 
-  /** The topics of the servers' logs to print. */
   private final Set<String> topics;
 
-  /** The server to report for; null: that of the calling thread. */
+  /** The bound instance, or null to use the calling thread's. */
   private final @Nullable ServerInstance instance;
 
-  /** The size of the state that was saved last, if this is the probe of a disk. */
+  /** The size of the last persisted state, if this probe belongs to a Persister. */
   private volatile int stateBytes;
 
-  /** The code position at which the Raft sent its last message. Guarded by its channel. */
-  private @Nullable CodePosition handedUpAt;
+  /** Where Raft sent its last ApplyMsg. Guarded by the ApplyChannel. */
+  private @Nullable CodePosition sendPosition;
 
   ServerProbe(EventLog events, Set<String> topics) {
     this(events, topics, null);
@@ -72,7 +71,7 @@ final class ServerProbe extends Probe {
   public void notSent(String method, Exception why) {
     ThreadOwner owner = ThreadOwner.currentOrLatestTest();
     if (owner != null && !owner.isGone()) {
-      owner.testRun().hidden.notSent(method, why);
+      owner.testRun().hidden.onRpcNotSent(method, why);
     }
   }
 
@@ -88,21 +87,21 @@ final class ServerProbe extends Probe {
 
   @Override
   public void handsUp() {
-    handedUpAt = events.here();
+    sendPosition = events.here();
   }
 
   @Override
   public void applied(int index, Object command) {
-    takes(index);
-    addHandedUp(new Event.Applied(server(), index, events.heldOf(command)));
-    happens(Moment.APPLIED);
+    recordReceived(index);
+    addAtSendPosition(new Event.Applied(server(), index, events.heldOf(command)));
+    reportMoment(Moment.APPLIED);
   }
 
   @Override
   public void snapshotApplied(int index) {
-    takes(index);
-    addHandedUp(new Event.SnapshotApplied(server(), index));
-    happens(Moment.APPLIED);
+    recordReceived(index);
+    addAtSendPosition(new Event.SnapshotApplied(server(), index));
+    reportMoment(Moment.APPLIED);
   }
 
   @Override
@@ -110,13 +109,12 @@ final class ServerProbe extends Probe {
     boolean isShorter = newBytes < stateBytes;
     stateBytes = newBytes;
     if (events.isOn()) {
-      int most = Math.min(written.length, WRITTEN_BYTES);
-      MessageJson beginning =
+      int length = Math.min(written.length, STATE_PREFIX_BYTES);
+      MessageJson prefix =
           events.isWatched()
-              ? new MessageJson(Arrays.copyOf(written, most), written.length)
+              ? new MessageJson(Arrays.copyOf(written, length), written.length)
               : MessageJson.NONE;
-      // A new snapshot may have the same bytes as the last one, or none as before the first one;
-      // then only the log is shorter.
+      // A new snapshot may equal the previous one or be empty, in which case only the log shrinks.
       boolean mayBeNew = isNewSnapshot || isShorter;
       add(
           new Event.Saved(
@@ -125,24 +123,24 @@ final class ServerProbe extends Probe {
               snapshotBytes,
               isNewSnapshot,
               mayBeNew ? snapshotCall(snapshotBytes == 0) : Event.Saved.NO_SNAPSHOT_CALL,
-              beginning));
+              prefix));
     }
-    happens(Moment.SAVED);
+    reportMoment(Moment.SAVED);
   }
 
-  private void takes(int index) {
+  private void recordReceived(int index) {
     if (owner() instanceof ServerInstance server) {
-      server.service.takes(index);
+      server.service.onReceived(index);
     }
   }
 
   /**
-   * What only readers of the events need is not looked for if there are none. The monitors need to
-   * know it of an empty snapshot.
+   * Finding the index takes a stack walk, so it is skipped unless events are being kept or the
+   * snapshot is empty, which the monitors check.
    */
   private int snapshotCall(boolean isEmpty) {
     return (isEmpty || events.isKept()) && owner() instanceof ServerInstance server
-        ? server.service.snapshotCall()
+        ? server.service.snapshotIndexInProgress()
         : Event.Saved.NO_SNAPSHOT_CALL;
   }
 
@@ -153,15 +151,14 @@ final class ServerProbe extends Probe {
     }
   }
 
-  /** Adds an event at the position where the Raft sent the message, not the service took it. */
-  private void addHandedUp(Event event) {
+  /** Attributes an event to the line where Raft sent the message, not where it was received. */
+  private void addAtSendPosition(Event event) {
     if (!isGone()) {
-      events.add(event, handedUpAt);
+      events.add(event, sendPosition);
     }
   }
 
-  /** Reports a moment for which the test may wait. */
-  private void happens(Moment moment) {
+  private void reportMoment(Moment moment) {
     if (owner() instanceof ServerInstance instance && !instance.isGone()) {
       instance.testRun().crashPoints().happens(moment, instance.server());
     }

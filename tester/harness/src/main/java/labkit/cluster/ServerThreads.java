@@ -17,11 +17,10 @@ import labkit.cluster.environment.OwnedThread;
 import labkit.events.Counted;
 
 /**
- * Finds the threads that belong to a server, however they were started: to interrupt them when the
- * server crashes, to tell where they wait, and to warn of those that live on.
+ * Finds a server's threads, however they were started, in order to interrupt them on a crash,
+ * report where they are waiting, and warn about leaks.
  *
- * <p>Without the flags that {@link AllThreads} needs, no threads are found and nothing else
- * changes.
+ * <p>Without the JVM flags that {@link AllThreads} needs, it simply finds no threads.
  */
 final class ServerThreads {
 
@@ -29,21 +28,21 @@ final class ServerThreads {
   private static final Duration GRACE = Duration.ofSeconds(1);
 
   private static final Duration POLL = Duration.ofMillis(5);
-  private static final int MOST_LINES = 8;
-  private static final int MOST_OF_SERVERS = 3;
+  private static final int MAX_LINES = 8;
+  private static final int MAX_SERVERS_SHOWN = 3;
 
-  /** The threads of the test, or of a server. */
-  private record OfOwner(String owner, List<Thread> threads) {
+  private record OwnerThreads(String owner, List<Thread> threads) {
 
     boolean handlesRequests() {
-      return threads.stream().anyMatch(it -> it.getName().startsWith(ServerInstance.HANDLER));
+      return threads.stream()
+          .anyMatch(it -> it.getName().startsWith(ServerInstance.HANDLER_THREAD_PREFIX));
     }
 
     Set<String> places() {
       return threads.stream().map(AllThreads::placeOf).collect(Collectors.toSet());
     }
 
-    /** A line that also stands for this many other servers. */
+    /** Summarizes the threads, and mentions how many other servers look the same. */
     String line(int others) {
       return owner
           + (others > 0 ? " and " + others + " more like it" : "")
@@ -54,7 +53,7 @@ final class ServerThreads {
 
   private ServerThreads() {}
 
-  /** Interrupts all threads of a server instance, but no thread of the test that is calling it. */
+  /** Interrupts an instance's threads, but not test threads that are calling into it. */
   static void interrupt(ServerInstance instance) {
     find(owner -> owner == instance).stream()
         .map(OwnedThread::thread)
@@ -62,10 +61,7 @@ final class ServerThreads {
         .forEach(Thread::interrupt);
   }
 
-  /**
-   * Waits a little for the threads of the test's killed servers to end, then warns of each server
-   * that still has some.
-   */
+  /** Gives killed servers' threads a moment to end, then warns about any that remain. */
   static void warnOfSurvivors(TestRun run) throws InterruptedException {
     Predicate<ThreadOwner> isServer =
         owner ->
@@ -79,46 +75,47 @@ final class ServerThreads {
       survivors = find(isServer);
     }
     byOwner(survivors)
-        .limit(MOST_LINES)
+        .limit(MAX_LINES)
         .forEach(server -> run.warn("threads are still running after kill(): " + server.line(0)));
   }
 
   /**
-   * A line for the test that says where its threads are, and a few for its servers. Servers whose
-   * threads are at the same places share a line. Of many servers those come first that handle
-   * requests.
+   * Describes where the test's and the servers' threads are. Servers that look the same share a
+   * line. If there are too many, those that are handling requests come first.
    */
   static List<String> describeWaiting(TestRun run) {
     List<OwnedThread> all =
         of(run).stream()
-            .filter(
-                it -> !it.thread().getName().startsWith(StateSampler.NAME) || !it.at().isEmpty())
+            .filter(it ->
+                !it.thread().getName().startsWith(StateSampler.THREAD_NAME_PREFIX)
+                    || !it.at().isEmpty())
             .toList();
-    List<OwnedThread> ofTest = all.stream().filter(it -> it.owner() == run).toList();
-    List<OwnedThread> ofServers = all.stream().filter(it -> it.owner() != run).toList();
+    List<OwnedThread> testThreads = all.stream().filter(it -> it.owner() == run).toList();
+    List<OwnedThread> serverThreads = all.stream().filter(it -> it.owner() != run).toList();
 
-    Map<Set<String>, List<OfOwner>> byPlaces =
-        byOwner(ofServers)
+    Map<Set<String>, List<OwnerThreads>> byPlaces =
+        byOwner(serverThreads)
             .collect(
-                Collectors.groupingBy(OfOwner::places, LinkedHashMap::new, Collectors.toList()));
-    List<List<OfOwner>> alike = new ArrayList<>(byPlaces.values());
-    if (alike.size() > MOST_OF_SERVERS) {
+                Collectors.groupingBy(
+                    OwnerThreads::places, LinkedHashMap::new, Collectors.toList()));
+    List<List<OwnerThreads>> alike = new ArrayList<>(byPlaces.values());
+    if (alike.size() > MAX_SERVERS_SHOWN) {
       alike.sort(Comparator.comparing(servers -> !servers.getFirst().handlesRequests()));
     }
     List<String> lines = new ArrayList<>();
-    byOwner(ofTest).forEach(test -> lines.add(test.line(0)));
+    byOwner(testThreads).forEach(test -> lines.add(test.line(0)));
     alike.stream()
-        .limit(MOST_OF_SERVERS)
+        .limit(MAX_SERVERS_SHOWN)
         .forEach(servers -> lines.add(servers.getFirst().line(servers.size() - 1)));
-    int others = alike.stream().skip(MOST_OF_SERVERS).mapToInt(List::size).sum();
+    int others = alike.stream().skip(MAX_SERVERS_SHOWN).mapToInt(List::size).sum();
     if (others > 0) {
       lines.add("... and " + Counted.of(others, "other server", "other servers"));
     }
-    endedReceivers(ofServers).ifPresent(lines::add);
+    endedReceivers(serverThreads).ifPresent(lines::add);
     return lines;
   }
 
-  /** The threads that received messages from Raft and have ended, though their servers run. */
+  /** Lists applier threads that have exited while their servers are still running. */
   private static Optional<String> endedReceivers(List<OwnedThread> running) {
     String ended =
         running.stream()
@@ -130,30 +127,31 @@ final class ServerThreads {
                         .map(thread -> new OwnedThread(thread, instance).fullName())
                     : Stream.empty())
             .sorted()
-            .limit(MOST_OF_SERVERS)
+            .limit(MAX_SERVERS_SHOWN)
             .collect(Collectors.joining(", "));
     return ended.isEmpty()
         ? Optional.empty()
         : Optional.of("threads that were receiving from Raft and have exited: " + ended);
   }
 
-  private static Stream<OfOwner> byOwner(List<OwnedThread> threads) {
+  private static Stream<OwnerThreads> byOwner(List<OwnedThread> threads) {
     Map<String, List<Thread>> byName = new TreeMap<>();
     for (OwnedThread found : threads) {
       byName.computeIfAbsent(found.owner().toString(), _ -> new ArrayList<>()).add(found.thread());
     }
-    return byName.entrySet().stream().map(its -> new OfOwner(its.getKey(), its.getValue()));
+    return byName.entrySet().stream()
+        .map(entry -> new OwnerThreads(entry.getKey(), entry.getValue()));
   }
 
-  /** Where the test's own threads are in the user's code, each place once. */
+  /** The distinct lines of user code at which the test's own threads are. */
   static String placesOf(TestRun run) {
     return find(owner -> owner.testRun() == run).stream()
-        .filter(found -> run.hasStarted(found.thread())) // also those in a server's code
+        .filter(found -> run.hasStarted(found.thread())) // even inside a server's code
         .map(OwnedThread::at)
         .filter(place -> !place.isEmpty())
         .distinct()
         .sorted()
-        .limit(MOST_LINES)
+        .limit(MAX_LINES)
         .collect(Collectors.joining(","));
   }
 
@@ -172,7 +170,7 @@ final class ServerThreads {
         .toList();
   }
 
-  /** The common pool and its timers are shared, though one owner has started them. */
+  /** The common pool and its timers are shared, whichever owner happened to start them. */
   private static boolean isShared(Thread thread) {
     return thread.getName().startsWith("ForkJoinPool.commonPool")
         || thread.getName().endsWith("delayScheduler")

@@ -32,13 +32,13 @@ public final class ServersFolder implements SharedFolder {
   private static final int PIECES = 3;
   private static final long PIECE_NANOS = 100_000;
   private static final int MAX_NAME_BYTES = 255;
-  private static final Set<String> NOT_FILES = Set.of("", ".", "..");
+  private static final Set<String> RESERVED_NAMES = Set.of("", ".", "..");
 
   private final TestRun run;
   private final FileStore files;
 
-  /** The files of which only a part is written, and the server that has begun. */
-  private final Map<String, ThreadOwner> unfinished = new ConcurrentHashMap<>();
+  /** Each partially written file, and the server that is writing it. */
+  private final Map<String, ThreadOwner> partialWriters = new ConcurrentHashMap<>();
 
   public ServersFolder(TestRun run) {
     this.run = run;
@@ -55,16 +55,16 @@ public final class ServersFolder implements SharedFolder {
 
   /** Whether a file is only partially written. If its writer has crashed, it stays that way. */
   public boolean isPart(String name) {
-    return unfinished.containsKey(name);
+    return partialWriters.containsKey(name);
   }
 
   @Override
   public String read(String name) {
     checkName(name);
     ThreadOwner reader = caller();
-    ThreadOwner writer = unfinished.get(name);
+    ThreadOwner writer = partialWriters.get(name);
     if (writer != null && reader != run && reader != writer) {
-      breaksRule("S%d reads %s, which S%d has only partially written", reader, name, writer);
+      recordViolation("S%d reads %s, which S%d has only partially written", reader, name, writer);
     }
     return files.read(name);
   }
@@ -79,10 +79,11 @@ public final class ServersFolder implements SharedFolder {
       }
       return;
     }
-    // Nobody can see only a part of an empty file, such as a marker.
-    ThreadOwner other = contents.isEmpty() ? unfinished.get(name) : unfinished.put(name, writer);
+    // An empty file, such as a marker, can never be seen half written.
+    ThreadOwner other =
+        contents.isEmpty() ? partialWriters.get(name) : partialWriters.put(name, writer);
     if (other != null && other != writer && !other.isGone()) {
-      breaksRule(
+      recordViolation(
           "S%d writes %s while S%d is also writing it" + processIdHint(name), writer, name, other);
     }
     try (FileStore.Output file = files.create(name)) {
@@ -96,7 +97,7 @@ public final class ServersFolder implements SharedFolder {
         run.crashPoints().happens(Moment.WRITTEN, writer.server());
       }
     }
-    unfinished.remove(name, writer);
+    partialWriters.remove(name, writer);
   }
 
   /** A name made from the process id looks unique, but servers share one unless PROCESS=1. */
@@ -111,12 +112,12 @@ public final class ServersFolder implements SharedFolder {
         : "";
   }
 
-  private void breaksRule(String format, ThreadOwner server, String file, ThreadOwner other) {
+  private void recordViolation(String format, ThreadOwner server, String file, ThreadOwner other) {
     run.breaksRule(
         format.formatted(server.server(), file, other.server()), server.server(), other.server());
   }
 
-  /** Never between the two halves of a character. */
+  /** Never splits a surrogate pair. */
   private static int endOfPiece(String contents, int piece) {
     int end = (int) ((long) contents.length() * piece / PIECES);
     return end < contents.length() && Character.isLowSurrogate(contents.charAt(end))
@@ -130,11 +131,11 @@ public final class ServersFolder implements SharedFolder {
     checkName(to);
     ThreadOwner caller = caller();
     files.rename(from, to);
-    ThreadOwner writer = unfinished.remove(from);
+    ThreadOwner writer = partialWriters.remove(from);
     if (writer == null) {
-      unfinished.remove(to);
+      partialWriters.remove(to);
     } else {
-      unfinished.put(to, writer);
+      partialWriters.put(to, writer);
     }
     if (caller != run) {
       run.events()
@@ -149,7 +150,8 @@ public final class ServersFolder implements SharedFolder {
    * @throws IllegalArgumentException if it is not a valid file name
    */
   public static void checkName(String name) {
-    if (NOT_FILES.contains(name) || name.chars().anyMatch(c -> c == '/' || c == '\\' || c == 0)) {
+    if (RESERVED_NAMES.contains(name)
+        || name.chars().anyMatch(c -> c == '/' || c == '\\' || c == 0)) {
       throw new IllegalArgumentException(
           "\"%s\" is not a valid file name: it is empty, names a folder or contains a slash"
               .formatted(name));
@@ -161,7 +163,7 @@ public final class ServersFolder implements SharedFolder {
     }
   }
 
-  /** A server that has crashed can do nothing; in real time, its threads may try. */
+  /** Rejects calls from a crashed server, whose threads may still be running in real time. */
   private static ThreadOwner caller() {
     ThreadOwner caller = ThreadOwner.current();
     if (caller.isGone()) {

@@ -10,54 +10,47 @@ import org.jspecify.annotations.Nullable;
 import raft.RaftPeer;
 
 /**
- * What the service of a server instance has taken from its Raft, and what a snapshot covers that it
- * gives to its Raft.
+ * Tracks the last ApplyMsg that a service received, and hence what its snapshots cover.
  *
  * <p>Threading: any thread.
  */
 final class ServiceProgress {
 
-  /** Whether a class is a Raft, by the name of the class. */
-  private static final Map<String, Boolean> RAFTS = new ConcurrentHashMap<>();
+  private static final Map<String, Boolean> IS_RAFT_BY_CLASS_NAME = new ConcurrentHashMap<>();
 
-  /** The last message, and the thread that has taken it. */
-  private record Taken(Thread thread, int index) {}
+  private record Received(Thread thread, int index) {}
 
-  private volatile @Nullable Taken last;
+  private volatile @Nullable Received last;
 
-  /** The calling thread has taken a message from Raft. */
-  void takes(int index) {
-    last = new Taken(Thread.currentThread(), index);
+  void onReceived(int index) {
+    last = new Received(Thread.currentThread(), index);
   }
 
-  /** The index of the last message; 0 before the first one. */
+  /** The last message's index, or 0 before the first one. */
   int index() {
-    Taken taken = last;
-    return taken == null ? 0 : taken.index;
+    Received received = last;
+    return received == null ? 0 : received.index;
   }
 
-  /** The thread that has taken the last message, if it has ended. */
+  /** The thread that received the last message, if that thread has exited. */
   Optional<Thread> endedReceiver() {
-    return Optional.ofNullable(last).map(Taken::thread).filter(thread -> !thread.isAlive());
+    return Optional.ofNullable(last).map(Received::thread).filter(thread -> !thread.isAlive());
   }
 
   /**
-   * The last entry that a snapshot covers, if the service is just giving one to its Raft; else
-   * {@link Event.Saved#NO_SNAPSHOT_CALL}. The snapshot is the service's state after the last
-   * message, because the thread that takes the messages takes the next one only later.
+   * If the service is calling Raft's snapshot() right now, returns the snapshot's last index, and
+   * otherwise {@link Event.Saved#NO_SNAPSHOT_CALL}. The receiving thread is busy with that call, so
+   * the snapshot reflects exactly the last message.
    */
-  int snapshotCall() {
-    Taken taken = last;
-    return taken != null && mayLookAt(taken.thread) && isInSnapshot(taken.thread)
-        ? taken.index
+  int snapshotIndexInProgress() {
+    Received received = last;
+    return received != null && canInspect(received.thread) && isInSnapshot(received.thread)
+        ? received.index
         : Event.Saved.NO_SNAPSHOT_CALL;
   }
 
-  /**
-   * Whether it changes nothing to take the stack trace of a thread. In a simulation, that would
-   * wake another thread than the running one.
-   */
-  private static boolean mayLookAt(Thread thread) {
+  /** In a simulation, taking another thread's stack trace would wake that thread. */
+  private static boolean canInspect(Thread thread) {
     return thread == Thread.currentThread() || !Simulation.isRunning();
   }
 
@@ -67,12 +60,12 @@ final class ServiceProgress {
             frame -> frame.getMethodName().equals("snapshot") && isRaft(frame.getClassName()));
   }
 
-  // Not with computeIfAbsent, which may lock: most classes are already in the map.
+  // Avoids computeIfAbsent, which may lock even though most classes are already cached.
   private static boolean isRaft(String className) {
-    Boolean known = RAFTS.get(className);
+    Boolean known = IS_RAFT_BY_CLASS_NAME.get(className);
     if (known == null) {
       known = isSubclassOfRaftPeer(className);
-      RAFTS.put(className, known);
+      IS_RAFT_BY_CLASS_NAME.put(className, known);
     }
     return known;
   }
@@ -81,7 +74,7 @@ final class ServiceProgress {
     try {
       ClassLoader loader = ServiceProgress.class.getClassLoader();
       return RaftPeer.class.isAssignableFrom(Class.forName(className, false, loader));
-    } catch (ClassNotFoundException | LinkageError _) { // a class that another loader has made
+    } catch (ClassNotFoundException | LinkageError _) { // defined by another class loader
       return false;
     }
   }

@@ -12,7 +12,7 @@ import labkit.simulator.Simulation;
 import labrpc.ClientEnd;
 import raft.Persister;
 
-/** A server instance on a host of the simulator: a crash stops its code at any instruction. */
+/** A server instance on a simulated host, where a crash can stop its code at any instruction. */
 final class SimulatedInstance extends ServerInstance {
 
   private static final Duration AFTER_KILL = Duration.ofMillis(150);
@@ -32,15 +32,14 @@ final class SimulatedInstance extends ServerInstance {
   }
 
   @Override
-  void threadStarts() {
+  void onThreadStart() {
     host.adoptCurrentThread();
   }
 
-  /** Lets all its threads stand still, or go on. */
-  void setPaused(boolean itPauses) {
-    if (itPauses != isPaused) {
-      isPaused = itPauses;
-      if (itPauses) {
+  void setPaused(boolean shouldPause) {
+    if (shouldPause != isPaused) {
+      isPaused = shouldPause;
+      if (shouldPause) {
         host.stop();
       } else {
         host.resume();
@@ -48,7 +47,7 @@ final class SimulatedInstance extends ServerInstance {
     }
   }
 
-  /** The call runs on a thread of this server, which ends with the server. */
+  /** Runs the call on one of this server's threads, so that a crash stops it too. */
   @Override
   <T> Optional<T> ask(Supplier<T> question) {
     if (isPaused) {
@@ -56,7 +55,7 @@ final class SimulatedInstance extends ServerInstance {
     }
     ServerCall<T> call = new ServerCall<>(question);
     calls.add(call);
-    if (hasLostPower) { // just before it was added
+    if (hasLostPower) { // it crashed just before the call was added
       call.cancel();
     }
     try {
@@ -70,7 +69,7 @@ final class SimulatedInstance extends ServerInstance {
   }
 
   @Override
-  Optional<CheckFailedError> stop(Ending ending) {
+  Optional<CheckFailedError> stop(StopMode ending) {
     return switch (ending) {
       case CRASH -> {
         hasLostPower = true;
@@ -79,23 +78,23 @@ final class SimulatedInstance extends ServerInstance {
         yield Optional.empty();
       }
       case SHUT_DOWN -> stopThreads(this::callKill);
-      case TEST_OVER -> stopSlowly();
+      case TEST_OVER -> stopGracefully();
     };
   }
 
-  private Optional<CheckFailedError> stopSlowly() {
-    Optional<CheckFailedError> complaint = callKill();
+  private Optional<CheckFailedError> stopGracefully() {
+    Optional<CheckFailedError> killFailure = callKill();
     try {
-      Thread.sleep(AFTER_KILL); // its threads may end by themselves
+      Thread.sleep(AFTER_KILL); // give its threads time to exit
       ServerThreads.interrupt(this);
       Thread.sleep(AFTER_INTERRUPT);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
-    return complaint;
+    return killFailure;
   }
 
-  /** Whether its threads were stopped in the middle, so that they never end. */
+  /** Whether a crash froze its threads, in which case they never exit. */
   boolean hasLostPower() {
     return hasLostPower;
   }

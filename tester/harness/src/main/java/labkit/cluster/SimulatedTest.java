@@ -11,13 +11,13 @@ import org.junit.jupiter.api.Test;
 /** Runs a test inside a simulation. It does not use JUnit, which is not simulated. */
 public final class SimulatedTest {
 
-  private static final String METHOD_OF_SCRIPTS = "TestScript";
+  private static final String SCRIPT_METHOD = "TestScript";
 
   private SimulatedTest() {}
 
   /**
-   * Runs a test method of a class, as {@link LabTest} does. A script that a user has named has no
-   * method of its own, but one that runs any of them.
+   * Runs a test method, as {@link LabTest} does. A user's script has no method of its own, so it
+   * runs through the class's generic script method.
    *
    * @throws Throwable the first failure
    */
@@ -33,14 +33,14 @@ public final class SimulatedTest {
 
   private static Method method(Class<?> testClass, String test, boolean runsScript)
       throws NoSuchMethodException {
-    boolean isTest = // a script may have the name of any other method
+    boolean isTest = // a script's name may collide with a helper method's
         find(testClass, test).filter(method -> method.isAnnotationPresent(Test.class)).isPresent();
-    String name = runsScript && !isTest ? METHOD_OF_SCRIPTS : test;
+    String name = runsScript && !isTest ? SCRIPT_METHOD : test;
     return find(testClass, name)
         .orElseThrow(() -> new NoSuchMethodException(testClass.getName() + "." + name + "()"));
   }
 
-  /** The method without parameters that a class declares, or inherits from a class or interface. */
+  /** Finds a declared or inherited method with no parameters. */
   private static Optional<Method> find(Class<?> testClass, String name) {
     Stream<Method> declared =
         Stream.<Class<?>>iterate(testClass, type -> type != Object.class, Class::getSuperclass)

@@ -7,17 +7,14 @@ import raft.RaftPeer;
 import raft.RaftState;
 
 /**
- * Asks the Raft of a server for its state now and then. The messages of a Raft tell most of that
- * sooner. But they do not tell that a leader has stepped down, and they tell nothing if the
- * solution gave them other names.
+ * Polls a Raft peer's getState(). Messages usually reveal its state sooner, but they do not show a
+ * leader stepping down, and they reveal nothing if the solution has renamed its RPCs.
  *
- * <p>It runs on a thread of the server, because it may wait for the student's lock. The thread ends
- * with the server.
+ * <p>The sampler runs on one of the server's threads, because it may block on the student's lock.
  */
 record StateSampler(ServerInstance instance, RaftPeer raft) implements Runnable {
 
-  /** How its thread's name begins. */
-  static final String NAME = "the kit's getState() of ";
+  static final String THREAD_NAME_PREFIX = "the kit's getState() of ";
 
   private static final Duration PERIOD = Duration.ofMillis(50);
 
@@ -26,7 +23,7 @@ record StateSampler(ServerInstance instance, RaftPeer raft) implements Runnable 
     RaftState last = null;
     try {
       while (!instance.isGone()) {
-        RaftState state = ask();
+        RaftState state = sample();
         if (state != null && !state.equals(last) && !instance.isGone()) {
           last = state;
           Event seen = new Event.Observed(instance.server(), state.term(), state.isLeader());
@@ -39,8 +36,8 @@ record StateSampler(ServerInstance instance, RaftPeer raft) implements Runnable 
     }
   }
 
-  /** Ignores exceptions of getState(): the test calls it, too, and reports them. */
-  private @Nullable RaftState ask() {
+  /** Ignores exceptions, because the test also calls getState() and reports them. */
+  private @Nullable RaftState sample() {
     UncaughtExceptions.install();
     try {
       return raft.getState();

@@ -92,12 +92,12 @@ public final class TestRun extends ThreadOwner {
     run.begin();
     try {
       run.time.run(body);
-    } catch (InterruptedException e) { // while all was stopped
+    } catch (InterruptedException e) { // during shutdown
       throw CheckFailedError.interrupted(e);
     }
   }
 
-  /** From now on this test gets what servers log, and what threads without an owner do. */
+  /** Makes this the test that receives servers' reports and is blamed for ownerless threads. */
   private void begin() {
     latestTest = this;
     TestOutput.begin();
@@ -157,7 +157,7 @@ public final class TestRun extends ThreadOwner {
     verdict.pass();
   }
 
-  /** Called when a thread acts on the cluster; ends it if an attack has replaced its plan. */
+  /** Stops a test thread that touches the cluster after targeted fault injection took over. */
   void checkMayAct() {
     if (control.isTaken() && OWNER.get() == this && !isDecided()) {
       control.check();
@@ -218,8 +218,8 @@ public final class TestRun extends ThreadOwner {
     return result;
   }
 
-  /** Starts a thread of the test from a thread of a server, with which it would end otherwise. */
-  void forkOutside(String threadName, Runnable task) {
+  /** Starts a test thread from a server's thread, so that it outlives the server. */
+  void forkFromServer(String threadName, Runnable task) {
     callTest(() -> start(Thread.ofVirtual(), threadName, task::run));
   }
 
@@ -231,7 +231,7 @@ public final class TestRun extends ThreadOwner {
     return time.outsideOfServers(code);
   }
 
-  /** Whether the test has passed or failed: then nothing that the body still does counts. */
+  /** Whether the test has passed or failed. After that, the body's actions are ignored. */
   boolean isDecided() {
     return verdict.isDecided();
   }
@@ -241,7 +241,7 @@ public final class TestRun extends ThreadOwner {
     if (!control.isTaken() || (failure instanceof CheckFailedError check && check.isUnsafe())) {
       verdict.fail(failure);
     } else if (control.isMine() || OWNER.get() != this) {
-      verdict.pass(); // the attack cannot go on; what is left of the plan does not count
+      verdict.pass(); // fault injection cannot continue, and the original test is moot
     }
   }
 
@@ -294,7 +294,7 @@ public final class TestRun extends ThreadOwner {
     return ServerThreads.placesOf(this);
   }
 
-  // ---- called by the test's time
+  // ---- Called by TestTime
 
   /** Starts the thread on which the test's body runs. */
   Thread startBody(Thread.Builder builder, Body body) {
@@ -319,9 +319,9 @@ public final class TestRun extends ThreadOwner {
     try {
       body.run();
     } catch (NetworkClosedException | ClusterControl.LostError _) {
-      // The test is over, or an attack has replaced its plan.
+      // The test is over, or targeted fault injection has taken over.
     } catch (InterruptedException e) {
-      fail(CheckFailedError.interrupted(e)); // which counts if the test is not over
+      fail(CheckFailedError.interrupted(e)); // ignored if the test is over
     } catch (Throwable failure) {
       fail(failure);
     }
@@ -335,7 +335,7 @@ public final class TestRun extends ThreadOwner {
     markOver();
     threads.forEach(Thread::interrupt);
     main.join(END_LIMIT);
-    own(() -> {
+    callAsOwner(() -> {
       atEnd.forEach(Runnable::run);
       return this;
     });

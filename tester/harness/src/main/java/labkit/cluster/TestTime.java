@@ -18,7 +18,7 @@ import labkit.simulator.Simulation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The time in which a test runs, real or virtual, and all that differs for that reason.
+ * Runs a test in real or virtual time, and hides the differences between the two.
  *
  * <p>Threading: any thread, but {@link #run} is called once.
  */
@@ -28,7 +28,7 @@ final class TestTime {
   private final boolean isVirtual = Simulation.isRunning();
   private final long start = isVirtual ? 0 : System.nanoTime();
 
-  /** The RPCs that are under way. The simulator counts them itself. */
+  /** The RPCs in flight. Empty in a simulation, which tracks them itself. */
   final Optional<OpenRpcs> openRpcs = isVirtual ? Optional.empty() : Optional.of(new OpenRpcs());
 
   TestTime(TestRun test) {
@@ -45,32 +45,29 @@ final class TestTime {
   }
 
   /**
-   * Pauses the server of the calling thread, and returns what resumes it. Does nothing in real
-   * time, where only the calling thread can wait.
+   * Returns a function that pauses the calling thread's server and returns an action to resume it.
+   * In real time, the function does nothing.
    */
   Supplier<Runnable> hostPause() {
     return isVirtual ? SimulatedHost::standStill : () -> () -> {};
   }
 
-  /** Calls code that no crash of the calling thread's server stops, nor the threads it starts. */
+  /** Shields the code, and any threads that it starts, from a crash of the calling server. */
   <T extends @Nullable Object> T outsideOfServers(Supplier<T> code) {
     return isVirtual ? SimulatedHost.outside(code) : code.get();
   }
 
   /**
-   * A test has failed: what is printed from now on explains that. In simulation, it is printed only
-   * if no other run shows the same failure in a simpler way.
+   * Marks all further output as explaining a failure. In a simulation, that output is printed only
+   * if no simpler run shows the same failure.
    */
-  void explainFailure() {
+  void beginFailureOutput() {
     if (isVirtual) {
       TestOutput.explainFailure();
     }
   }
 
-  /**
-   * Says which threads wait for each other; the failure must name them. In real time, {@link
-   * DeadlockWatch} looks for that.
-   */
+  /** Describes a simulated deadlock, if there is one. {@link DeadlockWatch} handles real time. */
   Optional<String> deadlock() {
     Optional<String> found =
         isVirtual ? Simulation.standstill().map(why -> why.what().text()) : Optional.empty();
@@ -78,7 +75,7 @@ final class TestTime {
     return found;
   }
 
-  /** Findings that do not depend on the verdict. */
+  /** The simulator's warnings, which apply whatever the verdict is. */
   List<Event.Warned> warnings() {
     return isVirtual
         ? Stream.concat(Simulation.findings().stream(), DataRaces.warnings().stream()).toList()
@@ -86,7 +83,7 @@ final class TestTime {
   }
 
   /**
-   * Runs the body of a test, then stops what has to be stopped.
+   * Runs the test's body and cleans up.
    *
    * @throws Throwable the first failure
    */
@@ -101,11 +98,11 @@ final class TestTime {
   private void runInRealTime(Body body) throws Throwable {
     try (StallWatch stalls = new StallWatch();
         DeadlockWatch _ = new DeadlockWatch(test)) {
-      // A platform thread: virtual ones that never block must not keep it from running.
+      // Use a platform thread, so that spinning virtual threads cannot starve it.
       Thread main = test.startBody(Thread.ofPlatform().daemon(), body);
       Throwable failure = awaitVerdict(main);
       if (failure != null) {
-        DeadlockWatch.atTheEndOf(test).stream()
+        DeadlockWatch.findAfterFailure(test).stream()
             .flatMap(found -> found.lines().stream())
             .forEach(TestOutput::print);
         test.otherProcesses().notes().forEach(TestOutput::print);
@@ -120,13 +117,13 @@ final class TestTime {
     }
   }
 
-  /** After a failure nothing must be stopped: the rest of the simulation never runs again. */
+  /** A failed run needs no cleanup, because the rest of the simulation never runs again. */
   private void runSimulated(Body body) throws Throwable {
     test.step("schedule: " + Simulation.schedule());
     Thread main = test.startBody(Thread.ofVirtual(), body);
     Throwable failure = awaitVerdict(main);
     if (failure != null) {
-      explainFailure();
+      beginFailureOutput();
     }
     print("", Simulation.findings());
     if (failure == null) {
@@ -142,7 +139,7 @@ final class TestTime {
     }
   }
 
-  /** Stops all after a test that has passed. This calls kill(), which may show mistakes, too. */
+  /** Cleans up after a passing test. This calls kill(), which may reveal more bugs. */
   private @Nullable Throwable stopSimulated(Thread main) throws InterruptedException {
     Simulation.stopClock();
     boolean wasDeadlocked = !deadlocks().isEmpty();
@@ -154,19 +151,19 @@ final class TestTime {
     return DataRaces.found().orElse(null);
   }
 
-  /** Waits until the test has passed, which gives null, or has failed. */
+  /** Waits for the verdict, and returns the failure or null. */
   private @Nullable Throwable awaitVerdict(Thread main) {
-    return test.verdict.await(test.settings().limit(), () -> tookTooLong(main));
+    return test.verdict.await(test.settings().limit(), () -> timeoutFailure(main));
   }
 
-  /** Says first which client waits for what, or where the test's threads are; then all threads. */
-  private Throwable tookTooLong(Thread main) {
+  /** Reports what the test was waiting for, followed by where all its threads are. */
+  private Throwable timeoutFailure(Thread main) {
     StackTraceElement[] frames = main.getStackTrace();
-    explainFailure();
+    beginFailureOutput();
     Optional<String> deadlock = deadlock();
     Optional<String> waits = deadlock.or(test.events()::whoWaits);
     if (waits.isEmpty()) {
-      test.events().shows(Harm.TIME); // nobody waits for long, so all may only be slow
+      test.events().shows(Harm.TIME); // nothing is stuck, so the solution may just be slow
     }
     String places = test.places();
     String why =

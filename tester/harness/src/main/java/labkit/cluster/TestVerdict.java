@@ -16,10 +16,9 @@ import labkit.events.Harm;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The verdict on a test: passed, or the first failure. Later failures are consequences and are
- * dropped.
+ * A test's verdict: a pass or the first failure. Later failures are dropped as consequences.
  *
- * <p>Threading: any thread decides it, one waits for it.
+ * <p>Threading: any thread may decide it, and one thread waits for it.
  */
 final class TestVerdict {
 
@@ -39,7 +38,7 @@ final class TestVerdict {
     return decided.get();
   }
 
-  /** Sets a function that gets the message of any failed check, and returns a better one. */
+  /** Sets a function that rewrites the message of any failed check. */
   void explainWith(UnaryOperator<String> newExplanation) {
     explanation = newExplanation;
   }
@@ -59,12 +58,8 @@ final class TestVerdict {
     decide(failure).ifPresent(announced::completeExceptionally);
   }
 
-  /**
-   * Waits until the test has passed, which gives null, or has failed.
-   *
-   * @param late makes the failure of a test that takes longer than the limit
-   */
-  @Nullable Throwable await(Duration limit, Supplier<Throwable> late) {
+  /** Waits for the verdict, and returns the failure or null. */
+  @Nullable Throwable await(Duration limit, Supplier<Throwable> timeoutFailure) {
     try {
       announced.get(limit.toNanos(), TimeUnit.NANOSECONDS);
       return null;
@@ -77,17 +72,17 @@ final class TestVerdict {
       CheckFailedError failure = CheckFailedError.interrupted(e);
       return decide(failure).orElse(failure);
     } catch (TimeoutException _) {
-      Throwable failure = late.get();
+      Throwable failure = timeoutFailure.get();
       Throwable explained = decide(failure).orElse(failure);
-      events.turnOff(); // if another thread is about to decide
+      events.turnOff(); // in case another thread is about to decide
       return explained;
     }
   }
 
   /**
-   * Decides the verdict. The events end before other threads see it and stop the servers.
+   * Stops recording before other threads can see the verdict and stop the servers.
    *
-   * @return the failure with its explanation; empty if the verdict was decided before
+   * @return the failure with its explanation, or empty if the verdict was already decided
    */
   private Optional<Throwable> decide(Throwable failure) {
     if (!decided.compareAndSet(false, true)) {
@@ -98,7 +93,7 @@ final class TestVerdict {
     return Optional.of(explained);
   }
 
-  /** Explains a failed check. An exception of the code under test stays as it is. */
+  /** Adds the explanation to a failed check. Exceptions from the code under test are unchanged. */
   private Throwable explained(Throwable failure) {
     if (!(failure instanceof AssertionError)) {
       return failure;
@@ -116,7 +111,7 @@ final class TestVerdict {
     return explained;
   }
 
-  /** Ends the events with the failure: what happens after the verdict does not count. */
+  /** Records the failure as the run's last event. */
   private void endEvents(Throwable failure) {
     if (failure instanceof CheckFailedError check && check.isUnsafe()) {
       events.shows(Harm.DATA);

@@ -31,7 +31,7 @@ public abstract sealed class ThreadOwner implements OwnedThread.Owner
     return Objects.requireNonNull(OWNER.get(), "this thread belongs to no test");
   }
 
-  /** The owner of the calling thread, or else the latest test; null if there was no test yet. */
+  /** The calling thread's owner, or else the latest test, or null if no test has run. */
   static @Nullable ThreadOwner currentOrLatestTest() {
     ThreadOwner owner = OWNER.get();
     return owner == null ? latestTest : owner;
@@ -55,38 +55,37 @@ public abstract sealed class ThreadOwner implements OwnedThread.Owner
   }
 
   /**
-   * Wraps the body of a thread, so that the thread belongs to this owner. It still does when an
-   * exception ends it, so that the owner learns of the exception.
+   * Wraps a thread's body so that the thread belongs to this owner. Ownership is never reset, so
+   * that an uncaught exception is still attributed correctly.
    */
   final Runnable owned(Runnable body) {
     return () -> {
       OWNER.set(this);
-      threadStarts();
+      onThreadStart();
       body.run();
     };
   }
 
-  /** Makes a thread of this owner, which inherits nothing from the calling thread. */
+  /** Creates an unstarted thread for this owner that inherits nothing from the calling thread. */
   final Thread newThread(Thread.Builder kind, String name, Runnable body) {
     return kind.name(name).inheritInheritableThreadLocals(false).unstarted(owned(body));
   }
 
-  /** Called by each thread of this owner when it starts. */
-  void threadStarts() {}
+  void onThreadStart() {}
 
   /**
-   * Runs code on this thread on behalf of this owner: threads that the code starts belong to the
-   * owner. Clears the interrupt status that the code may leave, since it would end the test's next
+   * Runs code on the current thread, so that any threads that it starts belong to this owner.
+   * Afterward, clears any interrupt that the code left behind, which would break the test's next
    * wait.
    */
-  final <T> T own(Supplier<T> code) {
+  final <T> T callAsOwner(Supplier<T> code) {
     ThreadOwner before = OWNER.get();
     OWNER.set(this);
     try {
       return code.get();
     } finally {
       OWNER.set(before);
-      if (!testRun().isDecided()) { // else it is the end of the test that interrupts
+      if (!testRun().isDecided()) { // otherwise the interrupt is meant to end the test
         Thread.interrupted();
       }
     }

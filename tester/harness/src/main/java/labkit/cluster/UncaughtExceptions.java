@@ -9,15 +9,15 @@ import labrpc.NetworkClosedException;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Fails the test when an exception ends a thread of the code under test, as a panic would in Go.
- * The thread's work is lost, and later failures are only consequences.
+ * Fails the test when an exception kills a thread of the code under test, as a panic would in Go.
+ * The thread's work is lost, so any later failure would only be a consequence.
  */
 record UncaughtExceptions(Thread.@Nullable UncaughtExceptionHandler previous)
     implements Thread.UncaughtExceptionHandler {
 
   /**
-   * Makes this the first handler of uncaught exceptions. Call it again and again: a solution may
-   * set a default handler of its own, which would hide its exceptions from the test.
+   * Installs this as the default handler. Call it often, because a solution may install its own
+   * handler, which would hide exceptions from the test.
    */
   static void install() {
     Thread.UncaughtExceptionHandler first = Thread.getDefaultUncaughtExceptionHandler();
@@ -36,7 +36,7 @@ record UncaughtExceptions(Thread.@Nullable UncaughtExceptionHandler previous)
     } else if (!owner.isGone() && !(error instanceof NetworkClosedException)) {
       TestRun run = owner.testRun();
       if (!run.isDecided()) {
-        run.time.explainFailure();
+        run.time.beginFailureOutput();
         TestOutput.print(
             "note: uncaught exception in thread " + new OwnedThread(thread, owner).fullName());
         if (owner instanceof ServerInstance instance) {

@@ -12,11 +12,11 @@ import labkit.cluster.HiddenExceptions.Task;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Wraps the tasks that a solution gives to the JDK's executors and futures, to learn what they
- * throw. {@link labkit.solution.TaskCalls} puts the calls of these methods into the classes of a
- * solution.
+ * Wraps the tasks that a solution submits to the JDK's executors and futures, to observe their
+ * exceptions. {@link labkit.solution.TaskCalls} inserts calls to these methods, by name, into a
+ * solution's bytecode.
  */
-@SuppressWarnings("overloads") // nobody writes these calls: TaskCalls names them with their types
+@SuppressWarnings("overloads") // only generated calls use these, with exact types
 public final class WatchedTasks {
 
   private WatchedTasks() {}
@@ -25,7 +25,7 @@ public final class WatchedTasks {
     return task == null ? null : watched(task, Task.ONCE);
   }
 
-  /** A task that runs again and again until it throws. */
+  /** Wraps a periodic task. */
   public static @Nullable Runnable repeated(@Nullable Runnable task) {
     return task == null ? null : watched(task, Task.REPEATED);
   }
@@ -40,32 +40,27 @@ public final class WatchedTasks {
     return task == null ? null : () -> origin.call(() -> task.call());
   }
 
-  /** A function that makes a future's value. */
   public static <T> @Nullable Supplier<T> watched(@Nullable Supplier<T> task) {
     Origin origin = Origin.ofCaller(Task.ONCE);
     return task == null ? null : () -> origin.call(() -> task.get());
   }
 
-  /** A function that makes one future's value from another's. */
   public static <T, R> @Nullable Function<T, R> watched(@Nullable Function<T, R> task) {
     Origin origin = Origin.ofCaller(Task.ONCE);
     return task == null ? null : value -> origin.call(() -> task.apply(value));
   }
 
-  /** A function of two futures' values, or of one future's value and exception. */
   public static <T, U, R> @Nullable BiFunction<T, U, R> watched(
       @Nullable BiFunction<T, U, R> task) {
     Origin origin = Origin.ofCaller(Task.ONCE);
     return task == null ? null : (value, other) -> origin.call(() -> task.apply(value, other));
   }
 
-  /** An action on a future's value. */
   public static <T> @Nullable Consumer<T> watched(@Nullable Consumer<T> task) {
     Origin origin = Origin.ofCaller(Task.ONCE);
     return task == null ? null : value -> origin.run(() -> task.accept(value));
   }
 
-  /** An action on two futures' values, or on the value or exception of one. */
   public static <T, U> @Nullable BiConsumer<T, U> watched(@Nullable BiConsumer<T, U> task) {
     Origin origin = Origin.ofCaller(Task.ONCE);
     return task == null ? null : (value, other) -> origin.run(() -> task.accept(value, other));
@@ -76,10 +71,7 @@ public final class WatchedTasks {
     return tasks == null ? null : tasks.stream().map(WatchedTasks::<T>watched).toList();
   }
 
-  /**
-   * A solution's own handler of uncaught exceptions. The thread is lost all the same, so the
-   * default handler is called first.
-   */
+  /** Wraps a thread's own exception handler. The thread dies anyway, so the kit's runs first. */
   public static @Nullable UncaughtExceptionHandler watched(
       @Nullable UncaughtExceptionHandler handler) {
     return handler == null
@@ -103,36 +95,35 @@ public final class WatchedTasks {
     };
   }
 
-  /** Calls the default handler, before the solution handles what has ended a thread. */
+  /** Calls the default handler before the solution handles an uncaught exception. */
   public static void uncaught(Thread thread, Throwable thrown) {
-    UncaughtExceptionHandler ofAll = Thread.getDefaultUncaughtExceptionHandler();
-    if (ofAll != null) {
-      ofAll.uncaughtException(thread, thrown);
+    UncaughtExceptionHandler defaultHandler = Thread.getDefaultUncaughtExceptionHandler();
+    if (defaultHandler != null) {
+      defaultHandler.uncaughtException(thread, thrown);
     }
   }
 
-  /** Records an exception of a task that the calling thread runs. */
+  /** Records an exception from the task that the calling thread is running. */
   public static void thrown(Throwable thrown) {
-    Origin.ofCaller(Task.ONCE).saw(thrown);
+    Origin.ofCaller(Task.ONCE).report(thrown);
   }
 
   private interface Body<T extends @Nullable Object, E extends Exception> {
     T run() throws E;
   }
 
-  /** Remembers the owner of a task, because a pool's thread may belong to another one. */
+  /** Remembers a task's owner, because a pool thread may belong to a different one. */
   private record Origin(@Nullable ThreadOwner owner, Task kind) {
 
     static Origin ofCaller(Task kind) {
       return new Origin(ThreadOwner.currentOrLatestTest(), kind);
     }
 
-    /** Runs a task, and passes on what it throws. */
     <T extends @Nullable Object, E extends Exception> T call(Body<T, E> task) throws E {
       try {
         return task.run();
       } catch (Throwable thrown) {
-        saw(thrown);
+        report(thrown);
         throw thrown;
       }
     }
@@ -144,9 +135,9 @@ public final class WatchedTasks {
       });
     }
 
-    void saw(Throwable thrown) {
+    void report(Throwable thrown) {
       if (owner != null) {
-        owner.testRun().hidden.taskThrew(thrown, kind, owner);
+        owner.testRun().hidden.onTaskFailed(thrown, kind, owner);
       }
     }
   }

@@ -4,7 +4,7 @@ package labkit.processes;
 public final class BadFrameException extends RuntimeException {
 
   /**
-   * @param what what the other side has sent, as the object of a sentence
+   * @param what a noun phrase that completes "the node sent ..."
    */
   public BadFrameException(String what) {
     super(what);

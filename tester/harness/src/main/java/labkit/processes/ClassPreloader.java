@@ -10,8 +10,8 @@ import raft.ApplyChannel;
 import raft.Persister;
 
 /**
- * Loads the classes that a node will need, before it is used. The classes of the code under test
- * are loaded but not initialized, so none of that code runs.
+ * Loads a node's classes while it is idle. Classes under test are not initialized, so none of their
+ * code runs.
  */
 final class ClassPreloader {
 
@@ -21,7 +21,7 @@ final class ClassPreloader {
     Thread.ofVirtual().start(new Persister()::readRaftState);
     new ApplyChannel().close();
     Json.register();
-    Values.prepare();
+    Values.warmUp();
     Stream.of(System.getProperty("java.class.path").split(File.pathSeparator))
         .map(Path::of)
         .filter(Files::isDirectory)
@@ -36,17 +36,17 @@ final class ClassPreloader {
           .map(file -> file.replace(".class", "").replace(File.separatorChar, '.'))
           .forEach(ClassPreloader::load);
     } catch (IOException _) {
-      // The classes are loaded when they are needed.
+      // The classes will be loaded on demand instead.
     }
   }
 
   private static void load(String className) {
     try {
       Class<?> loaded = Class.forName(className, false, ClassPreloader.class.getClassLoader());
-      Object _ = loaded.getDeclaredMethods(); // and the classes of their arguments
+      Object _ = loaded.getDeclaredMethods(); // also loads the parameter types
       Object _ = loaded.getDeclaredConstructors();
     } catch (ClassNotFoundException | LinkageError _) {
-      // The error shows again when the class is used.
+      // The error will recur when the class is used.
     }
   }
 }

@@ -22,22 +22,21 @@ import labrpc.json.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One side of the connection between the test's process and a node. Each side has numbered objects,
- * of which the other side can call the methods of one interface. {@link Values} says what can be an
- * argument or a result.
+ * One end of the connection between the test's process and a node. Each end exports numbered
+ * objects, which the other end calls through an interface. {@link Values} defines which arguments
+ * and results are supported.
  *
- * <p>Threading: any thread may call; one thread reads the frames and passes them to {@link #take}.
+ * <p>Threading: any thread may call. One thread reads frames and passes them to {@link #onFrame}.
  */
-@SuppressWarnings("this-escape") // it is only kept until the first call
+@SuppressWarnings("this-escape") // not used until the first call
 public abstract class Connection {
 
   /** The exit status of a node whose standard input or output is closed. */
   public static final int DISCONNECTED = 113;
 
-  /** An object that the other side may call. */
-  private record Exported(Class<?> face, Object object) {}
+  private record Exported(Class<?> contract, Object object) {}
 
-  /** Calls an object of the other side. */
+  /** Forwards a proxy's calls to an object at the other end. */
   private record Stub(Connection connection, int object) implements InvocationHandler {
 
     @Override
@@ -51,35 +50,34 @@ public abstract class Connection {
   }
 
   private final Consumer<byte[]> out;
-  private final int mostCalls;
+  private final int maxIncomingCalls;
   private final Values values = new Values(this);
-  private final AtomicInteger objects = new AtomicInteger();
+  private final AtomicInteger nextObjectId = new AtomicInteger();
   private final Map<Integer, Exported> exported = new ConcurrentHashMap<>();
-  private final AtomicInteger calls = new AtomicInteger();
-  private final Map<Integer, CompletableFuture<Frame>> open = new ConcurrentHashMap<>();
-  private final AtomicInteger underWay = new AtomicInteger();
+  private final AtomicInteger lastCallId = new AtomicInteger();
+  private final Map<Integer, CompletableFuture<Frame>> pendingCalls = new ConcurrentHashMap<>();
+  private final AtomicInteger incomingCalls = new AtomicInteger();
   private final List<Runnable> atEnd = Collections.synchronizedList(new ArrayList<>());
   private volatile boolean isClosed;
 
   /**
-   * @param out writes a frame to the other side; frames keep the order of the calls
-   * @param mostCalls how many calls the other side may have open
+   * @param out writes a frame to the other end, preserving the order of calls
+   * @param maxIncomingCalls how many calls the other end may have outstanding
    */
-  protected Connection(Consumer<byte[]> out, int mostCalls) {
+  protected Connection(Consumer<byte[]> out, int maxIncomingCalls) {
     this.out = out;
-    this.mostCalls = mostCalls;
+    this.maxIncomingCalls = maxIncomingCalls;
   }
 
-  // ---- objects
+  // ---- Objects
 
-  /** Lets the other side call the methods of an interface; returns the number of the object. */
-  public final int export(Class<?> face, Object object) {
-    int number = objects.getAndIncrement();
-    exported.put(number, new Exported(face, object));
+  /** Lets the other end call an object through an interface, and returns the object's ID. */
+  public final int export(Class<?> contract, Object object) {
+    int number = nextObjectId.getAndIncrement();
+    exported.put(number, new Exported(contract, object));
     return number;
   }
 
-  /** The object of this side with that number. */
   protected final Object exported(int number) {
     Exported found = exported.get(number);
     if (found == null) {
@@ -88,25 +86,25 @@ public abstract class Connection {
     return found.object;
   }
 
-  /** A proxy for an object of the other side. */
-  public final <T> T proxy(Class<T> face, int object) {
-    return face.cast(
-        Proxy.newProxyInstance(face.getClassLoader(), facesOf(face), new Stub(this, object)));
+  /** Creates a proxy for an object that the other end has exported. */
+  public final <T> T proxy(Class<T> contract, int object) {
+    return contract.cast(
+        Proxy.newProxyInstance(
+            contract.getClassLoader(), proxyInterfaces(contract), new Stub(this, object)));
   }
 
-  /** The interfaces of a proxy. */
-  protected Class<?>[] facesOf(Class<?> face) {
-    return new Class<?>[] {face};
+  protected Class<?>[] proxyInterfaces(Class<?> contract) {
+    return new Class<?>[] {contract};
   }
 
-  /** The connection that leads to the object behind a proxy; null if it is no proxy. */
+  /** The connection behind a proxy, or null if the object is not one. */
   public static @Nullable Connection of(Object proxy) {
     return stubOf(proxy) instanceof Stub stub ? stub.connection : null;
   }
 
-  /** The number of the object on the other side for which this is a proxy; -1 if it is none. */
-  final int numberOf(Object object) {
-    return stubOf(object) instanceof Stub(Connection its, int number) && its.equals(this)
+  /** The ID of the remote object behind one of this connection's proxies, or -1. */
+  final int remoteIdOf(Object object) {
+    return stubOf(object) instanceof Stub(Connection owner, int number) && owner.equals(this)
         ? number
         : -1;
   }
@@ -115,7 +113,7 @@ public abstract class Connection {
     return Proxy.isProxyClass(object.getClass()) ? Proxy.getInvocationHandler(object) : null;
   }
 
-  // ---- calls to the other side
+  // ---- Outgoing calls
 
   /** Called by proxies. */
   protected @Nullable Object invoke(int object, Method method, @Nullable Object... arguments)
@@ -124,10 +122,10 @@ public abstract class Connection {
   }
 
   /**
-   * Calls a method of an object of the other side, and waits for the answer.
+   * Calls a remote object, and waits for the result unless the method is one-way.
    *
-   * @throws ProcessGoneException if the other side has ended, or ends meanwhile
-   * @throws BadFrameException if the answer makes no sense
+   * @throws ProcessGoneException if the other end exits first
+   * @throws BadFrameException if the reply is malformed
    */
   protected final @Nullable Object call(int object, Method method, @Nullable Object... arguments)
       throws InterruptedException {
@@ -138,11 +136,11 @@ public abstract class Connection {
     for (int i = 0; i < arguments.length; i++) {
       parts.add(values.toBytes(signature.parameters().get(i), arguments[i]));
     }
-    if (signature.isTold()) {
+    if (signature.isOneWay()) {
       out.accept(new Frame(Kind.CALL, 0, parts).toBytes());
       return null;
     }
-    Frame answer = ask(parts, signature.isInterruptible());
+    Frame answer = sendAndWait(parts, signature.isInterruptible());
     byte[] value = answer.parts().isEmpty() ? null : answer.parts().getFirst();
     if (answer.kind() == Kind.THREW) {
       throw values.<RemoteThrowable>read(RemoteThrowable.class, value).rethrown();
@@ -150,17 +148,17 @@ public abstract class Connection {
     return values.toObject(method.getGenericReturnType(), value);
   }
 
-  private Frame ask(List<byte @Nullable []> parts, boolean isInterruptible)
+  private Frame sendAndWait(List<byte @Nullable []> parts, boolean isInterruptible)
       throws InterruptedException {
-    int number = calls.updateAndGet(last -> last == Integer.MAX_VALUE ? 1 : last + 1);
-    byte[] question = new Frame(Kind.CALL, number, parts).toBytes();
+    int number = lastCallId.updateAndGet(last -> last == Integer.MAX_VALUE ? 1 : last + 1);
+    byte[] request = new Frame(Kind.CALL, number, parts).toBytes();
     CompletableFuture<Frame> answer = new CompletableFuture<>();
-    open.put(number, answer);
+    pendingCalls.put(number, answer);
     if (isClosed) {
-      open.remove(number);
+      pendingCalls.remove(number);
       throw new ProcessGoneException();
     }
-    out.accept(question);
+    out.accept(request);
     try {
       return isInterruptible ? answer.get() : answer.join();
     } catch (ExecutionException | CompletionException _) {
@@ -168,29 +166,29 @@ public abstract class Connection {
     }
   }
 
-  // ---- frames from the other side
+  // ---- Incoming frames
 
   /**
-   * Handles frames until the other side ends.
+   * Handles frames until the other end exits.
    *
-   * @throws BadFrameException if one makes no sense
+   * @throws BadFrameException if a frame is malformed
    */
   public final void readAll(InputStream in) {
     try {
-      Frame.readAll(in, this::take);
+      Frame.readAll(in, this::onFrame);
     } catch (IOException _) {
-      // The other side has ended.
+      // The other end has exited.
     }
   }
 
-  /** Handles a frame without waiting. */
-  protected void take(Frame frame) {
+  /** Handles a frame without blocking. */
+  protected void onFrame(Frame frame) {
     if (frame.kind() != Kind.CALL) {
-      CompletableFuture<Frame> question = open.remove(frame.number());
-      if (question == null) {
+      CompletableFuture<Frame> request = pendingCalls.remove(frame.number());
+      if (request == null) {
         throw new BadFrameException("a reply to a call that was never made");
       }
-      question.complete(frame);
+      request.complete(frame);
       return;
     }
     if (frame.parts().size() < 2) {
@@ -199,36 +197,36 @@ public abstract class Connection {
     int object = Values.toNumber(frame.parts().getFirst());
     Object method = values.toObject(String.class, frame.parts().get(1));
     Exported called = exported.get(object);
-    Signature signature = called == null ? null : Signature.allOf(called.face).get(method);
+    Signature signature = called == null ? null : Signature.allOf(called.contract).get(method);
     if (called == null
         || signature == null
         || signature.parameters().size() != frame.parts().size() - 2) {
       throw new BadFrameException("a call to an unknown method: %d.%s".formatted(object, method));
     }
-    if (signature.isTold()) {
-      listen(frame, called.object, signature);
-    } else if (underWay.incrementAndGet() > mostCalls) {
-      throw new BadFrameException("more than %,d calls at once".formatted(mostCalls));
+    if (signature.isOneWay()) {
+      executeOneWay(frame, called.object, signature);
+    } else if (incomingCalls.incrementAndGet() > maxIncomingCalls) {
+      throw new BadFrameException("more than %,d calls at once".formatted(maxIncomingCalls));
     } else {
       String thread = signature.method().getName() + "() of " + this;
       (signature.isUrgent() ? Thread.ofPlatform().daemon() : Thread.ofVirtual())
           .name(thread)
-          .start(() -> answer(frame, called.object, signature));
+          .start(() -> executeAndReply(frame, called.object, signature));
     }
   }
 
-  private void listen(Frame call, Object object, Signature signature) {
+  private void executeOneWay(Frame call, Object object, Signature signature) {
     try {
       execute(call, object, signature);
     } catch (BadFrameException e) {
       throw e;
-    } catch (Throwable e) { // null, for instance
+    } catch (Throwable e) { // such as a null argument
       throw new BadFrameException(
           "%s() with wrong arguments: %s".formatted(signature.method().getName(), e));
     }
   }
 
-  private void answer(Frame call, Object object, Signature signature) {
+  private void executeAndReply(Frame call, Object object, Signature signature) {
     byte[] answer;
     try {
       Object result = execute(call, object, signature);
@@ -236,12 +234,12 @@ public abstract class Connection {
       answer = new Frame(Kind.ANSWER, call.number(), Collections.singletonList(value)).toBytes();
     } catch (Throwable thrown) {
       if (thrown instanceof BadFrameException bad) {
-        isWrong(bad);
+        onBadFrame(bad);
       }
       byte[] value = Json.encode(RemoteThrowable.of(thrown));
       answer = new Frame(Kind.THREW, call.number(), List.of(value)).toBytes();
     }
-    underWay.decrementAndGet();
+    incomingCalls.decrementAndGet();
     out.accept(answer);
   }
 
@@ -254,20 +252,20 @@ public abstract class Connection {
     return signature.invoke(object, arguments);
   }
 
-  /** Called when a call of the other side makes no sense. */
-  protected abstract void isWrong(BadFrameException call);
+  /** Called when an incoming call has malformed arguments. */
+  protected abstract void onBadFrame(BadFrameException call);
 
-  // ---- the end
+  // ---- Closing
 
-  /** Runs an action when the other side has ended. */
+  /** Registers an action to run when the connection closes. */
   final void atEnd(Runnable action) {
     atEnd.add(action);
   }
 
-  /** Notes that the other side has ended: all open calls to it fail, later ones as well. */
+  /** Fails all outstanding and future calls, because the other end has exited. */
   public final void close() {
     isClosed = true;
-    open.values().forEach(call -> call.completeExceptionally(new ProcessGoneException()));
+    pendingCalls.values().forEach(call -> call.completeExceptionally(new ProcessGoneException()));
     List.copyOf(atEnd).forEach(Runnable::run);
   }
 }

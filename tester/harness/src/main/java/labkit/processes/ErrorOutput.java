@@ -10,11 +10,11 @@ import java.util.Deque;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** Passes on the lines that a process prints, cut if they are long, and remembers the last ones. */
+/** Forwards the lines that a process prints, truncating long ones, and keeps the last few. */
 final class ErrorOutput {
 
-  private static final int REMEMBERED = 3;
-  private static final int LONGEST_LINE = 2_000;
+  private static final int MAX_KEPT_LINES = 3;
+  private static final int MAX_LINE_BYTES = 2_000;
 
   private final Consumer<String> receiver;
   private final Thread reader;
@@ -37,25 +37,25 @@ final class ErrorOutput {
       ByteArrayOutputStream line = new ByteArrayOutputStream();
       for (int read = output.read(); read >= 0; read = output.read()) {
         if (read == '\n') {
-          take(line);
-        } else if (line.size() < LONGEST_LINE) {
+          emitLine(line);
+        } else if (line.size() < MAX_LINE_BYTES) {
           line.write(read);
         }
       }
       if (line.size() > 0) {
-        take(line);
+        emitLine(line);
       }
     } catch (IOException _) {
       // The process has ended.
     }
   }
 
-  private void take(ByteArrayOutputStream bytes) {
+  private void emitLine(ByteArrayOutputStream bytes) {
     String line = bytes.toString(StandardCharsets.UTF_8);
     bytes.reset();
     synchronized (this) {
       lastLines.addLast(line);
-      if (lastLines.size() > REMEMBERED) {
+      if (lastLines.size() > MAX_KEPT_LINES) {
         lastLines.removeFirst();
       }
     }

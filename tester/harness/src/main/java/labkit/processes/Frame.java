@@ -20,35 +20,35 @@ import org.jspecify.annotations.Nullable;
  */
 public record Frame(Kind kind, int number, List<byte @Nullable []> parts) {
 
-  /** What the parts of a frame are. */
+  /** Determines what a frame's parts mean. */
   public enum Kind {
-    /** The number of an object, a method, and the arguments. */
+    /** An object ID, a method signature and the arguments. */
     CALL,
-    /** What the method has returned. */
+    /** The method's result. */
     ANSWER,
-    /** What it has thrown. */
+    /** The method's exception. */
     THREW
   }
 
-  /** The longest frame, in bytes. */
-  public static final int LONGEST = 16 << 20;
+  public static final int MAX_BYTES = 16 << 20;
 
-  private static final int HEAD = 5;
-  private static final int BUFFER = 1 << 16;
+  private static final int HEADER_BYTES = 5;
+  private static final int BUFFER_BYTES = 1 << 16;
 
   /**
-   * The frame on the wire.
+   * Serializes the frame.
    *
    * @throws IllegalArgumentException if it is too long
    */
   public byte[] toBytes() {
-    long length = HEAD;
+    long length = HEADER_BYTES;
     for (byte[] part : parts) {
       length += 4 + (part == null ? 0 : part.length);
     }
-    if (length > LONGEST) {
+    if (length > MAX_BYTES) {
       throw new IllegalArgumentException(
-          "cannot send %,d bytes to another process; the limit is %,d".formatted(length, LONGEST));
+          "cannot send %,d bytes to another process; the limit is %,d"
+              .formatted(length, MAX_BYTES));
     }
     ByteBuffer out = ByteBuffer.allocate(4 + (int) length);
     out.putInt((int) length).put((byte) kind.ordinal()).putInt(number);
@@ -63,17 +63,17 @@ public record Frame(Kind kind, int number, List<byte @Nullable []> parts) {
   }
 
   /**
-   * Reads frames until the stream ends. An incomplete frame, whose writer was killed, counts as not
-   * sent. Only one frame is in memory at a time, and only the part of it that has arrived.
+   * Reads frames until the stream ends. A frame that was cut off by a kill is treated as unsent.
+   * Memory is allocated only for bytes that have arrived, one frame at a time.
    *
-   * @throws BadFrameException if the bytes are no frame
+   * @throws BadFrameException if a frame is malformed
    */
   public static void readAll(InputStream stream, Consumer<Frame> receiver) throws IOException {
-    DataInputStream in = new DataInputStream(new BufferedInputStream(stream, BUFFER));
+    DataInputStream in = new DataInputStream(new BufferedInputStream(stream, BUFFER_BYTES));
     try {
       while (true) {
         int length = in.readInt();
-        if (length < HEAD || length > LONGEST) {
+        if (length < HEADER_BYTES || length > MAX_BYTES) {
           throw new BadFrameException("a frame with the invalid length " + length);
         }
         byte[] rest = in.readNBytes(length);
@@ -83,7 +83,7 @@ public record Frame(Kind kind, int number, List<byte @Nullable []> parts) {
         receiver.accept(of(ByteBuffer.wrap(rest)));
       }
     } catch (EOFException _) {
-      // The other side has ended.
+      // The other end has exited.
     }
   }
 

@@ -3,19 +3,18 @@ package labkit.processes;
 import java.util.List;
 import java.util.Set;
 
-/** What a node does for the test; the object 0 there. */
+/** The operations that a node offers the test. The node exports this as object 0. */
 public interface Node {
 
   /**
    * Tells a node what to run.
    *
-   * @param name the name of its threads
-   * @param factory the interface that makes the code under test
-   * @param lambda the factory itself, serialized; if it is empty, the method of the test class that
-   *     returns such a factory is called in the node
-   * @param initialized classes to initialize, which may register types
-   * @param topics the topics of the code's own log to send
-   * @param reportsApplied whether the test does not see what the code applies
+   * @param name the name for its threads
+   * @param factory the interface that creates the code under test
+   * @param lambda the serialized factory, or empty to get it from a method of the test class
+   * @param initialized classes to initialize first, because they may register types
+   * @param topics the solution's log topics to forward
+   * @param reportsApplied whether to report applied commands, if the test cannot see them itself
    */
   record Program(
       String name,
@@ -26,15 +25,15 @@ public interface Node {
       Set<String> topics,
       boolean reportsApplied) {}
 
-  /** Returns the number of the factory that makes the code under test. */
+  /** Exports the factory for the code under test, and returns its object ID. */
   int load(Program program);
 
-  /** Where the threads of the code under test are, in words. */
+  /** Describes where the threads of the code under test are. */
   String places();
 
-  /** The heap that the objects of the process need, in bytes. */
+  /** The size of the live heap, in bytes. */
   long usedMemory() throws InterruptedException;
 
-  /** Returns the number of a {@link labrpc.RemoteService} with the RPC handlers of an object. */
+  /** Exports an object's RPC handlers as a {@link labrpc.RemoteService}, and returns its ID. */
   int service(int object);
 }

@@ -16,21 +16,21 @@ import org.jspecify.annotations.Nullable;
 import raft.Persister;
 
 /**
- * Records the classes that a node loads in an AOT cache, so that nodes start faster. A node with a
- * simple server and a simple test run in one process.
+ * The training run for the nodes' AOT cache. It runs a node with a trivial server and a trivial
+ * test in one process, to load the classes that real nodes need.
  */
 public final class NodeAotTraining {
 
   private static final int WORDS = 3_000;
 
-  /** The node calls this method of any test class. */
+  /** The node looks for a factory method like this one in the test class. */
   ServerFactory servers() {
     return (ends, _, disk) -> Replica.of(new Echo(ends.getFirst(), disk));
   }
 
   record Word(String text, int number) {}
 
-  /** Saves each word, and sends it to itself. */
+  /** Persists each word and sends it to itself. */
   record Echo(ClientEnd end, Persister disk) {
 
     public Word hear(Word word) {
@@ -91,7 +91,7 @@ public final class NodeAotTraining {
     }
 
     @Override
-    protected void isWrong(BadFrameException call) {
+    protected void onBadFrame(BadFrameException call) {
       throw call;
     }
   }

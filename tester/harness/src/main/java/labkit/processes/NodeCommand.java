@@ -11,37 +11,35 @@ import java.util.regex.Pattern;
 import labkit.KitJar;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The command that starts a node. It uses the JVM and class path of this process, unless this
- * process was given another command.
- */
+/** Builds the command that starts a node. By default, it uses this process's JVM and class path. */
 public final class NodeCommand {
 
-  /** The property that names a file with another command, as {@link #write} writes it. */
-  private static final String GIVEN = "machines.command";
+  /** Names a file that holds a replacement command; see {@link #write}. */
+  private static final String OVERRIDE_PROPERTY = "machines.command";
 
   /** Read once, so that the code under test cannot change it. */
-  private static final @Nullable String GIVEN_FILE = System.getProperty(GIVEN);
+  private static final @Nullable String OVERRIDE_FILE = System.getProperty(OVERRIDE_PROPERTY);
 
   /**
-   * The property with flags for nodes that have a lot to do. They override those below: a server of
-   * a test needs little memory, and lives for seconds.
+   * The property with extra JVM flags for long-running nodes. They override the defaults below,
+   * which suit small servers that live for seconds.
    */
   public static final String FOR_LONG_WORK = "nodes.flags";
 
-  private static final List<String> MORE =
+  private static final List<String> EXTRA_FLAGS =
       Pattern.compile(" ")
           .splitAsStream(System.getProperty(FOR_LONG_WORK, ""))
           .filter(flag -> !flag.isEmpty())
           .toList();
 
-  private static final String SEPARATOR = "\0"; // which no argument can contain
+  private static final String SEPARATOR = "\0"; // no argument can contain it
 
   /**
-   * With these limits, seven servers and their clerks fit into 2 GB, since each needs 50 MB beside
-   * its heap. And a server in an endless loop does not take all cores of a laptop.
+   * Seven servers and their clerks fit in 2 GB, allowing 50 MB each beyond the heap. The CPU limit
+   * keeps a spinning server from taking over a laptop.
    */
-  private static final List<String> SHARE = List.of("-Xmx128m", "-XX:ActiveProcessorCount=2");
+  private static final List<String> RESOURCE_LIMITS =
+      List.of("-Xmx128m", "-XX:ActiveProcessorCount=2");
 
   private static final List<String> FLAGS =
       List.of(
@@ -49,7 +47,7 @@ public final class NodeCommand {
           "-Xlog:cds=off",
           "-Xlog:disable",
           "-Xlog:all=error:stderr",
-          // The standard output is for frames.
+          // Standard output carries frames.
           "-XX:+DisplayVMOutputToStderr",
           // Without this flag, the error could hit any thread, such as the kit's reader.
           "-XX:+ExitOnOutOfMemoryError",
@@ -71,68 +69,63 @@ public final class NodeCommand {
 
   private NodeCommand() {}
 
-  /**
-   * The command of a node.
-   *
-   * @param more more flags of its JVM
-   */
-  static List<String> with(List<String> more) {
-    if (GIVEN_FILE != null) {
-      return read(Path.of(GIVEN_FILE));
+  /** Returns the command for a node with these extra JVM flags. */
+  static List<String> with(List<String> moreFlags) {
+    if (OVERRIDE_FILE != null) {
+      return read(Path.of(OVERRIDE_FILE));
     }
-    List<String> command = begin();
-    if (more.isEmpty()) {
-      command.addAll(cache());
+    List<String> command = javaCommand();
+    if (moreFlags.isEmpty()) {
+      command.addAll(cacheFlags());
     }
-    command.addAll(more);
-    return end(command, System.getProperty("java.class.path"));
+    command.addAll(moreFlags);
+    return withMainClass(command, System.getProperty("java.class.path"));
   }
 
-  /** The command of a node with another class path. */
+  /** Returns the command for a node with a different class path. */
   public static List<String> of(String classPath) {
-    List<String> command = begin();
-    command.addAll(cache());
-    return end(command, classPath);
+    List<String> command = javaCommand();
+    command.addAll(cacheFlags());
+    return withMainClass(command, classPath);
   }
 
-  private static List<String> cache() {
-    // An empty one stands for a JVM that cannot have a cache.
-    return MORE.isEmpty() && KitJar.isOlderThan(CACHE) && CACHE.toFile().length() > 0
+  private static List<String> cacheFlags() {
+    // An empty file means that this JVM cannot use a cache.
+    return EXTRA_FLAGS.isEmpty() && KitJar.isOlderThan(CACHE) && CACHE.toFile().length() > 0
         ? List.of("-XX:AOTCache=" + CACHE)
         : List.of();
   }
 
-  private static List<String> begin() {
+  private static List<String> javaCommand() {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
     command.addAll(FLAGS);
-    command.addAll(SHARE);
-    command.addAll(MORE);
+    command.addAll(RESOURCE_LIMITS);
+    command.addAll(EXTRA_FLAGS);
     return command;
   }
 
-  private static List<String> end(List<String> command, String classPath) {
+  private static List<String> withMainClass(List<String> command, String classPath) {
     command.addAll(List.of("-cp", ordered(classPath), "labkit.processes.NodeMain"));
     return List.copyOf(command);
   }
 
   /**
-   * Puts the kit and its codec first, and then the folders of the code under test. So the other
-   * libraries are opened only for classes that are in none of these, which saves a fifth of the
-   * time to start a process.
+   * Puts the kit and its codec first, followed by the code under test. Other libraries are then
+   * opened only on a miss, which cuts startup time by a fifth.
    */
   private static String ordered(String classPath) {
-    List<String> places = List.of(classPath.split(File.pathSeparator, -1));
-    List<String> ordered = new ArrayList<>(ofTheKit(places));
-    places.stream().filter(place -> !place.endsWith(".jar")).forEach(ordered::add);
-    places.stream().filter(place -> !ordered.contains(place)).forEach(ordered::add);
+    List<String> entries = List.of(classPath.split(File.pathSeparator, -1));
+    List<String> ordered = new ArrayList<>(kitJars(entries));
+    entries.stream().filter(entry -> !entry.endsWith(".jar")).forEach(ordered::add);
+    entries.stream().filter(entry -> !ordered.contains(entry)).forEach(ordered::add);
     return String.join(File.pathSeparator, ordered);
   }
 
-  /** The cache is valid for each class path that begins with these. */
-  private static List<String> ofTheKit(List<String> places) {
-    return places.stream()
-        .filter(place -> place.endsWith(KitJar.path().toString()) || place.matches(CODEC_LIBRARY))
+  /** The cache is valid for any class path that starts with these. */
+  private static List<String> kitJars(List<String> entries) {
+    return entries.stream()
+        .filter(entry -> entry.endsWith(KitJar.path().toString()) || entry.matches(CODEC_LIBRARY))
         .toList();
   }
 
@@ -142,26 +135,26 @@ public final class NodeCommand {
    * @param arguments the JVM options that record the cache
    */
   public static void main(String[] arguments) throws IOException, InterruptedException {
-    List<String> command = begin();
-    List<String> places =
+    List<String> command = javaCommand();
+    List<String> entries =
         List.of(System.getProperty("java.class.path").split(File.pathSeparator, -1));
     command.addAll(List.of(arguments));
     command.addAll(
         List.of(
             "-cp",
-            String.join(File.pathSeparator, ofTheKit(places)),
+            String.join(File.pathSeparator, kitJars(entries)),
             "labkit.processes.NodeAotTraining"));
     System.exit(new ProcessBuilder(command).inheritIO().start().waitFor());
   }
 
   /**
-   * Writes a command into a file.
+   * Writes a command to a file.
    *
-   * @return the flag that makes another JVM start its nodes with this command
+   * @return the JVM flag that makes another process start its nodes with this command
    */
   public static String write(List<String> command, Path file) throws IOException {
     Files.writeString(file, String.join(SEPARATOR, command));
-    return "-D" + GIVEN + "=" + file.toAbsolutePath();
+    return "-D" + OVERRIDE_PROPERTY + "=" + file.toAbsolutePath();
   }
 
   private static List<String> read(Path file) {

@@ -7,11 +7,10 @@ import java.io.InputStream;
 import java.util.Locale;
 
 /**
- * The main class of a node. It reads from its standard input what to run, and ends when that input
- * ends, whatever the code under test does. So no node outlives the test's process.
+ * A node's main class. It takes calls on standard input and exits when that closes, whatever the
+ * code under test is doing, so no node outlives the test's process.
  *
- * <p>The standard output carries frames to the test, so what the code under test prints goes to the
- * error output.
+ * <p>Standard output carries frames, so anything that the code prints goes to standard error.
  */
 public final class NodeMain {
 
@@ -21,15 +20,15 @@ public final class NodeMain {
     InputStream in = new FileInputStream(FileDescriptor.in);
     NodeProgram program = new NodeProgram(new FileOutputStream(FileDescriptor.out));
     System.setOut(System.err);
-    Locale.setDefault(Locale.US); // as in the process of the test
+    Locale.setDefault(Locale.US); // as in the test's process
     System.setIn(InputStream.nullInputStream());
     ClassPreloader.run();
     try {
       program.test.ready();
       program.readAll(in);
-      ProcessEvents.endChildren();
+      ProcessEvents.killChildren();
     } catch (RuntimeException | Error e) {
-      e.printStackTrace(System.err); // which the test's process reads, if it still runs
+      e.printStackTrace(System.err); // the test's process reads this, if it is still running
     }
     Runtime.getRuntime().halt(Connection.DISCONNECTED);
   }

@@ -5,11 +5,11 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Keeps processes ready, so that the start of a server need not wait for a JVM.
+ * Keeps idle nodes ready, so that starting a server does not have to wait for a JVM.
  *
- * <p>{@link #prepare} sets how many processes there are, in use or ready, and each that ends is
- * replaced. That is a good moment: a server has crashed, it will come back later, and until then
- * the cores have time. The processes end when this process ends, because their input ends then.
+ * <p>Each process is replaced as soon as it exits. That is a good time, because its server has
+ * crashed and the CPU is free until the restart. All nodes exit when this process does, since their
+ * input closes.
  *
  * <p>Threading: any thread.
  */
@@ -19,8 +19,8 @@ public final class NodePool {
 
   // Guarded by this.
   private final Deque<NodeProcess> ready = new ArrayDeque<>();
-  private int wanted;
-  private int taken;
+  private int targetSize;
+  private int inUse;
 
   private NodePool() {}
 
@@ -28,10 +28,10 @@ public final class NodePool {
     return SHARED;
   }
 
-  /** Sets how many processes there are from now on, and starts those that are missing. */
+  /** Sets the total number of processes, idle or in use, and starts any that are missing. */
   public synchronized void prepare(int processes) {
-    wanted = processes;
-    while (!ready.isEmpty() && ready.size() + taken > wanted) {
+    targetSize = processes;
+    while (!ready.isEmpty() && ready.size() + inUse > targetSize) {
       ready.removeLast().close();
     }
     refill();
@@ -45,24 +45,24 @@ public final class NodePool {
       next = ready.pollFirst();
     }
     NodeProcess process = next == null ? start(List.of()) : next;
-    taken++;
-    wanted = Math.max(wanted, taken);
+    inUse++;
+    targetSize = Math.max(targetSize, inUse);
     process.onEnd(this::replace);
     return process;
   }
 
-  /** Starts a process whose JVM gets these flags as well. */
+  /** Starts a process outside the pool, with extra JVM flags. */
   public static NodeProcess start(List<String> flags) {
     return NodeProcess.start(NodeCommand.with(flags));
   }
 
   private synchronized void replace() {
-    taken--;
+    inUse--;
     refill();
   }
 
   private synchronized void refill() {
-    while (ready.size() + taken < wanted) {
+    while (ready.size() + inUse < targetSize) {
       ready.addLast(start(List.of()));
     }
   }

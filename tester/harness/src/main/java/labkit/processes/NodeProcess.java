@@ -19,32 +19,31 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * The operating system's process of a node.
+ * A node's operating system process.
  *
  * <p>Threading: any thread.
  */
 public final class NodeProcess {
 
-  /** In bytes: four of the longest frames. */
-  private static final int MOST_WAITING = 4 * Frame.LONGEST;
+  private static final int MAX_QUEUED_BYTES = 4 * Frame.MAX_BYTES;
 
   private static final int EXIT_LIMIT_MS = 2_000;
   private static final int OUTPUT_LIMIT_MS = 200;
 
   /**
-   * Starts all processes on one thread that lasts. Some sandboxes make the system end a process
-   * together with the thread that has started it.
+   * Starts every process from one long-lived thread, because some sandboxes kill a process when the
+   * thread that started it exits.
    */
   private static final ExecutorService STARTER =
-      Executors.newSingleThreadExecutor(threadOfNoTest("starts nodes"));
+      Executors.newSingleThreadExecutor(ownerlessThreads("starts nodes"));
 
   private static final ExecutorService REPLACER =
-      Executors.newSingleThreadExecutor(threadOfNoTest("replaces nodes"));
+      Executors.newSingleThreadExecutor(ownerlessThreads("replaces nodes"));
 
   private final Process process;
   private final ErrorOutput errorOutput;
 
-  /** Writes the frames to the node, so that callers need not wait if it does not read them. */
+  /** Writes frames in the background, so that a node that stops reading blocks no caller. */
   private final ExecutorService writer =
       new ThreadPoolExecutor(
           1,
@@ -52,30 +51,28 @@ public final class NodeProcess {
           0,
           TimeUnit.SECONDS,
           new LinkedBlockingQueue<>(),
-          threadOfNoTest("writes to a node"),
+          ownerlessThreads("writes to a node"),
           new DiscardPolicy());
 
-  /** How many bytes wait to be written. */
-  private final AtomicInteger waiting = new AtomicInteger();
+  private final AtomicInteger queuedBytes = new AtomicInteger();
 
   private volatile boolean isOpen;
-  private volatile Runnable notRead = () -> {};
+  private volatile Runnable onInputStalled = () -> {};
   private volatile Consumer<String> lineReceiver = line -> System.out.println("a node: " + line);
 
   /**
-   * The processes that the node has started. They must not outlive it, nor keep its output open.
-   * One whose own parent has ended before is not found. Guarded by this.
+   * The node's descendants, which must not outlive it or keep its output open. Orphaned descendants
+   * are missed. Guarded by this.
    */
   private final Set<ProcessHandle> children = new HashSet<>();
 
-  /** Whether the node has started any; to look for them takes some milliseconds. */
+  /** Avoids searching for descendants, which takes milliseconds, if there are none. */
   private boolean hasChildren;
 
-  private static ThreadFactory threadOfNoTest(String name) {
+  private static ThreadFactory ownerlessThreads(String name) {
     return Thread.ofPlatform().daemon().inheritInheritableThreadLocals(false).name(name).factory();
   }
 
-  /** Wraps a process that will be a node. */
   public NodeProcess(Process process) {
     this.process = process;
     errorOutput = new ErrorOutput(process.getErrorStream(), line -> lineReceiver.accept(line));
@@ -100,21 +97,21 @@ public final class NodeProcess {
   }
 
   /**
-   * Sets who uses the node.
+   * Attaches the node to its user.
    *
-   * @param lines gets the lines that it prints
-   * @param ifNotRead is called when it does not read the frames that it is sent
+   * @param lines receives the lines that the node prints
+   * @param ifInputStalled runs if the node stops reading its frames
    */
-  public void open(Consumer<String> lines, Runnable ifNotRead) {
+  public void open(Consumer<String> lines, Runnable ifInputStalled) {
     lineReceiver = lines;
-    notRead = ifNotRead;
+    onInputStalled = ifInputStalled;
     isOpen = true;
   }
 
   /** Sends a frame to the node. */
   public void send(byte[] frame) {
-    if (waiting.addAndGet(frame.length) > MOST_WAITING) {
-      notRead.run();
+    if (queuedBytes.addAndGet(frame.length) > MAX_QUEUED_BYTES) {
+      onInputStalled.run();
     } else {
       writer.execute(() -> write(frame));
     }
@@ -124,19 +121,19 @@ public final class NodeProcess {
     try {
       process.getOutputStream().write(frame);
       process.getOutputStream().flush();
-      waiting.addAndGet(-frame.length);
+      queuedBytes.addAndGet(-frame.length);
     } catch (IOException _) {
-      writer.shutdownNow(); // the reader of the node's frames reports that it has ended
+      writer.shutdownNow(); // the reader thread reports the exit
     }
   }
 
-  /** The frames from the node. Those that it wrote before it was killed can still be read. */
+  /** The frames from the node. Any that it wrote before being killed remain readable. */
   public InputStream output() {
     return process.getInputStream();
   }
 
-  /** The node has started a process of its own, which ends with it from now on. */
-  public synchronized void childStarted() {
+  /** Ensures that a process that the node is starting will be killed along with it. */
+  public synchronized void onChildStarted() {
     if (!hasChildren) {
       hasChildren = true;
       process.toHandle().onExit().thenRun(this::killChildren);
@@ -155,9 +152,8 @@ public final class NodeProcess {
   }
 
   /**
-   * Kills the node (SIGKILL), and the processes that it has started. {@code
-   * Process.destroyForcibly} would also close the pipe, and what had been saved but not read yet
-   * would be lost.
+   * Sends SIGKILL to the node and its descendants. {@code Process.destroyForcibly} would also close
+   * the pipe, and so lose saves that have not been read yet.
    */
   public void kill() {
     findChildren();
@@ -165,7 +161,7 @@ public final class NodeProcess {
     killChildren();
   }
 
-  /** The exit status; empty if the process has not ended after some time. */
+  /** Waits briefly for the exit status, or returns empty if the process is still running. */
   public OptionalInt awaitEnd() {
     try {
       return process.waitFor(EXIT_LIMIT_MS, TimeUnit.MILLISECONDS)
@@ -185,7 +181,7 @@ public final class NodeProcess {
   public void close() {
     writer.shutdownNow();
     if (isOpen) {
-      errorOutput.lastLines(OUTPUT_LIMIT_MS); // reads the rest of what it has printed
+      errorOutput.lastLines(OUTPUT_LIMIT_MS); // drains the remaining output
     }
     process.destroyForcibly();
   }

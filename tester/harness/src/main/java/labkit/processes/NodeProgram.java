@@ -23,7 +23,7 @@ import labrpc.Transport;
 import org.jspecify.annotations.Nullable;
 import trace.Probe;
 
-/** What runs in a node: the factory of the code under test, and all that the factory has made. */
+/** The node's end of the connection. It hosts the code under test and its factory. */
 final class NodeProgram extends Connection implements Node {
 
   private static final int PAUSE_MS = 200;
@@ -35,12 +35,12 @@ final class NodeProgram extends Connection implements Node {
   NodeProgram(OutputStream pipe) {
     super(writerTo(pipe), Integer.MAX_VALUE);
     export(Node.class, this);
-    ProcessEvents.report(test);
+    ProcessEvents.install(test);
   }
 
   /**
-   * A frame is in the pipe when the call that sends it returns, even if this process is killed at
-   * once. So a save that has returned is safe. A thread that is interrupted writes all the same.
+   * Writes synchronously, even on an interrupted thread. A save that has returned is therefore in
+   * the pipe, and survives an immediate kill.
    */
   static Consumer<byte[]> writerTo(OutputStream pipe) {
     ReentrantLock lock = new ReentrantLock();
@@ -57,11 +57,11 @@ final class NodeProgram extends Connection implements Node {
     };
   }
 
-  /** Never waits for the code under test, which may have set a handler of its own. */
+  /** Reinstalls the kit's exception handler, in case the code under test has replaced it. */
   @Override
-  protected void take(Frame frame) {
-    ProcessEvents.reportUncaught(test);
-    super.take(frame);
+  protected void onFrame(Frame frame) {
+    ProcessEvents.installExceptionHandler(test);
+    super.onFrame(frame);
   }
 
   @Override
@@ -86,22 +86,22 @@ final class NodeProgram extends Connection implements Node {
       return call(object, method, arguments);
     } catch (RuntimeException thrown) {
       if (thrown.toString().startsWith(IllegalArgumentException.class.getName())) {
-        throw new IllegalArgumentException(thrown.getMessage(), thrown); // a wrong call
+        throw new IllegalArgumentException(thrown.getMessage(), thrown); // an invalid RPC
       }
       return null; // the network is closed, since the test is over
     }
   }
 
-  /** The test gets the exception as the answer: it has sent what this process cannot read. */
+  /** Needs no action, because the test receives the exception as the call's reply. */
   @Override
-  protected void isWrong(BadFrameException call) {}
+  protected void onBadFrame(BadFrameException call) {}
 
   @Override
   public String toString() {
     return name;
   }
 
-  // ---- what the test asks
+  // ---- Node
 
   @Override
   public int load(Program program) {
@@ -148,7 +148,7 @@ final class NodeProgram extends Connection implements Node {
             .toList());
   }
 
-  /** Collects garbage twice: what the first collection has released may hold more. */
+  /** Collects garbage twice, because the first collection can make more objects unreachable. */
   @Override
   public long usedMemory() throws InterruptedException {
     MemoryMXBean memory = ManagementFactory.getMemoryMXBean();

@@ -4,11 +4,11 @@ import java.util.Set;
 import labkit.monitors.facts.CommandReader;
 import trace.Probe;
 
-/** Reports what the code under test logs, and what it applies, to the test. */
+/** Forwards a node's log lines and applied commands to the test. */
 final class ProbeProxy extends Probe {
 
   private static final String ALL = "all";
-  private static final int LONGEST_TEXT = 10_000;
+  private static final int MAX_TEXT_LENGTH = 10_000;
 
   private final Reports test;
   private final Set<String> topics;
@@ -58,8 +58,8 @@ final class ProbeProxy extends Probe {
   }
 
   /**
-   * The text by which the test compares what servers apply. The student's toString(), which may do
-   * anything, is only asked if there is no other one.
+   * Formats a command for comparison across servers. The student's toString() could do anything, so
+   * it is only a fallback.
    */
   private synchronized String textOf(Object command) {
     try {
@@ -70,6 +70,6 @@ final class ProbeProxy extends Probe {
   }
 
   private static String shortened(String text) {
-    return text.length() <= LONGEST_TEXT ? text : text.substring(0, LONGEST_TEXT);
+    return text.length() <= MAX_TEXT_LENGTH ? text : text.substring(0, MAX_TEXT_LENGTH);
   }
 }

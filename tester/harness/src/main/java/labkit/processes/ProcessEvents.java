@@ -8,13 +8,13 @@ import labkit.RemoteThrowable;
 import labrpc.NetworkClosedException;
 
 /**
- * Reports to the test when an exception ends a thread of the code under test, and when that code
- * calls System.exit or starts a process. Runtime.halt is not noticed.
+ * Tells the test when the code under test throws an uncaught exception, calls System.exit or starts
+ * a process. Runtime.halt goes unnoticed.
  */
 final class ProcessEvents {
 
-  // The JDK logs these calls, with the stack in a throwable. A logger that is garbage-collected
-  // would lose its filter.
+  // The JDK logs these calls with a stack trace. The fields keep the loggers, and hence their
+  // filters, from being garbage-collected.
   private static final Logger EXITS = Logger.getLogger("java.lang.Runtime");
   private static final Logger STARTS = Logger.getLogger("java.lang.ProcessBuilder");
 
@@ -22,9 +22,9 @@ final class ProcessEvents {
 
   private ProcessEvents() {}
 
-  static void report(Reports test) {
-    reportUncaught(test);
-    listen(EXITS, stack -> exits(test, stack));
+  static void install(Reports test) {
+    installExceptionHandler(test);
+    listen(EXITS, stack -> reportExit(test, stack));
     listen(
         STARTS,
         _ -> {
@@ -43,8 +43,8 @@ final class ProcessEvents {
     });
   }
 
-  /** The throwable says {@code Runtime.exit(3)}. */
-  private static void exits(Reports test, Throwable stack) {
+  /** The throwable's message looks like {@code Runtime.exit(3)}. */
+  private static void reportExit(Reports test, Throwable stack) {
     boolean isSignal =
         Arrays.stream(stack.getStackTrace())
             .anyMatch(frame -> frame.getClassName().startsWith("java.lang.Terminator"));
@@ -54,15 +54,14 @@ final class ProcessEvents {
     }
   }
 
-  /** Ends all processes that the code under test has started. */
-  static void endChildren() {
+  static void killChildren() {
     if (hasChildren) {
       ProcessHandle.current().descendants().forEach(ProcessHandle::destroyForcibly);
     }
   }
 
   /** Sets the default handler again, in case the code under test has set its own. */
-  static void reportUncaught(Reports test) {
+  static void installExceptionHandler(Reports test) {
     if (!(Thread.getDefaultUncaughtExceptionHandler() instanceof Uncaught)) {
       Thread.setDefaultUncaughtExceptionHandler(new Uncaught(test));
     }

@@ -8,13 +8,13 @@ import java.nio.charset.StandardCharsets;
 import java.util.List;
 
 /**
- * Ensures that no node outlives this process, however it ends. A node ends when its input ends, but
- * not while it is stopped (SIGSTOP). So a shell outlives this process by a moment, and lets all
- * nodes go on (SIGCONT). Windows has neither the shell nor SIGSTOP, so it needs no guard.
+ * Ensures that no node outlives this process. A node exits when its input closes, but not while it
+ * is suspended by SIGSTOP, so a shell outlives this process briefly and sends every node SIGCONT.
+ * Windows has no SIGSTOP and needs no guard.
  */
 final class ProcessGuard {
 
-  /** If another process has got the number of a node meanwhile, SIGCONT does it no harm. */
+  /** SIGCONT is harmless even if another process has reused a node's ID. */
   private static final String SCRIPT =
       """
       trap '' HUP INT QUIT TERM
@@ -26,7 +26,7 @@ final class ProcessGuard {
 
   private ProcessGuard() {}
 
-  /** Returns the input of the shell. If there is no such shell, the input is discarded. */
+  /** Returns the shell's standard input, or a stream that discards if there is no shell. */
   static PrintStream startShell(String program) {
     try {
       Process shell =

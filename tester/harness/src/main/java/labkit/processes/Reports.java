@@ -2,22 +2,22 @@ package labkit.processes;
 
 import labkit.RemoteThrowable;
 
-/** What a node reports to the test; the object 0 there. */
+/** What a node reports to the test. The test exports this as object 0. */
 public interface Reports {
 
-  /** The node can be used from now on. */
+  /** The node has started and accepts calls. */
   void ready();
 
-  /** An exception has ended a thread of the code under test. */
+  /** An uncaught exception has killed a thread of the code under test. */
   void died(String thread, RemoteThrowable thrown);
 
-  /** The code under test has called System.exit or the like; {@code stack} says where. */
+  /** The code under test has called System.exit or similar, at {@code stack}. */
   void exits(String call, RemoteThrowable stack);
 
-  /** The code under test starts a process. The node waits until the test knows it. */
+  /** The code under test is starting a process. Returning a value makes the node wait. */
   boolean startsProcess();
 
-  /** The same as in {@link trace.Probe}, as are the others below. */
+  /** This and the following methods mirror {@link trace.Probe}. */
   void logged(String topic, String text);
 
   void annotated(String text);

@@ -16,29 +16,31 @@ import org.jspecify.annotations.Nullable;
 import raft.Persister;
 
 /**
- * A method that can be called from the other process.
+ * A method that the other process can call.
  *
- * @param text identifies it among the methods of its object
- * @param bytes the same on the wire
- * @param isTold whether the caller does not wait, and gets no answer
- * @param isInterruptible whether an interrupt ends the wait for the answer
+ * @param text the name and descriptor, which identify the method within its interface
+ * @param bytes {@code text} in UTF-8
+ * @param isOneWay whether the caller continues without waiting for a reply
+ * @param isInterruptible whether an interrupt ends the wait for the reply
  */
 record Signature(
     Method method,
     String text,
     byte[] bytes,
     List<Type> parameters,
-    boolean isTold,
+    boolean isOneWay,
     boolean isInterruptible) {
 
-  /** Their methods without a result are told: what is in the pipe is safe, so nobody waits. */
-  private static final Set<Class<?>> TOLD = Set.of(Persister.Sink.class, Reports.class);
+  /** Their void methods need no reply, because a frame in the pipe cannot be lost. */
+  private static final Set<Class<?>> ONE_WAY_INTERFACES =
+      Set.of(Persister.Sink.class, Reports.class);
 
-  private static final Map<Method, Signature> KNOWN = new ConcurrentHashMap<>();
-  private static final Map<Class<?>, Map<String, Signature>> BY_FACE = new ConcurrentHashMap<>();
+  private static final Map<Method, Signature> BY_METHOD = new ConcurrentHashMap<>();
+  private static final Map<Class<?>, Map<String, Signature>> BY_INTERFACE =
+      new ConcurrentHashMap<>();
 
   static Signature of(Method method) {
-    return KNOWN.computeIfAbsent(method, Signature::make);
+    return BY_METHOD.computeIfAbsent(method, Signature::make);
   }
 
   private static Signature make(Method method) {
@@ -52,26 +54,27 @@ record Signature(
         text,
         text.getBytes(StandardCharsets.UTF_8),
         List.of(method.getGenericParameterTypes()),
-        method.getReturnType() == void.class && TOLD.contains(method.getDeclaringClass()),
+        method.getReturnType() == void.class
+            && ONE_WAY_INTERFACES.contains(method.getDeclaringClass()),
         Arrays.asList(method.getExceptionTypes()).contains(InterruptedException.class));
   }
 
-  /** Whether it must run even if virtual threads of the code under test never block. */
+  /** Whether it needs a platform thread, so that spinning virtual threads cannot starve it. */
   boolean isUrgent() {
     return method.getName().equals("kill") || method.getName().equals("places");
   }
 
-  /** The methods of an interface by their texts. */
-  static Map<String, Signature> allOf(Class<?> face) {
-    return BY_FACE.computeIfAbsent(
-        face,
+  /** An interface's methods, keyed by {@link #text}. */
+  static Map<String, Signature> allOf(Class<?> contract) {
+    return BY_INTERFACE.computeIfAbsent(
+        contract,
         _ ->
-            Arrays.stream(face.getMethods())
+            Arrays.stream(contract.getMethods())
                 .map(Signature::of)
                 .collect(Collectors.toMap(Signature::text, Function.identity())));
   }
 
-  /** Calls the method, and throws what it throws. */
+  /** Calls the method, and rethrows its exception unwrapped. */
   @Nullable Object invoke(Object target, @Nullable Object... arguments) throws Throwable {
     try {
       return method.invoke(target, arguments);

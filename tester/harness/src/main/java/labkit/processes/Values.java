@@ -25,42 +25,42 @@ import raft.Persister;
 import raft.RaftPeer;
 
 /**
- * Turns arguments and results of calls between processes into bytes and back. Data travels as by
- * {@link Json}, and bytes as they are. Of an object with an interface of a contract only its number
- * travels; the other side gets a proxy. The few classes that are none of these have a {@link Form}.
+ * Serializes the arguments and results of calls between processes. Data is sent as {@link Json},
+ * and byte arrays as they are. An object that implements a contract is sent as an ID, for which the
+ * other end creates a proxy. The few remaining classes have a {@link Converter}.
  */
 final class Values {
 
-  /** How objects of a class travel: as data of another class. */
-  private record Form<T, D>(Class<D> data, Function<T, D> toData, Function<D, T> toObject) {}
+  /** Sends objects of one class as data of another. */
+  private record Converter<T, D>(Class<D> data, Function<T, D> toData, Function<D, T> toObject) {}
 
-  /** A disk: its content, and the number of the object that gets the changes. */
+  /** A Persister's contents, and the ID of the object that receives its changes. */
   private record Disk(byte[] raftState, byte[] snapshot, int changes) {}
 
-  /** A server: the numbers of its services by name, of its Raft (-1: none), and of its kill(). */
-  private record Parts(SortedMap<String, Integer> services, int raft, int kill) {}
+  /** The object IDs of a server's services, its Raft peer (-1 if none) and its kill(). */
+  private record ReplicaIds(SortedMap<String, Integer> services, int raft, int kill) {}
 
   private interface Kill {
     void kill();
   }
 
-  /** The service of Lab 3, which takes what its Raft applies. */
-  private interface Applied {
+  /** Lab 3's service, which receives what Raft applies. */
+  private interface ApplySink {
     void take(ApplyMsg message) throws InterruptedException;
   }
 
   /** No correct Raft state in a test is as large as this. */
-  private static final int LARGEST_STATE = 256 << 20;
+  private static final int MAX_STATE_BYTES = 256 << 20;
 
   private final Connection connection;
 
-  /** By the name of the declared type. */
-  private final Map<String, Form<?, ?>> forms =
+  /** Keyed by the name of the declared type. */
+  private final Map<String, Converter<?, ?>> converters =
       Map.of(
           "labrpc.ClientEnd",
-          new Form<>(Transport.class, ClientEnd::transport, ClientEnd::over),
+          new Converter<>(Transport.class, ClientEnd::transport, ClientEnd::over),
           "java.util.List<labrpc.ClientEnd>",
-          new Form<List<ClientEnd>, int[]>(
+          new Converter<List<ClientEnd>, int[]>(
               int[].class,
               ends ->
                   ends.stream().mapToInt(end -> export(Transport.class, end.transport())).toArray(),
@@ -69,31 +69,28 @@ final class Values {
                       .mapToObj(number -> ClientEnd.over(proxy(Transport.class, number)))
                       .toList()),
           "raft.Persister",
-          new Form<>(Disk.class, this::export, this::disk),
+          new Converter<>(Disk.class, this::export, this::disk),
           "raft.ApplyChannel",
-          new Form<>(Integer.class, this::export, this::channel),
+          new Converter<>(Integer.class, this::export, this::channel),
           "labkit.cluster.ServerFactory$Replica",
-          new Form<>(Parts.class, this::export, this::replica));
+          new Converter<>(ReplicaIds.class, this::export, this::replica));
 
   Values(Connection connection) {
     this.connection = connection;
   }
 
-  /**
-   * Turns data of the first calls into bytes and back. The JVM links much of the code for that when
-   * it runs for the first time, and a server that starts would wait for it.
-   */
-  static void prepare() {
-    for (Object first :
+  /** Exercises the serialization code, so that a starting server need not wait for linking. */
+  static void warmUp() {
+    for (Object sample :
         List.of(
             new Node.Program("", "", "", new byte[0], List.of(""), Set.of(""), false),
             new Disk(new byte[0], new byte[0], 0),
-            new Parts(new TreeMap<>(Map.of("", 0)), 0, 0))) {
-      Object _ = Json.decode(Json.encode(first), first.getClass());
+            new ReplicaIds(new TreeMap<>(Map.of("", 0)), 0, 0))) {
+      Object _ = Json.decode(Json.encode(sample), sample.getClass());
     }
   }
 
-  @SuppressWarnings("unchecked") // the form is that of the declared type
+  @SuppressWarnings("unchecked") // the converter matches the declared type
   byte @Nullable [] toBytes(Type declared, @Nullable Object value) {
     if (value == null || declared == byte[].class) {
       return (byte[]) value;
@@ -104,23 +101,24 @@ final class Values {
     if (declared == String.class) {
       return ((String) value).getBytes(StandardCharsets.UTF_8);
     }
-    Form<Object, Object> form = (Form<Object, Object>) forms.get(declared.getTypeName());
-    if (form != null) {
-      return toBytes(form.data, form.toData.apply(value));
+    Converter<Object, Object> converter =
+        (Converter<Object, Object>) converters.get(declared.getTypeName());
+    if (converter != null) {
+      return toBytes(converter.data, converter.toData.apply(value));
     }
-    if (isReferredTo(declared)) {
-      int there = connection.numberOf(value);
-      return ofNumber(there >= 0 ? ~there : connection.export((Class<?>) declared, value));
+    if (isPassedByReference(declared)) {
+      int remoteId = connection.remoteIdOf(value);
+      return ofNumber(remoteId >= 0 ? ~remoteId : connection.export((Class<?>) declared, value));
     }
     return Json.encodeAs(declared, value);
   }
 
   /**
-   * Reads a value of a declared type.
+   * Deserializes a value of the declared type.
    *
-   * @throws BadFrameException if the bytes are none
+   * @throws BadFrameException if the bytes are malformed
    */
-  @SuppressWarnings("unchecked") // the form is that of the declared type
+  @SuppressWarnings("unchecked") // the converter matches the declared type
   @Nullable Object toObject(Type declared, byte @Nullable [] bytes) {
     if (declared == void.class) {
       return null;
@@ -137,11 +135,12 @@ final class Values {
     if (declared == String.class) {
       return new String(bytes, StandardCharsets.UTF_8);
     }
-    Form<Object, Object> form = (Form<Object, Object>) forms.get(declared.getTypeName());
-    if (form != null) {
-      return form.toObject.apply(Objects.requireNonNull(toObject(form.data, bytes)));
+    Converter<Object, Object> converter =
+        (Converter<Object, Object>) converters.get(declared.getTypeName());
+    if (converter != null) {
+      return converter.toObject.apply(Objects.requireNonNull(toObject(converter.data, bytes)));
     }
-    if (isReferredTo(declared)) {
+    if (isPassedByReference(declared)) {
       int number = toNumber(bytes);
       return number >= 0
           ? connection.proxy((Class<?>) declared, number)
@@ -150,15 +149,15 @@ final class Values {
     return read(declared, bytes);
   }
 
-  /** Whether it is an interface of a contract, whose objects stay where they are. */
-  private static boolean isReferredTo(Type declared) {
+  /** True for the contracts' interfaces, whose objects stay in their own process. */
+  private static boolean isPassedByReference(Type declared) {
     return declared instanceof Class<?> type
         && type.isInterface()
         && !type.isSealed()
         && !Json.isOfTheJdk(type);
   }
 
-  /** Numbers and texts are most of what travels, so they need no JSON. */
+  /** Most values are integers or strings, so they bypass JSON. */
   static byte[] ofNumber(int number) {
     return ByteBuffer.allocate(4).putInt(number).array();
   }
@@ -170,7 +169,7 @@ final class Values {
     return ByteBuffer.wrap(bytes).getInt();
   }
 
-  /** Reads data that is never null. */
+  /** Decodes JSON that must be present. */
   @SuppressWarnings("unchecked")
   <T> T read(Type type, byte @Nullable [] bytes) {
     if (bytes == null) {
@@ -183,14 +182,14 @@ final class Values {
     }
   }
 
-  // ---- the forms: first how an object leaves its process, then what the other one gets
+  // ---- Converters: each export method is followed by its inverse
 
-  private <T> int export(Class<T> face, T object) {
-    return connection.export(face, object);
+  private <T> int export(Class<T> contract, T object) {
+    return connection.export(contract, object);
   }
 
-  private <T> T proxy(Class<T> face, int number) {
-    return connection.proxy(face, number);
+  private <T> T proxy(Class<T> contract, int number) {
+    return connection.proxy(contract, number);
   }
 
   private Disk export(Persister disk) {
@@ -208,9 +207,9 @@ final class Values {
 
           @Override
           public void appended(byte[] moreRaftState) {
-            if (disk.raftStateSize() > LARGEST_STATE - moreRaftState.length) {
+            if (disk.raftStateSize() > MAX_STATE_BYTES - moreRaftState.length) {
               throw new BadFrameException(
-                  "more than %,d bytes to its disk".formatted(LARGEST_STATE));
+                  "more than %,d bytes to its disk".formatted(MAX_STATE_BYTES));
             }
             disk.append(moreRaftState);
           }
@@ -225,12 +224,12 @@ final class Values {
 
   private int export(ApplyChannel channel) {
     connection.atEnd(channel::close);
-    return export(Applied.class, channel::send);
+    return export(ApplySink.class, channel::send);
   }
 
-  /** A Raft never runs ahead of its service: the next message waits until the last one is taken. */
+  /** Forwards one message at a time, so that Raft never runs ahead of its service. */
   private ApplyChannel channel(int number) {
-    Applied service = proxy(Applied.class, number);
+    ApplySink service = proxy(ApplySink.class, number);
     ApplyChannel channel = new ApplyChannel();
     Thread.ofVirtual()
         .name("service")
@@ -248,8 +247,8 @@ final class Values {
     return channel;
   }
 
-  /** A command that cannot travel is not the test's, so the name of its class is enough. */
-  private static void send(ApplyMsg message, Applied service) throws InterruptedException {
+  /** An unserializable command cannot be one of the test's, so its class name is enough. */
+  private static void send(ApplyMsg message, ApplySink service) throws InterruptedException {
     try {
       service.take(message);
     } catch (IllegalArgumentException e) {
@@ -260,18 +259,18 @@ final class Values {
     }
   }
 
-  private Parts export(Replica replica) {
+  private ReplicaIds export(Replica replica) {
     SortedMap<String, Integer> services = new TreeMap<>();
     for (Service service : replica.services()) {
       services.put(service.name(), connection.export(RemoteService.class, service));
     }
-    return new Parts(
+    return new ReplicaIds(
         services,
         replica.raft().map(raft -> export(RaftPeer.class, raft)).orElse(-1),
         export(Kill.class, replica.kill()::run));
   }
 
-  private Replica replica(Parts parts) {
+  private Replica replica(ReplicaIds parts) {
     List<Service> services =
         parts.services.entrySet().stream()
             .map(service ->

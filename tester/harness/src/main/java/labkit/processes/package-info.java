@@ -1,13 +1,11 @@
 /**
- * Runs servers and clerks in processes of their own, called nodes. A node checks nothing, but
- * passes everything on to the test's process, which starts it.
+ * Runs servers and clerks in separate processes, called nodes. A node checks nothing itself, and
+ * forwards everything to the test's process.
  *
- * <p>Read first {@link labkit.processes.remote.ServerPrograms}, which gives a cluster the code
- * under test; {@link labkit.processes.Connection}, the calls between the two processes; {@link
- * labkit.processes.NodeProcess}, a node as its starter sees it; {@link labkit.processes.NodeMain},
- * the program of a node.
- *
- * <p>{@link labkit.processes.remote} is the side of the test.
+ * <p>Start with {@link labkit.processes.Connection}, which carries calls between the two processes;
+ * {@link labkit.processes.NodeProcess}, which controls a node; and {@link
+ * labkit.processes.NodeMain}, which runs in it. The test's end of the connection is in {@link
+ * labkit.processes.remote}.
  */
 @NullMarked
 package labkit.processes;

@@ -10,14 +10,14 @@ import labkit.events.Event;
 import labkit.events.RecordedEvent;
 import labkit.events.RecordedRun;
 
-/** What the tests of clusters have in common. */
+/** Helpers for the cluster tests. */
 final class Clusters {
 
-  /** For what must happen, even on a busy computer. */
-  static final Duration PATIENCE = Duration.ofSeconds(20);
+  /** How long to wait for something that must happen, even on a busy machine. */
+  static final Duration TIMEOUT = Duration.ofSeconds(20);
 
-  /** For what must not happen. */
-  static final Duration SHORT = Duration.ofMillis(50);
+  /** How long to wait for something that must not happen. */
+  static final Duration SHORT_WAIT = Duration.ofMillis(50);
 
   private Clusters() {}
 
@@ -28,19 +28,19 @@ final class Clusters {
     return cluster;
   }
 
-  /** Starts one server without services, whose constructor does this. */
+  /** Starts one server that has no services and runs this code in its constructor. */
   static Cluster startOne(Runnable constructor) {
-    return start(1, doing(constructor));
+    return start(1, factoryRunning(constructor));
   }
 
-  static ServerFactory doing(Runnable constructor) {
+  static ServerFactory factoryRunning(Runnable constructor) {
     return (_, _, _) -> {
       constructor.run();
       return Replica.of();
     };
   }
 
-  /** Calls code as that of a server. */
+  /** Runs code as if it were the server's. */
   static void call(ServerGroup servers, int server, Runnable code) {
     servers.ask(server, returning(code));
   }
@@ -52,17 +52,16 @@ final class Clusters {
     };
   }
 
-  /** Starts a thread of the test. */
   static <T> Future<T> fork(Callable<T> task) {
     return TestRun.current().fork("client", task);
   }
 
-  /** Throws as an expression. */
+  /** Throws where an expression is required. */
   static <T, E extends Throwable> T raise(E thrown) throws E {
     throw thrown;
   }
 
-  /** The events of the latest test until now. */
+  /** The latest test's events so far. */
   static List<Event> events() {
     return RecordedRun.latest().orElseThrow().log().entries().stream()
         .map(RecordedEvent::event)
@@ -73,7 +72,7 @@ final class Clusters {
     return events().stream().filter(type::isInstance).map(type::cast).toList();
   }
 
-  /** Who has sent requests to whom, such as {@code S0>2}. */
+  /** Each request's sender and receiver, such as {@code S0>2}. */
   static List<String> requests() {
     return events(Event.Sent.class).stream().map(sent -> sent.from() + ">" + sent.to()).toList();
   }

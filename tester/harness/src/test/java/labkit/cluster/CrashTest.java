@@ -25,7 +25,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import raft.Persister;
 
-/** A crashed server is gone: nobody sees what it still does. */
+/** Nothing that a server does after its crash has any effect. */
 class CrashTest {
 
   private final EchoService echo = new EchoService();
@@ -123,7 +123,7 @@ class CrashTest {
 
   // A Raft also starts threads in start(), which the test calls.
   @Test
-  void warnsOfThreadsThatLiveOnAfterKillWhoeverHasCalledTheServer() {
+  void warnsAboutThreadsThatSurviveKill() {
     Stubborn other = new Stubborn();
     String output =
         Outcome.passes(() -> {
@@ -149,7 +149,7 @@ class CrashTest {
   }
 
   @Test
-  void whatACrashedServerAnswersDoesNotCount() {
+  void discardsResultAfterCrash() {
     Outcome.passes(() -> {
       ServerGroup servers = start(1, echo).servers();
       assertThat(servers.ask(0, returning(() -> servers.crash(0)))).isEmpty();
@@ -157,7 +157,7 @@ class CrashTest {
   }
 
   @Test
-  void exceptionOfACrashedServersThreadIsNobodysBusiness() {
+  void ignoresThreadExceptionAfterCrash() {
     Runnable dying =
         () -> {
           hang();
@@ -170,7 +170,7 @@ class CrashTest {
     });
   }
 
-  /** A handler that throws an Error when it is left alone. */
+  /** A handler that throws an Error once it is released. */
   record Dying(Stubborn stubborn, CompletableFuture<Thread> ended) {
 
     public Pong fail(Ping ping) {
@@ -181,7 +181,7 @@ class CrashTest {
   }
 
   @Test
-  void errorOfACrashedServersHandlerIsNobodysBusiness() {
+  void ignoresHandlerErrorAfterCrash() {
     Outcome.passes(() -> {
       Cluster cluster = start(1, (_, _, _) -> Replica.of(new Dying(stubborn, ended)));
       Future<?> _ = send(cluster, "Dying.fail");

@@ -11,14 +11,13 @@ import labrpc.ClientEnd;
 import labrpc.Service;
 import raft.Persister;
 
-/** Servers that answer RPCs, and keep what they got from the kit, for tests of the kit. */
+/** Echo servers that expose the endpoints and disk that the kit gave them. */
 final class EchoService implements ServerFactory {
 
   record Ping(String text) {}
 
   record Pong(String text) {}
 
-  /** A server from its start to its crash. */
   static final class Instance {
     final int me;
     final List<ClientEnd> peers;
@@ -58,8 +57,8 @@ final class EchoService implements ServerFactory {
         .equals(Optional.of(new Pong("hello")));
   }
 
-  /** Who reaches whom, such as {@code 0>1}; who reaches itself is left out. */
-  Set<String> reach(ServerGroup servers) throws Exception {
+  /** The links that currently work, such as {@code 0>1}, excluding a server's link to itself. */
+  Set<String> workingLinks(ServerGroup servers) throws Exception {
     List<Future<String>> answers = new ArrayList<>();
     for (int from : servers.running()) {
       for (int to : servers.all()) {
@@ -77,19 +76,19 @@ final class EchoService implements ServerFactory {
     return reached;
   }
 
-  /** All ways within each of the groups given as lists of servers. */
+  /** All links between servers on the same side. */
   @SafeVarargs
-  static Set<String> waysWithin(List<Integer>... groups) {
-    Set<String> ways = new TreeSet<>();
+  static Set<String> linksWithin(List<Integer>... groups) {
+    Set<String> links = new TreeSet<>();
     for (List<Integer> group : groups) {
       for (int from : group) {
         for (int to : group) {
           if (to != from) {
-            ways.add(from + ">" + to);
+            links.add(from + ">" + to);
           }
         }
       }
     }
-    return ways;
+    return links;
   }
 }

@@ -1,7 +1,7 @@
 package labkit.cluster;
 
-import static labkit.cluster.Clusters.PATIENCE;
-import static labkit.cluster.Clusters.SHORT;
+import static labkit.cluster.Clusters.SHORT_WAIT;
+import static labkit.cluster.Clusters.TIMEOUT;
 import static labkit.cluster.Clusters.events;
 import static labkit.cluster.Clusters.raise;
 import static labkit.cluster.Clusters.start;
@@ -24,7 +24,7 @@ class EndingServersTest {
   }
 
   @Test
-  void aProgramCanCallOthersAtOnceAndItsServerEndsWithIt() {
+  void programCanCallPeersAndEndsItsServerOnReturn() {
     AtomicBoolean isAnswered = new AtomicBoolean();
     ServerFactory factory =
         (ends, me, disk) ->
@@ -33,48 +33,48 @@ class EndingServersTest {
                 : Replica.of().running(() -> isAnswered.set(EchoService.answers(ends.getFirst())));
     Outcome.passes(() -> {
       ServerGroup servers = start(2, factory).servers();
-      assertThat(servers.awaitProgramEnd(PATIENCE)).contains(new ProgramEnd(1, true));
+      assertThat(servers.awaitProgramEnd(TIMEOUT)).contains(new ProgramEnd(1, true));
       assertThat(servers.isRunning(1)).isFalse();
       assertThat(servers.isRunning(0)).isTrue();
-      assertThat(servers.awaitProgramEnd(SHORT)).isEmpty();
+      assertThat(servers.awaitProgramEnd(SHORT_WAIT)).isEmpty();
       assertThat(events()).contains(new Event.Ended(1)).doesNotContain(new Event.Crashed(1));
 
-      servers.start(1); // once more
-      assertThat(servers.awaitProgramEnd(PATIENCE)).isPresent();
+      servers.start(1); // it can be restarted
+      assertThat(servers.awaitProgramEnd(TIMEOUT)).isPresent();
     });
     assertThat(isAnswered).isTrue();
   }
 
   @Test
   void aServerCanCrashItself() {
-    AtomicBoolean hasGoneOn = new AtomicBoolean();
+    AtomicBoolean hasContinued = new AtomicBoolean();
     CompletableFuture<ServerGroup> servers = new CompletableFuture<>();
     Program exiting =
         () -> {
           servers.join().exit();
-          hasGoneOn.set(true);
+          hasContinued.set(true);
         };
     Outcome.passes(() -> {
       servers.complete(startProgram(exiting));
-      assertThat(servers.join().awaitProgramEnd(PATIENCE)).contains(new ProgramEnd(0, false));
+      assertThat(servers.join().awaitProgramEnd(TIMEOUT)).contains(new ProgramEnd(0, false));
       assertThat(events()).contains(new Event.Crashed(0));
     });
-    assertThat(hasGoneOn).isFalse();
+    assertThat(hasContinued).isFalse();
   }
 
   @Test
-  void aProgramThatIsCrashedHasNotEndedByItself() {
+  void crashIsNotReportedAsProgramEnd() {
     Outcome.passes(() -> {
       ServerGroup servers = startProgram(new CountDownLatch(1)::await);
       servers.crash(0);
-      assertThat(servers.awaitProgramEnd(SHORT)).isEmpty();
+      assertThat(servers.awaitProgramEnd(SHORT_WAIT)).isEmpty();
     });
   }
 
   @Test
   void aProgramThatThrowsFailsTheTest() {
     Program throwing = () -> raise(new IllegalStateException("no task"));
-    Outcome outcome = Outcome.of(() -> startProgram(throwing).awaitProgramEnd(PATIENCE));
+    Outcome outcome = Outcome.of(() -> startProgram(throwing).awaitProgramEnd(TIMEOUT));
     assertThat(outcome.failure()).get().asString().contains("no task");
   }
 }

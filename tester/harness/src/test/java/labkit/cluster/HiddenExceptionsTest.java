@@ -8,13 +8,13 @@ import labrpc.Transport;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** An RPC that was never sent is reported, though the code under test hides the exception. */
+/** An RPC that was never sent is reported, even if the code under test swallows the exception. */
 @Tag("golden")
 class HiddenExceptionsTest {
 
   private static final GoldenMessages GOLDEN = new GoldenMessages("hidden-exceptions");
 
-  private static final Transport NOBODY =
+  private static final Transport NO_HANDLERS =
       new Transport() {
         @Override
         public byte[] exchange(String method, String args, String reply, byte[] request) {
@@ -31,14 +31,14 @@ class HiddenExceptionsTest {
 
   private static void call(String method, Object args) {
     try {
-      ClientEnd.over(NOBODY).call(method, args, String.class);
+      ClientEnd.over(NO_HANDLERS).call(method, args, String.class);
     } catch (IllegalArgumentException _) {
-      // as students write it
+      // swallowed, as students often do
     }
   }
 
   @Test
-  void namesAnArgumentThatCannotTravel() {
+  void reportsAnUnserializableArgument() {
     Outcome outcome = Outcome.of(() -> call("Raft.x", new Locked(new ReentrantLock())));
     assertThat(outcome.failure()).isEmpty();
     assertThat(outcome.output())
@@ -47,7 +47,7 @@ class HiddenExceptionsTest {
   }
 
   @Test
-  void namesAHandlerThatIsMissingOnce() {
+  void reportsAMissingHandlerOnlyOnce() {
     Outcome outcome =
         Outcome.of(() -> {
           for (int i = 0; i < 100; i++) {
@@ -60,7 +60,7 @@ class HiddenExceptionsTest {
         .endsWith(": no RPC handler \"Raft.AppendEntries\"");
   }
 
-  /** As by {@code cancel(true)} of the future whose task makes the call. */
+  /** This happens after {@code cancel(true)} on the future whose task makes the call. */
   @Test
   void namesACallOfAnInterruptedThreadIfTheTestFails() {
     Outcome outcome =
@@ -75,9 +75,9 @@ class HiddenExceptionsTest {
   }
 
   @Test
-  void saysNothingMoreIfTheTestFailsWithIt() {
+  void omitsTheNoteIfTheExceptionFailsTheTest() {
     Outcome outcome =
-        Outcome.of(() -> ClientEnd.over(NOBODY).call("Raft.AppendEntries", "x", String.class));
+        Outcome.of(() -> ClientEnd.over(NO_HANDLERS).call("Raft.AppendEntries", "x", String.class));
     assertThat(outcome.failure()).isPresent();
     assertThat(outcome.output()).doesNotContain("Raft.AppendEntries");
   }

@@ -20,7 +20,7 @@ import labkit.simulator.SimulationOptions;
  */
 public record Outcome(Optional<Throwable> failure, String output) {
 
-  /** A test class calls this first if it is run in a JVM that can simulate. */
+  /** Test classes call this first, in case their JVM runs simulations. */
   public static void prepare(Class<?> testClass) {
     if (Simulation.isAvailable()) {
       Simulation.prepare(testClass.getName(), Outcome.class.getName());
@@ -40,7 +40,7 @@ public record Outcome(Optional<Throwable> failure, String output) {
   }
 
   static Outcome of(Duration limit, TestRun.Body body) {
-    // In a simulation always the same seed, so that it is always the same run.
+    // A simulation always uses the same seed, so that the run is repeatable.
     long seed = Simulation.isAvailable() ? 1 : RunSettings.withAnySeed().seed();
     return of(new RunSettings(seed, Set.of(), Traces.KEPT, ProcessMode.NONE, limit), body);
   }
@@ -60,7 +60,7 @@ public record Outcome(Optional<Throwable> failure, String output) {
     return new Outcome(failure, withoutStalls(output.toString(StandardCharsets.UTF_8)));
   }
 
-  // A busy computer adds such lines to any test.
+  // A busy machine can add these notes to any test.
   private static String withoutStalls(String printed) {
     return printed.replaceAll("(?m)^note: this machine stalled for .*\\R", "");
   }

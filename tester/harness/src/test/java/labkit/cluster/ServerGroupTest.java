@@ -2,7 +2,7 @@ package labkit.cluster;
 
 import static labkit.cluster.Clusters.events;
 import static labkit.cluster.Clusters.start;
-import static labkit.cluster.EchoService.waysWithin;
+import static labkit.cluster.EchoService.linksWithin;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -27,29 +27,29 @@ class ServerGroupTest {
   @Test
   void startsConnected() throws Exception {
     ServerGroup servers = open(3);
-    assertThat(echo.reach(servers)).isEqualTo(waysWithin(List.of(0, 1, 2)));
+    assertThat(echo.workingLinks(servers)).isEqualTo(linksWithin(List.of(0, 1, 2)));
     assertThat(servers.connected()).containsExactly(0, 1, 2);
   }
 
-  // Else the other one's replies were lost until that one restarted, too.
+  // Otherwise, the peer's replies would be lost until the peer restarted too.
   @Test
-  void aCutInOneDirectionHealsThoughItsServerIsDown() throws Exception {
+  void healsAOneWayCutWhileItsServerIsDown() throws Exception {
     ServerGroup servers = open(2);
     servers.cutOneWay(0, 1, true);
-    assertThat(echo.reach(servers)).isEmpty();
+    assertThat(echo.workingLinks(servers)).isEmpty();
 
     servers.crash(0);
     servers.cutOneWay(0, 1, false);
     servers.start(0);
     servers.connectAll();
-    assertThat(echo.reach(servers)).isEqualTo(waysWithin(List.of(0, 1)));
+    assertThat(echo.workingLinks(servers)).isEqualTo(linksWithin(List.of(0, 1)));
   }
 
   @Test
   void cutsBothDirectionsOfAServer() throws Exception {
     ServerGroup servers = open(3);
     servers.disconnect(1);
-    assertThat(echo.reach(servers)).isEqualTo(waysWithin(List.of(0, 2)));
+    assertThat(echo.workingLinks(servers)).isEqualTo(linksWithin(List.of(0, 2)));
     assertThat(servers.isConnected(1)).isFalse();
     assertThat(servers.isRunning(1)).isTrue();
   }
@@ -58,54 +58,55 @@ class ServerGroupTest {
   void connectsToTheConnectedServersOnly() throws Exception {
     ServerGroup servers = open(3);
     servers.all().forEach(servers::disconnect);
-    assertThat(echo.reach(servers)).isEmpty();
+    assertThat(echo.workingLinks(servers)).isEmpty();
     servers.connect(0);
     servers.connect(2);
-    assertThat(echo.reach(servers)).isEqualTo(waysWithin(List.of(0, 2)));
+    assertThat(echo.workingLinks(servers)).isEqualTo(linksWithin(List.of(0, 2)));
     servers.connectAll();
-    assertThat(echo.reach(servers)).isEqualTo(waysWithin(List.of(0, 1, 2)));
+    assertThat(echo.workingLinks(servers)).isEqualTo(linksWithin(List.of(0, 1, 2)));
   }
 
   @Test
-  void partitionsLeaveTheSidesWhole() throws Exception {
+  void partitionKeepsEachSideConnected() throws Exception {
     ServerGroup servers = open(5);
     servers.partition(List.of(0, 3), List.of(1, 2, 4));
-    assertThat(echo.reach(servers)).isEqualTo(waysWithin(List.of(0, 3), List.of(1, 2, 4)));
+    assertThat(echo.workingLinks(servers)).isEqualTo(linksWithin(List.of(0, 3), List.of(1, 2, 4)));
 
     // A new partition heals what it does not cut.
     servers.partition(List.of(0, 1), List.of(2, 3, 4));
-    assertThat(echo.reach(servers)).isEqualTo(waysWithin(List.of(0, 1), List.of(2, 3, 4)));
+    assertThat(echo.workingLinks(servers)).isEqualTo(linksWithin(List.of(0, 1), List.of(2, 3, 4)));
   }
 
   @Test
-  void putsTheLeaderWithTheMinorityAsItsLast() throws Exception {
+  void listsTheLeaderLastInTheMinority() throws Exception {
     ServerGroup servers = open(5);
     ServerGroup.Sides sides = servers.partitionLeader(1);
     assertThat(sides).isEqualTo(new ServerGroup.Sides(List.of(0, 2, 3), List.of(4, 1)));
-    assertThat(echo.reach(servers)).isEqualTo(waysWithin(sides.majority(), sides.minority()));
+    assertThat(echo.workingLinks(servers))
+        .isEqualTo(linksWithin(sides.majority(), sides.minority()));
   }
 
   @Test
   void inAStarOnlyTheCenterReachesAnybody() throws Exception {
     ServerGroup servers = open(4);
     servers.star(1, List.of(0, 2));
-    assertThat(echo.reach(servers)).containsExactlyInAnyOrder("1>0", "0>1", "1>2", "2>1");
+    assertThat(echo.workingLinks(servers)).containsExactlyInAnyOrder("1>0", "0>1", "1>2", "2>1");
     assertThat(events()).contains(new Event.Parted(List.of(List.of(0, 1, 2), List.of(3))));
   }
 
   @Test
-  void startsAServerAgainWithNewEndsThatReachTheConnected() throws Exception {
+  void restartedServerReachesOnlyConnectedPeers() throws Exception {
     ServerGroup servers = open(3);
     servers.crash(0);
-    assertThat(echo.reach(servers)).isEqualTo(waysWithin(List.of(1, 2)));
+    assertThat(echo.workingLinks(servers)).isEqualTo(linksWithin(List.of(1, 2)));
     assertThat(servers.connected()).containsExactly(1, 2);
     servers.disconnect(2);
     servers.start(0);
-    assertThat(echo.reach(servers)).isEqualTo(waysWithin(List.of(0, 1)));
+    assertThat(echo.workingLinks(servers)).isEqualTo(linksWithin(List.of(0, 1)));
   }
 
   @Test
-  void rejectsToStartOrConnectAServerInTheWrongState() {
+  void rejectsStartOrConnectInTheWrongState() {
     ServerGroup servers = open(2);
     assertThatThrownBy(() -> servers.start(1))
         .hasMessageStartingWith("server-0-1 ")
@@ -114,7 +115,7 @@ class ServerGroupTest {
     assertThatThrownBy(() -> servers.connect(1))
         .hasMessageStartingWith("server-0-1 ")
         .satisfies(GOLDEN.entry("connect a crashed server"));
-    servers.crash(1); // a crashed server has nothing left to crash
+    servers.crash(1); // crashing twice is harmless
   }
 
   @Test
@@ -130,7 +131,7 @@ class ServerGroupTest {
   }
 
   @Test
-  void tellsTheLargestRaftStateAndSnapshot() {
+  void reportsTheLargestRaftStateAndSnapshot() {
     ServerGroup servers = open(2);
     echo.instance(0).disk.save(new byte[10], new byte[3]);
     echo.instance(1).disk.save(new byte[7], new byte[5]);
@@ -142,8 +143,8 @@ class ServerGroupTest {
   void partitionsAtRandomIntoTwoSides() throws Exception {
     ServerGroup servers = open(4);
     servers.partitionAtRandom();
-    Set<String> reached = echo.reach(servers);
-    // Whatever the sides are: reaching is symmetric and transitive.
+    Set<String> reached = echo.workingLinks(servers);
+    // For any sides, reachability is transitive.
     for (int a = 0; a < 4; a++) {
       for (int b = 0; b < 4; b++) {
         for (int c = 0; c < 4; c++) {

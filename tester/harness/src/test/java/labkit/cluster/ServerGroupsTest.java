@@ -48,7 +48,7 @@ class ServerGroupsTest {
   }
 
   @Test
-  void aClientIsCutOffFromAllServersAlsoFromLaterOnes() {
+  void disconnectAlsoCoversServersThatStartLater() {
     Cluster cluster = open();
     ClientConnections client = cluster.makeConnections(4);
     ClientEnd first = client.named("server-0-0");
@@ -64,7 +64,7 @@ class ServerGroupsTest {
     assertThat(answers(later)).isTrue();
 
     client.close();
-    client.connect(); // changes nothing any more
+    client.connect(); // no effect after close()
     assertThat(answers(first)).isFalse();
     assertThat(answers(client.named("server-1-0"))).isFalse();
     assertThat(answers(client.named("server-0-9"))).isFalse();
@@ -89,7 +89,7 @@ class ServerGroupsTest {
   }
 
   @Test
-  void aRestartedGroupHasItsDisksAndANewOneHasNone() {
+  void disksSurviveARestartButNotRemoval() {
     Cluster cluster = open();
     EchoService echo = addGroup(cluster, 1, 2);
     echo.instance(1).disk.save(new byte[10], new byte[0]);
@@ -97,13 +97,13 @@ class ServerGroupsTest {
     cluster.group(1).startAll();
     assertThat(echo.instance(1).disk.raftStateSize()).isEqualTo(10);
 
-    ServerGroup left = cluster.group(1);
+    ServerGroup removed = cluster.group(1);
     cluster.removeGroup(1);
     assertThat(answers(cluster.makeConnections().named("server-1-1"))).isFalse();
     assertThatThrownBy(() -> cluster.group(1))
         .isInstanceOf(IllegalStateException.class)
         .satisfies(GOLDEN.entry("get a removed group"));
-    assertThatThrownBy(() -> left.start(1))
+    assertThatThrownBy(() -> removed.start(1))
         .hasMessageStartingWith("server-1-1 ")
         .satisfies(GOLDEN.entry("start in a removed group"));
 
@@ -112,7 +112,7 @@ class ServerGroupsTest {
   }
 
   @Test
-  void rejectsGroupsThatCannotBe() {
+  void rejectsInvalidGroups() {
     Cluster cluster = open();
     EchoService echo = new EchoService();
     assertThatThrownBy(() -> cluster.addGroup(0, 1, echo))
@@ -145,7 +145,7 @@ class ServerGroupsTest {
   }
 
   @Test
-  void eventsKnowTheGroupOfAServer() {
+  void eventsIncludeTheGroupInServerIds() {
     Cluster cluster = open();
     EchoService echo = addGroup(cluster, 2, 3);
     call(cluster.group(2), 1, () -> echo.instance(1).disk.save(new byte[10], new byte[3]));

@@ -1,7 +1,7 @@
 package labkit.cluster;
 
 import static labkit.cluster.Cluster.Net.RELIABLE;
-import static labkit.cluster.Clusters.PATIENCE;
+import static labkit.cluster.Clusters.TIMEOUT;
 import static labkit.cluster.Clusters.events;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -25,7 +25,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What servers see of a file that one of them writes. */
+/** What other servers see while one server writes a file. */
 @Tag("golden")
 class ServersFolderTest {
 
@@ -81,12 +81,12 @@ class ServersFolderTest {
           new Cluster(2, RELIABLE, (_, me, _) -> Replica.of().running(programs.get(me)));
       Watch watch = cluster.run().crashPoints().watch(List.of(0), Moment.WRITTEN, 2);
       cluster.servers().start(0);
-      assertThat(watch.await(PATIENCE, cluster.servers()::crash)).isTrue();
+      assertThat(watch.await(TIMEOUT, cluster.servers()::crash)).isTrue();
       assertThat(TEXT).startsWith(files.read("a"));
       assertThat(files.read("a")).isNotEmpty().isNotEqualTo(TEXT);
 
       cluster.servers().start(1);
-      assertThat(cluster.servers().awaitProgramEnd(PATIENCE)).isPresent();
+      assertThat(cluster.servers().awaitProgramEnd(TIMEOUT)).isPresent();
       assertThat(events())
           .filteredOn(Event.RuleBroken.class::isInstance)
           .map(Event.RuleBroken.class::cast)
@@ -142,10 +142,10 @@ class ServersFolderTest {
       cluster.servers().start(0);
       boolean hasPaused =
           watch.await(
-              PATIENCE,
+              TIMEOUT,
               _ -> {
                 cluster.servers().start(1);
-                assertThat(cluster.servers().awaitProgramEnd(PATIENCE)).isPresent();
+                assertThat(cluster.servers().awaitProgramEnd(TIMEOUT)).isPresent();
               });
       assertThat(hasPaused).isTrue();
       for (Event event : events()) {

@@ -11,14 +11,14 @@ import raft.RaftPeer;
 import raft.RaftState;
 import raft.StartResult;
 
-/** When it is certain what a snapshot covers that a Raft saves. */
+/** When the last index of a snapshot that Raft is persisting can be determined. */
 class ServiceProgressTest {
 
   private final ServiceProgress service = new ServiceProgress();
   private final List<Integer> found = new ArrayList<>();
 
-  /** A Raft that does something when it gets a snapshot. */
-  private record Saving(Runnable action) implements RaftPeer {
+  /** Runs an action in snapshot() and start(). */
+  private record StubRaft(Runnable action) implements RaftPeer {
 
     @Override
     public void snapshot(int index, byte[] snapshot) {
@@ -46,24 +46,24 @@ class ServiceProgressTest {
   }
 
   private void save() {
-    found.add(service.snapshotCall());
+    found.add(service.snapshotIndexInProgress());
   }
 
   @Test
-  void itIsCertainIfTheServiceGivesTheSnapshotAtThatMoment() {
-    service.takes(7);
-    new Saving(this::save).snapshot(7, new byte[0]);
-    // A loop saves it, and the service waits.
-    new Saving(() -> CompletableFuture.runAsync(this::save).join()).snapshot(7, new byte[0]);
+  void knowsTheIndexDuringASnapshotCall() {
+    service.onReceived(7);
+    new StubRaft(this::save).snapshot(7, new byte[0]);
+    // Another thread persists the snapshot while the service waits.
+    new StubRaft(() -> CompletableFuture.runAsync(this::save).join()).snapshot(7, new byte[0]);
     assertThat(found).containsExactly(7, 7);
   }
 
   @Test
-  void itIsNotIfTheServiceDoesSomethingElse() {
+  void doesNotKnowTheIndexOutsideASnapshotCall() {
     save();
-    service.takes(7);
+    service.onReceived(7);
     save();
-    new Saving(this::save).start("command");
+    new StubRaft(this::save).start("command");
     assertThat(found).containsOnly(Event.Saved.NO_SNAPSHOT_CALL).hasSize(3);
   }
 }

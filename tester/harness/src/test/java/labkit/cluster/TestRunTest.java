@@ -1,6 +1,6 @@
 package labkit.cluster;
 
-import static labkit.cluster.Clusters.doing;
+import static labkit.cluster.Clusters.factoryRunning;
 import static labkit.cluster.Clusters.fork;
 import static labkit.cluster.Clusters.raise;
 import static labkit.cluster.Clusters.returning;
@@ -25,7 +25,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Whatever happens first ends a test. A test that ended by its limit has another message. */
+/** The first pass, failure or timeout decides a test's verdict. */
 class TestRunTest {
 
   private static final Duration SECOND = Duration.ofSeconds(1);
@@ -34,17 +34,17 @@ class TestRunTest {
     new CountDownLatch(1).await();
   }
 
-  private static void hangWhateverHappens() {
+  private static void hangUninterruptibly() {
     while (true) {
       try {
         hang();
       } catch (InterruptedException _) {
-        // Goes on.
+        // Ignored on purpose.
       }
     }
   }
 
-  /** Runs a test whose body hangs after this. */
+  /** Runs a test that executes this body and then hangs. */
   private static Outcome hangingAfter(TestRun.Body body) {
     return hangingAfter(RunSettings.LIMIT, body);
   }
@@ -58,11 +58,11 @@ class TestRunTest {
         });
   }
 
-  /** The failure of a test that adds a line to each message. */
+  /** Returns the failure of a test whose explanation prepends a line to each message. */
   private static Throwable explained(TestRun.Body body) {
     Outcome outcome =
         Outcome.of(() -> {
-          TestRun.current().explainFailures(said -> "all is lost\n" + said);
+          TestRun.current().explainFailures(message -> "all is lost\n" + message);
           body.run();
         });
     return outcome.failure().orElseThrow();
@@ -90,7 +90,7 @@ class TestRunTest {
   }
 
   @Test
-  void whateverCheckFailsIsExplained() {
+  void explainsEveryFailedCheck() {
     assertThat(explained(() -> CheckFailedError.fatal("Wrong error %s", "x")))
         .isInstanceOf(CheckFailedError.class)
         .hasMessage("all is lost\nWrong error x");
@@ -104,7 +104,7 @@ class TestRunTest {
   }
 
   @Test
-  void anExceptionSpeaksForItself() {
+  void doesNotRewriteExceptions() {
     IllegalStateException thrown = new IllegalStateException("oops");
     assertThat(explained(() -> raise(thrown))).isSameAs(thrown);
   }
@@ -114,14 +114,14 @@ class TestRunTest {
     Outcome outcome =
         Outcome.of(() -> {
           Future<?> _ = fork(() -> CheckFailedError.fatal("Wrong error %s", "x"));
-          hangWhateverHappens();
+          hangUninterruptibly();
         });
     assertThat(outcome.failure()).containsInstanceOf(CheckFailedError.class);
     assertThat(outcome.message()).isEqualTo("Wrong error x");
   }
 
   @Test
-  void fatalEndsTheTestAlsoWhenItsThreadGoesOn() {
+  void fatalEndsTheTestEvenIfItsThreadContinues() {
     Outcome outcome = hangingAfter(() -> TestRun.current().fatal("server %d is wrong", 1));
     assertThat(outcome.message()).isEqualTo("server 1 is wrong");
   }
@@ -136,7 +136,7 @@ class TestRunTest {
     }
   }
 
-  private static final class Speechless extends IllegalStateException {
+  private static final class BrokenMessageException extends IllegalStateException {
     @Override
     public String getMessage() {
       throw new UnsupportedOperationException("no message");
@@ -144,13 +144,14 @@ class TestRunTest {
   }
 
   @Test
-  void anExceptionThatDoesNotSayWhatItIsEndsTheTestAllTheSame() {
-    Outcome outcome = hangingAfter(() -> Thread.ofVirtual().start(() -> raise(new Speechless())));
-    assertThat(outcome.failure().orElseThrow()).hasToString(Speechless.class.getName());
+  void survivesAnExceptionWhoseGetMessageThrows() {
+    Outcome outcome =
+        hangingAfter(() -> Thread.ofVirtual().start(() -> raise(new BrokenMessageException())));
+    assertThat(outcome.failure().orElseThrow()).hasToString(BrokenMessageException.class.getName());
   }
 
   @Test
-  void whoeverInterruptsTheThreadsOfTheTestIsToldSo() {
+  void explainsAnInterruptOfATestThread() {
     Outcome outcome =
         hangingAfter(() -> Thread.startVirtualThread(Thread.currentThread()::interrupt));
     assertThat(outcome.failure()).containsInstanceOf(CheckFailedError.class);
@@ -159,7 +160,7 @@ class TestRunTest {
   }
 
   @Test
-  void anInterruptThatAServersCodeLeavesBehindIsNotMeantForTheTest() {
+  void clearsAnInterruptLeftByServerCode() {
     Outcome.passes(() -> {
       startOne(() -> {}).servers().callAsService(0, returning(Thread.currentThread()::interrupt));
       Thread.sleep(1);
@@ -167,7 +168,7 @@ class TestRunTest {
   }
 
   @Test
-  void saysWhatThereIsToSayWhereverTheCodeUnderTestPrints() {
+  void printsEvenIfTheSolutionRedirectsOutput() {
     String output =
         Outcome.passes(() -> {
           Cluster cluster = startOne(() -> System.setOut(null));
@@ -194,7 +195,8 @@ class TestRunTest {
     AtomicBoolean released = new AtomicBoolean();
     Outcome outcome;
     try {
-      outcome = hangingAfter(SECOND, () -> start(3, doing(() -> spinUntil(released::get))));
+      outcome =
+          hangingAfter(SECOND, () -> start(3, factoryRunning(() -> spinUntil(released::get))));
     } finally {
       released.set(true);
     }
@@ -240,7 +242,7 @@ class TestRunTest {
   }
 
   @Test
-  void limitEndsATestThatHangsAndTellsWhereItAndTheServersWait() {
+  void timeoutReportsWhereThreadsAreWaiting() {
     CountDownLatch never = new CountDownLatch(1);
     Thread.Builder ticker = Thread.ofVirtual().name("raft-0-ticker");
     Outcome outcome =
@@ -248,7 +250,7 @@ class TestRunTest {
             SECOND,
             () -> {
               startOne(() -> ticker.start(() -> Threads.awaitUninterruptibly(never)));
-              hangWhateverHappens();
+              hangUninterruptibly();
             });
     never.countDown();
     assertThat(outcome.message())
@@ -286,7 +288,7 @@ class TestRunTest {
   }
 
   @Test
-  void theSeedThatIsAskedForFixesTheRandomChoices() throws Throwable {
+  void seedDeterminesTheRandomChoices() throws Throwable {
     List<Long> drawn = new ArrayList<>();
     TestRun.Body draw =
         () -> {
@@ -301,7 +303,7 @@ class TestRunTest {
 
   @Tag("long")
   @Test
-  void failureAfterAStallSaysSo() {
+  void notesAStallBeforeAFailure() {
     Outcome outcome =
         Outcome.of(() -> {
           long end = System.nanoTime() + Duration.ofMillis(1500).toNanos();
@@ -310,12 +312,12 @@ class TestRunTest {
           }
           throw new AssertionError("a consequence, perhaps");
         });
-    // Depending on the computer, all threads were late, or only virtual ones.
+    // Depending on the machine, either all threads or only virtual ones were late.
     assertThat(outcome.output()).containsPattern("note: .* \\d{3,} ms");
   }
 
   @Test
-  void threadsOutsideATestAreTold() {
+  void currentThrowsOutsideATest() {
     assertThatThrownBy(TestRun::current)
         .isInstanceOf(IllegalStateException.class)
         .hasMessageContaining("@LabTest");

@@ -24,7 +24,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Two sides of a connection in one process: calls of a contract of which the kit knows nothing. */
+/** Connects two ends in one process, using a contract that the kit does not know. */
 @Tag("golden")
 class ConnectionTest {
 
@@ -32,7 +32,6 @@ class ConnectionTest {
 
   record Item(String name, int count) {}
 
-  /** An object of a contract stays where it is, and can be passed on. */
   interface Shelf {
     int put(Item item);
 
@@ -85,7 +84,7 @@ class ConnectionTest {
 
   private static final class Side extends Connection {
 
-    private final AtomicReference<@Nullable String> wrong = new AtomicReference<>();
+    private final AtomicReference<@Nullable String> badFrameMessage = new AtomicReference<>();
 
     private Side(Pipe out) {
       super(frame -> write(out, frame), 3);
@@ -100,8 +99,8 @@ class ConnectionTest {
     }
 
     @Override
-    protected void isWrong(BadFrameException call) {
-      wrong.set(call.getMessage());
+    protected void onBadFrame(BadFrameException call) {
+      badFrameMessage.set(call.getMessage());
     }
   }
 
@@ -126,7 +125,7 @@ class ConnectionTest {
     try {
       side.readAll(Channels.newInputStream(pipe.source()));
     } catch (BadFrameException _) {
-      // The answer to a call that a test has made up.
+      // The reply to a call that the test forged.
     }
   }
 
@@ -145,7 +144,7 @@ class ConnectionTest {
   }
 
   @Test
-  void objectsStayWhereTheyAre() {
+  void passesContractObjectsByReference() {
     RealShelf mine = new RealShelf();
 
     Shelf stillMine = shelf.other(mine);
@@ -167,7 +166,7 @@ class ConnectionTest {
   }
 
   @Test
-  void anInterruptEndsACallThatSaysSo() throws InterruptedException {
+  void interruptEndsAnInterruptibleCall() throws InterruptedException {
     CompletableFuture<Throwable> thrown = new CompletableFuture<>();
     Thread sleeping =
         Thread.ofVirtual()
@@ -202,10 +201,10 @@ class ConnectionTest {
     assertThatThrownBy(shelf::all).isInstanceOf(ProcessGoneException.class);
   }
 
-  // ---- What the other side may not send.
+  // ---- Invalid frames
 
-  private void take(Kind kind, int number, byte[] @Nullable ... parts) {
-    owner.take(new Frame(kind, number, Arrays.asList(parts)));
+  private void receive(Kind kind, int number, byte[] @Nullable ... parts) {
+    owner.onFrame(new Frame(kind, number, Arrays.asList(parts)));
   }
 
   private static byte[] text(String text) {
@@ -215,43 +214,44 @@ class ConnectionTest {
   @Test
   void onlyKnownObjectsAndMethodsCanBeCalled() {
     byte[] object = {0, 0, 0, 0};
-    assertThatThrownBy(() -> take(Kind.CALL, 1, new byte[] {0, 0, 0, 9}, text("fail()V")))
+    assertThatThrownBy(() -> receive(Kind.CALL, 1, new byte[] {0, 0, 0, 9}, text("fail()V")))
         .hasMessageEndingWith(": 9.fail()V")
         .satisfies(GOLDEN.entry("unknown object"));
     for (String method : List.of("fail", "hashCode()I", "getClass()Ljava/lang/Class;", "")) {
-      assertThatThrownBy(() -> take(Kind.CALL, 1, object, text(method)))
+      assertThatThrownBy(() -> receive(Kind.CALL, 1, object, text(method)))
           .isInstanceOf(BadFrameException.class)
           .hasMessageEndingWith(": 0." + method);
     }
-    assertThatThrownBy(() -> take(Kind.CALL, 1, object, text("fail()V"), new byte[1]))
+    assertThatThrownBy(() -> receive(Kind.CALL, 1, object, text("fail()V"), new byte[1]))
         .isInstanceOf(BadFrameException.class)
         .hasMessageEndingWith(": 0.fail()V");
-    assertThatThrownBy(() -> take(Kind.CALL, 1, object)).satisfies(GOLDEN.entry("no method"));
-    assertThatThrownBy(() -> take(Kind.CALL, 1, null, null))
+    assertThatThrownBy(() -> receive(Kind.CALL, 1, object)).satisfies(GOLDEN.entry("no method"));
+    assertThatThrownBy(() -> receive(Kind.CALL, 1, null, null))
         .satisfies(GOLDEN.entry("no object number"));
-    assertThatThrownBy(() -> take(Kind.ANSWER, 7)).satisfies(GOLDEN.entry("unexpected reply"));
+    assertThatThrownBy(() -> receive(Kind.ANSWER, 7)).satisfies(GOLDEN.entry("unexpected reply"));
   }
 
   @Test
-  void argumentsThatDoNotFitAreNoticed() {
-    take(
+  void rejectsMalformedArguments() {
+    receive(
         Kind.CALL,
         1,
         new byte[4],
         text("put(Llabkit/processes/ConnectionTest$Item;)I"),
         text("{\"count\":\"many\"}"));
 
-    await().until(() -> owner.wrong.get() != null);
+    await().until(() -> owner.badFrameMessage.get() != null);
     GOLDEN.assertMatches(
-        "unreadable argument", String.valueOf(owner.wrong.get()).replaceFirst("(?s): .*", ""));
+        "unreadable argument",
+        String.valueOf(owner.badFrameMessage.get()).replaceFirst("(?s): .*", ""));
   }
 
   @Test
   void tooManyCallsAtOnceAreRefused() {
     for (int call = 1; call <= 3; call++) {
-      take(Kind.CALL, call, new byte[4], text("sleep()V"));
+      receive(Kind.CALL, call, new byte[4], text("sleep()V"));
     }
-    assertThatThrownBy(() -> take(Kind.CALL, 4, new byte[4], text("sleep()V")))
+    assertThatThrownBy(() -> receive(Kind.CALL, 4, new byte[4], text("sleep()V")))
         .satisfies(GOLDEN.entry("too many calls"));
   }
 }

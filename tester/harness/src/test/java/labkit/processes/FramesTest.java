@@ -24,7 +24,7 @@ class FramesTest {
   private static final GoldenMessages GOLDEN = new GoldenMessages("frames");
 
   @Test
-  void aFrameIsItsLengthItsKindItsNumberAndItsParts() {
+  void encodesLengthKindNumberAndParts() {
     Frame frame = new Frame(Kind.ANSWER, 258, Arrays.asList(new byte[] {7}, null));
 
     assertThat(HexFormat.of().formatHex(frame.toBytes()))
@@ -33,7 +33,7 @@ class FramesTest {
 
   @ParameterizedTest
   @EnumSource(Kind.class)
-  void eachKindComesBackAsItWasSent(Kind kind) throws IOException {
+  void everyKindRoundTrips(Kind kind) throws IOException {
     Frame sent = new Frame(kind, -5, Arrays.asList(new byte[] {1, 2, 3}, null, new byte[0]));
 
     Frame read = readAll(sent.toBytes()).getFirst();
@@ -70,7 +70,7 @@ class FramesTest {
 
   @Test
   void aFrameThatIsTooLongIsNotSent() {
-    Frame frame = new Frame(Kind.CALL, 0, List.of(new byte[Frame.LONGEST]));
+    Frame frame = new Frame(Kind.CALL, 0, List.of(new byte[Frame.MAX_BYTES]));
 
     assertThatThrownBy(frame::toBytes)
         .isInstanceOf(IllegalArgumentException.class)

@@ -16,9 +16,9 @@ class NodeProcessTest {
 
   @TempDir private Path folder;
 
-  // Process.destroyForcibly closes the pipe, and with it goes what nobody has read yet.
+  // Process.destroyForcibly would close the pipe and discard the unread output.
   @Test
-  void whatWasWrittenBeforeTheKillCanStillBeRead() throws IOException {
+  void outputRemainsReadableAfterAKill() throws IOException {
     Path written = folder.resolve("written");
     NodeProcess process = start("head -c " + WRITTEN + " /dev/zero; : >" + written);
     await().until(() -> Files.exists(written));
@@ -31,7 +31,7 @@ class NodeProcessTest {
   }
 
   @Test
-  void itsLastWordsAreKept() throws IOException {
+  void keepsTheLastErrorLines() throws IOException {
     NodeProcess process = start("for i in 1 2 3 4 5; do echo word $i >&2; done; exit 3");
 
     assertThat(process.awaitEnd()).hasValue(3);
@@ -39,7 +39,7 @@ class NodeProcessTest {
   }
 
   @Test
-  void oneThatHasClosedItsPipeLivesOnUntilItIsKilled() throws IOException {
+  void closingThePipeDoesNotEndTheProcess() throws IOException {
     NodeProcess process = start("exec >&-");
 
     assertThat(process.output().readAllBytes()).isEmpty();
@@ -49,12 +49,12 @@ class NodeProcessTest {
   }
 
   @Test
-  void oneThatDoesNotReadIsNoticed() throws IOException {
+  void noticesAProcessThatStopsReading() throws IOException {
     NodeProcess process = start("");
     boolean[] isNoticed = {false};
     process.open(_ -> {}, () -> isNoticed[0] = true);
 
-    // The writer may have taken nearly as much as may wait before the rest begins to wait.
+    // Send well over the queue's limit, because the writer may drain some of it first.
     for (int i = 0; i < 200 && !isNoticed[0]; i++) {
       process.send(new byte[1 << 20]);
     }
@@ -63,7 +63,7 @@ class NodeProcessTest {
     process.close();
   }
 
-  /** A process that does something, and then nothing. */
+  /** Starts a process that runs the command and then sleeps. */
   private static NodeProcess start(String command) throws IOException {
     return new NodeProcess(
         new ProcessBuilder(List.of("sh", "-c", command + "\nexec sleep 1000")).start());

@@ -24,7 +24,7 @@ class AllMonitorsTest {
           "RequestNumbers");
 
   @Test
-  void eachBreachNamesKindsThatExist() {
+  void everyBreachNamesValidViolationKinds() {
     assertThat(Breach.all()).noneMatch(breach -> breach.isReportedBy("PASS"));
   }
 

@@ -14,9 +14,9 @@ import mistakes.Catalogue;
 import mistakes.Change;
 
 /**
- * A mistake, the rule that it breaks first, and the tests that find it.
+ * A mutant, the invariant that it violates first, and the tests that catch it.
  *
- * @param says the expected prefix, then the acceptable kinds of violation
+ * @param expected the expected prefix, followed by the acceptable kinds of violation
  */
 record Breach(
     String rule,
@@ -24,7 +24,7 @@ record Breach(
     String target,
     String tests,
     int lastSeed,
-    String says,
+    String expected,
     List<Change> changes) {
 
   private static final Path FILE = Path.of("tester/it/src/test/resources/breaches.txt");
@@ -54,9 +54,9 @@ record Breach(
 
   /** Whether a printed line reports one of the expected violations. */
   boolean isReportedBy(String line) {
-    int end = says.indexOf(": ") + 2;
-    Set<ViolationKind> kinds = Headlines.kindsNamed(says.substring(end));
-    return line.contains(says.substring(0, end))
+    int end = expected.indexOf(": ") + 2;
+    Set<ViolationKind> kinds = Headlines.kindsNamed(expected.substring(end));
+    return line.contains(expected.substring(0, end))
         && Headlines.kindIn(line).filter(kinds::contains).isPresent();
   }
 

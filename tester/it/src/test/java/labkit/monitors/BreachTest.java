@@ -24,29 +24,29 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Of each property there is a mistake that breaks it, and that is what is said first. */
+/** Runs each mutant in breaches.txt, and checks which violation is reported first. */
 @Tag("long")
 @Tag("soak")
 class BreachTest {
 
-  private static final int AT_ONCE = 2;
+  private static final int PARALLELISM = 2;
 
-  private static final ExecutorService HUNTERS =
-      Executors.newFixedThreadPool(AT_ONCE, Thread.ofPlatform().daemon().factory());
+  private static final ExecutorService EXECUTOR =
+      Executors.newFixedThreadPool(PARALLELISM, Thread.ofPlatform().daemon().factory());
 
-  private static Map<Breach, Future<List<String>>> hunts = Map.of();
+  private static Map<Breach, Future<List<String>>> sweeps = Map.of();
 
   @BeforeAll
-  static void startHunts() {
-    hunts =
+  static void startSweeps() {
+    sweeps =
         Breach.all().stream()
             .collect(
-                Collectors.toMap(breach -> breach, breach -> HUNTERS.submit(() -> run(breach))));
+                Collectors.toMap(breach -> breach, breach -> EXECUTOR.submit(() -> run(breach))));
   }
 
   @AfterAll
-  static void stopHunts() {
-    HUNTERS.shutdownNow();
+  static void stopSweeps() {
+    EXECUTOR.shutdownNow();
   }
 
   private static List<String> run(Breach breach) {
@@ -58,15 +58,16 @@ class BreachTest {
 
   @ParameterizedTest
   @MethodSource("labkit.monitors.Breach#all")
-  void isSaidFirst(Breach breach) throws InterruptedException, ExecutionException {
-    Future<List<String>> hunt = Objects.requireNonNull(hunts.get(breach));
+  void reportsTheExpectedViolationFirst(Breach breach)
+      throws InterruptedException, ExecutionException {
+    Future<List<String>> sweep = Objects.requireNonNull(sweeps.get(breach));
 
-    assertThat(hunt.get()).as(breach.says()).anyMatch(breach::isReportedBy);
+    assertThat(sweep.get()).as(breach.expected()).anyMatch(breach::isReportedBy);
   }
 
-  /** Nobody crashes: no check can notice what was not saved. */
+  /** No server crashes in this test, so only a monitor can notice the missing save. */
   @Test
-  void isAFailureByItselfIfTheMonitorsAreStrict() {
+  void strictModeFailsOnAViolationAlone() {
     List<String> passed = runBasicAgree();
     assertThat(passed).contains("PASS");
 
@@ -81,7 +82,7 @@ class BreachTest {
                 .formatted(Headlines.regex(ViolationKind.ENTRIES_NOT_PERSISTED)));
   }
 
-  /** Torture in which servers crash, and old messages come. */
+  /** Uses the torture tests that crash servers and redeliver old messages. */
   @ParameterizedTest
   @CsvSource({
     "votes-by-rpc, torture, TestTorture(Persistence|OldRequests|Mix)3C",
@@ -91,7 +92,7 @@ class BreachTest {
     "reads-behind-an-operation, torture4, TestTorture(Reads|Puts)4B",
     "knows-that-a-version-is-over, torture4, TestTorture(Reads|Puts)4B",
   })
-  void nothingIsWrongWithACorrectVariant(String variant, String target, String tests) {
+  void reportsNothingForACorrectVariant(String variant, String target, String tests) {
     Path classes = EditedReference.compile(variant, CorrectVariants.changesOf(variant));
     assertThat(EditedReference.sweep(classes, target, tests, "", 1, 8, "-monitors", "strict"))
         .contains("PASS")

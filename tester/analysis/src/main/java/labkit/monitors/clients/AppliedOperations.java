@@ -16,24 +16,21 @@ import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.ServerFacts;
 
-/**
- * Executes the Gets and Puts of the log in order to know their correct results. Reports nothing
- * itself; the monitors of the service use it.
- */
+/** Replays the log's Gets and Puts on a model, so that other monitors know the correct results. */
 public final class AppliedOperations extends Monitor {
 
   private final KvModelState store = new KvModelState();
 
-  /** By index, from 1; empty for a command that is not one Get or Put. */
+  /** Indexed by log index. Empty for a command that is not exactly one Get or Put. */
   private final List<String> results = new ArrayList<>(List.of(""));
 
-  /** By index: the same operations. A service may put several into an entry. */
+  /** Indexed by log index. A service may batch several operations into one entry. */
   private final List<List<KvOperation>> log = new ArrayList<>(List.of(List.of()));
 
-  /** The Puts that succeeded, in the form of {@link KvOperation#shown}. */
-  private final Set<String> executed = new HashSet<>();
+  /** The successful Puts, as {@link KvOperation#describe} formats them. */
+  private final Set<String> executedPuts = new HashSet<>();
 
-  /** By client: what seems wrong about the last answer that a server gave it. */
+  /** By client, what looks wrong about the last reply that it got. */
   private final Map<Integer, Doubt> doubts = new HashMap<>();
 
   private record Doubt(long event, String operation, Evidence evidence) {}
@@ -43,33 +40,32 @@ public final class AppliedOperations extends Monitor {
 
   boolean hasPuts;
 
-  /** Whether the log contains commands that are neither. */
-  private boolean hasOthers;
+  private boolean hasOtherCommands;
 
-  /** Whether clients send requests of a form of their own, which may be Puts. */
-  private boolean areOthersSent;
+  /** Whether clients send requests in a custom format, which might be Puts. */
+  private boolean hasCustomRequests;
 
   @Override
-  public void applied(ServerFacts server, int index, LogCommand command) {
+  public void onApplied(ServerFacts server, int index, LogCommand command) {
     if (index == results.size()) { // this server is the first to apply it
-      List<String> its = command.operations().stream().map(this::execute).toList();
-      results.add(its.size() == 1 ? its.getFirst() : "");
+      List<String> entryResults = command.operations().stream().map(this::execute).toList();
+      results.add(entryResults.size() == 1 ? entryResults.getFirst() : "");
       log.add(command.operations());
-      hasOthers |= its.isEmpty();
+      hasOtherCommands |= entryResults.isEmpty();
     }
   }
 
   @Override
-  public void event(Event event) {
-    facts.request().ifPresent(request -> areOthersSent |= request.operation.isEmpty());
+  public void onEvent(Event event) {
+    facts.request().ifPresent(request -> hasCustomRequests |= request.operation.isEmpty());
   }
 
   /**
-   * Whether the log tells all that is put. Commands that are no Gets or Puts of the lab may be Puts
-   * of another form: if all readable ones are Gets, or if clients have other requests, too.
+   * Whether every Put in the log is readable. Unrecognized commands might be Puts, unless the log
+   * has standard Puts and clients send only standard requests.
    */
   boolean knowsAllPuts() {
-    return !hasOthers || (hasPuts && !areOthersSent);
+    return !hasOtherCommands || (hasPuts && !hasCustomRequests);
   }
 
   private String execute(KvOperation operation) {
@@ -77,7 +73,7 @@ public final class AppliedOperations extends Monitor {
     hasGets |= !operation.isPut();
     hasPuts |= operation.isPut();
     if (operation.isPut() && result.equals(KvModelState.OK)) {
-      executed.add(operation.shown());
+      executedPuts.add(operation.describe());
     }
     return result;
   }
@@ -87,70 +83,73 @@ public final class AppliedOperations extends Monitor {
     return results.size() > 1;
   }
 
-  /** A server that has no log has executed this Put. */
-  public void isExecutedWithoutLog(KvOperation put) {
-    executed.add(put.shown());
+  /** Records a Put that was executed by a server without a log (Lab 2). */
+  public void markExecuted(KvOperation put) {
+    executedPuts.add(put.describe());
   }
 
-  /** The correct result of the operation at an index; empty if unknown. */
+  /**
+   * The correct result at this index: an empty string if unknown, and absent if not yet applied.
+   */
   Optional<String> resultAt(int index) {
     return index < results.size()
         ? Optional.of(knowsAllPuts() ? results.get(index) : "")
         : Optional.empty();
   }
 
-  /** The result of the operation at an index if an earlier one had not been executed. */
-  String resultWithout(int left, int index) {
+  /** The result that the operation at {@code index} would have if an earlier entry were skipped. */
+  String resultWithout(int skipped, int index) {
     KvModelState without = new KvModelState();
     String result = "";
     for (int i = 1; i <= index && i < log.size(); i++) {
       result =
-          i == left ? "" : log.get(i).stream().map(without::execute).reduce("", (_, last) -> last);
+          i == skipped
+              ? ""
+              : log.get(i).stream().map(without::execute).reduce("", (_, last) -> last);
     }
     return result;
   }
 
-  /** Whether a Put up to this index has stored something. */
-  public boolean isStoredUpTo(int index) {
+  /** Whether a Put at or before this index succeeded. */
+  public boolean hasDataAt(int index) {
     return IntStream.rangeClosed(1, Math.min(index, log.size() - 1))
         .anyMatch(i ->
             log.get(i).stream().anyMatch(KvOperation::isPut)
                 && results.get(i).equals(KvModelState.OK));
   }
 
-  /** Whether the service certainly has nothing in its store after the entry at this index. */
-  public boolean storeNothingUpTo(int index) {
+  /** Whether the store is certainly empty after the entry at this index. */
+  public boolean isEmptyAt(int index) {
     return (hasGets || hasPuts)
-        && !hasOthers
+        && !hasOtherCommands
         && index < log.size()
         && IntStream.rangeClosed(1, index).allMatch(i -> log.get(i).size() == 1)
-        && !isStoredUpTo(index);
+        && !hasDataAt(index);
   }
 
-  /** A server has not executed this Put, though it should have. */
-  void isRefused(KvOperation put) {
-    executed.remove(put.shown());
+  /** Records that a server rejected a Put that should have succeeded. */
+  void markRejected(KvOperation put) {
+    executedPuts.remove(put.describe());
   }
 
-  /** A server's answer to this operation of a client seems to be wrong. */
-  void isDoubted(int client, KvOperation operation, Evidence evidence) {
-    doubts.put(client, new Doubt(facts.event(), operation.shown(), evidence));
+  void addDoubt(int client, KvOperation operation, Evidence evidence) {
+    doubts.put(client, new Doubt(facts.eventNumber(), operation.describe(), evidence));
   }
 
-  /** What seems wrong about a server's answer to an operation of a client since an event. */
+  /** The doubt about this operation's reply, if it arose after the given event. */
   Optional<Evidence> doubtSince(long event, int client, String operation) {
     return Optional.ofNullable(doubts.get(client))
         .filter(doubt -> doubt.event > event && doubt.operation.equals(operation))
         .map(Doubt::evidence);
   }
 
-  /** Whether it is known which Puts are executed: by the log, or by a server without one. */
+  /** Whether the executed Puts are known, either from the log or from a server without one. */
   boolean knowsPuts() {
-    return knowsAllPuts() && (hasPuts || !executed.isEmpty());
+    return knowsAllPuts() && (hasPuts || !executedPuts.isEmpty());
   }
 
-  /** Whether the log executes this Put, and no server has refused it against the log. */
+  /** Whether the Put succeeds in the log, and no server has wrongly rejected it. */
   boolean isExecuted(String put) {
-    return knowsAllPuts() && executed.contains(put);
+    return knowsAllPuts() && executedPuts.contains(put);
   }
 }

@@ -16,147 +16,148 @@ import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.ServerFacts;
 import org.apache.commons.lang3.StringUtils;
 
-/** What a clerk of Lab 4B and a submit of Lab 4A return. */
+/** Invariants on the results of a Lab 4B clerk and of Lab 4A's submit(). */
 public final class ClerkRules {
 
   private ClerkRules() {}
 
   /**
-   * A clerk returns the true outcome: OK only if the Put was executed, ErrVersion only if it was
-   * not, and ErrMaybe only if the Put was sent more than once, by the clerk or by a server. A Get
-   * returns nothing older than a Put that had returned before the Get was called.
+   * A clerk reports the true outcome: OK only if the Put was executed, ErrVersion only if it was
+   * not, and ErrMaybe only if it was sent more than once. A Get reflects every Put that returned
+   * before the Get was called.
    *
-   * <p>Does not catch answers that are wrong only in combination: the linearizability checker does.
-   * Does not judge ErrVersion for identical Puts, or if the network duplicates requests.
+   * <p>Results that are wrong only in combination are left to the linearizability checker.
+   * ErrVersion is not checked for identical Puts, or if the network duplicates requests.
    */
   public static final class ClerkAnswers extends Monitor {
 
-    /**
-     * A call, the number of its event, and the highest version that its key certainly had before.
-     */
-    private record Call(Event.Called called, long event, long storedBefore) {}
+    /** A call, its event number, and the version that its key had certainly reached by then. */
+    private record Call(Event.Called called, long event, long minVersion) {}
 
     private final AppliedOperations operations;
-    private final RequestNumbers numbers;
+    private final RequestNumbers requestIds;
     private final Map<Integer, Call> calls = new HashMap<>();
     private final Map<Integer, Integer> sends = new HashMap<>();
 
-    /** By key: the highest version that a Put is known to have stored. */
-    private final Map<String, Long> stored = new HashMap<>();
+    private final Map<String, Long> storedVersions = new HashMap<>();
 
-    /** How often an operation with this text was called. */
-    private final Map<String, Integer> times = new HashMap<>();
+    /** How many times each operation was called, by its text. */
+    private final Map<String, Integer> callCounts = new HashMap<>();
 
-    public ClerkAnswers(AppliedOperations operations, RequestNumbers numbers) {
+    public ClerkAnswers(AppliedOperations operations, RequestNumbers requestIds) {
       this.operations = operations;
-      this.numbers = numbers;
+      this.requestIds = requestIds;
     }
 
     @Override
-    public boolean needsOnlyGroup() {
+    public boolean requiresSingleGroup() {
       return true;
     }
 
     @Override
-    public void event(Event event) {
+    public void onEvent(Event event) {
       switch (event) {
         case Event.Called called when !called.key().isEmpty() -> {
-          times.merge(called.what(), 1, Integer::sum);
+          callCounts.merge(called.what(), 1, Integer::sum);
           sends.put(called.client(), 0);
           calls.put(
               called.operation(),
-              new Call(called, facts.event(), stored.getOrDefault(called.key(), 0L)));
+              new Call(called, facts.eventNumber(), storedVersions.getOrDefault(called.key(), 0L)));
         }
         case Event.Sent _ ->
             facts.request().ifPresent(request -> sends.merge(request.client, 1, Integer::sum));
         case Event.Returned returned -> {
           Call call = calls.remove(returned.operation());
           if (call != null && OperationText.isPut(call.called.what())) {
-            judgePut(call, returned);
+            checkPut(call, returned);
           } else if (call != null) {
-            judgeGet(call, returned);
+            checkGet(call, returned);
           }
         }
         default -> {}
       }
     }
 
-    private void judgePut(Call call, Event.Returned returned) {
+    private void checkPut(Call call, Event.Returned returned) {
       String put = call.called.what();
       int sent = sends.getOrDefault(call.called.client(), 0);
       boolean isExecuted = operations.isExecuted(put);
       switch (returned.answer()) {
         case DONE -> {
-          stored.merge(call.called.key(), OperationText.versionIn(put) + 1, Math::max);
+          storedVersions.merge(call.called.key(), OperationText.versionIn(put) + 1, Math::max);
           if (!isExecuted && operations.knowsPuts()) {
-            wrong(Evidence.of(ViolationKind.UNEXECUTED_PUT_RETURNED_OK)).because("%s", shown(call));
+            reportViolation(Evidence.of(ViolationKind.UNEXECUTED_PUT_RETURNED_OK))
+                .because("%s", describe(call));
           }
         }
         case REFUSED -> {
-          if (isExecuted && times.getOrDefault(put, 0) == 1 && !facts.isDuplicating) {
-            refusedAfterExecution(call, returned.what(), sent);
+          if (isExecuted && callCounts.getOrDefault(put, 0) == 1 && !facts.isDuplicating) {
+            reportExecutedPut(call, returned.what(), sent);
           }
         }
         case MAYBE -> {
-          if (sent == 1 && !facts.areRequestsPassedOn) {
-            wrong(Evidence.of(ViolationKind.ERR_MAYBE_WITHOUT_RETRY)).because("%s", shown(call));
+          if (sent == 1 && !facts.areRequestsForwarded) {
+            reportViolation(Evidence.of(ViolationKind.ERR_MAYBE_WITHOUT_RETRY))
+                .because("%s", describe(call));
           }
         }
       }
     }
 
     /**
-     * A clerk that has sent a Put again does not know whether it was executed, unless the servers
-     * recognize repeated requests. If one has not, that says more than the clerk's answer.
+     * After a retry, a clerk cannot know whether its Put was executed unless the servers
+     * deduplicate. If they tried and failed to, that is the better explanation.
      */
-    private void refusedAfterExecution(Call call, String answer, int sent) {
+    private void reportExecutedPut(Call call, String answer, int sent) {
       int client = call.called.client();
-      String found = "%s; the clerk had sent it %s".formatted(shown(call), Counted.times(sent));
-      String due = "";
+      String found = "%s; the clerk had sent it %s".formatted(describe(call), Counted.times(sent));
+      String expected = "";
       if (sent > 1) {
-        due =
-            numbers.isNumbering(client)
+        expected =
+            requestIds.usesRequestIds(client)
                 ? ", so either the clerk must return ErrMaybe or the servers must deduplicate"
                     + " retries, even across leader changes and snapshots"
                 : ", so the clerk must return ErrMaybe";
       }
       Evidence evidence =
-          numbers
-              .changedAnswer(client)
+          requestIds
+              .changedReply(client)
               .orElse(Evidence.of(ViolationKind.EXECUTED_PUT_RETURNED_ERROR, answer));
-      wrong(evidence).because("%s%s", found, due);
+      reportViolation(evidence).because("%s%s", found, expected);
     }
 
-    private void judgeGet(Call call, Event.Returned returned) {
+    private void checkGet(Call call, Event.Returned returned) {
       long version =
           switch (returned.answer()) {
             case DONE -> OperationText.versionIn(returned.what());
             case REFUSED -> 0;
             case MAYBE -> Long.MAX_VALUE;
           };
-      if (version < call.storedBefore) {
+      if (version < call.minVersion) {
         String found =
             ("%s returned %s, but a Put that created version %d had returned before the"
                     + " Get was called")
-                .formatted(shown(call), returned.what(), call.storedBefore);
-        // If the server's answer is not what the log gives, that says more than the clerk's answer.
+                .formatted(describe(call), returned.what(), call.minVersion);
+        // A wrong reply from the server is a better explanation than the clerk's result.
         operations
             .doubtSince(call.event, call.called.client(), call.called.what())
             .ifPresentOrElse(
-                doubt -> wrong(doubt).because("%s; %s", doubt.details(), found),
-                () -> wrong(Evidence.of(wrongRead(call, returned))).because("%s", found));
+                doubt -> reportViolation(doubt).because("%s; %s", doubt.details(), found),
+                () ->
+                    reportViolation(Evidence.of(kindOfWrongRead(call, returned)))
+                        .because("%s", found));
       }
     }
 
-    /** Whether a Put can have made what a Get returned: else it is not only old. */
-    private boolean wasMade(Call call, Event.Returned returned) {
+    /** Whether some Put could have written the result. If not, the result is worse than stale. */
+    private boolean wasEverWritten(Call call, Event.Returned returned) {
       return OperationText.putThatCreates(call.called.key(), returned.what())
-          .map(times::containsKey)
+          .map(callCounts::containsKey)
           .orElse(true);
     }
 
-    private ViolationKind wrongRead(Call call, Event.Returned returned) {
-      if (!wasMade(call, returned)) {
+    private ViolationKind kindOfWrongRead(Call call, Event.Returned returned) {
+      if (!wasEverWritten(call, returned)) {
         return ViolationKind.GET_RETURNED_WRONG_VERSION;
       }
       return operations.hasPuts && !operations.hasGets
@@ -164,26 +165,25 @@ public final class ClerkRules {
           : ViolationKind.STALE_READ;
     }
 
-    private static String shown(Call call) {
+    private static String describe(Call call) {
       return "%s by client %d".formatted(call.called.what(), call.called.client());
     }
   }
 
   /**
-   * In Lab 4A a submit returns the result of doOp for its own operation on this server. For an Inc
-   * this is the counter at the operation's place in the log.
+   * In Lab 4A, submit() returns the result of doOp for its own operation. For an Inc, that is the
+   * counter's value at the operation's position in the log.
    *
-   * <p>Judges nothing if the log does not contain the test's own Inc, Null and Dec objects, or if
-   * the server crashed since the call. Does not catch the answer of another Inc that was applied in
-   * the meantime.
+   * <p>Checks nothing unless the log contains the test's Inc, Null and Dec objects, or if the
+   * server crashed during the call. Misses a result that belongs to a concurrent Inc.
    */
   public static final class CounterAnswers extends Monitor {
 
-    /** A record without fields, as its toString shows it. */
+    /** Matches the toString() of a record with no fields. */
     private static final Pattern REQUEST = Pattern.compile("(\\w+)\\[]");
 
     private static final List<String> KINDS = List.of("Inc", "Null", "Dec");
-    private static final int MOST_SHOWN = 9;
+    private static final int MAX_RESULTS_SHOWN = 9;
 
     private record Submitted(String kind, int server, long event) {}
 
@@ -196,19 +196,19 @@ public final class ClerkRules {
 
     private boolean isReadable;
 
-    /** Whether entries have several operations: then nobody knows whose result is whose. */
-    private boolean areSeveralInAnEntry;
+    /** Whether an entry has held several operations, whose results cannot be told apart. */
+    private boolean isBatched;
 
     @Override
-    public boolean needsOnlyGroup() {
+    public boolean requiresSingleGroup() {
       return true;
     }
 
     @Override
-    public void applied(ServerFacts server, int index, LogCommand command) {
+    public void onApplied(ServerFacts server, int index, LogCommand command) {
       String kind = KINDS.stream().filter(command.types()::contains).findFirst().orElse("");
       isReadable |= !kind.isEmpty();
-      areSeveralInAnEntry |=
+      isBatched |=
           KINDS.stream().mapToInt(it -> StringUtils.countMatches(command.text(), it + "[")).sum()
               > 1;
       if (index == values.size()) {
@@ -217,68 +217,67 @@ public final class ClerkRules {
       if (index < values.size() && index > 0) {
         applied
             .computeIfAbsent(server.id, _ -> new ArrayList<>())
-            .add(new Applied(facts.event(), values.get(index), kind));
+            .add(new Applied(facts.eventNumber(), values.get(index), kind));
       }
     }
 
     @Override
-    public void event(Event event) {
+    public void onEvent(Event event) {
       switch (event) {
         case Event.Called called ->
-            OperationText.asSubmit(called.what())
-                .ifPresent(it -> submitted(called.operation(), it));
+            OperationText.asSubmit(called.what()).ifPresent(it -> onSubmit(called.operation(), it));
         case Event.Returned(int operation, Event.Answer answer, String what) -> {
           Submitted call = calls.remove(operation);
           if (call != null && answer == Event.Answer.DONE) {
-            judge(call, what);
+            checkResult(call, what);
           }
         }
         default -> {}
       }
     }
 
-    private void submitted(int operation, OperationText.Submit submit) {
+    private void onSubmit(int operation, OperationText.Submit submit) {
       Matcher request = REQUEST.matcher(submit.request());
       if (request.matches()) {
-        calls.put(operation, new Submitted(request.group(1), submit.server(), facts.event()));
+        calls.put(operation, new Submitted(request.group(1), submit.server(), facts.eventNumber()));
       }
     }
 
-    private void judge(Submitted call, String answer) {
-      ServerFacts server = facts.peer(call.server);
-      if (!isReadable || areSeveralInAnEntry || server.crashedAt > call.event) {
+    private void checkResult(Submitted call, String answer) {
+      ServerFacts server = facts.server(call.server);
+      if (!isReadable || isBatched || server.crashEvent > call.event) {
         return;
       }
-      List<String> due = due(call);
-      if (!answer.startsWith(call.kind)) { // IncRep for an Inc
-        wrong(headline(server, ViolationKind.SUBMIT_RETURNED_OTHER_RESULT, server.id))
+      List<String> expected = expected(call);
+      if (!answer.startsWith(call.kind)) { // an Inc returns an IncRep
+        reportViolation(evidenceAt(server, ViolationKind.SUBMIT_RETURNED_OTHER_RESULT, server.id))
             .because("submit(%s) returned %s", call.kind, answer);
-      } else if (due.isEmpty()) {
-        wrong(headline(server, ViolationKind.SUBMIT_RETURNED_EARLY, server))
+      } else if (expected.isEmpty()) {
+        reportViolation(evidenceAt(server, ViolationKind.SUBMIT_RETURNED_EARLY, server))
             .because(
                 "submit(%s) returned %s, but the server has applied no %s since the call",
                 call.kind, answer, call.kind);
-      } else if (!due.contains(answer)) {
-        List<String> shown = due.subList(0, Math.min(due.size(), MOST_SHOWN));
-        wrong(headline(server, ViolationKind.SUBMIT_RETURNED_WRONG_RESULT, server.id))
+      } else if (!expected.contains(answer)) {
+        List<String> shown = expected.subList(0, Math.min(expected.size(), MAX_RESULTS_SHOWN));
+        reportViolation(evidenceAt(server, ViolationKind.SUBMIT_RETURNED_WRONG_RESULT, server.id))
             .because(
                 "submit(%s) returned %s, but the operations applied since the call produce %s",
                 call.kind, answer, String.join(", ", shown));
       }
     }
 
-    /** The answers of all operations of this kind that the server has applied since the call. */
-    private List<String> due(Submitted call) {
-      List<String> due = new ArrayList<>();
+    /** The results of all operations of this kind that the server has applied since the call. */
+    private List<String> expected(Submitted call) {
+      List<String> expected = new ArrayList<>();
       for (Applied at : applied.getOrDefault(call.server, List.of()).reversed()) {
         if (at.event < call.event) {
           break;
         }
         if (at.kind.equals(call.kind)) {
-          due.add(call.kind.equals("Inc") ? "IncRep[n=%d]".formatted(at.value) : "NullRep[]");
+          expected.add(call.kind.equals("Inc") ? "IncRep[n=%d]".formatted(at.value) : "NullRep[]");
         }
       }
-      return due;
+      return expected;
     }
   }
 }

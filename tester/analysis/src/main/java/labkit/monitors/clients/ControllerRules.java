@@ -9,58 +9,58 @@ import labkit.monitors.facts.Monitor;
 import labkit.timeline.ShardStep;
 import org.jspecify.annotations.Nullable;
 
-/** What a controller of Lab 5 must have stored before it moves shards. */
+/** Invariants on what a Lab 5 controller must store before it moves shards. */
 final class ControllerRules {
 
   private ControllerRules() {}
 
   /**
-   * If a controller stops, another one can complete only a change that was stored before. Lab 5A
-   * does not need it, so this explains only that a controller which was to complete a change has
-   * not done so.
+   * A new controller can finish a change only if the old one stored it first. Lab 5A does not
+   * require this, so it is reported only once a controller attempts a recovery.
    */
   static final class StoredBeforeMoves extends Monitor {
 
     private final StoredConfigs configs;
-    private final UnreadRequests unread;
+    private final CustomShardRequests customRequests;
     private int newest;
 
-    /** The first move for a configuration that was not stored; null if there is none. */
-    private @Nullable Move early;
+    /** The first move for a configuration that was not stored, if any. */
+    private @Nullable Move unstoredMove;
 
     private record Move(int num, int server, long nanos) {}
 
-    StoredBeforeMoves(StoredConfigs configs, UnreadRequests unread) {
+    StoredBeforeMoves(StoredConfigs configs, CustomShardRequests customRequests) {
       this.configs = configs;
-      this.unread = unread;
+      this.customRequests = customRequests;
     }
 
     @Override
-    public void event(Event event) {
+    public void onEvent(Event event) {
       switch (event) {
         case Event.Sent sent ->
             facts
                 .request()
                 .flatMap(request -> request.step)
-                .ifPresent(step -> asks(sent.to(), step));
+                .ifPresent(step -> onStepRequested(sent.to(), step));
         case Event.Called called
-            when early != null && called.what().equals(OperationText.RECOVERY) ->
-            recovers(early);
+            when unstoredMove != null && called.what().equals(OperationText.RECOVERY) ->
+            onRecovery(unstoredMove);
         default -> {}
       }
     }
 
-    private void asks(int server, ShardStep step) {
+    private void onStepRequested(int server, ShardStep step) {
       if (step.kind() != ShardStep.Kind.DELETE && step.num() > newest) {
         newest = step.num();
-        early = configs.isMissing(newest) ? new Move(newest, server, facts.nanos()) : null;
+        unstoredMove = configs.isMissing(newest) ? new Move(newest, server, facts.nanos()) : null;
       }
     }
 
-    private void recovers(Move move) {
-      if (!configs.hasReached(move.num) && !unread.areThere()) { // the groups may know the change
-        early = null;
-        suspicious(Evidence.of(ViolationKind.MOVED_BEFORE_STORING_CONFIG, move.num))
+    private void onRecovery(Move move) {
+      if (!configs.hasReached(move.num)
+          && !customRequests.exist()) { // else the groups may know the change
+        unstoredMove = null;
+        reportSuspicion(Evidence.of(ViolationKind.MOVED_BEFORE_STORING_CONFIG, move.num))
             .because("that controller has stopped, so no other controller can complete the change")
             .at(move.server)
             .since(move.nanos)
@@ -69,7 +69,7 @@ final class ControllerRules {
     }
   }
 
-  /** Of several controllers only those move shards whose configuration is the stored one. */
+  /** When controllers compete, only the one whose configuration was stored may move shards. */
   static final class MovesAsStored extends Monitor {
 
     private final StoredConfigs configs;
@@ -79,13 +79,16 @@ final class ControllerRules {
     }
 
     @Override
-    public void event(Event event) {
+    public void onEvent(Event event) {
       if (event instanceof Event.Sent sent) {
-        facts.request().flatMap(request -> request.step).ifPresent(step -> asks(sent.to(), step));
+        facts
+            .request()
+            .flatMap(request -> request.step)
+            .ifPresent(step -> onStepRequested(sent.to(), step));
       }
     }
 
-    private void asks(int server, ShardStep step) {
+    private void onStepRequested(int server, ShardStep step) {
       List<Integer> groups =
           configs.withNum(step.num()).stream()
               .map(config -> config.groupOf(step.shard()))
@@ -94,7 +97,7 @@ final class ControllerRules {
       if (step.kind() == ShardStep.Kind.INSTALL
           && !groups.isEmpty()
           && !groups.contains(step.group())) {
-        wrong(Evidence.of(ViolationKind.MOVED_FOR_UNSTORED_CONFIG, step.num()))
+        reportViolation(Evidence.of(ViolationKind.MOVED_FOR_UNSTORED_CONFIG, step.num()))
             .because(
                 "it asks group %d to install shard %d, but the stored configuration assigns"
                     + " that shard to group %d",

@@ -12,36 +12,34 @@ import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.ServerFacts;
 
 /**
- * The coordinator of Lab 1 gives away reduce tasks when all maps are reported, and no map that was
- * reported.
+ * Lab 1's coordinator assigns reduce tasks only after every map is reported, and never reassigns a
+ * reported map.
  *
- * <p>Solutions have messages of their own. So this does not know a report. It knows the first
- * request that a worker sends after a map has returned: before it arrives, the coordinator cannot
- * know of that map.
+ * <p>Solutions define their own RPCs, so a worker's first request after a map is treated as its
+ * report. The coordinator cannot know about the map any earlier.
  */
 public final class JobRules extends Monitor {
 
   private static final long NEVER = Long.MAX_VALUE;
 
-  /** A worker has 10 s for a task. What it reports this early counts, however slow messages are. */
+  /** A worker has 10 s per task, so a report within this time is never late. */
   private static final long IN_TIME_NANOS = 9_500_000_000L;
 
-  /** A task may have been given away shortly before its report came. */
-  private static final long ON_THE_WAY_NANOS = 500_000_000;
+  /** A task may have been reassigned just before its report arrived. */
+  private static final long IN_FLIGHT_NANOS = 500_000_000;
 
-  /** A call of the application's map, and the first request of its worker after it. */
+  /** A call to the application's map function, and the worker's first request after it. */
   private static final class MapCall {
     private final String file;
     private final int worker;
     private final int operation;
     private final long calledNanos;
     private boolean hasReturned;
-    private boolean isOfCrashed;
+    private boolean hasWorkerStopped;
     private long request = -1;
     private String method = "";
 
-    /** The event in which the request arrived, and when it was answered. */
-    private long arrived = NEVER;
+    private long arrivalEvent = NEVER;
 
     private long answeredNanos = NEVER;
 
@@ -55,24 +53,23 @@ public final class JobRules extends Monitor {
 
   private final List<MapCall> maps = new ArrayList<>();
 
-  /** By request: the event in which the coordinator has answered it. */
-  private final Map<Long, Long> answers = new HashMap<>();
+  private final Map<Long, Long> replyEventByRpc = new HashMap<>();
 
-  /** By worker: the event in which the coordinator has made the last reply that it has got. */
-  private final Map<Integer, Long> replies = new HashMap<>();
+  /** The event in which the coordinator sent the last reply that each worker received. */
+  private final Map<Integer, Long> lastReplyEventByWorker = new HashMap<>();
 
   @Override
-  public void event(Event event) {
+  public void onEvent(Event event) {
     if (event instanceof Event.Called called) {
       OperationText.asMap(called.what())
-          .ifPresent(file -> maps(called.client(), called.operation(), file));
+          .ifPresent(file -> onMapCalled(called.client(), called.operation(), file));
     }
     if (maps.isEmpty()) {
-      return; // as in all other labs
+      return; // not Lab 1
     }
     switch (event) {
       case Event.Called called when OperationText.isReduce(called.what()) ->
-          reduces(facts.peer(called.client()), called.what());
+          onReduceCalled(facts.server(called.client()), called.what());
       case Event.Returned(int operation, Event.Answer answer, String _) ->
           maps.stream()
               .filter(map -> map.operation == operation && answer == Event.Answer.DONE)
@@ -88,38 +85,38 @@ public final class JobRules extends Monitor {
       case Event.Delivered(long rpc, int _) ->
           maps.stream()
               .filter(map -> map.request == rpc)
-              .forEach(map -> map.arrived = facts.event());
+              .forEach(map -> map.arrivalEvent = facts.eventNumber());
       case Event.Answered answered -> {
-        answers.put(answered.rpc(), facts.event());
+        replyEventByRpc.put(answered.rpc(), facts.eventNumber());
         maps.stream()
             .filter(map -> map.request == answered.rpc())
             .forEach(map -> map.answeredNanos = facts.nanos());
       }
       case Event.Arrived(long rpc, Caller worker) -> {
-        Long answer = answers.remove(rpc);
+        Long answer = replyEventByRpc.remove(rpc);
         if (answer != null) {
-          replies.put(worker.number(), answer);
+          lastReplyEventByWorker.put(worker.number(), answer);
         }
       }
-      case Event.Crashed(int server) -> isDown(server);
-      case Event.Ended(int server) -> isDown(server);
+      case Event.Crashed(int server) -> onWorkerStopped(server);
+      case Event.Ended(int server) -> onWorkerStopped(server);
       default -> {}
     }
   }
 
-  private void isDown(int worker) {
-    maps.stream().filter(map -> map.worker == worker).forEach(map -> map.isOfCrashed = true);
+  private void onWorkerStopped(int worker) {
+    maps.stream().filter(map -> map.worker == worker).forEach(map -> map.hasWorkerStopped = true);
   }
 
-  private void maps(int worker, int operation, String file) {
+  private void onMapCalled(int worker, int operation, String file) {
     maps.stream()
-        .filter(map -> map.file.equals(file) && !map.isOfCrashed)
+        .filter(map -> map.file.equals(file) && !map.hasWorkerStopped)
         .filter(map -> map.answeredNanos < map.calledNanos + IN_TIME_NANOS)
-        .filter(map -> map.answeredNanos < facts.nanos() - ON_THE_WAY_NANOS)
+        .filter(map -> map.answeredNanos < facts.nanos() - IN_FLIGHT_NANOS)
         .findFirst()
         .ifPresent(map ->
-            wrong(
-                    facts.peer(worker),
+            reportViolation(
+                    facts.server(worker),
                     ViolationKind.COMPLETED_MAP_REASSIGNED,
                     file,
                     map.worker == worker ? "it" : "S" + map.worker,
@@ -134,19 +131,20 @@ public final class JobRules extends Monitor {
    * another worker may find the finished files and report them without calling map.
    */
   private boolean mayBeReported(MapCall map, long event) {
-    return map.arrived < event
+    return map.arrivalEvent < event
         || (map.hasReturned && facts.nanos() >= map.calledNanos + IN_TIME_NANOS);
   }
 
-  private void reduces(ServerFacts worker, String what) {
-    long given = replies.getOrDefault(worker.id, 0L);
+  private void onReduceCalled(ServerFacts worker, String what) {
+    long assignedEvent = lastReplyEventByWorker.getOrDefault(worker.id, 0L);
     maps.stream()
         .filter(map ->
             maps.stream()
-                .noneMatch(other -> other.file.equals(map.file) && mayBeReported(other, given)))
+                .noneMatch(
+                    other -> other.file.equals(map.file) && mayBeReported(other, assignedEvent)))
         .findFirst()
         .ifPresent(map ->
-            wrong(worker, ViolationKind.REDUCE_BEFORE_MAPS_DONE, map.file)
+            reportViolation(worker, ViolationKind.REDUCE_BEFORE_MAPS_DONE, map.file)
                 .because(
                     "S%d had sent no RPC since that map when S%d received the task that runs %s",
                     map.worker, worker.id, what));

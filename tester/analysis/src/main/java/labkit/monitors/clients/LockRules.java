@@ -14,41 +14,38 @@ import labkit.monitors.facts.Monitor;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The lock of Lab 2: says which Get or Put of a client has led to a lock that two clients have, or
- * that nobody gets. Locks may keep their state in any keys and values, so only a lock that two
- * clients have is surely wrong.
+ * Finds the Get or Put that caused a Lab 2 lock to have two holders, or never to be acquired. A
+ * lock may use any keys and values, so only two holders are a certain violation.
  */
 public final class LockRules extends Monitor {
 
   private static final int NOBODY = -1;
 
-  /** After this time a client that gets no free lock will hardly get it. */
-  private static final long LONG_NANOS = 2_000_000_000;
+  /** A client that cannot acquire a free lock in this time probably never will. */
+  private static final long ACQUIRE_TIMEOUT_NANOS = 2_000_000_000;
 
-  /** What a client calls, or has called last. */
+  /** A client's current or most recent lock call. */
   static final class Client {
-    /** The event in which it has first called a lock. */
-    private final long firstAt;
+    private final long firstCallEvent;
 
     boolean isAcquiring;
     private boolean isReported;
     String lock = "";
     long sinceNanos;
 
-    /** Its last Put since then, and the key that it read last. */
-    @Nullable Put last;
+    /** The last Put in this call. */
+    @Nullable Put lastPut;
 
-    private String read = "";
+    private String lastReadKey = "";
     private long readNanos;
 
-    /** Who had written the key last when it read it before its last Put; or nobody. */
-    private int hasReadOf = NOBODY;
+    /** The client whose write it saw in its last read before its last Put, or NOBODY. */
+    private int writerSeen = NOBODY;
 
-    /** The last Put of its last {@code release()}. */
-    @Nullable Put ofRelease;
+    @Nullable Put releasePut;
 
-    private Client(long firstAt) {
-      this.firstAt = firstAt;
+    private Client(long firstCallEvent) {
+      this.firstCallEvent = firstCallEvent;
     }
   }
 
@@ -62,68 +59,64 @@ public final class LockRules extends Monitor {
     }
   }
 
-  /**
-   * The last Put that has changed a key, and for which lock its client has made it.
-   *
-   * @param isTaking whether that client was in {@code acquire()}, which it had called then
-   */
-  record Written(
-      int client, String lock, String what, boolean isTaking, long calledNanos, long nanos) {
+  /** The last Put that changed a key, and the lock call that sent it. */
+  record Write(
+      int client, String lock, String what, boolean isFromAcquire, long calledNanos, long nanos) {
 
-    /** Whether another client has written the same, apart from the version. */
+    /** Whether a different client's Put has the same key and value. */
     private boolean isSameAs(Put put, int other) {
       return client != other && OperationText.isSameWrite(what, put.what);
     }
   }
 
-  /** A client that was not the holder of a lock has changed its key. */
-  private record Freed(int client, String what, long nanos) {}
+  /** A Put by which a client released a lock that it did not hold. */
+  private record ForeignRelease(int client, String what, long nanos) {}
 
   private final Map<Integer, Client> clients = new HashMap<>();
   private final Map<Integer, Integer> callers = new HashMap<>();
   private final Map<String, Integer> holders = new HashMap<>();
 
-  /** By lock: what is wrong about how its holder got it, though nobody had it then. */
+  /** By lock, what was dubious about how its holder acquired it, even though it was free. */
   private final Map<String, Evidence> doubts = new HashMap<>();
 
-  private final Map<String, Written> written = new HashMap<>();
-  private final Map<String, Freed> freed = new HashMap<>();
+  private final Map<String, Write> lastWrites = new HashMap<>();
+  private final Map<String, ForeignRelease> foreignReleases = new HashMap<>();
 
   @Override
-  public void event(Event event) {
+  public void onEvent(Event event) {
     switch (event) {
-      case Event.Called called -> called(called);
+      case Event.Called called -> onCall(called);
       case Event.Returned returned -> {
-        Integer number = callers.remove(returned.operation());
-        if (number != null) {
-          returned(client(number), number, returned);
+        Integer clientId = callers.remove(returned.operation());
+        if (clientId != null) {
+          onReturn(client(clientId), clientId, returned);
         }
       }
       case Event.Answered _ ->
           facts
               .request()
-              .filter(this::isExecutedPutOfLock)
-              .ifPresent(request -> executed(request.client, request.operation.orElseThrow()));
+              .filter(this::isExecutedLockPut)
+              .ifPresent(request -> onPutExecuted(request.client, request.operation.orElseThrow()));
       default -> {}
     }
-    if (facts.hasTimePassed()) {
-      clients.forEach(this::lookForVainWaiting);
+    if (facts.isTick()) {
+      clients.forEach(this::checkStarvation);
     }
   }
 
-  private Client client(int number) {
-    return clients.computeIfAbsent(number, _ -> new Client(facts.event()));
+  private Client client(int clientId) {
+    return clients.computeIfAbsent(clientId, _ -> new Client(facts.eventNumber()));
   }
 
-  private boolean isExecutedPutOfLock(ClientExchange request) {
+  private boolean isExecutedLockPut(ClientExchange request) {
     Client client = clients.get(request.client);
     return client != null
-        && client.firstAt < request.sentAt
+        && client.firstCallEvent < request.sentEvent
         && request.operation.filter(KvOperation::isPut).isPresent()
         && request.isOk();
   }
 
-  private void called(Event.Called called) {
+  private void onCall(Event.Called called) {
     Optional<OperationText.LockCall> call = OperationText.asLockCall(called.what());
     if (called.key().isEmpty() && call.isPresent()) {
       Client client = client(called.client());
@@ -131,11 +124,11 @@ public final class LockRules extends Monitor {
       client.isReported = false;
       client.lock = call.get().lock();
       client.sinceNanos = facts.nanos();
-      client.last = null;
-      client.read = "";
+      client.lastPut = null;
+      client.lastReadKey = "";
       callers.put(called.operation(), called.client());
       if (!client.isAcquiring) {
-        client.ofRelease = null;
+        client.releasePut = null;
         if (holders.remove(client.lock, called.client())) {
           doubts.remove(client.lock);
         }
@@ -143,118 +136,119 @@ public final class LockRules extends Monitor {
     } else if (clients.containsKey(called.client())) {
       Client client = client(called.client());
       if (OperationText.isPut(called.what())) {
-        client.last = new Put(called.what());
+        client.lastPut = new Put(called.what());
         if (!client.isAcquiring) {
-          client.ofRelease = client.last;
+          client.releasePut = client.lastPut;
         }
         callers.put(called.operation(), called.client());
       } else {
-        client.read = called.key();
+        client.lastReadKey = called.key();
         client.readNanos = facts.nanos();
       }
     }
   }
 
-  private void returned(Client client, int number, Event.Returned returned) {
+  private void onReturn(Client client, int clientId, Event.Returned returned) {
     if (!returned.what().equals(OperationText.HAS_LOCK)) {
-      if (client.last != null && client.last.answer == null) {
-        client.last.answer = returned.answer();
+      if (client.lastPut != null && client.lastPut.answer == null) {
+        client.lastPut.answer = returned.answer();
       }
       return;
     }
     client.isAcquiring = false;
-    Integer other = holders.put(client.lock, number);
-    if (other != null && other != number) {
-      Evidence ofOther = doubts.get(client.lock);
-      wrong(ofOther != null ? ofOther : twoHolders(client, number, other));
+    Integer other = holders.put(client.lock, clientId);
+    if (other != null && other != clientId) {
+      Evidence earlierDoubt = doubts.get(client.lock);
+      reportViolation(earlierDoubt != null ? earlierDoubt : twoHolders(client, clientId, other));
     }
-    freed.remove(client.lock);
-    Put last = client.last;
+    foreignReleases.remove(client.lock);
+    Put last = client.lastPut;
     if (last != null && last.answer == Event.Answer.MAYBE && !last.isExecuted) {
-      doubts.put(client.lock, withoutPut(last, number, "").since(facts.nanos()));
+      doubts.put(client.lock, acquiredAfterFailedPut(last, clientId, "").since(facts.nanos()));
     } else {
       doubts.remove(client.lock);
     }
   }
 
-  private Evidence withoutPut(Put last, int number, String who) {
-    return written.values().stream()
-        .filter(other -> other.isSameAs(last, number))
+  private Evidence acquiredAfterFailedPut(Put last, int clientId, String suffix) {
+    return lastWrites.values().stream()
+        .filter(other -> other.isSameAs(last, clientId))
         .findFirst()
         .map(other ->
-            Evidence.of(ViolationKind.LOCK_HOLDERS_INDISTINGUISHABLE, other.client, number))
-        .orElse(Evidence.of(ViolationKind.LOCK_ACQUIRED_AFTER_FAILED_PUT, number))
+            Evidence.of(ViolationKind.LOCK_HOLDERS_INDISTINGUISHABLE, other.client, clientId))
+        .orElse(Evidence.of(ViolationKind.LOCK_ACQUIRED_AFTER_FAILED_PUT, clientId))
         .because(
             "%s returned %s%s",
-            last.what, last.answer == Event.Answer.MAYBE ? "ErrMaybe" : "an error", who);
+            last.what, last.answer == Event.Answer.MAYBE ? "ErrMaybe" : "an error", suffix);
   }
 
-  private Evidence twoHolders(Client client, int number, int other) {
-    Freed guilty = freed.get(client.lock);
-    Put last = client.last;
-    if (guilty != null) {
-      return Evidence.of(ViolationKind.LOCK_RELEASED_BY_OTHER_CLIENT, guilty.client, other)
-          .because("after %s, client %d acquired the lock as well", guilty.what, number)
-          .since(guilty.nanos);
+  private Evidence twoHolders(Client client, int clientId, int other) {
+    ForeignRelease release = foreignReleases.get(client.lock);
+    Put last = client.lastPut;
+    if (release != null) {
+      return Evidence.of(ViolationKind.LOCK_RELEASED_BY_OTHER_CLIENT, release.client, other)
+          .because("after %s, client %d acquired the lock as well", release.what, clientId)
+          .since(release.nanos);
     }
     if (last == null) {
-      return Evidence.of(ViolationKind.LOCK_ACQUIRED_WITHOUT_PUT, number)
+      return Evidence.of(ViolationKind.LOCK_ACQUIRED_WITHOUT_PUT, clientId)
           .because(
               "client %d holds the lock, and the stored value does not distinguish the two"
                   + " clients",
               other);
     }
     if (!last.isExecuted) {
-      return withoutPut(last, number, "; client %d holds the lock".formatted(other));
+      return acquiredAfterFailedPut(last, clientId, "; client %d holds the lock".formatted(other));
     }
     ViolationKind kind =
-        client.hasReadOf == other
+        client.writerSeen == other
             ? ViolationKind.LOCK_ACQUIRED_THOUGH_SEEN_HELD
             : ViolationKind.LOCK_ACQUIRED_WHILE_HELD;
-    return Evidence.of(kind, number, other).because("%s was executed", last.what);
+    return Evidence.of(kind, clientId, other).because("%s was executed", last.what);
   }
 
-  private void executed(int number, KvOperation put) {
-    Client client = client(number);
-    if (client.last != null && client.last.what.equals(put.shown())) {
-      client.last.isExecuted = true;
+  private void onPutExecuted(int clientId, KvOperation put) {
+    Client client = client(clientId);
+    if (client.lastPut != null && client.lastPut.what.equals(put.describe())) {
+      client.lastPut.isExecuted = true;
     }
-    Written before =
-        written.put(
+    Write before =
+        lastWrites.put(
             put.key(),
-            new Written(
-                number,
+            new Write(
+                clientId,
                 client.lock,
-                put.shown(),
+                put.describe(),
                 client.isAcquiring,
                 client.sinceNanos,
                 facts.nanos()));
     if (before != null && client.readNanos > before.nanos) {
-      client.hasReadOf = before.client;
+      client.writerSeen = before.client;
     }
-    boolean isOverHolder =
+    boolean overwritesHolder =
         before != null
-            && before.client != number
+            && before.client != clientId
             && before.lock.equals(client.lock)
             && Objects.equals(holders.get(client.lock), before.client);
-    if (isOverHolder && !client.isAcquiring) {
-      freed.put(client.lock, new Freed(number, put.shown(), facts.nanos()));
+    if (overwritesHolder && !client.isAcquiring) {
+      foreignReleases.put(client.lock, new ForeignRelease(clientId, put.describe(), facts.nanos()));
     }
   }
 
-  private void lookForVainWaiting(int number, Client client) {
-    boolean isInVain =
+  private void checkStarvation(int clientId, Client client) {
+    boolean isStarved =
         client.isAcquiring
             && !client.isReported
             && !holders.containsKey(client.lock)
-            && facts.nanos() - client.sinceNanos > LONG_NANOS;
-    Written last = isInVain ? written.get(client.read) : null;
+            && facts.nanos() - client.sinceNanos > ACQUIRE_TIMEOUT_NANOS;
+    Write last = isStarved ? lastWrites.get(client.lastReadKey) : null;
     if (last != null) {
-      UntakenLock.explain(number, client, last, client(last.client))
+      UntakenLock.explain(clientId, client, last, client(last.client))
           .ifPresent(why -> {
             client.isReported = true;
             long sinceNanos = client.sinceNanos;
-            suspicious(why).lastsWhile(() -> client.isAcquiring && client.sinceNanos == sinceNanos);
+            reportSuspicion(why)
+                .lastsWhile(() -> client.isAcquiring && client.sinceNanos == sinceNanos);
           });
     }
   }

@@ -2,50 +2,50 @@ package labkit.monitors.clients;
 
 import java.util.Optional;
 import labkit.events.ViolationKind;
-import labkit.monitors.clients.ShardFacts.Done;
+import labkit.monitors.clients.ShardFacts.ConfirmedPut;
 import labkit.monitors.clients.ShardFacts.Moment;
-import labkit.monitors.clients.ShardFacts.Stored;
+import labkit.monitors.clients.ShardFacts.StepRecord;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
 
 /**
- * Explains why an operation does not find the newest Put of its key.
+ * Explains why an operation did not see the latest Put to its key.
  *
- * @param request that of the operation, which was answered {@code at} that moment
- * @param value what it has found; empty if it was a Put
+ * @param request the operation's request, which was answered at the moment {@code at}
+ * @param value the value that a Get found, or empty for a Put
  */
 record LostPut(
     ShardFacts shard,
-    Stored newest,
+    ConfirmedPut newest,
     ClientExchange request,
     Moment at,
     Optional<String> value,
     long version) {
 
   /**
-   * Finds what has lost the Put. The details, if there are any, say what a student should look at.
+   * Finds what lost the Put. Any details tell the student where to look.
    *
-   * @param restart the last restart of the group since the Put
-   * @param unread may have moved the shard, too
+   * @param restart the group's last restart since the Put
    */
-  Evidence cause(Optional<Moment> restart, UnreadRequests unread) {
+  Evidence diagnose(Optional<Moment> restart, CustomShardRequests customRequests) {
     int number = shard.number;
     int group = request.group();
     String key = newest.put().key();
-    if (!unread.areThere() && shard.freezeBefore(group, request.deliveredAt()).isPresent()) {
-      return at.shows(ViolationKind.FROZEN_SHARD_READ, group, number);
+    if (!customRequests.exist()
+        && shard.freezeBefore(group, request.deliveredEvent()).isPresent()) {
+      return at.evidence(ViolationKind.FROZEN_SHARD_READ, group, number);
     }
-    Optional<Done> install = shard.installOf(key, value, version, newest.event());
-    Optional<Evidence> ofInstall = install.flatMap(this::ofInstall);
-    if (ofInstall.isPresent()) {
-      return ofInstall.get();
+    Optional<StepRecord> install = shard.installOf(key, value, version, newest.event());
+    Optional<Evidence> installFault = install.flatMap(this::diagnoseInstall);
+    if (installFault.isPresent()) {
+      return installFault.get();
     }
-    Optional<String> repeated = unread.repeatedSince(group, newest.event(), key);
+    Optional<String> repeated = customRequests.repeatedSince(group, newest.event(), key);
     if (repeated.isPresent()) {
-      return at.shows(ViolationKind.SHARD_REVERTED_BY_DUPLICATE, group, number, repeated.get());
+      return at.evidence(ViolationKind.SHARD_REVERTED_BY_DUPLICATE, group, number, repeated.get());
     }
-    if (newest.group() != group && unread.areThere() && install.isEmpty()) {
-      return at.shows(ViolationKind.SHARD_SERVED_WITHOUT_PUT, group, number, newest.group())
+    if (newest.group() != group && customRequests.exist() && install.isEmpty()) {
+      return at.evidence(ViolationKind.SHARD_SERVED_WITHOUT_PUT, group, number, newest.group())
           .because(
               "; check whether the Put ran after the data was copied, or whether group %d"
                   + " still owns the shard",
@@ -53,52 +53,52 @@ record LostPut(
     }
     boolean isSameValue = value.filter(newest.put().value()::equals).isPresent();
     if (!isSameValue && newest.group() != group) {
-      return inMove(install);
+      return lostInMove(install);
     }
-    // The Put need not be lost: the group may find it again, as a leader does that has restarted.
+    // The Put may only be temporarily missing, as when a restarted leader replays its log.
     if (restart.isPresent()) {
       return restart
           .get()
-          .shows(
+          .evidence(
               isSameValue
                   ? ViolationKind.SHARD_VERSIONS_RESET_BY_RESTART
                   : ViolationKind.SHARD_REVERTED_BY_RESTART,
               group,
               number);
     }
-    return at.shows(
+    return at.evidence(
         isSameValue ? ViolationKind.SHARD_VERSIONS_RESET : ViolationKind.SHARD_REVERTED,
         group,
         number);
   }
 
-  /** What is wrong with the install that has brought the old version; empty if nothing is. */
-  private Optional<Evidence> ofInstall(Done install) {
-    if (shard.isOld(install)) {
-      return Optional.of(of(install, ViolationKind.STALE_INSTALL));
+  /** What was wrong with the install that delivered the old version, if anything. */
+  private Optional<Evidence> diagnoseInstall(StepRecord install) {
+    if (shard.isStale(install)) {
+      return Optional.of(evidenceOf(install, ViolationKind.STALE_INSTALL));
     }
     if (!shard.isRepeated(install)) {
       return Optional.empty();
     }
     return Optional.of(
         shard
-            .emptyFreeze(install)
-            .map(empty -> of(empty, ViolationKind.SHARD_HANDED_OVER_AFTER_DELETE))
-            .orElse(of(install, ViolationKind.INSTALL_NOT_IDEMPOTENT)));
+            .shrunkenFreeze(install)
+            .map(empty -> evidenceOf(empty, ViolationKind.SHARD_HANDED_OVER_AFTER_DELETE))
+            .orElse(evidenceOf(install, ViolationKind.INSTALL_NOT_IDEMPOTENT)));
   }
 
-  private Evidence of(Done done, ViolationKind kind) {
-    return done.at().shows(kind, done.step().group(), shard.number);
+  private Evidence evidenceOf(StepRecord done, ViolationKind kind) {
+    return done.at().evidence(kind, done.step().group(), shard.number);
   }
 
-  private Evidence inMove(Optional<Done> install) {
+  private Evidence lostInMove(Optional<StepRecord> install) {
     if (install.filter(arrival -> shard.isAfterFreeze(newest, arrival)).isPresent()) {
-      return at.shows(ViolationKind.FROZEN_SHARD_WRITTEN, newest.group(), shard.number);
+      return at.evidence(ViolationKind.FROZEN_SHARD_WRITTEN, newest.group(), shard.number);
     }
     return install
-        .map(Done::at)
+        .map(StepRecord::at)
         .orElse(at)
-        .shows(ViolationKind.PUT_LOST_IN_MOVE, shard.number, newest.group(), request.group())
+        .evidence(ViolationKind.PUT_LOST_IN_MOVE, shard.number, newest.group(), request.group())
         .because(
             install.isPresent()
                 ? "; the moved data lacked that Put, so check whether it ran after the freeze"

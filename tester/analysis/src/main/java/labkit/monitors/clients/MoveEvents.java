@@ -12,26 +12,24 @@ import labkit.timeline.MessageFields;
 import labkit.timeline.ShardStep;
 
 /**
- * The events by which reports know who has had each shard of Lab 5: the steps of all moves, and the
- * groups that come and go. A long run has so many other events that the log drops these.
+ * Retains the events that show who owned each Lab 5 shard: migration steps, and groups joining and
+ * leaving. In a long run, the event log would otherwise drop them.
  */
 final class MoveEvents {
 
   /** Some solutions repeat a step until the test ends. */
-  private static final int MOST_OF_A_STEP = 3;
+  private static final int MAX_PER_OUTCOME = 3;
 
-  private static final int MOST = 30_000;
+  private static final int MAX_EVENTS = 30_000;
 
   private record Outcome(ShardStep step, String what) {}
 
-  /** The events so far of the requests for steps that are under way. */
-  private final Map<ClientExchange, List<RecordedEvent>> open = new HashMap<>();
+  private final Map<ClientExchange, List<RecordedEvent>> inFlight = new HashMap<>();
 
-  private final Map<Outcome, Integer> times = new HashMap<>();
+  private final Map<Outcome, Integer> outcomeCounts = new HashMap<>();
   private final List<RecordedEvent> kept = new ArrayList<>();
 
-  /** Takes an event, with the request that it belongs to. */
-  void take(RecordedEvent entry, Optional<ClientExchange> request) {
+  void record(RecordedEvent entry, Optional<ClientExchange> request) {
     if (entry.event() instanceof Event.GroupAdded || entry.event() instanceof Event.GroupRemoved) {
       kept.add(entry);
     }
@@ -40,27 +38,28 @@ final class MoveEvents {
 
   private void add(RecordedEvent entry, ClientExchange request, ShardStep step) {
     if (entry.event() instanceof Event.Sent) {
-      open.put(request, new ArrayList<>());
+      inFlight.put(request, new ArrayList<>());
     }
-    List<RecordedEvent> events = open.get(request);
+    List<RecordedEvent> events = inFlight.get(request);
     if (events == null) {
       return; // the client has given up
     }
     events.add(entry.kept());
     if (entry.event() instanceof Event.Arrived || entry.event() instanceof Event.Lost) {
-      open.remove(request);
+      inFlight.remove(request);
       Outcome outcome =
           new Outcome(step, ShardStep.outcome(MessageFields.of(request.reply().kept())));
-      if (kept.size() < MOST && times.merge(outcome, 1, Integer::sum) <= MOST_OF_A_STEP) {
+      if (kept.size() < MAX_EVENTS
+          && outcomeCounts.merge(outcome, 1, Integer::sum) <= MAX_PER_OUTCOME) {
         kept.addAll(events);
       }
     }
   }
 
-  /** All of them, also those of requests that are under way. */
+  /** Includes the events of requests that are still in flight. */
   List<RecordedEvent> all() {
     List<RecordedEvent> all = new ArrayList<>(kept);
-    open.values().forEach(all::addAll);
+    inFlight.values().forEach(all::addAll);
     return all;
   }
 }

@@ -2,43 +2,37 @@ package labkit.monitors.clients;
 
 import java.util.Optional;
 import labkit.events.ViolationKind;
-import labkit.monitors.clients.ShardFacts.Done;
 import labkit.monitors.clients.ShardFacts.Moment;
+import labkit.monitors.clients.ShardFacts.StepRecord;
 import labkit.monitors.facts.Evidence;
 import labkit.timeline.ShardStep;
 
-/**
- * Finds steps of a move that no correct controller asks for, or that no correct group answers so.
- */
+/** Checks shard migration steps. Each method returns the violation that it finds, if any. */
 final class MoveFaults {
 
-  /** What a student should look at if the controller asks the wrong group. */
-  static final String OLD_CONFIGURATION =
+  static final String STALE_CONFIG_HINT =
       "check whether the controller mistook a stale configuration for the current one";
 
   private MoveFaults() {}
 
-  /**
-   * A configuration gives each shard to one group, and there is one for each number. The data come
-   * from the group that has the shard.
-   */
-  static Optional<Evidence> ofInstall(ShardFacts shard, Done install) {
+  /** Each configuration assigns a shard to one group, and the data comes from its last owner. */
+  static Optional<Evidence> checkInstall(ShardFacts shard, StepRecord install) {
     ShardStep step = install.step();
     return shard
         .lastMoveBefore(step.num())
-        .flatMap(last -> otherOwner(shard, last))
+        .flatMap(last -> checkSourceGroup(shard, last))
         .map(headline ->
             headline
                 .at(install.at().server())
                 .since(install.at().nanos())
                 .because(
                     "as a result, group %d receives stale data; %s",
-                    step.group(), OLD_CONFIGURATION))
-        .or(() -> ofTwoChanges(shard, install));
+                    step.group(), STALE_CONFIG_HINT))
+        .or(() -> checkSingleAssignment(shard, install));
   }
 
-  /** Whether a controller asks another group for the shard than the one that has it. */
-  static Optional<Evidence> otherOwner(ShardFacts shard, ShardStep last) {
+  /** A controller must fetch a shard from the group that owns it. */
+  static Optional<Evidence> checkSourceGroup(ShardFacts shard, ShardStep last) {
     return last.kind() != ShardStep.Kind.INSTALL
         ? Optional.empty()
         : shard
@@ -48,15 +42,15 @@ final class MoveFaults {
                     ViolationKind.MOVED_FROM_WRONG_GROUP, last.shard(), other, last.group()));
   }
 
-  private static Optional<Evidence> ofTwoChanges(ShardFacts shard, Done install) {
+  private static Optional<Evidence> checkSingleAssignment(ShardFacts shard, StepRecord install) {
     ShardStep step = install.step();
     Moment at = install.at();
     return shard.installs.stream()
-        .map(Done::step)
+        .map(StepRecord::step)
         .filter(other -> other.num() == step.num() && other.group() != step.group())
         .findFirst()
         .map(other ->
-            at.shows(
+            at.evidence(
                     ViolationKind.SHARD_ASSIGNED_TWICE,
                     step.num(),
                     step.shard(),
@@ -67,21 +61,22 @@ final class MoveFaults {
   }
 
   /** A group deletes a shard only after another group has it. */
-  static Optional<Evidence> ofDelete(ShardFacts shard, Done done) {
+  static Optional<Evidence> checkDelete(ShardFacts shard, StepRecord done) {
     ShardStep step = done.step();
     if (shard.steps.stream()
-        .map(Done::step)
+        .map(StepRecord::step)
         .anyMatch(other -> other.kind() == ShardStep.Kind.INSTALL && other.num() >= step.num())) {
       return Optional.empty();
     }
     return Optional.of(
         done.at()
-            .shows(ViolationKind.DELETED_BEFORE_INSTALL, step.group(), step.shard())
+            .evidence(ViolationKind.DELETED_BEFORE_INSTALL, step.group(), step.shard())
             .because("no group has confirmed an install for configuration %d", step.num()));
   }
 
-  /** A group gives away each shard that it has installed. */
-  static Optional<Evidence> ofMoved(ShardFacts shard, Done refused, Optional<Moment> restart) {
+  /** A group that has installed a shard must be able to hand it over. */
+  static Optional<Evidence> checkMovedReply(
+      ShardFacts shard, StepRecord refused, Optional<Moment> restart) {
     ShardStep step = refused.step();
     Moment at = refused.at();
     return shard
@@ -90,7 +85,7 @@ final class MoveFaults {
         .filter(last -> last.step().num() < step.num())
         .map(last -> {
           boolean isRestarted = restart.filter(it -> it.event() > last.at().event()).isPresent();
-          return at.shows(
+          return at.evidence(
                   isRestarted
                       ? ViolationKind.OWNERSHIP_LOST_IN_RESTART
                       : ViolationKind.OWNERSHIP_FORGOTTEN,
@@ -102,13 +97,13 @@ final class MoveFaults {
         });
   }
 
-  /** A group that a client asks at an event keeps a shard until a newer change takes it away. */
-  static Optional<Evidence> ofWrongGroup(ShardFacts shard, int group, long askedEvent) {
+  /** A group keeps serving a shard until a newer configuration takes it away. */
+  static Optional<Evidence> checkWrongGroupReply(ShardFacts shard, int group, long askedEvent) {
     return shard
         .oldStepSinceInstall(group, askedEvent)
         .map(old ->
             old.at()
-                .shows(
+                .evidence(
                     switch (old.step().kind()) {
                       case FREEZE -> ViolationKind.STALE_FREEZE;
                       case INSTALL -> ViolationKind.STALE_INSTALL;

@@ -12,96 +12,94 @@ import labkit.monitors.facts.Monitor;
 import labkit.timeline.ShardStep;
 
 /**
- * A group keeps no data of shards that it has given away. This explains only that groups use too
- * much space, or still have a shard: how and when they delete is theirs to decide.
+ * A group should not keep data for shards that it has given away. How and when to delete it is up
+ * to the solution, so this only explains failures about space or leftover shards.
  */
 final class MovedData extends Monitor {
 
-  /** A controller deletes at once; the other requests of a change may come first. */
-  private static final long SOON = 1_000_000_000;
+  /** Allows time for a configuration change's other requests to go first. */
+  private static final long DELETE_TIMEOUT_NANOS = 1_000_000_000;
 
   private record Place(int group, int shard) {}
 
-  private static final class GivenAway {
+  private static final class FrozenShard {
     private final int num;
     private final int bytes;
     private int newGroup = -1;
     private long movedNanos;
     private boolean isDeleteSent;
 
-    private GivenAway(int num, int bytes) {
+    private FrozenShard(int num, int bytes) {
       this.num = num;
       this.bytes = bytes;
     }
   }
 
   private final StoredConfigs configs;
-  private final UnreadRequests unread;
+  private final CustomShardRequests customRequests;
 
-  private final Map<Place, GivenAway> given = new HashMap<>();
-  private final Map<Integer, Integer> snapshots = new HashMap<>();
+  private final Map<Place, FrozenShard> frozenShards = new HashMap<>();
+  private final Map<Integer, Integer> snapshotBytes = new HashMap<>();
 
-  /** By server: the last entry that it has executed. */
-  private final Map<Integer, Integer> applied = new HashMap<>();
+  private final Map<Integer, Integer> lastApplied = new HashMap<>();
 
   /**
-   * What a snapshot should have: what the one before the first delete had, less the data that were
-   * deleted since.
+   * The expected snapshot size: the size before the first delete, minus the deleted data.
    *
-   * @param index the entry of the last delete, or a later one
+   * @param index the log index of the last delete, or a later one
    */
   private record Expected(int bytes, int index) {}
 
-  /** By server. */
   private final Map<Integer, Expected> expected = new HashMap<>();
 
-  MovedData(StoredConfigs configs, UnreadRequests unread) {
+  MovedData(StoredConfigs configs, CustomShardRequests customRequests) {
     this.configs = configs;
-    this.unread = unread;
+    this.customRequests = customRequests;
   }
 
   @Override
-  public void event(Event event) {
-    if (unread.areThere()) {
-      return; // any of them may delete data, or bring others
+  public void onEvent(Event event) {
+    if (customRequests.exist()) {
+      return; // a custom request might delete or add data
     }
     switch (event) {
-      case Event.Sent _ -> facts.request().flatMap(request -> request.step).ifPresent(this::asked);
+      case Event.Sent _ ->
+          facts.request().flatMap(request -> request.step).ifPresent(this::onStepRequested);
       case Event.Answered _ ->
           facts
               .request()
               .filter(request -> ShardStep.isDone(request.replyFields()))
-              .ifPresent(request -> request.step.ifPresent(step -> done(step, request)));
-      case Event.Applied(int server, int index, Object _) -> applied.put(server, index);
-      case Event.Saved saved when saved.hasNewSnapshot() -> save(saved);
+              .ifPresent(request -> request.step.ifPresent(step -> onStepDone(step, request)));
+      case Event.Applied(int server, int index, Object _) -> lastApplied.put(server, index);
+      case Event.Saved saved when saved.hasNewSnapshot() -> checkSnapshot(saved);
       default -> {}
     }
-    if (facts.hasTimePassed()) {
-      given.forEach((place, data) -> checkDeleted(place, data, SOON));
+    if (facts.isTick()) {
+      frozenShards.forEach((place, data) -> checkDeleted(place, data, DELETE_TIMEOUT_NANOS));
     }
   }
 
-  private void asked(ShardStep step) {
+  private void onStepRequested(ShardStep step) {
     Place place = new Place(step.group(), step.shard());
-    GivenAway data = given.get(place);
+    FrozenShard data = frozenShards.get(place);
     if (data != null && step.kind() == ShardStep.Kind.DELETE) {
       data.isDeleteSent = true;
     } else if (data != null && configs.isPublished(data.num)) {
-      checkDeleted(place, data, 0); // a test looks whether the data are still there
+      checkDeleted(place, data, 0); // a test is probing for leftover data
     }
   }
 
-  private void done(ShardStep step, ClientExchange request) {
+  private void onStepDone(ShardStep step, ClientExchange request) {
     Place place = new Place(step.group(), step.shard());
     switch (step.kind()) {
       case FREEZE ->
-          given.merge(
+          frozenShards.merge(
               place,
-              new GivenAway(step.num(), request.reply().size()),
+              new FrozenShard(step.num(), request.reply().size()),
               (before, now) -> now.num > before.num ? now : before);
       case INSTALL -> {
-        given.remove(place);
-        given.forEach((old, data) -> {
+        frozenShards.remove(place);
+        frozenShards.forEach((old, data) -> {
           if (old.shard == step.shard() && data.num == step.num() && data.newGroup < 0) {
             data.newGroup = step.group();
             data.movedNanos = facts.nanos();
@@ -109,10 +107,10 @@ final class MovedData extends Monitor {
         });
       }
       case DELETE -> {
-        GivenAway data = given.remove(place);
-        int index = applied.getOrDefault(request.server, 0);
+        FrozenShard data = frozenShards.remove(place);
+        int index = lastApplied.getOrDefault(request.server, 0);
         if (data != null) {
-          snapshots.forEach((server, bytes) -> {
+          snapshotBytes.forEach((server, bytes) -> {
             if (ServerId.groupOf(server) == step.group()) {
               Expected before = expected.getOrDefault(server, new Expected(bytes, 0));
               expected.put(server, new Expected(before.bytes - data.bytes, index));
@@ -123,10 +121,12 @@ final class MovedData extends Monitor {
     }
   }
 
-  private void checkDeleted(Place place, GivenAway data, long patience) {
-    if (data.newGroup >= 0 && !data.isDeleteSent && facts.nanos() - data.movedNanos > patience) {
-      data.isDeleteSent = true; // say it once
-      suspicious(
+  private void checkDeleted(Place place, FrozenShard data, long timeoutNanos) {
+    if (data.newGroup >= 0
+        && !data.isDeleteSent
+        && facts.nanos() - data.movedNanos > timeoutNanos) {
+      data.isDeleteSent = true; // report it only once
+      reportSuspicion(
               Evidence.of(
                   ViolationKind.SHARD_NEVER_DELETED, place.group, place.shard, data.newGroup))
           .because(
@@ -141,19 +141,20 @@ final class MovedData extends Monitor {
     }
   }
 
-  private void save(Event.Saved saved) {
+  private void checkSnapshot(Event.Saved saved) {
     int server = saved.server();
-    Expected rest = expected.get(server);
-    int end = saved.snapshotCall() >= 0 ? saved.snapshotCall() : applied.getOrDefault(server, 0);
-    if (rest != null && end < rest.index) {
+    Expected target = expected.get(server);
+    int end =
+        saved.snapshotCall() >= 0 ? saved.snapshotCall() : lastApplied.getOrDefault(server, 0);
+    if (target != null && end < target.index) {
       return; // the snapshot was made before the delete
     }
     expected.remove(server);
-    int before = snapshots.getOrDefault(server, 0);
-    snapshots.put(server, saved.snapshotBytes());
-    // Half of the deleted data may have been replaced by new ones.
-    if (rest != null && saved.snapshotBytes() > (before + rest.bytes) / 2) {
-      suspicious(Evidence.of(ViolationKind.DELETED_SHARD_RETAINED, ServerId.groupOf(server)))
+    int before = snapshotBytes.getOrDefault(server, 0);
+    snapshotBytes.put(server, saved.snapshotBytes());
+    // Tolerate new data that replaces up to half of what was deleted.
+    if (target != null && saved.snapshotBytes() > (before + target.bytes) / 2) {
+      reportSuspicion(Evidence.of(ViolationKind.DELETED_SHARD_RETAINED, ServerId.groupOf(server)))
           .because(
               "S%d's snapshot was %d bytes before the delete and is %d bytes now",
               server, before, saved.snapshotBytes())

@@ -15,102 +15,97 @@ import labkit.monitors.facts.Monitor;
 import labkit.timeline.MessageFields;
 
 /**
- * Suspicions about services that recognize repeated requests by numbers in them: no two clients may
- * have the same ones, and a repeated request gets the answer that the first one got.
+ * Suspicions about services that deduplicate by request ID: clients must not share IDs, and a retry
+ * must get the same reply as the original.
  *
- * <p>Numbers are all fields that the lab's own requests do not have. Judges only the request that
- * the client has sent last, since it waits for no other.
+ * <p>Any field beyond the lab's standard ones counts as an ID. Only a client's latest request is
+ * checked, since it waits for no other.
  */
 public final class RequestNumbers extends Monitor {
 
-  /** The fields of the lab's own requests. */
-  private static final Set<String> OPERATION = Set.of("key", "value", "version");
+  private static final Set<String> STANDARD_FIELDS = Set.of("key", "value", "version");
 
-  /**
-   * So many clients must have sent something before it is clear that they number their requests.
-   */
-  private static final int SEVERAL = 4;
+  /** With fewer clients, it is unclear whether the extra fields are IDs. */
+  private static final int MIN_CLIENTS = 4;
 
-  private record Request(String content, String numbers) {}
+  private record Request(String content, String ids) {}
 
-  /** By client: its last request, and the errors in the answers to it. */
-  private final Map<Integer, Request> last = new HashMap<>();
+  /** These maps are keyed by client. */
+  private final Map<Integer, Request> lastRequests = new HashMap<>();
 
-  private final Map<Integer, String> answers = new HashMap<>();
+  private final Map<Integer, String> firstErrors = new HashMap<>();
 
-  /** By client: what is wrong about the last answer to its last request. */
-  private final Map<Integer, Evidence> changed = new HashMap<>();
+  private final Map<Integer, Evidence> changedReplies = new HashMap<>();
 
-  /** By client: the numbers of its first request. */
-  private final Map<Integer, String> first = new HashMap<>();
+  private final Map<Integer, String> firstIds = new HashMap<>();
 
-  private boolean isSameReported;
+  private boolean isDuplicateReported;
 
-  /** Whether the client numbers its requests, so that servers can recognize repeated ones. */
-  public boolean isNumbering(int client) {
-    return last.containsKey(client);
+  public boolean usesRequestIds(int client) {
+    return lastRequests.containsKey(client);
   }
 
-  /** What is wrong if a server has answered the client's last request otherwise than before. */
-  public Optional<Evidence> changedAnswer(int client) {
-    return Optional.ofNullable(changed.get(client));
+  /** The evidence that a retry of the client's last request got a different reply, if it did. */
+  public Optional<Evidence> changedReply(int client) {
+    return Optional.ofNullable(changedReplies.get(client));
   }
 
   @Override
-  public boolean needsOnlyGroup() {
+  public boolean requiresSingleGroup() {
     return true;
   }
 
   @Override
-  public void event(Event event) {
+  public void onEvent(Event event) {
     switch (event) {
-      case Event.Sent sent when sent.to() >= 0 -> facts.request().ifPresent(this::sent);
-      case Event.Answered _ -> facts.request().ifPresent(this::answered);
+      case Event.Sent sent when sent.to() >= 0 -> facts.request().ifPresent(this::onSent);
+      case Event.Answered _ -> facts.request().ifPresent(this::checkReply);
       default -> {}
     }
   }
 
-  private void sent(ClientExchange request) {
+  private void onSent(ClientExchange request) {
     MessageFields fields = MessageFields.of(request.sent.request());
-    String numbers =
+    String ids =
         fields
             .names()
-            .filter(name -> !OPERATION.contains(name))
+            .filter(name -> !STANDARD_FIELDS.contains(name))
             .map(name -> name + " " + fields.text(name).orElse(""))
             .collect(Collectors.joining(", "));
-    if (numbers.isEmpty()) {
+    if (ids.isEmpty()) {
       return;
     }
     int client = request.client;
-    Request now = new Request(request.sent.request().text(), numbers);
-    if (!now.equals(last.put(client, now))) {
-      answers.remove(client);
-      changed.remove(client);
+    Request now = new Request(request.sent.request().text(), ids);
+    if (!now.equals(lastRequests.put(client, now))) {
+      firstErrors.remove(client);
+      changedReplies.remove(client);
     }
-    if (first.putIfAbsent(client, numbers) == null && !isSameReported) {
-      lookForSame();
+    if (firstIds.putIfAbsent(client, ids) == null && !isDuplicateReported) {
+      checkUniqueIds();
     }
   }
 
-  /** Looks for two clients with the same numbers where most have others. */
-  private void lookForSame() {
-    if (first.size() < SEVERAL || 2 * new HashSet<>(first.values()).size() <= first.size()) {
+  /** Reports two clients with the same IDs, provided that most clients' IDs differ. */
+  private void checkUniqueIds() {
+    if (firstIds.size() < MIN_CLIENTS
+        || 2 * new HashSet<>(firstIds.values()).size() <= firstIds.size()) {
       return;
     }
     Map<String, Integer> clients = new HashMap<>();
-    first.forEach((client, numbers) -> {
-      Integer other = clients.putIfAbsent(numbers, client);
-      if (other != null && !isSameReported) {
-        isSameReported = true;
-        suspicious(Evidence.of(ViolationKind.DUPLICATE_CLIENT_ID, other, client))
-            .because("the first request from each had %s", numbers)
+    firstIds.forEach((client, ids) -> {
+      Integer other = clients.putIfAbsent(ids, client);
+      if (other != null && !isDuplicateReported) {
+        isDuplicateReported = true;
+        reportSuspicion(Evidence.of(ViolationKind.DUPLICATE_CLIENT_ID, other, client))
+            .because("the first request from each had %s", ids)
             .harms(Harm.DATA);
       }
     });
   }
 
-  private void answered(ClientExchange request) {
-    Request awaited = last.get(request.client);
+  private void checkReply(ClientExchange request) {
+    Request awaited = lastRequests.get(request.client);
     String error = request.error();
     if (awaited == null
         || error.isEmpty()
@@ -118,18 +113,18 @@ public final class RequestNumbers extends Monitor {
         || !awaited.content.equals(request.sent.request().text())) {
       return;
     }
-    String before = answers.putIfAbsent(request.client, error);
+    String before = firstErrors.putIfAbsent(request.client, error);
     if (before != null && !before.equals(error)) {
 
       Evidence evidence =
-          suspicious(
-                  facts.peer(request.server),
+          reportSuspicion(
+                  facts.server(request.server),
                   ViolationKind.RETRY_GOT_DIFFERENT_REPLY,
                   error,
                   before)
-              .because("client %d retried the request with %s", request.client, awaited.numbers)
+              .because("client %d retried the request with %s", request.client, awaited.ids)
               .harms(Harm.DATA);
-      changed.put(request.client, evidence);
+      changedReplies.put(request.client, evidence);
     }
   }
 }

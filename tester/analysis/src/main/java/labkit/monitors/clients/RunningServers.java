@@ -12,29 +12,28 @@ import labkit.events.Event;
 import labkit.events.ServerId;
 import labkit.timeline.RaftMessage;
 
-/** Which servers run, and which of them lead their groups. */
+/** Tracks which servers are running, and which of them lead their groups. */
 final class RunningServers {
 
-  /** A leader sends something at least so often. */
-  private static final long SILENCE_OF_LEADER = 2_000_000_000;
+  private static final long MAX_LEADER_SILENCE_NANOS = 2_000_000_000;
 
   private record Leader(int server, long nanos) {}
 
   private final Set<Integer> running = new HashSet<>();
-  private final Set<Integer> gone = new HashSet<>();
+  private final Set<Integer> removedGroups = new HashSet<>();
   private final Map<String, RaftMessage.Kind> kinds = new HashMap<>();
 
-  /** By group: the last server that has sent entries or a heartbeat. */
+  /** By group, the last server to send an AppendEntries. */
   private final Map<Integer, Leader> leaders = new TreeMap<>();
 
-  void take(Event event, long nanos) {
+  void onEvent(Event event, long nanos) {
     switch (event) {
       case Event.Started(int server) -> running.add(server);
       case Event.Crashed(int server) -> running.remove(server);
       case Event.Ended(int server) -> running.remove(server);
-      case Event.GroupAdded(int group, int _) -> gone.remove(group);
+      case Event.GroupAdded(int group, int _) -> removedGroups.remove(group);
       case Event.GroupRemoved(int group) -> {
-        gone.add(group);
+        removedGroups.add(group);
         leaders.remove(group);
       }
       case Event.Sent sent
@@ -47,11 +46,10 @@ final class RunningServers {
     }
   }
 
-  /** The server that leads a group; empty if none does. */
   Optional<Integer> leaderOf(int group, long nanos) {
     return Optional.ofNullable(leaders.get(group))
         .filter(leader -> running.contains(leader.server))
-        .filter(leader -> nanos - leader.nanos < SILENCE_OF_LEADER)
+        .filter(leader -> nanos - leader.nanos < MAX_LEADER_SILENCE_NANOS)
         .map(Leader::server);
   }
 
@@ -59,30 +57,30 @@ final class RunningServers {
     return leaderOf(ServerId.groupOf(server), nanos).equals(Optional.of(server));
   }
 
-  /** The groups that have a leader, beside group 0. */
-  List<Integer> ledGroups(long nanos) {
+  /** Excludes group 0, which stores the configuration. */
+  List<Integer> groupsWithLeader(long nanos) {
     return leaders.keySet().stream()
         .filter(group -> group > 0 && leaderOf(group, nanos).isPresent())
         .toList();
   }
 
-  boolean areSeveralGroups() {
-    return !gone.isEmpty() || running.stream().anyMatch(server -> ServerId.groupOf(server) > 0);
+  boolean hasSeveralGroups() {
+    return !removedGroups.isEmpty()
+        || running.stream().anyMatch(server -> ServerId.groupOf(server) > 0);
   }
 
-  /** Why a server cannot be reached: {@code is down}. */
+  /** Returns a phrase such as {@code is down}. */
   String whyUnreachable(int server) {
     if (server < 0) {
       return "does not exist";
     }
-    if (gone.contains(ServerId.groupOf(server))) {
+    if (removedGroups.contains(ServerId.groupOf(server))) {
       return "has left permanently";
     }
     return running.contains(server) ? "is unreachable" : "is down";
   }
 
-  /** The first server of a group that runs; empty if none does. */
-  Optional<Integer> firstOf(int group) {
+  Optional<Integer> firstRunning(int group) {
     return running.stream()
         .filter(server -> ServerId.groupOf(server) == group)
         .min(Integer::compare);

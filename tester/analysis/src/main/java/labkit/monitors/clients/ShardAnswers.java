@@ -15,9 +15,8 @@ import labkit.monitors.facts.KvOperation;
 import labkit.monitors.facts.Monitor;
 
 /**
- * A clerk of Lab 5 says that a Put has failed only if no group has executed it, and that there is
- * no key only if a group has said so. It does not judge identical Puts, nor those that the network
- * has duplicated.
+ * A Lab 5 clerk reports that a Put failed only if no group executed it, and returns ErrNoKey only
+ * if a group did. Identical or duplicated Puts are not checked.
  */
 final class ShardAnswers extends Monitor {
 
@@ -27,62 +26,66 @@ final class ShardAnswers extends Monitor {
 
   private final Map<String, Executed> executed = new HashMap<>();
 
-  /** Those that two clients have called, or that have arrived twice. */
-  private final Set<String> doubtful = new HashSet<>();
+  /** Puts that were called twice or duplicated by the network. */
+  private final Set<String> ambiguousPuts = new HashSet<>();
 
-  /** The clients to which a group has said that there is no key, since their last call. */
+  /** The clients that have received ErrNoKey during their current call. */
   private final Set<Integer> toldNoKey = new HashSet<>();
 
   @Override
-  public void event(Event event) {
+  public void onEvent(Event event) {
     switch (event) {
       case Event.Called call when !call.key().isEmpty() -> {
         boolean isKnown = calls.values().stream().anyMatch(it -> it.what().equals(call.what()));
         if (isKnown || executed.containsKey(call.what())) {
-          doubtful.add(call.what());
+          ambiguousPuts.add(call.what());
         }
         calls.put(call.operation(), call);
         toldNoKey.remove(call.client());
       }
       case Event.CameAgain(Event.Sent copy) ->
-          KvOperation.of(copy).ifPresent(put -> doubtful.add(put.shown()));
+          KvOperation.of(copy).ifPresent(put -> ambiguousPuts.add(put.describe()));
       case Event.Answered _ ->
-          facts.request().filter(it -> it.group() > 0).ifPresent(this::answered);
-      case Event.Arrived _ -> facts.request().filter(it -> it.group() > 0).ifPresent(this::arrived);
+          facts.request().filter(it -> it.group() > 0).ifPresent(this::onReplySent);
+      case Event.Arrived _ ->
+          facts.request().filter(it -> it.group() > 0).ifPresent(this::onReplyArrived);
       case Event.Returned returned when calls.containsKey(returned.operation()) ->
-          judge(calls.remove(returned.operation()), returned);
+          checkReturn(calls.remove(returned.operation()), returned);
       default -> {}
     }
   }
 
-  private void answered(ClientExchange request) {
+  private void onReplySent(ClientExchange request) {
     request
         .operation
         .filter(operation -> operation.isPut() && request.isOk())
-        .ifPresent(put -> executed.put(put.shown(), new Executed(request.server, facts.nanos())));
+        .ifPresent(
+            put -> executed.put(put.describe(), new Executed(request.server, facts.nanos())));
   }
 
-  /** The reply to a request that cannot be read may say anything. */
-  private void arrived(ClientExchange request) {
+  /** The reply to an unrecognized request might mean ErrNoKey. */
+  private void onReplyArrived(ClientExchange request) {
     if (request.operation.isEmpty() || request.error().equals(KvModelState.ERR_NO_KEY)) {
       toldNoKey.add(request.client);
     }
   }
 
-  private void judge(Event.Called call, Event.Returned returned) {
-    Executed by = executed.get(call.what());
+  private void checkReturn(Event.Called call, Event.Returned returned) {
+    Executed execution = executed.get(call.what());
     boolean isRefused = returned.answer() == Event.Answer.REFUSED;
-    if (isRefused && by != null && !doubtful.contains(call.what())) {
-      int group = ServerId.groupOf(by.server);
-      wrong(Evidence.of(ViolationKind.PUT_EXECUTED_BY_GROUP_RETURNED_ERROR, group, returned.what()))
+    if (isRefused && execution != null && !ambiguousPuts.contains(call.what())) {
+      int group = ServerId.groupOf(execution.server);
+      reportViolation(
+              Evidence.of(
+                  ViolationKind.PUT_EXECUTED_BY_GROUP_RETURNED_ERROR, group, returned.what()))
           .because(
               "%s; group %d's reply never reached the clerk, so the clerk must return ErrMaybe",
               call.what(), group)
-          .at(by.server)
-          .since(by.nanos);
+          .at(execution.server)
+          .since(execution.nanos);
     } else if (returned.what().equals(KvModelState.ERR_NO_KEY)
         && !toldNoKey.contains(call.client())) {
-      suspicious(Evidence.of(ViolationKind.ERR_NO_KEY_INVENTED))
+      reportSuspicion(Evidence.of(ViolationKind.ERR_NO_KEY_INVENTED))
           .because("%s by client %d", call.what(), call.client())
           .harms(Harm.DATA);
     }

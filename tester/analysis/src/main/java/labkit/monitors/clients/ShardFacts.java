@@ -13,70 +13,65 @@ import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KvOperation;
 import labkit.timeline.ShardStep;
 
-/** What the requests to all groups have told about one shard. */
+/** What the requests to all groups reveal about one shard. A "num" is a configuration number. */
 final class ShardFacts {
 
-  /** {@link #refusedNanos} while a group serves the shard. */
+  /** The value of {@link #refusedNanos} while some group serves the shard. */
   static final long NEVER = -1;
 
-  /** A moment of the run, at a server. */
   record Moment(int server, long event, long nanos) {
 
-    /** Evidence of what went wrong then and there. */
-    Evidence shows(ViolationKind kind, Object... values) {
+    /** Creates evidence located at this server and time. */
+    Evidence evidence(ViolationKind kind, Object... values) {
       return Evidence.of(kind, values).at(server).since(nanos);
     }
   }
 
-  /** A step of a move that a group was asked for, or has confirmed with a reply of this size. */
-  record Done(ShardStep step, Event.Sent request, Moment at, int replyBytes) {
+  /** A migration step that a group has received or confirmed. */
+  record StepRecord(ShardStep step, Event.Sent request, Moment at, int replyBytes) {
     boolean is(ShardStep.Kind kind, int group) {
       return step.kind() == kind && step.group() == group;
     }
   }
 
-  /** A Put that a group has confirmed. */
-  record Stored(KvOperation put, int group, long event) {}
+  record ConfirmedPut(KvOperation put, int group, long event) {}
 
   final int number;
 
   /** The steps that groups have confirmed. */
-  final List<Done> steps = new ArrayList<>();
+  final List<StepRecord> steps = new ArrayList<>();
 
-  /** Installs that have arrived, also those that were refused. */
-  final List<Done> installs = new ArrayList<>();
+  /** Every install that arrived, including rejected ones. */
+  final List<StepRecord> installs = new ArrayList<>();
 
-  /** By group: the newest change of which a request was sent to it. */
-  final Map<Integer, Integer> newestAsked = new HashMap<>();
+  /** By group, the newest configuration for which it was sent a step. */
+  final Map<Integer, Integer> newestRequested = new HashMap<>();
 
-  /** By controller and group: the newest change for which it has asked to freeze the shard. */
+  /** By controller and group, the newest configuration for which a freeze was requested. */
   private final Map<Integer, Map<Integer, Integer>> newestFreezes = new TreeMap<>();
 
-  /** By key. */
-  final Map<String, Stored> newest = new HashMap<>();
+  final Map<String, ConfirmedPut> latestPuts = new HashMap<>();
 
-  /** The group that has answered last; when it was asked, and when it has answered. */
+  /** The last group to serve the shard. */
   int servedBy = -1;
 
-  long servedSince;
-  long servedAt;
+  long servedRequestEvent;
+  long servedReplyEvent;
 
-  /** Since when all groups refuse its keys. */
+  /** When groups began rejecting the shard's keys. */
   long refusedNanos = NEVER;
 
-  /** The group that has refused them last. */
   int refusedBy;
 
-  /** Whether its server had executed nothing since its start. */
-  boolean isRefusedByIdle;
+  /** Whether the last server to reject a key had applied nothing since its start. */
+  boolean isRefusedByIdleServer;
 
   ShardFacts(int number) {
     this.number = number;
   }
 
-  /** A controller has sent a request for this step. */
-  void isAsked(ShardStep step, int controller) {
-    newestAsked.merge(step.group(), step.num(), Math::max);
+  void onStepRequested(ShardStep step, int controller) {
+    newestRequested.merge(step.group(), step.num(), Math::max);
     if (step.kind() == ShardStep.Kind.FREEZE) {
       newestFreezes
           .computeIfAbsent(controller, _ -> new TreeMap<>())
@@ -84,36 +79,34 @@ final class ShardFacts {
     }
   }
 
-  /**
-   * The group that a controller takes for the owner of the shard since a move, though it is not.
-   */
+  /** A group that some controller wrongly treats as the owner after the given move, if any. */
   Optional<Integer> wrongOwner(ShardStep last) {
     return newestFreezes.values().stream()
-        .filter(ofOne -> ofOne.getOrDefault(last.group(), 0) <= last.num())
-        .flatMap(ofOne -> ofOne.entrySet().stream())
+        .filter(freezes -> freezes.getOrDefault(last.group(), 0) <= last.num())
+        .flatMap(freezes -> freezes.entrySet().stream())
         .filter(freeze -> freeze.getValue() > last.num())
         .filter(freeze -> !wasInstalled(freeze.getKey(), last.num(), freeze.getValue()))
         .map(Map.Entry::getKey)
         .findFirst();
   }
 
-  /** Whether a group was asked to install the shard for a change between these two. */
+  /** Whether the group was sent an install for a configuration strictly between these two. */
   private boolean wasInstalled(int group, int after, int before) {
     return installs.stream()
-        .map(Done::step)
+        .map(StepRecord::step)
         .anyMatch(step -> step.group() == group && step.num() > after && step.num() < before);
   }
 
-  /** The step that decides who has the shard. */
-  Optional<Done> lastMove() {
+  /** The freeze or install that determines the shard's current owner. */
+  Optional<StepRecord> lastMove() {
     return lastMove(steps.stream());
   }
 
-  /** If no group serves the shard: the first confirmed freeze since one has. */
-  Optional<Done> firstFreeze() {
+  /** If the shard is frozen, the first freeze that was confirmed since its last install. */
+  Optional<StepRecord> firstFreeze() {
     int served =
         steps.stream()
-            .map(Done::step)
+            .map(StepRecord::step)
             .filter(step -> step.kind() == ShardStep.Kind.INSTALL)
             .mapToInt(ShardStep::num)
             .max()
@@ -127,27 +120,27 @@ final class ShardFacts {
                 .findFirst());
   }
 
-  /** The step that decided who had the shard before a change. */
+  /** The freeze or install that determined the owner before this configuration. */
   Optional<ShardStep> lastMoveBefore(int num) {
-    return lastMove(steps.stream().filter(done -> done.step.num() < num)).map(Done::step);
+    return lastMove(steps.stream().filter(done -> done.step.num() < num)).map(StepRecord::step);
   }
 
-  private static Optional<Done> lastMove(Stream<Done> steps) {
+  private static Optional<StepRecord> lastMove(Stream<StepRecord> steps) {
     return newest(steps.filter(done -> done.step.kind() != ShardStep.Kind.DELETE));
   }
 
-  /** The last step of the newest change: a group may say OK to old ones, and do nothing. */
-  private static Optional<Done> newest(Stream<Done> steps) {
+  /** The newest configuration's last step. A group may confirm older steps and ignore them. */
+  private static Optional<StepRecord> newest(Stream<StepRecord> steps) {
     return steps.reduce((last, next) -> next.step.num() < last.step.num() ? last : next);
   }
 
   /** The newest step that a group has confirmed. */
-  Optional<Done> lastStep(int group) {
+  Optional<StepRecord> lastStep(int group) {
     return newest(steps.stream().filter(done -> done.step.group() == group));
   }
 
-  /** The freeze after which a group was asked at some event, unless the shard has come back. */
-  Optional<Done> freezeBefore(int group, long event) {
+  /** The freeze that the group confirmed before this event, unless the shard has since returned. */
+  Optional<StepRecord> freezeBefore(int group, long event) {
     return lastMove(steps.stream().filter(done -> done.step.group() == group))
         .filter(last -> last.is(ShardStep.Kind.FREEZE, group) && last.at.event < event)
         .filter(last ->
@@ -156,30 +149,27 @@ final class ShardFacts {
                     install -> install.step.group() == group && install.at.event > last.at.event));
   }
 
-  /**
-   * The step of an old change that has taken the shard from a group, which had installed it before
-   * the client asked.
-   */
-  Optional<Done> oldStepSinceInstall(int group, long event) {
-    Optional<Done> install =
+  /** A stale step that the group confirmed after an install that preceded this event. */
+  Optional<StepRecord> oldStepSinceInstall(int group, long event) {
+    Optional<StepRecord> install =
         lastMove()
             .filter(last -> last.is(ShardStep.Kind.INSTALL, group) && last.at.event < event)
-            .filter(last -> newestAsked.getOrDefault(group, 0) <= last.step.num())
-            .map(this::firstOf);
-    return install.flatMap(has ->
+            .filter(last -> newestRequested.getOrDefault(group, 0) <= last.step.num())
+            .map(this::firstConfirmation);
+    return install.flatMap(installed ->
         steps.stream()
-            .filter(done -> done.step.group() == group && done.at.event > has.at.event)
-            .filter(done -> done.step.num() < has.step.num())
+            .filter(done -> done.step.group() == group && done.at.event > installed.at.event)
+            .filter(done -> done.step.num() < installed.step.num())
             .findFirst());
   }
 
-  /** The first time that a step was confirmed: it may come again, and then changes nothing. */
-  private Done firstOf(Done step) {
+  /** Repeating a step changes nothing, so only its first confirmation matters. */
+  private StepRecord firstConfirmation(StepRecord step) {
     return steps.stream().filter(done -> done.step.equals(step.step)).findFirst().orElse(step);
   }
 
-  /** Whether the group had confirmed a step of a newer change before. */
-  boolean isOld(Done install) {
+  /** Whether the group had already confirmed a step for a newer configuration. */
+  boolean isStale(StepRecord install) {
     return steps.stream()
         .anyMatch(done ->
             done.step.group() == install.step.group()
@@ -187,9 +177,9 @@ final class ShardFacts {
                 && done.at.event < install.at.event);
   }
 
-  /** The freeze for an install that has returned fewer data than the same freeze before. */
-  Optional<Done> emptyFreeze(Done install) {
-    List<Done> freezes =
+  /** A repeated freeze for this install that returned less data than the first one did. */
+  Optional<StepRecord> shrunkenFreeze(StepRecord install) {
+    List<StepRecord> freezes =
         steps.stream()
             .filter(done ->
                 done.step.kind() == ShardStep.Kind.FREEZE
@@ -201,15 +191,14 @@ final class ShardFacts {
         .findFirst();
   }
 
-  /** Whether another group than this one has the shard. */
-  boolean isElsewhere(int group) {
+  boolean isOwnedByOtherThan(int group) {
     return lastMove()
         .filter(last -> last.step.kind() == ShardStep.Kind.INSTALL && last.step.group() != group)
         .isPresent();
   }
 
-  /** Whether a group has confirmed a Put only after it had frozen the shard. */
-  boolean isAfterFreeze(Stored put, Done install) {
+  /** Whether the group confirmed the Put after it had frozen the shard for this install. */
+  boolean isAfterFreeze(ConfirmedPut put, StepRecord install) {
     return steps.stream()
         .anyMatch(done ->
             done.is(ShardStep.Kind.FREEZE, put.group)
@@ -217,8 +206,9 @@ final class ShardFacts {
                 && done.at.event < put.event);
   }
 
-  /** The install after some event that has brought a group what it has of a key now. */
-  Optional<Done> installOf(String key, Optional<String> value, long version, long sinceEvent) {
+  /** The install after the given event that delivered this value and version of the key. */
+  Optional<StepRecord> installOf(
+      String key, Optional<String> value, long version, long sinceEvent) {
     return installs.stream()
         .filter(install -> install.at.event > sinceEvent)
         .filter(install -> ShardStep.hasBrought(install.request, key, value, version))
@@ -226,7 +216,7 @@ final class ShardFacts {
   }
 
   /** Whether the group had confirmed the same step before. */
-  boolean isRepeated(Done install) {
+  boolean isRepeated(StepRecord install) {
     return steps.stream()
         .anyMatch(done -> done.step.equals(install.step) && done.at.event < install.at.event);
   }

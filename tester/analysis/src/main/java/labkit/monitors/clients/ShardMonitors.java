@@ -12,39 +12,39 @@ public final class ShardMonitors {
   private final ShardMoves moves;
   private final MoveEvents events = new MoveEvents();
 
-  /** If two can find the same fault, the one with the better explanation comes first. */
+  /** If two monitors report the same event, the one listed first is shown first. */
   private final List<Monitor> all;
 
   public ShardMonitors(ClusterFacts facts) {
     this.facts = facts;
     StoredConfigs configs = new StoredConfigs();
-    UnreadRequests unread = new UnreadRequests();
-    moves = new ShardMoves(configs, unread);
+    CustomShardRequests customRequests = new CustomShardRequests();
+    moves = new ShardMoves(configs, customRequests);
     all =
         List.of(
             configs, // before the monitors that use it
-            unread, // the same
+            customRequests, // the same
             new ControllerRules.MovesAsStored(configs),
-            new ControllerRules.StoredBeforeMoves(configs, unread),
+            new ControllerRules.StoredBeforeMoves(configs, customRequests),
             new EarlyAnswers(),
             new ShardAnswers(),
             moves,
-            new MovedData(configs, unread));
+            new MovedData(configs, customRequests));
     all.forEach(monitor -> monitor.facts = facts);
   }
 
   public void take(RecordedEvent entry) {
-    facts.happens(entry);
-    all.forEach(monitor -> monitor.event(entry.event()));
-    events.take(entry, facts.request());
+    facts.advance(entry);
+    all.forEach(monitor -> monitor.onEvent(entry.event()));
+    events.record(entry, facts.request());
   }
 
-  /** The events of the moves, however old they are. */
+  /** The shard migration events, however old. */
   public List<RecordedEvent> moves() {
     return events.all();
   }
 
-  /** Who waits at the end of a test, which also needs to know about shards. */
+  /** Creates the tracker that explains timeouts, which needs to know where the shards are. */
   public WaitingCalls waitingCalls() {
     return new WaitingCalls(moves);
   }

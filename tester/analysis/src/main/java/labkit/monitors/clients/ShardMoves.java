@@ -9,9 +9,9 @@ import java.util.function.BiConsumer;
 import labkit.events.Event;
 import labkit.events.ServerId;
 import labkit.events.ViolationKind;
-import labkit.monitors.clients.ShardFacts.Done;
+import labkit.monitors.clients.ShardFacts.ConfirmedPut;
 import labkit.monitors.clients.ShardFacts.Moment;
-import labkit.monitors.clients.ShardFacts.Stored;
+import labkit.monitors.clients.ShardFacts.StepRecord;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KvOperation;
@@ -21,64 +21,61 @@ import labkit.timeline.ShardStep;
 import shardkv.ShardConfig;
 
 /**
- * The shards of Lab 5: only one group serves a shard at a time, and no Put is lost when it moves.
- * It sees the requests to all groups.
+ * In Lab 5, only one group serves a shard at a time, and no Put is lost when a shard moves.
  *
- * <p>Does not catch what differs from the model only in values, nor what the clerk returns: {@link
- * ShardAnswers} and the linearizability checker do. If the solution moves shards by messages of its
- * own, it judges only what groups answer to Gets and Puts.
+ * <p>Wrong values and wrong clerk results are left to {@link ShardAnswers} and the linearizability
+ * checker. If the solution moves shards with custom RPCs, only Gets and Puts are checked.
  */
 final class ShardMoves extends Monitor {
 
   private static final String WRONG_GROUP = "ErrWrongGroup";
 
-  /** No test of the course leaves a shard without a controller for so long. */
-  private static final long LONGEST_REFUSAL = 10_000_000_000L;
+  /** No course test leaves a shard without a controller for this long. */
+  private static final long REPORT_OUTAGE_NANOS = 10_000_000_000L;
 
-  /** A move takes less. */
-  private static final long LONG_REFUSAL = 2_000_000_000L;
+  private static final long MAX_MOVE_NANOS = 2_000_000_000L;
 
   private final Map<Integer, ShardFacts> shards = new HashMap<>();
 
   private final Map<Integer, Moment> restarts = new HashMap<>();
   private final Set<Integer> reported = new HashSet<>();
 
-  /** The servers that have executed nothing since their start. */
-  private final Set<Integer> idle = new HashSet<>();
+  /** The servers that have applied nothing since their start. */
+  private final Set<Integer> idleServers = new HashSet<>();
 
   private final StoredConfigs configs;
-  private final UnreadRequests unread;
+  private final CustomShardRequests customRequests;
 
-  ShardMoves(StoredConfigs configs, UnreadRequests unread) {
+  ShardMoves(StoredConfigs configs, CustomShardRequests customRequests) {
     this.configs = configs;
-    this.unread = unread;
+    this.customRequests = customRequests;
   }
 
   @Override
-  public void event(Event event) {
+  public void onEvent(Event event) {
     switch (event) {
-      case Event.Sent _ -> onRequest(this::sent);
-      case Event.Delivered _ -> onRequest(this::delivered);
-      case Event.Answered _ -> onRequest(this::answered);
+      case Event.Sent _ -> onRequest(this::onSent);
+      case Event.Delivered _ -> onRequest(this::onDelivered);
+      case Event.Answered _ -> onRequest(this::onAnswered);
       case Event.Started(int server) -> {
         restarts.put(ServerId.groupOf(server), now(server));
-        idle.add(server);
+        idleServers.add(server);
       }
-      case Event.Applied(int server, int _, Object _) -> idle.remove(server);
+      case Event.Applied(int server, int _, Object _) -> idleServers.remove(server);
       default -> {}
     }
   }
 
-  /** Why clients get no answer for a key since some time; empty if they do, or if nobody knows. */
+  /** Explains a long outage of this key's shard, if there is one and the cause is known. */
   Optional<String> whyUnserved(String key) {
     return Optional.ofNullable(shards.get(ShardConfig.shardOf(key)))
-        .filter(_ -> !unread.areThere())
+        .filter(_ -> !customRequests.exist())
         .filter(shard -> !key.isEmpty() && shard.refusedNanos != ShardFacts.NEVER)
-        .filter(shard -> facts.nanos() - shard.refusedNanos > LONG_REFUSAL)
+        .filter(shard -> facts.nanos() - shard.refusedNanos > MAX_MOVE_NANOS)
         .map(shard -> UnservedShard.diagnose(shard, shard.refusedBy, configs).headline());
   }
 
-  /** The group that has the shard of a key, as far as its moves and its answers tell. */
+  /** The group that appears to own this key's shard. */
   Optional<Integer> groupOf(String key) {
     return Optional.ofNullable(shards.get(ShardConfig.shardOf(key)))
         .flatMap(shard ->
@@ -92,7 +89,7 @@ final class ShardMoves extends Monitor {
   private void onRequest(BiConsumer<ClientExchange, ShardFacts> handler) {
     facts
         .request()
-        .filter(request -> request.group() > 0) // not the store of the configuration
+        .filter(request -> request.group() > 0) // group 0 stores the configuration
         .ifPresent(request ->
             request
                 .step
@@ -102,79 +99,82 @@ final class ShardMoves extends Monitor {
                     handler.accept(request, shards.computeIfAbsent(number, ShardFacts::new))));
   }
 
-  /** The last restart of a group's server. */
-  private Optional<Moment> restart(int group) {
+  private Optional<Moment> lastRestart(int group) {
     return Optional.ofNullable(restarts.get(group));
   }
 
   private Moment now(int server) {
-    return new Moment(server, facts.event(), facts.nanos());
+    return new Moment(server, facts.eventNumber(), facts.nanos());
   }
 
-  private Done done(ClientExchange request, ShardStep step) {
-    return new Done(step, request.sent, now(request.server), request.reply().size());
+  private StepRecord toStepRecord(ClientExchange request, ShardStep step) {
+    return new StepRecord(step, request.sent, now(request.server), request.reply().size());
   }
 
-  private void sent(ClientExchange request, ShardFacts shard) {
-    request.step.ifPresent(step -> shard.isAsked(step, request.client));
-    if (request.operation.isPresent() && !unread.areThere() && shard.isElsewhere(request.group())) {
-      refuse(request, shard); // it may also get no answer at all
+  private void onSent(ClientExchange request, ShardFacts shard) {
+    request.step.ifPresent(step -> shard.onStepRequested(step, request.client));
+    if (request.operation.isPresent()
+        && !customRequests.exist()
+        && shard.isOwnedByOtherThan(request.group())) {
+      onRefused(request, shard); // the request may never get a reply
     }
   }
 
-  private void delivered(ClientExchange request, ShardFacts shard) {
+  private void onDelivered(ClientExchange request, ShardFacts shard) {
     request
         .step
         .filter(step -> step.kind() == ShardStep.Kind.INSTALL)
         .ifPresent(step -> {
-          Done install = done(request, step);
-          reportStep(shard, MoveFaults.ofInstall(shard, install));
+          StepRecord install = toStepRecord(request, step);
+          reportStep(shard, MoveFaults.checkInstall(shard, install));
           shard.installs.add(install);
         });
   }
 
-  private void answered(ClientExchange request, ShardFacts shard) {
-    request.step.ifPresent(step -> judgeStep(request, shard, done(request, step)));
-    request.operation.ifPresent(operation -> judgeOperation(request, shard, operation));
+  private void onAnswered(ClientExchange request, ShardFacts shard) {
+    request.step.ifPresent(step -> checkStep(request, shard, toStepRecord(request, step)));
+    request.operation.ifPresent(operation -> checkOperation(request, shard, operation));
   }
 
-  /** Reports what was wrong with a shard first. What follows is a consequence. */
+  /** Reports only a shard's first violation, because later ones are consequences. */
   private void report(ShardFacts shard, Evidence evidence) {
     if (reported.add(shard.number)) {
-      wrong(evidence).inShard(shard.number);
+      reportViolation(evidence).inShard(shard.number);
     }
   }
 
-  // ---- Steps of moves
+  // ---- Migration steps
 
-  private void judgeStep(ClientExchange request, ShardFacts shard, Done done) {
+  private void checkStep(ClientExchange request, ShardFacts shard, StepRecord done) {
     switch (ShardStep.outcome(request.replyFields())) {
       case "OK" -> {
         if (done.step().kind() == ShardStep.Kind.DELETE) {
-          reportStep(shard, MoveFaults.ofDelete(shard, done));
+          reportStep(shard, MoveFaults.checkDelete(shard, done));
         }
         shard.steps.add(done);
       }
-      case "Moved" -> reportStep(shard, MoveFaults.ofMoved(shard, done, restart(request.group())));
-      case "Old" -> checkOld(shard, done);
+      case "Moved" ->
+          reportStep(shard, MoveFaults.checkMovedReply(shard, done, lastRestart(request.group())));
+      case "Old" -> checkOldReply(shard, done);
       default -> {}
     }
   }
 
-  /** Steps are wrong only together with others: an unread request may have been one of these. */
+  /** Step checks need to see every step, so they are skipped once there are custom RPCs. */
   private void reportStep(ShardFacts shard, Optional<Evidence> fault) {
-    fault.filter(_ -> !unread.areThere()).ifPresent(evidence -> report(shard, evidence));
+    fault.filter(_ -> !customRequests.exist()).ifPresent(evidence -> report(shard, evidence));
   }
 
-  /** A group obeys the newest change that it has seen, also if it is asked again. */
-  private void checkOld(ShardFacts shard, Done refused) {
+  /** A group must accept a step for the newest configuration that it has seen, even a retry. */
+  private void checkOldReply(ShardFacts shard, StepRecord refused) {
     ShardStep step = refused.step();
-    if (shard.newestAsked.getOrDefault(step.group(), 0) == step.num() && !unread.areThere()) {
+    if (shard.newestRequested.getOrDefault(step.group(), 0) == step.num()
+        && !customRequests.exist()) {
       ViolationKind kind =
           shard.isRepeated(refused)
               ? ViolationKind.RETRIED_STEP_REJECTED
               : ViolationKind.STEP_REJECTED;
-      suspicious(Evidence.of(kind, step.group(), step.kind().label(), step.shard()))
+      reportSuspicion(Evidence.of(kind, step.group(), step.kind().label(), step.shard()))
           .inShard(shard.number)
           .because("it replies Old for configuration %d but has seen no newer one", step.num())
           .at(refused.at().server());
@@ -183,10 +183,11 @@ final class ShardMoves extends Monitor {
 
   // ---- Gets and Puts
 
-  private void judgeOperation(ClientExchange request, ShardFacts shard, KvOperation operation) {
+  private void checkOperation(ClientExchange request, ShardFacts shard, KvOperation operation) {
     if (request.error().equals(WRONG_GROUP)) {
-      reportStep(shard, MoveFaults.ofWrongGroup(shard, request.group(), request.deliveredAt()));
-      refuse(request, shard);
+      reportStep(
+          shard, MoveFaults.checkWrongGroupReply(shard, request.group(), request.deliveredEvent()));
+      onRefused(request, shard);
       return;
     }
     if (request.error().isEmpty() || request.isWrongLeader()) {
@@ -200,29 +201,31 @@ final class ShardMoves extends Monitor {
     checkOneGroup(request, shard, operation);
     if (isExecutedPut) {
       checkLoss(request, shard, operation, Optional.empty(), operation.version());
-      shard.newest.put(operation.key(), new Stored(operation, request.group(), facts.event()));
+      shard.latestPuts.put(
+          operation.key(), new ConfirmedPut(operation, request.group(), facts.eventNumber()));
     } else if (!operation.isPut()) {
       MessageFields reply = request.replyFields();
       long version = request.isOk() ? reply.number("version") : 0;
       checkLoss(request, shard, operation, reply.text("value").or(() -> Optional.of("")), version);
     }
     shard.servedBy = request.group();
-    shard.servedAt = facts.event();
-    shard.servedSince = request.deliveredAt();
+    shard.servedReplyEvent = facts.eventNumber();
+    shard.servedRequestEvent = request.deliveredEvent();
   }
 
-  /** Nobody has to wait for long for a shard that moves. */
-  private void refuse(ClientExchange request, ShardFacts shard) {
+  /** Reports a shard that stays unavailable for far longer than a move takes. */
+  private void onRefused(ClientExchange request, ShardFacts shard) {
     shard.refusedBy = request.group();
-    shard.isRefusedByIdle = idle.contains(request.server);
+    shard.isRefusedByIdleServer = idleServers.contains(request.server);
     if (shard.refusedNanos == ShardFacts.NEVER) {
       shard.refusedNanos = facts.nanos();
-    } else if (facts.nanos() - shard.refusedNanos > LONGEST_REFUSAL && reported.add(shard.number)) {
+    } else if (facts.nanos() - shard.refusedNanos > REPORT_OUTAGE_NANOS
+        && reported.add(shard.number)) {
       Evidence why =
-          unread.areThere()
-              ? UnservedShard.ofAnswers(shard.number, request.server)
-              : UnservedShard.of(shard, request.server, configs);
-      suspicious(why)
+          customRequests.exist()
+              ? UnservedShard.explainWithoutSteps(shard.number, request.server)
+              : UnservedShard.explain(shard, request.server, configs);
+      reportSuspicion(why)
           .inShard(shard.number)
           .since(shard.refusedNanos)
           .lastsWhile(() -> shard.refusedNanos != ShardFacts.NEVER);
@@ -231,46 +234,46 @@ final class ShardMoves extends Monitor {
 
   /** A group that has given a shard away executes no Put until it gets the shard back. */
   private void checkFrozen(ClientExchange request, ShardFacts shard, KvOperation put) {
-    Optional<Done> freeze = shard.freezeBefore(request.group(), request.deliveredAt());
-    if (freeze.isPresent() && !unread.areThere()) {
+    Optional<StepRecord> freeze = shard.freezeBefore(request.group(), request.deliveredEvent());
+    if (freeze.isPresent() && !customRequests.exist()) {
       report(
           shard,
           now(request.server)
-              .shows(ViolationKind.FROZEN_SHARD_WRITTEN, request.group(), shard.number)
+              .evidence(ViolationKind.FROZEN_SHARD_WRITTEN, request.group(), shard.number)
               .because(
                   "it replied OK to %s, but shard %d was frozen for configuration %d",
-                  put.shown(), shard.number, freeze.get().step().num()));
+                  put.describe(), shard.number, freeze.get().step().num()));
     }
   }
 
-  /** A shard has another group only after the old one has frozen it. */
+  /** A new group may serve a shard only after the old one has frozen it. */
   private void checkOneGroup(ClientExchange request, ShardFacts shard, KvOperation operation) {
     int group = request.group();
     int before = shard.servedBy;
-    if (before < 0 || before == group || request.deliveredAt() < shard.servedAt) {
+    if (before < 0 || before == group || request.deliveredEvent() < shard.servedReplyEvent) {
       return;
     }
     boolean hasMoved =
-        unread.areThere()
-            ? unread.mayHaveMoved(group, shard.servedSince)
+        customRequests.exist()
+            ? customRequests.mayHaveMoved(group, shard.servedRequestEvent)
             : shard.steps.stream().anyMatch(done -> done.is(ShardStep.Kind.FREEZE, before));
     if (!hasMoved) {
       String how =
-          unread.areThere()
+          customRequests.exist()
               ? "group %d served %s, but no controller has contacted it since group %d served"
                   + " the shard"
               : "group %d served %s, but group %d never froze the shard";
       report(
           shard,
           now(request.server)
-              .shows(ViolationKind.SHARD_SERVED_TWICE, before, group, shard.number)
-              .because(how, group, operation.shown(), before));
+              .evidence(ViolationKind.SHARD_SERVED_TWICE, before, group, shard.number)
+              .because(how, group, operation.describe(), before));
     }
   }
 
   /**
-   * An operation finds at least what was put before it. If not, finds what has lost the Put. A Put
-   * that was executed tells the version that it has found, and not the value.
+   * An operation must see every Put that completed before it. A successful Put reveals only the
+   * version that it found, not the value.
    */
   private void checkLoss(
       ClientExchange request,
@@ -278,25 +281,25 @@ final class ShardMoves extends Monitor {
       KvOperation operation,
       Optional<String> value,
       long version) {
-    Stored newest = shard.newest.get(operation.key());
+    ConfirmedPut newest = shard.latestPuts.get(operation.key());
     if (newest == null
-        || newest.event() > request.deliveredAt()
+        || newest.event() > request.deliveredEvent()
         || version > newest.put().version()) {
       return;
     }
     int group = request.group();
     Evidence cause =
         new LostPut(shard, newest, request, now(request.server), value, version)
-            .cause(restart(group).filter(at -> at.event() > newest.event()), unread);
+            .diagnose(lastRestart(group).filter(at -> at.event() > newest.event()), customRequests);
     report(
         shard,
         cause.because(
             "%s at group %d found version %d, but group %d had executed %s%s",
-            operation.shown(),
+            operation.describe(),
             group,
             version,
             newest.group(),
-            newest.put().shown(),
+            newest.put().describe(),
             cause.details()));
   }
 }

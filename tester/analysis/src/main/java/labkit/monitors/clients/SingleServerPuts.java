@@ -15,9 +15,8 @@ import labkit.monitors.facts.ServerFacts;
 import labkit.timeline.MessageFields;
 
 /**
- * A key/value server without a log (Lab 2) executes only one Put for each version of a key, and the
- * key has the next version then. This also tells {@link AppliedOperations} which Puts such a server
- * has executed.
+ * A key/value server without a log (Lab 2) executes one Put per version of a key, and then
+ * increments the version. This also records the executed Puts in {@link AppliedOperations}.
  */
 public final class SingleServerPuts extends Monitor {
 
@@ -27,62 +26,61 @@ public final class SingleServerPuts extends Monitor {
 
   private final Map<Version, Executed> executed = new HashMap<>();
 
-  private record Executed(KvOperation put, long answeredAt) {}
+  private record Executed(KvOperation put, long replyEvent) {}
 
   private record Value(String key, String value) {}
 
-  /** By key and value: the versions that Puts of it have named. */
+  /** The versions with which each key and value has been put. */
   private final Map<Value, Set<Long>> versions = new HashMap<>();
 
-  /** The Puts that clients have called. A test that plays the server itself records none. */
-  private final Set<String> called = new HashSet<>();
+  /** Empty if the test itself plays the server, because it then records no calls. */
+  private final Set<String> calledOperations = new HashSet<>();
 
-  /** Tells these operations what the server has executed. */
   public SingleServerPuts(AppliedOperations operations) {
     this.operations = operations;
   }
 
   @Override
-  public void event(Event event) {
+  public void onEvent(Event event) {
     if (operations.hasLog()) {
       return;
     }
     switch (event) {
-      case Event.Called call when !call.key().isEmpty() -> called.add(call.what());
+      case Event.Called call when !call.key().isEmpty() -> calledOperations.add(call.what());
       case Event.Sent _ ->
           facts
               .request()
               .flatMap(it -> it.operation)
               .filter(this::isCalledPut)
-              .ifPresent(this::isSent);
+              .ifPresent(this::recordVersion);
       case Event.Answered _ ->
-          facts.request().filter(ClientExchange::isOk).ifPresent(this::answered);
+          facts.request().filter(ClientExchange::isOk).ifPresent(this::onReplySent);
       default -> {}
     }
   }
 
   private boolean isCalledPut(KvOperation operation) {
-    return operation.isPut() && called.contains(operation.shown());
+    return operation.isPut() && calledOperations.contains(operation.describe());
   }
 
-  private void isSent(KvOperation put) {
+  private void recordVersion(KvOperation put) {
     versions
         .computeIfAbsent(new Value(put.key(), put.value()), _ -> new TreeSet<>())
         .add(put.version());
   }
 
-  private void answered(ClientExchange request) {
+  private void onReplySent(ClientExchange request) {
     request.operation.ifPresent(operation -> {
       if (!operation.isPut()) {
-        found(facts.peer(request.server), operation, request.replyFields());
+        checkGet(facts.server(request.server), operation, request.replyFields());
       } else if (isCalledPut(operation)) {
-        executed(facts.peer(request.server), operation, request.deliveredAt());
+        checkPut(facts.server(request.server), operation, request.deliveredEvent());
       }
     });
   }
 
-  /** Compares what a Get has found with the Puts of that value: one of them has stored it. */
-  private void found(ServerFacts server, KvOperation get, MessageFields reply) {
+  /** The version that a Get returns must be one higher than that of a Put of the same value. */
+  private void checkGet(ServerFacts server, KvOperation get, MessageFields reply) {
     long version = reply.largeNumber("version");
     Set<Long> puts =
         reply
@@ -95,23 +93,24 @@ public final class SingleServerPuts extends Monitor {
           puts.size() > 1
               ? about(server, ViolationKind.VERSION_NEVER_WRITTEN, version)
               : about(server, ViolationKind.VERSION_NOT_INCREMENTED, put, version, put + 1);
-      wrong(evidence).because("it replied to %s with version %d", get.shown(), version);
+      reportViolation(evidence)
+          .because("it replied to %s with version %d", get.describe(), version);
     }
   }
 
-  private void executed(ServerFacts server, KvOperation put, long since) {
-    operations.isExecutedWithoutLog(put);
+  private void checkPut(ServerFacts server, KvOperation put, long deliveredEvent) {
+    operations.markExecuted(put);
     Executed other =
         executed.putIfAbsent(
-            new Version(put.key(), put.version()), new Executed(put, facts.event()));
+            new Version(put.key(), put.version()), new Executed(put, facts.eventNumber()));
     if (other != null) {
-      boolean isAtOnce = since >= 0 && since < other.answeredAt;
-      wrong(
+      boolean isConcurrent = deliveredEvent >= 0 && deliveredEvent < other.replyEvent;
+      reportViolation(
               server,
-              isAtOnce
+              isConcurrent
                   ? ViolationKind.CONCURRENT_PUTS_SAME_VERSION
                   : ViolationKind.TWO_PUTS_SAME_VERSION)
-          .because("it replied OK to both %s and %s", other.put.shown(), put.shown());
+          .because("it replied OK to both %s and %s", other.put.describe(), put.describe());
     }
   }
 }

@@ -19,10 +19,9 @@ import labkit.monitors.facts.Monitor;
 import labkit.timeline.MessageFields;
 
 /**
- * The configurations that the controllers of Lab 5 keep in their store. It finds them by the text
- * of a {@code ShardConfig}, whatever else a value contains. One must never replace a newer one that
- * was published: clerks would go back to groups that have given their shards away. A change that
- * has only been stored may be withdrawn.
+ * Tracks the configurations that Lab 5's controllers store, by searching values for the text of a
+ * {@code ShardConfig}. A published configuration must never be replaced by an older one, or clerks
+ * would return to groups that gave their shards away. An unpublished one may be withdrawn.
  */
 final class StoredConfigs extends Monitor {
 
@@ -30,74 +29,65 @@ final class StoredConfigs extends Monitor {
       Pattern.compile(
           "\\\\*\"num\\\\*\":(\\d{1,9}),\\\\*\"shards\\\\*\":\\[(\\d{1,9}(?:,\\d{1,9})*)]");
 
-  /** A group and its first server, behind the shards: the number may be in other servers' names. */
+  /** Matches a group ID and its first server's name, which may contain a different number. */
   private static final Pattern GROUP =
       Pattern.compile("\\[(\\d{1,9}),\\[\\\\*\"server-(\\d{1,9})-");
 
-  /** The group of each shard, by the number in the names of its servers. */
+  /** Each shard's group, identified by the number in its servers' names. */
   record Config(int num, List<Integer> groups) {
 
     static final int UNKNOWN = -1;
 
-    /** The group of a shard; {@link #UNKNOWN} if the text does not tell it. */
     int groupOf(int shard) {
       return 0 <= shard && shard < groups.size() ? groups.get(shard) : UNKNOWN;
     }
   }
 
-  /**
-   * The value of a key.
-   *
-   * @param num the number of the newest configuration in it
-   * @param oldest that of the oldest one
-   */
+  /** A stored value, with the numbers of the newest and oldest configurations in it. */
   private record Value(long version, int num, int oldest) {}
 
-  private final Map<String, Value> newest = new HashMap<>();
+  private final Map<String, Value> valuesByKey = new HashMap<>();
   private final Set<Config> stored = new HashSet<>();
 
-  /** By number of the configuration: when it was put last, which publishes it. */
-  private final Map<Integer, Long> lastPuts = new HashMap<>();
+  /** By configuration number, the time of its last Put, which is the one that publishes it. */
+  private final Map<Integer, Long> lastPutNanos = new HashMap<>();
 
-  /** The numbers of the configurations that controllers have tried to store. */
-  private final Set<Integer> sent = new HashSet<>();
+  private final Set<Integer> attemptedNums = new HashSet<>();
 
-  private boolean areRead;
-  private boolean areOthersStored;
+  private boolean hasReadConfig;
+  private boolean hasOtherValues;
 
-  /**
-   * Whether a controller has tried to store this configuration. If the store has values that are no
-   * configurations, nobody knows.
-   */
+  /** Whether it is certain that no controller has tried to store this configuration. */
   boolean isMissing(int num) {
-    return areRead && !areOthersStored && !sent.contains(num);
+    return hasReadConfig && !hasOtherValues && !attemptedNums.contains(num);
   }
 
   /**
-   * Whether the store has this configuration at one key, and an older one at another. If each
-   * configuration has a key of its own, old ones say nothing.
+   * Whether one key has this configuration while another still has an older one. Keys that were
+   * written only once do not count, since a solution may use one key per configuration.
    */
   boolean isUnfinished(int num) {
-    return newest.values().stream().anyMatch(value -> value.num >= num && value.version > 1)
-        && newest.values().stream().anyMatch(value -> value.num < num);
+    return valuesByKey.values().stream().anyMatch(value -> value.num >= num && value.version > 1)
+        && valuesByKey.values().stream().anyMatch(value -> value.num < num);
   }
 
   /** Whether the store has this configuration, or a newer one. */
   boolean hasReached(int num) {
-    return newest.values().stream().anyMatch(value -> value.num >= num);
+    return valuesByKey.values().stream().anyMatch(value -> value.num >= num);
   }
 
   /**
-   * Whether no key has an older configuration. If there is only one key, its value may also say
-   * that the change has only begun.
+   * Whether every key has reached this configuration. A single key proves nothing, because its
+   * value might also say that the change has only begun.
    */
   boolean isPublished(int num) {
-    return newest.size() > 1 && newest.values().stream().allMatch(value -> value.num >= num);
+    return valuesByKey.size() > 1
+        && valuesByKey.values().stream().allMatch(value -> value.num >= num);
   }
 
-  /** When a configuration was put last; 0 if it never was. */
+  /** When this configuration was last put, or 0 if never. */
   long publishedNanos(int num) {
-    return lastPuts.getOrDefault(num, 0L);
+    return lastPutNanos.getOrDefault(num, 0L);
   }
 
   /** The newest configuration, if no key has an older one. */
@@ -107,38 +97,38 @@ final class StoredConfigs extends Monitor {
         .filter(config -> isPublished(config.num));
   }
 
-  /** The stored configurations with this number: more than one if controllers replace them. */
+  /** The stored configurations with this number. Competing controllers may store several. */
   List<Config> withNum(int num) {
     return stored.stream().filter(config -> config.num == num).toList();
   }
 
   @Override
-  public void event(Event event) {
+  public void onEvent(Event event) {
     facts
         .request()
         .filter(request -> request.group() == 0)
-        .ifPresent(request -> request.operation.ifPresent(it -> take(event, request, it)));
+        .ifPresent(request -> request.operation.ifPresent(it -> onStoreEvent(event, request, it)));
   }
 
-  private void take(Event event, ClientExchange request, KvOperation operation) {
+  private void onStoreEvent(Event event, ClientExchange request, KvOperation operation) {
     if (event instanceof Event.Sent && operation.isPut()) {
       Optional<Config> config = newestIn(operation.value());
-      config.ifPresent(it -> sent.add(it.num));
-      areOthersStored |= config.isEmpty();
+      config.ifPresent(it -> attemptedNums.add(it.num));
+      hasOtherValues |= config.isEmpty();
     } else if (event instanceof Event.Answered && !operation.isPut()) {
       MessageFields reply = request.replyFields();
       reply
           .text("value")
           .filter(value -> newestIn(value).isPresent())
-          .ifPresent(value -> found(operation.key(), valueOf(value, reply.number("version"))));
+          .ifPresent(value -> onRead(operation.key(), valueOf(value, reply.number("version"))));
     } else if (event instanceof Event.Answered && request.isOk()) {
-      newestIn(operation.value()).ifPresent(config -> put(operation, config));
+      newestIn(operation.value()).ifPresent(config -> onWritten(operation, config));
     }
   }
 
-  private void found(String key, Value value) {
-    areRead = true;
-    newest.merge(key, value, (before, now) -> now.version > before.version ? now : before);
+  private void onRead(String key, Value value) {
+    hasReadConfig = true;
+    valuesByKey.merge(key, value, (before, now) -> now.version > before.version ? now : before);
   }
 
   private static Value valueOf(String text, long version) {
@@ -146,29 +136,28 @@ final class StoredConfigs extends Monitor {
     return new Value(version, configs.getLast().num, configs.getFirst().num);
   }
 
-  private void put(KvOperation put, Config config) {
+  private void onWritten(KvOperation put, Config config) {
     stored.add(config);
-    lastPuts.put(config.num, facts.nanos());
+    lastPutNanos.put(config.num, facts.nanos());
     long version = put.version() + 1;
-    Value before = newest.get(put.key());
+    Value before = valuesByKey.get(put.key());
     if (before == null || version > before.version) {
       boolean wasPublished =
-          before != null && newest.values().stream().allMatch(it -> it.oldest >= before.num);
-      newest.put(put.key(), valueOf(put.value(), version));
+          before != null && valuesByKey.values().stream().allMatch(it -> it.oldest >= before.num);
+      valuesByKey.put(put.key(), valueOf(put.value(), version));
       if (before != null && wasPublished && config.num < before.num) {
-        wrong(Evidence.of(ViolationKind.CONFIG_ROLLED_BACK, before.num, config.num))
+        reportViolation(Evidence.of(ViolationKind.CONFIG_ROLLED_BACK, before.num, config.num))
             .because("the key is %s", OperationText.quoted(put.key()))
             .at(0);
       }
     }
   }
 
-  /** The newest configuration in a value of the store. */
   private static Optional<Config> newestIn(String value) {
     return configsIn(value).stream().reduce((_, later) -> later);
   }
 
-  /** All of them, the oldest first. The one with number 0 says that there is none. */
+  /** The configurations in a value, oldest first. Number 0 is a placeholder, and is skipped. */
   private static List<Config> configsIn(String value) {
     return CONFIG
         .matcher(value)
@@ -176,21 +165,21 @@ final class StoredConfigs extends Monitor {
         .map(found ->
             new Config(
                 Integer.parseInt(found.group(1)),
-                numbers(found.group(2), namesBehind(value, found.end()))))
+                groupNumbers(found.group(2), serverNameNumbers(value, found.end()))))
         .filter(config -> config.num > 0)
         .sorted(Comparator.comparingInt(Config::num))
         .toList();
   }
 
-  private static List<Integer> numbers(String list, Map<Integer, Integer> names) {
+  private static List<Integer> groupNumbers(String list, Map<Integer, Integer> names) {
     return Arrays.stream(list.split(","))
         .map(Integer::valueOf)
         .map(group -> names.getOrDefault(group, group))
         .toList();
   }
 
-  /** By the number of a group: the one in the names of its servers. */
-  private static Map<Integer, Integer> namesBehind(String value, int start) {
+  /** Maps each group ID after {@code start} to the number in its servers' names. */
+  private static Map<Integer, Integer> serverNameNumbers(String value, int start) {
     int end = value.indexOf('}', start);
     Map<Integer, Integer> names = new HashMap<>();
     GROUP

@@ -3,29 +3,28 @@ package labkit.monitors.clients;
 import java.util.Optional;
 import labkit.events.ServerId;
 import labkit.events.ViolationKind;
-import labkit.monitors.clients.ShardFacts.Done;
+import labkit.monitors.clients.ShardFacts.StepRecord;
 import labkit.monitors.facts.Evidence;
 import labkit.timeline.ShardStep;
 
-/** Explains why clients get no answer for the keys of a shard. */
+/** Explains why clients get no results for a shard's keys. */
 final class UnservedShard {
 
   private UnservedShard() {}
 
-  /** What was done wrong, as far as the store of the configurations tells it. */
-  static Evidence diagnose(ShardFacts shard, int asked, StoredConfigs configs) {
-    return ofControllers(shard, configs).orElseGet(() -> whoRefuses(shard, asked));
+  /** Blames a controller if the stored configurations allow it, and otherwise the group. */
+  static Evidence diagnose(ShardFacts shard, int askedGroup, StoredConfigs configs) {
+    return controllerFault(shard, configs).orElseGet(() -> whoRefuses(shard, askedGroup));
   }
 
-  /**
-   * The same with what the headline does not say, if clients have asked a server in vain for long.
-   */
-  static Evidence of(ShardFacts shard, int server, StoredConfigs configs) {
-    int asked = ServerId.groupOf(server);
-    Optional<ShardStep> last = shard.lastMove().map(Done::step);
-    boolean isOfOtherOwner = last.flatMap(move -> MoveFaults.otherOwner(shard, move)).isPresent();
-    Optional<Evidence> fault = ofControllers(shard, configs);
-    Evidence refusal = whoRefuses(shard, asked);
+  /** Like {@link #diagnose}, with details, for an outage that has lasted long. */
+  static Evidence explain(ShardFacts shard, int server, StoredConfigs configs) {
+    int askedGroup = ServerId.groupOf(server);
+    Optional<ShardStep> last = shard.lastMove().map(StepRecord::step);
+    boolean usesWrongOwner =
+        last.flatMap(move -> MoveFaults.checkSourceGroup(shard, move)).isPresent();
+    Optional<Evidence> fault = controllerFault(shard, configs);
+    Evidence refusal = whoRefuses(shard, askedGroup);
     // The headline about a missing install already names the group that refuses the shard.
     boolean addsRefusal =
         fault.filter(it -> it.kind() != ViolationKind.INSTALL_NEVER_REQUESTED).isPresent();
@@ -34,12 +33,12 @@ final class UnservedShard {
         .because(
             "%sno client has had a reply for the shard's keys for 10 s%s",
             addsRefusal ? refusal.headline() + "; " : "",
-            isOfOtherOwner ? "; " + MoveFaults.OLD_CONFIGURATION : "")
+            usesWrongOwner ? "; " + MoveFaults.STALE_CONFIG_HINT : "")
         .at(shard.lastMove().map(move -> move.at().server()).orElse(server));
   }
 
-  /** The same if nobody knows how the shard has moved. */
-  static Evidence ofAnswers(int number, int server) {
+  /** For solutions that move shards with custom RPCs, whose steps are unknown. */
+  static Evidence explainWithoutSteps(int number, int server) {
     return Evidence.of(ViolationKind.SHARD_UNSERVED, number)
         .because(
             "no client has had a reply for the shard's keys for 10 s; the last"
@@ -48,10 +47,10 @@ final class UnservedShard {
         .at(server);
   }
 
-  private static Optional<Evidence> ofControllers(ShardFacts shard, StoredConfigs configs) {
-    Optional<ShardStep> last = shard.lastMove().map(Done::step);
-    return last.flatMap(move -> MoveFaults.otherOwner(shard, move))
-        .or(() -> shard.firstFreeze().flatMap(freeze -> ofFrozen(freeze, shard, configs)))
+  private static Optional<Evidence> controllerFault(ShardFacts shard, StoredConfigs configs) {
+    Optional<ShardStep> last = shard.lastMove().map(StepRecord::step);
+    return last.flatMap(move -> MoveFaults.checkSourceGroup(shard, move))
+        .or(() -> shard.firstFreeze().flatMap(freeze -> whyStillFrozen(freeze, shard, configs)))
         .or(() ->
             last.filter(move -> configs.isUnfinished(move.num()))
                 .map(move -> unfinished(move.num())))
@@ -59,56 +58,56 @@ final class UnservedShard {
             configs
                 .published()
                 .filter(config -> last.filter(move -> !hasMoved(move, config)).isPresent())
-                .map(config -> published(config.num(), shard.number)));
+                .map(config -> publishedEarly(config.num(), shard.number)));
   }
 
-  /** Why a shard stays frozen: later changes may have frozen it again. */
-  private static Optional<Evidence> ofFrozen(Done first, ShardFacts shard, StoredConfigs configs) {
+  /** Examines the first freeze, because later changes may have frozen the shard again. */
+  private static Optional<Evidence> whyStillFrozen(
+      StepRecord first, ShardFacts shard, StoredConfigs configs) {
     ShardStep freeze = first.step();
     int num = freeze.num();
     if (!configs.isPublished(num)) {
       return configs.isUnfinished(num) ? Optional.of(unfinished(num)) : Optional.empty();
     }
-    boolean isLeftOut =
+    boolean isInstallMissing =
         shard.installs.stream().noneMatch(install -> install.step().num() >= num)
             && configs.publishedNanos(num) > first.at().nanos();
     return Optional.of(
-        isLeftOut
+        isInstallMissing
             ? Evidence.of(ViolationKind.INSTALL_NEVER_REQUESTED, freeze.shard(), freeze.group())
-            : published(num, freeze.shard()));
+            : publishedEarly(num, freeze.shard()));
   }
 
   private static Evidence unfinished(int num) {
     return Evidence.of(ViolationKind.CHANGE_NEVER_COMPLETED, num);
   }
 
-  private static Evidence published(int num, int shard) {
+  private static Evidence publishedEarly(int num, int shard) {
     return Evidence.of(ViolationKind.PUBLISHED_BEFORE_MOVE, num, shard);
   }
 
   private static boolean hasMoved(ShardStep last, StoredConfigs.Config config) {
-    int due = config.groupOf(last.shard());
-    return due == StoredConfigs.Config.UNKNOWN
-        || (last.kind() == ShardStep.Kind.INSTALL && due == last.group());
+    int assigned = config.groupOf(last.shard());
+    return assigned == StoredConfigs.Config.UNKNOWN
+        || (last.kind() == ShardStep.Kind.INSTALL && assigned == last.group());
   }
 
-  /** Which group is asked, and which has the shard. */
-  private static Evidence whoRefuses(ShardFacts shard, int asked) {
-    Optional<ShardStep> last = shard.lastMove().map(Done::step);
+  private static Evidence whoRefuses(ShardFacts shard, int askedGroup) {
+    Optional<ShardStep> last = shard.lastMove().map(StepRecord::step);
     int number = shard.number;
     if (last.isEmpty()) {
-      return Evidence.of(ViolationKind.UNMOVED_SHARD_REFUSED, asked, number);
+      return Evidence.of(ViolationKind.UNMOVED_SHARD_REFUSED, askedGroup, number);
     }
     int group = last.get().group();
     if (last.get().kind() == ShardStep.Kind.FREEZE) {
       return Evidence.of(ViolationKind.SHARD_STAYS_FROZEN, number, group);
     }
-    if (group == asked && shard.isRefusedByIdle) {
-      // What was in its log before is committed only with a new operation (5.4.2 of the paper).
+    if (group == askedGroup && shard.isRefusedByIdleServer) {
+      // Entries from earlier terms commit only along with a new operation (§5.4.2).
       return Evidence.of(ViolationKind.SHARD_REFUSED_OUTSIDE_LOG, group, number);
     }
-    return group == asked
+    return group == askedGroup
         ? Evidence.of(ViolationKind.INSTALLED_SHARD_REFUSED, group, number)
-        : Evidence.of(ViolationKind.CLERKS_ASK_WRONG_GROUP, asked, number, group);
+        : Evidence.of(ViolationKind.CLERKS_ASK_WRONG_GROUP, askedGroup, number, group);
   }
 }

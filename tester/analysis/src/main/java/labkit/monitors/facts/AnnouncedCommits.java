@@ -5,72 +5,64 @@ import java.util.HashMap;
 import java.util.Map;
 
 /**
- * What a follower may regard as committed, because leaders have said so: of each term, the entries
- * that it has accepted, up to the leader's commit index (Figure 2: min(leaderCommit, index of last
- * new entry)).
- *
- * <p>A request of one leader may be answered after a request of the next: it counts all the same if
- * it was accepted.
+ * What leaders have told a follower about the commit index. In each term, the follower may commit
+ * up to min(leaderCommit, index of last new entry), as in Figure 2. Terms are tracked separately
+ * because an old leader's request can be answered after a new leader's.
  */
 public final class AnnouncedCommits {
 
-  /** In a term in which it has accepted nothing. */
-  private static final Told NOTHING = new Told(-1, 0, 0);
+  private static final Announcement NONE = new Announcement(-1, 0, 0);
 
-  private final Map<Integer, Told> byTerm = new HashMap<>();
-  private Told newest = NOTHING;
+  private final Map<Integer, Announcement> byTerm = new HashMap<>();
+  private Announcement newest = NONE;
 
-  /** The last entry that a leader's requests have brought or confirmed, and its commit index. */
-  public record Told(int term, int upTo, int commit) {
+  /** The highest index and the highest leaderCommit that the follower accepted in a term. */
+  public record Announcement(int term, int lastIndex, int leaderCommit) {
 
-    private Told with(RaftExchange rpc) {
-      int itsEnd = rpc.end() < 0 ? Integer.MAX_VALUE : rpc.end();
-      int itsCommit = rpc.commit < 0 ? Integer.MAX_VALUE : rpc.commit;
-      return new Told(rpc.term, Math.max(upTo, itsEnd), Math.max(commit, itsCommit));
+    private Announcement with(RaftExchange rpc) {
+      int rpcEnd = rpc.end() < 0 ? Integer.MAX_VALUE : rpc.end();
+      int rpcCommit = rpc.commit < 0 ? Integer.MAX_VALUE : rpc.commit;
+      return new Announcement(
+          rpc.term, Math.max(lastIndex, rpcEnd), Math.max(leaderCommit, rpcCommit));
     }
 
-    private int committed() {
-      return Math.min(upTo, commit);
+    private int commitIndex() {
+      return Math.min(lastIndex, leaderCommit);
     }
   }
 
-  /**
-   * The follower has accepted a request.
-   *
-   * @return the entry up to which it justifies a commit
-   */
-  int accepts(RaftExchange append) {
-    Told told = of(append.term).with(append);
-    byTerm.put(append.term, told);
-    if (told.term >= newest.term) {
-      newest = told;
+  /** Records an accepted AppendEntries, and returns the commit index that it allows. */
+  int accept(RaftExchange append) {
+    Announcement announcement = forTerm(append.term).with(append);
+    byTerm.put(append.term, announcement);
+    if (announcement.term >= newest.term) {
+      newest = announcement;
     }
-    return told.committed();
+    return announcement.commitIndex();
   }
 
-  /** The same if all these requests are accepted, too. */
-  int committedWith(Collection<RaftExchange> appends) {
-    Map<Integer, Told> all = new HashMap<>();
+  /** The commit index that would be allowed if these requests were accepted too. */
+  int commitIndexWith(Collection<RaftExchange> appends) {
+    Map<Integer, Announcement> all = new HashMap<>();
     int committed = 0;
     for (RaftExchange append : appends) {
-      Told told = all.getOrDefault(append.term, of(append.term)).with(append);
-      all.put(append.term, told);
-      committed = Math.max(committed, told.committed());
+      Announcement announcement = all.getOrDefault(append.term, forTerm(append.term)).with(append);
+      all.put(append.term, announcement);
+      committed = Math.max(committed, announcement.commitIndex());
     }
     return committed;
   }
 
-  private Told of(int term) {
-    return byTerm.getOrDefault(term, NOTHING);
+  private Announcement forTerm(int term) {
+    return byTerm.getOrDefault(term, NONE);
   }
 
-  /** What the newest leader has told. */
-  public Told newest() {
+  public Announcement newest() {
     return newest;
   }
 
-  void forget() {
+  void clear() {
     byTerm.clear();
-    newest = NOTHING;
+    newest = NONE;
   }
 }

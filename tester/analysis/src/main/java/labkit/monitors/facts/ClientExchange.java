@@ -12,7 +12,7 @@ import labkit.timeline.RecordedRpc;
 import labkit.timeline.ShardStep;
 import org.jspecify.annotations.Nullable;
 
-/** A request of a client to a server, and what has become of it so far. */
+/** A client's request to a server, and its outcome so far. */
 public final class ClientExchange {
 
   private static final String WRONG_LEADER = "ErrWrongLeader";
@@ -21,21 +21,20 @@ public final class ClientExchange {
   public final Event.Sent sent;
   public final int client;
 
-  /** Negative if the client has named a server that there never is. */
+  /** Negative if the client named a server that does not exist. */
   public final int server;
 
-  /** The Get or Put that it asks for, and the step of a move; empty if it is another request. */
+  /** The Get, Put or shard migration step that the request carries, if any. */
   public final Optional<KvOperation> operation;
 
   public final Optional<ShardStep> step;
 
-  /** The number of the event in which it was sent, and the time. */
-  public final long sentAt;
+  public final long sentEvent;
 
   public final long sentNanos;
 
-  private long deliveredAt = -1;
-  private boolean isLate;
+  private long deliveredEvent = -1;
+  private boolean isDeliveredLate;
   private Event.@Nullable Loss loss;
   private boolean isAnswered;
   private MessageJson reply = MessageJson.NONE;
@@ -48,7 +47,7 @@ public final class ClientExchange {
     server = sent.to();
     operation = KvOperation.of(sent);
     step = ShardStep.of(sent);
-    sentAt = event;
+    sentEvent = event;
     sentNanos = nanos;
   }
 
@@ -56,17 +55,17 @@ public final class ClientExchange {
     return ServerId.groupOf(server);
   }
 
-  /** The number of the event in which the server got it; -1 if it has not. */
-  public long deliveredAt() {
-    return deliveredAt;
+  /** The number of the event that delivered the request, or -1. */
+  public long deliveredEvent() {
+    return deliveredEvent;
   }
 
-  /** Whether the server got it while the client still waited for the reply. */
+  /** Whether the request arrived while the client was still waiting for the reply. */
   public boolean isDeliveredInTime() {
-    return deliveredAt >= 0 && !isLate;
+    return deliveredEvent >= 0 && !isDeliveredLate;
   }
 
-  /** Why no reply will reach the client; empty if one has, or may still. */
+  /** Why no reply will reach the client, or empty if one has or still can. */
   public Optional<Event.Loss> loss() {
     return Optional.ofNullable(loss);
   }
@@ -75,7 +74,6 @@ public final class ClientExchange {
     return isAnswered;
   }
 
-  /** Empty until the server has answered. */
   public MessageJson reply() {
     return reply;
   }
@@ -84,7 +82,7 @@ public final class ClientExchange {
     return replyFields;
   }
 
-  /** The error in the reply, which may be OK; empty if there is none, or if it cannot be read. */
+  /** The reply's error code, which may be OK, or empty if it is missing or unreadable. */
   public String error() {
     return error;
   }
@@ -93,25 +91,19 @@ public final class ClientExchange {
     return error().equals(KvModelState.OK);
   }
 
-  /** After such a reply the clerk has to ask another server. */
   public boolean isWrongLeader() {
     return error().equals(WRONG_LEADER);
   }
 
-  /** Joins the events of clients' requests. Copies that the network has made are left out. */
-  public static final class Joiner {
+  /** Groups events by the client request that they belong to. Ignores network duplicates. */
+  public static final class Tracker {
 
-    /** The requests of which more events may come. */
     private final Map<Long, ClientExchange> open = new HashMap<>();
 
-    /**
-     * Returns the request that an event belongs to, updated with it; empty if it belongs to none.
-     *
-     * @param number that of the event
-     */
-    public Optional<ClientExchange> take(Event event, long number, long nanos) {
+    /** Updates and returns the request that the event belongs to, if any. */
+    public Optional<ClientExchange> update(Event event, long eventNumber, long nanos) {
       if (event instanceof Event.Sent sent && sent.from().kind() == Caller.Kind.CLIENT) {
-        ClientExchange request = new ClientExchange(sent, number, nanos);
+        ClientExchange request = new ClientExchange(sent, eventNumber, nanos);
         open.put(sent.rpc(), request);
         return Optional.of(request);
       }
@@ -119,7 +111,7 @@ public final class ClientExchange {
       if (request == null) {
         return Optional.empty();
       }
-      request.take(event, number);
+      request.update(event, eventNumber);
       if (event instanceof Event.Arrived || request.isLostForGood()) {
         open.remove(request.sent.rpc());
       }
@@ -127,11 +119,11 @@ public final class ClientExchange {
     }
   }
 
-  private void take(Event event, long number) {
+  private void update(Event event, long eventNumber) {
     switch (event) {
       case Event.Delivered _ -> {
-        deliveredAt = number;
-        isLate = loss != null;
+        deliveredEvent = eventNumber;
+        isDeliveredLate = loss != null;
       }
       case Event.Answered answered -> {
         isAnswered = true;

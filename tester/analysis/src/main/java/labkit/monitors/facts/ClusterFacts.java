@@ -15,116 +15,101 @@ import labkit.events.ServerId;
 import labkit.events.Violation;
 import labkit.events.Violation.Certainty;
 
-/**
- * What is known for sure about all servers of a group at a moment of a run, and the violations
- * found so far.
- */
+/** What is certain about a group of servers at this point in a run, and the violations so far. */
 public final class ClusterFacts {
 
-  /** Longer gaps between events count only this much: the host may have been paused. */
-  private static final long MOST_BETWEEN_EVENTS = 500_000_000;
+  /** Longer gaps between events are capped, because the host may have been paused. */
+  private static final long MAX_EVENT_GAP_NANOS = 500_000_000;
 
-  private static final long LOOKS_PERIOD = 100_000_000;
+  private static final long TICK_NANOS = 100_000_000;
 
   private final TreeMap<Integer, ServerFacts> servers = new TreeMap<>();
-  private final FoundViolations found = new FoundViolations(this);
-  private final ClientExchange.Joiner requests = new ClientExchange.Joiner();
+  private final ViolationLog violationLog = new ViolationLog(this);
+  private final ClientExchange.Tracker requests = new ClientExchange.Tracker();
   private Optional<ClientExchange> request = Optional.empty();
 
-  /** Time and number of the current event. */
   private long nanos;
 
-  private long event;
+  private long eventNumber;
 
-  /** Time since the start without long pauses. */
   private long steadyNanos;
 
-  private boolean hasTimePassed;
+  private boolean isTick;
 
   public final CommittedEntries committed = new CommittedEntries();
 
-  /** The ends of the snapshots that the test's services have made, by their sizes. */
-  public final Map<Integer, Integer> madeSnapshots = new HashMap<>();
+  /** The last index of each snapshot that the test's service took, by its size in bytes. */
+  public final Map<Integer, Integer> snapshotIndexBySize = new HashMap<>();
 
-  /** Whether indices in messages are comparable with those of applied commands. */
-  public boolean areIndicesKnown;
+  /** Whether messages number log entries from 1, as applied commands do. */
+  public boolean areIndicesComparable;
 
-  /** Whether replies tell if a vote was granted, and if entries were accepted. */
-  public boolean areVotesTold;
+  /** Whether replies have a readable voteGranted field. */
+  public boolean canReadVotes;
 
-  public boolean areSuccessesTold;
+  public boolean canReadSuccess;
 
-  /** Whether followers have acknowledged fewer entries than a message had. */
-  public boolean areTakenPartly;
+  /** Whether a follower has acknowledged fewer entries than a request contained. */
+  public boolean hasPartialAcks;
 
-  /**
-   * Whether servers exchange messages that are not the paper's, and not about votes: these may tell
-   * what is committed, too.
-   */
-  public boolean areOthersSent;
+  /** Whether servers use RPCs beyond the paper's and PreVote, which might announce commits. */
+  public boolean hasCustomRpcs;
 
-  /** Whether they exchange any that are not the paper's: these may tell terms. */
-  public boolean areOtherTermsSent;
+  /** Whether servers use any RPC beyond the paper's, which might carry a term. */
+  public boolean hasCustomTermRpcs;
 
-  /**
-   * Whether servers ask each other for what clients want: the one that answers need not know it.
-   */
-  public boolean areRequestsPassedOn;
+  /** Whether servers forward client requests, so the one that replies may not have the result. */
+  public boolean areRequestsForwarded;
 
-  /** Whether the network has begun to deliver some requests twice. */
+  /** Whether the network has ever been set to duplicate requests. */
   public boolean isDuplicating;
 
-  /** How the network treats messages now. */
   public final Set<Event.Treatment> treatments = EnumSet.noneOf(Event.Treatment.class);
 
   public long nanos() {
     return nanos;
   }
 
-  /** The number of the current event; earlier events have smaller numbers. */
-  public long event() {
-    return event;
+  /** The current event's sequence number. */
+  public long eventNumber() {
+    return eventNumber;
   }
 
-  /** The time since the start without pauses of the host. Suspicions use it for their timeouts. */
+  /** The time since the start, excluding pauses of the host. Use it for timeouts. */
   public long steadyNanos() {
     return steadyNanos;
   }
 
-  /** The time of the test at an earlier steady time. */
+  /** Converts an earlier {@link #steadyNanos} value to the test's time. */
   public long nanosAt(long steady) {
     return nanos - (steadyNanos - steady);
   }
 
-  /** True for about one event in 100 ms. Monitors check their timeouts only then. */
-  public boolean hasTimePassed() {
-    return hasTimePassed;
+  /** True for about one event every 100 ms. Monitors check their timeouts only then. */
+  public boolean isTick() {
+    return isTick;
   }
 
-  /**
-   * The client's request that the current event sends, delivers, answers or ends, with all that is
-   * known of it now; empty for other events.
-   */
+  /** The client request that the current event sends, delivers, answers or ends, if any. */
   public Optional<ClientExchange> request() {
     return request;
   }
 
-  /** Makes an event the current one. */
-  public void happens(RecordedEvent entry) {
-    happens(entry.nanos());
-    request = requests.take(entry.event(), event, nanos);
+  public void advance(RecordedEvent entry) {
+    advance(entry.nanos());
+    request = requests.update(entry.event(), eventNumber, nanos);
   }
 
-  void happens(long atNanos) {
-    long before = steadyNanos / LOOKS_PERIOD;
-    steadyNanos += Math.clamp(atNanos - nanos, 0, MOST_BETWEEN_EVENTS);
-    hasTimePassed = steadyNanos / LOOKS_PERIOD > before;
+  void advance(long atNanos) {
+    long before = steadyNanos / TICK_NANOS;
+    steadyNanos += Math.clamp(atNanos - nanos, 0, MAX_EVENT_GAP_NANOS);
+    isTick = steadyNanos / TICK_NANOS > before;
     nanos = atNanos;
-    event++;
-    found.happens();
+    eventNumber++;
+    violationLog.onNextEvent();
   }
 
-  public ServerFacts peer(int id) {
+  public ServerFacts server(int id) {
     return servers.computeIfAbsent(id, ServerFacts::new);
   }
 
@@ -140,27 +125,25 @@ public final class ClusterFacts {
     return size() / 2 + 1;
   }
 
-  /** The last entry that any server has applied. */
-  int appliedByAny() {
-    return servers.values().stream().mapToInt(server -> server.appliedEver).max().orElse(0);
+  int maxApplied() {
+    return servers.values().stream().mapToInt(server -> server.maxApplied).max().orElse(0);
   }
 
   Evidence report(Certainty certainty, Monitor monitor, Evidence evidence) {
-    return found.add(certainty, monitor.getClass().getSimpleName(), evidence);
+    return violationLog.add(certainty, monitor.getClass().getSimpleName(), evidence);
   }
 
-  /** A server crashes or ends: see {@link labkit.events.Harm#DATA_IN_CRASH}. */
-  public void stops(int server) {
-    found.crashes(server);
-    peer(server).crashed(event);
+  public void onServerStopped(int server) {
+    violationLog.beforeCrash(server);
+    server(server).onCrashed(eventNumber);
   }
 
-  public void starts(int server) {
-    found.starts(server);
-    peer(server).started(event, nanos);
+  public void onServerStarted(int server) {
+    violationLog.onServerStarted(server);
+    server(server).onStarted(eventNumber, nanos);
   }
 
-  public void treats(Event.Treatment how, boolean isOn) {
+  public void onNetworkSet(Event.Treatment how, boolean isOn) {
     isDuplicating |= isOn && how == Event.Treatment.DUPLICATING;
     if (isOn) {
       treatments.add(how);
@@ -169,13 +152,13 @@ public final class ClusterFacts {
     }
   }
 
-  /** What the current event has shown. */
+  /** The violations that the current event revealed. */
   public List<Violation> latestViolations() {
-    return found.latest();
+    return violationLog.latest();
   }
 
-  /** Sure violations first, then suspicions; each in order of time. */
+  /** Certain violations first, then suspicions, each in chronological order. */
   public List<Violation> violations() {
-    return found.all();
+    return violationLog.all();
   }
 }

@@ -15,22 +15,21 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads the commands of the log, whatever their class, field by field by reflection. It calls no
- * method of the code under test: such a method could wait for a lock, and would change a simulated
- * run.
+ * Reads log commands of any class by reflection. It never calls a method of the code under test,
+ * which could block on a lock or change a simulated run.
  */
 public final class CommandReader {
 
-  private static final int DEPTH = 8;
+  private static final int MAX_DEPTH = 8;
 
   private static final LogCommand UNREADABLE = new LogCommand("", Set.of(), List.of());
 
-  /** The fields to read, by class; empty if objects of the class cannot be read. */
+  /** The fields to read for each class, or empty if the class is unreadable. */
   private final Map<Class<?>, Optional<List<Field>>> fields = new HashMap<>();
 
   /**
-   * The class and all fields of a command as a text, which is the same for equal commands in
-   * different processes; empty if it cannot be read.
+   * Formats a command so that equal commands match even across processes. Returns empty if the
+   * command is unreadable.
    */
   public Optional<String> text(@Nullable Object command) {
     return Optional.of(read(command)).filter(LogCommand::isReadable).map(LogCommand::text);
@@ -39,7 +38,7 @@ public final class CommandReader {
   public LogCommand read(@Nullable Object command) {
     Reader reader = new Reader();
     try {
-      String text = reader.text(command, DEPTH);
+      String text = reader.text(command, MAX_DEPTH);
       return new LogCommand(text, reader.types, reader.operations);
     } catch (UnreadableException | IllegalAccessException _) {
       return UNREADABLE;
@@ -67,19 +66,19 @@ public final class CommandReader {
       return switch (object) {
         case null -> "null";
         case String text -> text;
-        case Number number when isJdks(number) -> number.toString();
-        case Boolean truth -> truth.toString();
+        case Number number when isJdkClass(number) -> number.toString();
+        case Boolean flag -> flag.toString();
         case Character character -> character.toString();
         case Enum<?> constant -> constant.name();
         case Optional<?> optional -> "[" + text(optional.orElse(null), depth - 1) + "]";
-        case List<?> list when isJdks(list) -> all(list, depth).toString();
-        case Collection<?> set when isJdks(set) -> sorted(all(set, depth));
-        case Map<?, ?> map when isJdks(map) -> sorted(entries(map, depth));
-        default -> object.getClass().isArray() ? array(object, depth) : parts(object, depth);
+        case List<?> list when isJdkClass(list) -> elements(list, depth).toString();
+        case Collection<?> set when isJdkClass(set) -> sorted(elements(set, depth));
+        case Map<?, ?> map when isJdkClass(map) -> sorted(entries(map, depth));
+        default -> object.getClass().isArray() ? array(object, depth) : fieldsText(object, depth);
       };
     }
 
-    private List<String> all(Collection<?> objects, int depth)
+    private List<String> elements(Collection<?> objects, int depth)
         throws UnreadableException, IllegalAccessException {
       List<String> texts = new ArrayList<>();
       for (Object object : objects) {
@@ -113,32 +112,31 @@ public final class CommandReader {
       return texts.toString();
     }
 
-    private String parts(Object object, int depth)
+    private String fieldsText(Object object, int depth)
         throws UnreadableException, IllegalAccessException {
-      List<Field> itsFields =
+      List<Field> ownFields =
           fields
               .computeIfAbsent(object.getClass(), CommandReader::fieldsOf)
               .orElseThrow(UnreadableException::new);
       String name = object.getClass().getSimpleName();
       types.add(name);
       StringBuilder text = new StringBuilder(name).append('[');
-      for (Field field : itsFields) {
+      for (Field field : ownFields) {
         text.append(text.charAt(text.length() - 1) == '[' ? "" : ", ")
             .append(field.getName())
             .append('=')
             .append(text(field.get(object), depth - 1));
       }
       if (name.equals("GetArgs") || name.equals("PutArgs")) {
-        takeOperation(name, object, itsFields);
+        collectOperation(name, object, ownFields);
       }
       return text.append(']').toString();
     }
 
-    /** Reads a Get or Put from the lab's own records. */
-    private void takeOperation(String type, Object object, List<Field> itsFields)
+    private void collectOperation(String type, Object object, List<Field> ownFields)
         throws IllegalAccessException {
       Map<String, Object> values = new HashMap<>();
-      for (Field field : itsFields) {
+      for (Field field : ownFields) {
         values.put(field.getName(), field.get(object));
       }
       if (!(values.get("key") instanceof String key)) {
@@ -154,7 +152,7 @@ public final class CommandReader {
     }
   }
 
-  private static boolean isJdks(Object object) {
+  private static boolean isJdkClass(Object object) {
     return object.getClass().getName().startsWith("java.");
   }
 

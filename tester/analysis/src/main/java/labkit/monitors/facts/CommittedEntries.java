@@ -4,24 +4,23 @@ import java.util.Arrays;
 import java.util.Optional;
 
 /**
- * The entries that are certainly committed: a majority has the log of a leader up to an entry of
- * its own term (§5.4.2), or a leader that may know it says so.
+ * The entries that are certainly committed: a majority has a leader's log through an entry from
+ * that leader's term (§5.4.2), or a leader has announced a legal commit index.
  */
 public final class CommittedEntries {
 
-  /** By index: the term of the entry, and the leader's term in which it was committed. */
+  /** Indexed by log index: the entry's term, and the term in which it was committed. */
   private int[] terms = new int[64];
 
   private int[] committedIn = new int[64];
 
-  /** By index: the leader that committed it, and how often that had started then. */
   private Committer[] committers = new Committer[64];
 
   private record Committer(ServerFacts leader, int starts) {}
 
-  /** The leader has committed its log up to an index. */
+  /** Records that the leader has committed its log through {@code upTo}. */
   void add(ServerFacts leader, int upTo) {
-    int last = Math.min(upTo, leader.leads.limit() - 1);
+    int last = Math.min(upTo, leader.leadership.limit() - 1);
     if (last >= terms.length) {
       terms = Arrays.copyOf(terms, 2 * last);
       committedIn = Arrays.copyOf(committedIn, 2 * last);
@@ -29,26 +28,26 @@ public final class CommittedEntries {
     }
     Committer committer = new Committer(leader, leader.starts);
     for (int i = last; i > 0 && terms[i] == 0; i--) {
-      int known = leader.leads.termAt(i);
+      int known = leader.leadership.termAt(i);
       if (known > 0) {
         terms[i] = known;
-        committedIn[i] = leader.leads.term;
+        committedIn[i] = leader.leadership.term;
         committers[i] = committer;
       }
     }
   }
 
-  /** The term of the committed entry at an index; 0 if none is known. */
+  /** The term of the committed entry at this index, or 0 if none is known. */
   public int term(int index) {
     return index < terms.length ? terms[index] : 0;
   }
 
-  /** The term in which it was committed. */
+  /** The term in which the entry was committed. */
   public int committedIn(int index) {
     return committedIn[index];
   }
 
-  /** The leader that committed it, if that has crashed since. */
+  /** The leader that committed the entry, if that server has restarted since. */
   public Optional<ServerFacts> restartedCommitter(int index) {
     Committer committer = committers[index];
     return committer.leader.starts > committer.starts
@@ -56,8 +55,8 @@ public final class CommittedEntries {
         : Optional.empty();
   }
 
-  /** Whether a server that has an entry of this term there, or of an unknown one, may apply it. */
-  public boolean allows(int index, int term) {
+  /** Whether a server whose entry at this index has this term (-1 if unknown) may apply it. */
+  public boolean mayApply(int index, int term) {
     return term(index) > 0 && (term < 0 || term == term(index));
   }
 }

@@ -8,7 +8,7 @@ import labkit.events.Violation;
 import labkit.events.ViolationKind;
 import org.jspecify.annotations.Nullable;
 
-/** What a monitor has found. It begins with a headline, and its methods add the rest. */
+/** A monitor's description of a violation. Start with {@link #of}, then chain the details. */
 public final class Evidence {
 
   final ViolationKind kind;
@@ -17,16 +17,13 @@ public final class Evidence {
   List<Integer> servers = List.of();
   int shard = Violation.NO_SHARD;
 
-  /** When it began; -1 if that is when it was found. */
+  /** When the violation began, or -1 if it began when it was detected. */
   long sinceNanos = -1;
 
-  /**
-   * What it can lead to; null if that is usual, see {@link
-   * labkit.events.Violation.Certainty#usualHarm}.
-   */
+  /** Null selects {@link labkit.events.Violation.Certainty#usualHarm}. */
   @Nullable Harm harm;
 
-  /** Whether it lasts; null if that is usual, see {@link FoundViolations}. */
+  /** True while the violation lasts. Null selects the default in {@link ViolationLog}. */
   @Nullable BooleanSupplier condition;
 
   private Evidence(ViolationKind kind, String headline) {
@@ -34,7 +31,7 @@ public final class Evidence {
     this.headline = headline;
   }
 
-  /** Evidence of this kind; the values fill in its headline. */
+  /** Creates evidence whose headline is the kind's template, filled in with the values. */
   public static Evidence of(ViolationKind kind, @Nullable Object... values) {
     return new Evidence(kind, kind.headline(values));
   }
@@ -62,13 +59,13 @@ public final class Evidence {
     return details;
   }
 
-  /** Says how it is known. */
+  /** Sets the details that support the headline. */
   public Evidence because(String format, @Nullable Object... values) {
     details = String.format(Locale.ROOT, format, values);
     return this;
   }
 
-  /** Names the servers that it is about. */
+  /** Sets the servers involved. */
   public Evidence at(Integer... ids) {
     servers = List.of(ids);
     return this;
@@ -85,18 +82,15 @@ public final class Evidence {
     return this;
   }
 
-  /**
-   * It is not shown for failures with other harm: what is only slow does not explain a wrong
-   * answer.
-   */
+  /** Sets the failures that this can explain. Slowness is never blamed for a wrong answer. */
   public Evidence harms(Harm what) {
     harm = what;
     return this;
   }
 
   /**
-   * It is over as soon as the condition is false. What still lasts when a test fails explains it
-   * better. The condition is asked now and then, until it is false.
+   * Sets a condition that is polled until it is false, which ends the violation. Violations that
+   * are still ongoing when a test fails are preferred as its explanation.
    */
   public Evidence lastsWhile(BooleanSupplier isTrue) {
     condition = isTrue;

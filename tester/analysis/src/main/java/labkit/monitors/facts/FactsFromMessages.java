@@ -4,7 +4,7 @@ import java.util.HashSet;
 import java.util.Set;
 import labkit.monitors.facts.Monitor.ServerTerm;
 
-/** Learns from the messages of Raft what is true of their senders and receivers. */
+/** The part of {@link FactsUpdater} that infers the servers' state from Raft's RPCs. */
 public final class FactsFromMessages {
 
   private final ClusterFacts facts;
@@ -16,112 +16,112 @@ public final class FactsFromMessages {
 
   // ---- Requests
 
-  /** Learns a leader's log from its message. Called before the monitors see the message. */
-  public void leads(RaftExchange rpc, ServerFacts leader) {
-    leader.beginsToLead(rpc.term);
+  /** Learns a leader's log from its request. Runs before the monitors see the request. */
+  public void learnLeaderLog(RaftExchange rpc, ServerFacts leader) {
+    leader.becomeLeader(rpc.term);
     if (rpc.before >= 0 && !hasSeenIndices) {
       hasSeenIndices = true;
-      facts.areIndicesKnown = rpc.before == 0; // they begin with 1 as in the paper
+      facts.areIndicesComparable = rpc.before == 0; // the first index is 1, as in the paper
     }
-    if (rpc.term == leader.leads.term && rpc.tellsLog()) {
+    if (rpc.term == leader.leadership.term && rpc.hasKnownEntries()) {
       for (int i = rpc.before; i <= rpc.end(); i++) {
-        leader.leads.tellsEntry(rpc, i);
+        leader.leadership.learnEntry(rpc, i);
       }
     }
   }
 
-  public void sent(RaftExchange rpc, ServerFacts sender) {
-    sender.termShown = Math.max(sender.termShown, rpc.term);
-    sender.mayHaveSavedMore = false;
+  public void onRequestSent(RaftExchange rpc, ServerFacts sender) {
+    sender.maxTerm = Math.max(sender.maxTerm, rpc.term);
+    sender.mayHaveUnseenTerm = false;
     if (rpc.isVote()) {
-      sender.campaigns.add(rpc.term);
-      boolean isOfNow = rpc.term > sender.longestOfTerm && sender.leads.term < rpc.term;
-      if (rpc.last >= 0 && isOfNow) {
-        sender.longest = rpc.last;
-        sender.isLongestKnown = true;
-        sender.pending.forEach(unanswered -> unanswered.longestBefore = rpc.last);
+      sender.campaignTerms.add(rpc.term);
+      boolean isCurrent = rpc.term > sender.maxLogLengthTerm && sender.leadership.term < rpc.term;
+      if (rpc.last >= 0 && isCurrent) {
+        sender.maxLogLength = rpc.last;
+        sender.isLogLengthBounded = true;
+        sender.pending.forEach(unanswered -> unanswered.maxLogLengthBefore = rpc.last);
       }
       return;
     }
-    sender.isLongestKnown = false;
+    sender.isLogLengthBounded = false;
     if (rpc.to != sender.id) {
-      sender.offered.merge(rpc.to, rpc.end() < 0 ? Integer.MAX_VALUE : rpc.end(), Math::max);
+      sender.lastSentTo.merge(rpc.to, rpc.end() < 0 ? Integer.MAX_VALUE : rpc.end(), Math::max);
     }
-    if (sender.leadersTerm <= rpc.term) {
-      sender.log.sent(rpc, facts.event());
+    if (sender.maxLeaderTerm <= rpc.term) {
+      sender.log.onSentAsLeader(rpc, facts.eventNumber());
     }
     if (rpc.isSnapshot()) {
       sender.snapshot.sent(rpc.last);
     }
-    if (rpc.term == sender.leads.term && rpc.commit > 0) {
-      facts.committed.add(sender, Math.min(rpc.commit, sender.justifiedByNow()));
+    if (rpc.term == sender.leadership.term && rpc.commit > 0) {
+      facts.committed.add(sender, Math.min(rpc.commit, sender.maxLegalCommitIndex()));
     }
   }
 
-  /** Notes in a delivered request what was known about the receiver before it. */
-  public void comes(RaftExchange rpc, ServerFacts receiver) {
-    rpc.deliveredAt = facts.event();
+  /** Stores in a request what was known about its receiver just before the delivery. */
+  public void recordReceiverState(RaftExchange rpc, ServerFacts receiver) {
+    rpc.deliveredEvent = facts.eventNumber();
     rpc.receiverStarts = receiver.starts;
-    rpc.termToldBefore = receiver.termAnswered;
+    rpc.replyTermBefore = receiver.maxReplyTerm;
     rpc.savesBefore = receiver.saves;
-    receiver.savesWhenHeard.putIfAbsent(rpc.term, receiver.saves);
+    receiver.savesWhenTermSeen.putIfAbsent(rpc.term, receiver.saves);
     if (rpc.isVote()) {
-      rpc.firstForVote =
+      rpc.firstVoteRequest =
           receiver.voteRequests.computeIfAbsent(new ServerTerm(rpc.from, rpc.term), _ -> rpc);
     }
-    if (rpc.tellsLog() && rpc.from != receiver.id) {
-      comparesOwn(rpc, receiver);
+    if (rpc.hasKnownEntries() && rpc.from != receiver.id) {
+      checkCurrentTermEntries(rpc, receiver);
     }
   }
 
-  /** Only the leader of a term makes entries of this term, and only its messages bring them. */
-  private void comparesOwn(RaftExchange rpc, ServerFacts receiver) {
-    boolean isKnown = !facts.areOthersSent;
-    if (isKnown && rpc.termBefore == rpc.term && receiver.lacksOwn(rpc.term, rpc.before)) {
-      rpc.mustRefuse = "the leader never sent it entry %d".formatted(rpc.before);
+  /** Only a term's leader creates that term's entries, so only its requests can deliver them. */
+  private void checkCurrentTermEntries(RaftExchange rpc, ServerFacts receiver) {
+    boolean isKnown = !facts.hasCustomRpcs;
+    if (isKnown && rpc.termBefore == rpc.term && receiver.neverReceived(rpc.term, rpc.before)) {
+      rpc.rejectionReason = "the leader never sent it entry %d".formatted(rpc.before);
     }
     if (rpc.entries() > 0
         && rpc.termAt(rpc.end()) == rpc.term
-        && receiver.lacksOwn(rpc.term, rpc.end())) {
-      receiver.ownTerm = rpc.term;
-      receiver.ownLast = rpc.end();
-      rpc.bringsNew = isKnown;
+        && receiver.neverReceived(rpc.term, rpc.end())) {
+      receiver.newestEntryTerm = rpc.term;
+      receiver.newestEntryIndex = rpc.end();
+      rpc.hasNewEntries = isKnown;
     }
   }
 
-  /** A message arrives that cannot be read. It may have changed the receiver's log. */
-  public void unreadCame(ServerFacts receiver) {
+  /** An unrecognized message may have changed the receiver's log in any way. */
+  public void onUnknownMessage(ServerFacts receiver) {
     receiver.log.forgetFrom(1);
-    receiver.isLongestKnown = false;
-    receiver.covered = Integer.MAX_VALUE - 1;
+    receiver.isLogLengthBounded = false;
+    receiver.maxSnapshotReceived = Integer.MAX_VALUE - 1;
   }
 
-  public void delivered(RaftExchange rpc, ServerFacts receiver) {
+  public void onRequestDelivered(RaftExchange rpc, ServerFacts receiver) {
     if (!rpc.isLeaders()) {
       return;
     }
     receiver.pending.add(rpc);
-    rpc.longestBefore = receiver.longest;
-    rpc.leadersMessages = ++receiver.leadersMessages;
-    receiver.leadersTerm = Math.max(receiver.leadersTerm, rpc.term);
-    if (rpc.isPiece() || rpc.isWithoutLog) {
+    rpc.maxLogLengthBefore = receiver.maxLogLength;
+    rpc.leaderRpcCount = ++receiver.leaderRpcCount;
+    receiver.maxLeaderTerm = Math.max(receiver.maxLeaderTerm, rpc.term);
+    if (rpc.isPiece() || rpc.lacksLogFields) {
       return;
     }
     if (rpc.end() < 0) {
-      receiver.isLongestKnown = false;
+      receiver.isLogLengthBounded = false;
     } else {
-      receiver.longest = Math.max(receiver.longest, rpc.end());
-      receiver.longestOfTerm = Math.max(receiver.longestOfTerm, rpc.term);
+      receiver.maxLogLength = Math.max(receiver.maxLogLength, rpc.end());
+      receiver.maxLogLengthTerm = Math.max(receiver.maxLogLengthTerm, rpc.term);
     }
     if (rpc.isSnapshot()) {
-      snapshotCame(rpc, receiver);
-    } else if (!rpc.comesTooLate()) {
-      mayChangeLog(rpc, receiver);
+      onSnapshotDelivered(rpc, receiver);
+    } else if (!rpc.isStale()) {
+      forgetOverwritableEntries(rpc, receiver);
     }
   }
 
-  private static void mayChangeLog(RaftExchange rpc, ServerFacts receiver) {
-    if (rpc.tellsLog()) {
+  private static void forgetOverwritableEntries(RaftExchange rpc, ServerFacts receiver) {
+    if (rpc.hasKnownEntries()) {
       rpc.endsEarly |= rpc.end() < receiver.log.last();
       receiver.log.forgetConflicting(rpc);
     } else {
@@ -129,126 +129,130 @@ public final class FactsFromMessages {
     }
   }
 
-  private static void snapshotCame(RaftExchange rpc, ServerFacts receiver) {
+  private static void onSnapshotDelivered(RaftExchange rpc, ServerFacts receiver) {
     receiver.snapshot.offered(rpc.last);
     receiver.lastSnapshot = rpc;
-    rpc.bringsNew = rpc.last > receiver.justified;
-    receiver.covered = rpc.last < 0 ? Integer.MAX_VALUE - 1 : Math.max(receiver.covered, rpc.last);
+    rpc.hasNewEntries = rpc.last > receiver.legalCommitIndex;
+    receiver.maxSnapshotReceived =
+        rpc.last < 0 ? Integer.MAX_VALUE - 1 : Math.max(receiver.maxSnapshotReceived, rpc.last);
     if (rpc.last >= 0 && receiver.log.term(rpc.last) != rpc.lastTerm) {
       rpc.replacesLog =
           receiver.log.term(rpc.last) > 0
               && receiver.pending.size() == 1
-              && rpc.last > receiver.appliedEver
-              && rpc.last == receiver.covered; // else it comes behind a newer one
+              && rpc.last > receiver.maxApplied
+              && rpc.last
+                  == receiver.maxSnapshotReceived; // otherwise a newer snapshot arrived first
       receiver.log.forgetFrom(rpc.last);
     }
   }
 
   // ---- Replies
 
-  public void answered(RaftExchange rpc, ServerFacts receiver) {
-    facts.areVotesTold |= rpc.isVote() && rpc.tellsResult();
-    facts.areSuccessesTold |= rpc.isAppend() && rpc.tellsResult();
-    facts.areTakenPartly |= rpc.isTakenPartly();
+  public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
+    facts.canReadVotes |= rpc.isVote() && rpc.hasReadableResult();
+    facts.canReadSuccess |= rpc.isAppend() && rpc.hasReadableResult();
+    facts.hasPartialAcks |= rpc.isPartlyAccepted();
     int term = rpc.replyTerm();
-    receiver.termAnswered = Math.max(receiver.termAnswered, term);
-    receiver.termShown = Math.max(receiver.termShown, term);
-    receiver.savesWhenShown = Math.max(receiver.savesWhenShown, rpc.savesBefore);
-    receiver.mayHaveSavedMore = false;
+    receiver.maxReplyTerm = Math.max(receiver.maxReplyTerm, term);
+    receiver.maxTerm = Math.max(receiver.maxTerm, term);
+    receiver.savesAtLastMessage = Math.max(receiver.savesAtLastMessage, rpc.savesBefore);
+    receiver.mayHaveUnseenTerm = false;
     if (rpc.isGranted()) {
-      receiver.termShown = Math.max(receiver.termShown, rpc.term);
+      receiver.maxTerm = Math.max(receiver.maxTerm, rpc.term);
     }
-    if (rpc.isRefusedAsOutdated() && receiver.leadersMessages == rpc.leadersMessages) {
-      receiver.longest = rpc.longestBefore;
+    if (rpc.isRejectedAsStale() && receiver.leaderRpcCount == rpc.leaderRpcCount) {
+      receiver.maxLogLength = rpc.maxLogLengthBefore;
     }
-    if (rpc.isAppend() && rpc.isTaken()) {
+    if (rpc.isAppend() && rpc.isAccepted()) {
       if (rpc.entries() > 0 && rpc.savesBefore == receiver.saves) {
-        receiver.savesWhenUnsaved = receiver.saves;
+        receiver.savesAtUnpersistedAck = receiver.saves;
       }
-      if (rpc.comesTooLate()) {
-        mayChangeLog(rpc, receiver);
+      if (rpc.isStale()) {
+        forgetOverwritableEntries(rpc, receiver);
       }
-      // leadersTerm also counts messages that were delivered but not answered.
-      if (receiver.leadersTerm <= rpc.term) {
-        receiver.log.acknowledged(rpc, facts.event());
+      // maxLeaderTerm also counts requests that were delivered but not answered.
+      if (receiver.maxLeaderTerm <= rpc.term) {
+        receiver.log.onAcknowledged(rpc, facts.eventNumber());
       }
       if (rpc.endsEarly) {
-        receiver.inDoubtBefore = facts.event() + 1;
-        receiver.inDoubtFrom = rpc.end();
+        receiver.shortAppendEvent = facts.eventNumber() + 1;
+        receiver.shortAppendEnd = rpc.end();
       }
-      receiver.accepts(rpc);
-      receiver.acceptedAt = receiver.acceptedAt < 0 ? facts.event() : receiver.acceptedAt;
+      receiver.onAppendAccepted(rpc);
+      receiver.firstAcceptEvent =
+          receiver.firstAcceptEvent < 0 ? facts.eventNumber() : receiver.firstAcceptEvent;
     }
     if (rpc.isSnapshot()) {
       receiver.snapshot.answered(rpc.last);
     }
-    if (rpc.isSnapshot() && rpc.isTaken()) {
-      receiver.justified = Math.max(receiver.justified, rpc.last);
-      if (rpc.replacesLog && term >= 0 && receiver.leadersMessages == rpc.leadersMessages) {
-        receiver.longest = rpc.last;
-        receiver.isLongestKnown = true;
+    if (rpc.isSnapshot() && rpc.isAccepted()) {
+      receiver.legalCommitIndex = Math.max(receiver.legalCommitIndex, rpc.last);
+      if (rpc.replacesLog && term >= 0 && receiver.leaderRpcCount == rpc.leaderRpcCount) {
+        receiver.maxLogLength = rpc.last;
+        receiver.isLogLengthBounded = true;
       }
     }
   }
 
-  public void arrived(RaftExchange rpc, ServerFacts sender) {
-    rpc.hasArrived = true;
+  public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
+    rpc.isReplyReceived = true;
     if (rpc.replyTerm() > 0) {
-      sender.savesWhenHeard.putIfAbsent(rpc.replyTerm(), sender.saves);
+      sender.savesWhenTermSeen.putIfAbsent(rpc.replyTerm(), sender.saves);
     }
-    if (rpc.isVoteInItsTerm()) {
+    if (rpc.isGrantedInTerm()) {
       Set<Integer> votes = sender.votes.computeIfAbsent(rpc.term, _ -> new HashSet<>());
       votes.add(rpc.to);
-      if (sender.votesWithItsOwn(rpc.term).size() >= facts.majority()) {
-        sender.isLongestKnown = false; // it may be leader now and append commands
+      if (sender.voters(rpc.term).size() >= facts.majority()) {
+        sender.isLogLengthBounded = false; // it may be leader now and append commands
       }
-      if (rpc.term < sender.termShown) {
-        sender.lateVote = new ServerFacts.LateVote(rpc.to, rpc.term, sender.termShown);
+      if (rpc.term < sender.maxTerm) {
+        sender.lateVote = new ServerFacts.LateVote(rpc.to, rpc.term, sender.maxTerm);
       }
     }
-    if (rpc.isLeaders() && rpc.term != sender.leads.term && rpc.isTaken()) {
-      sender.leads.lateAcknowledgement = rpc;
-    } else if (rpc.isLeaders() && rpc.isTaken() && rpc.end() < 0) {
-      sender.justified = Integer.MAX_VALUE; // unknown: allow any commit
-    } else if (rpc.to != sender.id // which counts anyway
+    if (rpc.isLeaders() && rpc.term != sender.leadership.term && rpc.isAccepted()) {
+      sender.leadership.staleAck = rpc;
+    } else if (rpc.isLeaders() && rpc.isAccepted() && rpc.end() < 0) {
+      sender.legalCommitIndex = Integer.MAX_VALUE; // unknown: allow any commit
+    } else if (rpc.to != sender.id // the leader always counts itself
         && rpc.isLeaders()
-        && (rpc.isTaken() || rpc.isRefusedInItsTerm())) {
-      int matched = Math.max(rpc.isTaken() ? rpc.end() : 0, lastEqual(rpc, sender));
-      if (sender.leads.matches(rpc.to, matched)) {
-        commits(sender);
+        && (rpc.isAccepted() || rpc.isRejectedInTerm())) {
+      int matched = Math.max(rpc.isAccepted() ? rpc.end() : 0, lastMatchingIndex(rpc, sender));
+      if (sender.leadership.advanceMatchIndex(rpc.to, matched)) {
+        advanceCommitIndex(sender);
       }
     }
   }
 
   /**
-   * The last entry that the reply may have told, if the follower has the leader's entry there. The
-   * leader may count it, though the request did not reach so far.
+   * The highest matching index that the reply could have reported. The leader may count the
+   * follower up to there, even if the request ended earlier.
    */
-  private int lastEqual(RaftExchange rpc, ServerFacts leader) {
-    ServerFacts follower = facts.peer(rpc.to);
-    int index = Math.min(rpc.mostTold(), follower.log.last());
+  private int lastMatchingIndex(RaftExchange rpc, ServerFacts leader) {
+    ServerFacts follower = facts.server(rpc.to);
+    int index = Math.min(rpc.maxIndexInReply(), follower.log.last());
     while (index > 0
         && (follower.log.term(index) <= 0
-            || follower.log.term(index) != leader.leads.termAt(index))) {
+            || follower.log.term(index) != leader.leadership.termAt(index))) {
       index--;
     }
     return index;
   }
 
   /**
-   * Commits up to an entry of the leader's own term that a majority has (§5.3, §5.4.2). Of an even
-   * number of servers half suffice: each majority of votes has one of them.
+   * Commits the last entry from the leader's term that a majority has (§5.3, §5.4.2). With an even
+   * number of servers, half is enough, because every voting majority overlaps that half.
    */
-  private void commits(ServerFacts leader) {
-    Leadership leads = leader.leads;
-    leads.replicated = Math.max(leads.replicated, leads.lastWith(facts.majority()));
-    int index = leads.lastWith(Math.max(2, (facts.size() + 1) / 2));
-    int term = leader.leads.termAt(index);
-    if (index > 0 && term == leader.leads.term) {
+  private void advanceCommitIndex(ServerFacts leader) {
+    Leadership leadership = leader.leadership;
+    leadership.majorityIndex =
+        Math.max(leadership.majorityIndex, leadership.lastIndexHeldBy(facts.majority()));
+    int index = leadership.lastIndexHeldBy(Math.max(2, (facts.size() + 1) / 2));
+    int term = leader.leadership.termAt(index);
+    if (index > 0 && term == leader.leadership.term) {
       facts.committed.add(leader, index);
     }
-    if (index > leader.justified && (term == leader.leads.term || term < 0)) {
-      leader.justified = index;
+    if (index > leader.legalCommitIndex && (term == leader.leadership.term || term < 0)) {
+      leader.legalCommitIndex = index;
     }
   }
 }

@@ -4,8 +4,8 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The entries that a server certainly has: it acknowledged them, or sent them as leader, and no
- * later message of a leader may have removed them.
+ * The entries that a server certainly has: it acknowledged them or sent them as leader, and no
+ * later request from a leader could have removed them.
  */
 public final class KnownLog {
 
@@ -15,15 +15,15 @@ public final class KnownLog {
 
     private int term = UNKNOWN;
 
-    /** The leader's term in which the server accepted or sent it, and the event of that. */
-    private int since;
+    /** The term and the event in which the server first acknowledged or sent this entry. */
+    private int leaderTerm;
 
     private long sinceEvent;
 
-    /** Whether the server only sent it as leader, so that it may not be saved yet. */
-    private boolean isOwn;
+    /** Whether the server has only sent it as leader, in which case it may not be persisted. */
+    private boolean isUnacknowledged;
 
-    /** The term of the entry here before a leader's message may have replaced it. */
+    /** The term of the entry at this index before a leader's request may have replaced it. */
     private int formerTerm = UNKNOWN;
   }
 
@@ -32,44 +32,42 @@ public final class KnownLog {
   /** Entries from this index on are unknown. */
   private int end = 1;
 
-  /** Creates a log of which only the imaginary entry 0 of term 0 is known. */
+  /** Starts with only the sentinel entry at index 0, whose term is 0. */
   KnownLog() {
     entries.add(new Entry());
     entries.getFirst().term = 0;
   }
 
-  /** The server has acknowledged the entries of a leader's message. */
-  void acknowledged(RaftExchange rpc, long event) {
+  void onAcknowledged(RaftExchange rpc, long event) {
     learn(rpc, event, false);
   }
 
-  /** The server has sent entries as leader. */
-  void sent(RaftExchange rpc, long event) {
+  void onSentAsLeader(RaftExchange rpc, long event) {
     learn(rpc, event, true);
   }
 
   private void learn(RaftExchange rpc, long event, boolean asLeader) {
-    for (int i = rpc.before; rpc.tellsLog() && i <= rpc.end(); i++) {
+    for (int i = rpc.before; rpc.hasKnownEntries() && i <= rpc.end(); i++) {
       if (rpc.termAt(i) >= 0) {
         learn(i, rpc.termAt(i), rpc.term, event, asLeader);
       }
     }
   }
 
-  private void learn(int index, int term, int leadersTerm, long event, boolean asLeader) {
+  private void learn(int index, int term, int leaderTerm, long event, boolean asLeader) {
     while (entries.size() <= index) {
       entries.add(new Entry());
     }
     Entry entry = entries.get(index);
     if (entry.term == term) {
-      entry.since = Math.min(entry.since, leadersTerm);
-      entry.isOwn &= asLeader;
+      entry.leaderTerm = Math.min(entry.leaderTerm, leaderTerm);
+      entry.isUnacknowledged &= asLeader;
       return;
     }
     entry.term = term;
-    entry.since = leadersTerm;
+    entry.leaderTerm = leaderTerm;
     entry.sinceEvent = event;
-    entry.isOwn = asLeader;
+    entry.isUnacknowledged = asLeader;
     end = Math.max(end, index + 1);
   }
 
@@ -94,16 +92,19 @@ public final class KnownLog {
     }
   }
 
-  /** The server has crashed: entries that it did not acknowledge may not have been saved. */
-  void forgetOwn() {
-    entries.stream().skip(1).filter(entry -> entry.isOwn).forEach(entry -> entry.term = UNKNOWN);
+  /** Called after a crash, because unacknowledged entries may not have been persisted. */
+  void forgetUnacknowledged() {
+    entries.stream()
+        .skip(1)
+        .filter(entry -> entry.isUnacknowledged)
+        .forEach(entry -> entry.term = UNKNOWN);
   }
 
   public int term(int index) {
     return index >= 0 && index < end ? entries.get(index).term : UNKNOWN;
   }
 
-  /** Whether a leader's message replaced or removed an entry of this term here. */
+  /** Whether a leader's request replaced or removed an entry with this index and term. */
   public boolean hasReplaced(int index, int term) {
     return index < entries.size()
         && term > 0
@@ -111,7 +112,7 @@ public final class KnownLog {
         && entries.get(index).term != term;
   }
 
-  /** The last entry that a leader's message may have removed, with nothing in its place; or 0. */
+  /** The last index whose entry a leader may have removed without replacing it, or 0. */
   public int lastRemoved() {
     int index = entries.size() - 1;
     while (index > 0 && (entries.get(index).term >= 0 || entries.get(index).formerTerm <= 0)) {
@@ -120,27 +121,26 @@ public final class KnownLog {
     return index;
   }
 
-  /** The term of that entry. */
+  /** The term of the entry that used to be at this index. */
   public int formerTerm(int index) {
     return entries.get(index).formerTerm;
   }
 
-  /** Whether the server had another entry here before the one that it has acknowledged. */
+  /** Whether the acknowledged entry at this index replaced a different one. */
   public boolean hasReplaced(int index) {
     return term(index) > 0 && hasReplaced(index, entries.get(index).formerTerm);
   }
 
-  /** Whether the entry was known before an event. */
   public boolean isKnownBefore(int index, long event) {
     return term(index) >= 0 && entries.get(index).sinceEvent < event;
   }
 
-  /** The earliest term of a leader in which the entry was known. */
-  public int leadersTerm(int index) {
-    return entries.get(index).since;
+  /** The earliest leader's term in which the server was known to have this entry. */
+  public int leaderTerm(int index) {
+    return entries.get(index).leaderTerm;
   }
 
-  /** The index of the last known entry; 0 if there is none. */
+  /** The index of the last known entry, or 0. */
   public int last() {
     int last = end - 1;
     while (last > 0 && entries.get(last).term == UNKNOWN) {

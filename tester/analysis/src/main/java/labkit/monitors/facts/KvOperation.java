@@ -5,7 +5,7 @@ import labkit.events.Event;
 import labkit.events.OperationText;
 import labkit.timeline.MessageFields;
 
-/** A Get or a Put of a new value. */
+/** A Get or a Put. A Get has an empty value and version 0. */
 public record KvOperation(boolean isPut, String key, String value, long version) {
 
   static KvOperation get(String key) {
@@ -16,7 +16,7 @@ public record KvOperation(boolean isPut, String key, String value, long version)
     return new KvOperation(true, key, value, version);
   }
 
-  /** The operation that a request to a server asks for; empty if it is neither Get nor Put. */
+  /** Parses a client's request, or returns empty if it is neither a Get nor a Put. */
   public static Optional<KvOperation> of(Event.Sent request) {
     boolean isPut = request.method().endsWith(".put");
     if (!isPut && !request.method().endsWith(".get")) {
@@ -39,10 +39,9 @@ public record KvOperation(boolean isPut, String key, String value, long version)
   }
 
   /**
-   * The operation exactly as the clients' history shows it, by which a call and its requests are
-   * compared.
+   * Formats the operation as the client history does, so that calls and requests can be matched.
    */
-  public String shown() {
+  public String describe() {
     return isPut ? OperationText.put(key, value, version) : OperationText.get(key);
   }
 }

@@ -6,55 +6,54 @@ import java.util.HashMap;
 import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
-/** What a server has sent and heard as the leader of one term. */
+/** What a server has sent and received as the leader of one term. */
 public final class Leadership {
 
-  /** -1 if the server has led no term since its start. */
+  /** -1 if the server has not been leader since it started. */
   public final int term;
 
-  /** By index: one more than the term of an entry that it has sent; 0 if unknown. */
+  /** Indexed by log index: the term of each sent entry plus one, so that 0 means unknown. */
   private int[] terms = new int[64];
 
-  /** By index: {@link labkit.timeline.RaftMessage#commandAt} of the same entries. */
+  /** Indexed by log index: each sent entry's {@link labkit.timeline.RaftMessage#commandAt}. */
   private int[] commands = new int[64];
 
-  /** matchIndex by follower. */
-  private final Map<Integer, Integer> match = new HashMap<>();
+  private final Map<Integer, Integer> matchIndex = new HashMap<>();
 
-  /** The last entry that a majority has, counting this leader; 0 if that is not known. */
-  public int replicated;
+  /** The last index known to be on a majority, counting the leader, or 0. */
+  public int majorityIndex;
 
-  /** The last request of an earlier term of its own that was acknowledged in this one. */
-  public @Nullable RaftExchange lateAcknowledgement;
+  /** The last request from an earlier term whose acknowledgment arrived in this one. */
+  public @Nullable RaftExchange staleAck;
 
   Leadership(int term) {
     this.term = term;
   }
 
-  /** The term of an entry that it has sent; -1 if it has not sent it. */
+  /** The term of the entry that the leader sent at this index, or -1. */
   public int termAt(int index) {
     return index >= 0 && index < terms.length ? terms[index] - 1 : KnownLog.UNKNOWN;
   }
 
-  /** It has sent no entry from this index on. */
+  /** An exclusive upper bound on the indices that the leader has sent. */
   int limit() {
     return terms.length;
   }
 
-  /** Whether a majority has the log up to an entry of this term, which commits it (§5.4.2). */
-  public boolean isOwnEntryReplicated() {
-    return replicated > 0 && termAt(replicated) == term;
+  /** Whether a majority has an entry from this term, which commits it (§5.4.2). */
+  public boolean isCurrentTermReplicated() {
+    return majorityIndex > 0 && termAt(majorityIndex) == term;
   }
 
   /** How many followers have acknowledged an entry. */
   public int followersWith(int index) {
-    return (int) match.values().stream().filter(last -> last >= index).count();
+    return (int) matchIndex.values().stream().filter(last -> last >= index).count();
   }
 
-  /** Learns an entry of its log from a message, and notes there if it differs from before. */
-  void tellsEntry(RaftExchange rpc, int index) {
-    int told = rpc.termAt(index);
-    if (told < 0) {
+  /** Learns an entry from a request, and marks the request if it contradicts an earlier one. */
+  void learnEntry(RaftExchange rpc, int index) {
+    int sentTerm = rpc.termAt(index);
+    if (sentTerm < 0) {
       return;
     }
     if (index >= terms.length) {
@@ -62,27 +61,27 @@ public final class Leadership {
       commands = Arrays.copyOf(commands, 2 * index);
     }
     int command = rpc.commandAt(index);
-    if (termAt(index) >= 0 && termAt(index) != told) {
-      rpc.rewrites = rpc.rewrites < 0 ? index : rpc.rewrites;
+    if (termAt(index) >= 0 && termAt(index) != sentTerm) {
+      rpc.overwrittenIndex = rpc.overwrittenIndex < 0 ? index : rpc.overwrittenIndex;
     } else if (command != 0 && commands[index] != 0 && command != commands[index]) {
-      rpc.exchanges = rpc.exchanges < 0 ? index : rpc.exchanges;
+      rpc.changedCommandIndex = rpc.changedCommandIndex < 0 ? index : rpc.changedCommandIndex;
     }
-    terms[index] = told + 1;
+    terms[index] = sentTerm + 1;
     commands[index] = command == 0 ? commands[index] : command;
   }
 
-  /** A follower has the log up to an index. Returns whether that is more than before. */
-  boolean matches(int follower, int index) {
-    boolean isMore = index > match.getOrDefault(follower, 0);
-    if (isMore) {
-      match.put(follower, index);
+  /** Returns whether the follower's matchIndex increased. */
+  boolean advanceMatchIndex(int follower, int index) {
+    boolean isHigher = index > matchIndex.getOrDefault(follower, 0);
+    if (isHigher) {
+      matchIndex.put(follower, index);
     }
-    return isMore;
+    return isHigher;
   }
 
-  /** The last entry that so many servers have, counting the leader; 0 if there is none. */
-  int lastWith(int servers) {
-    return match.values().stream()
+  /** The last index that this many servers have, counting the leader, or 0. */
+  int lastIndexHeldBy(int servers) {
+    return matchIndex.values().stream()
         .sorted(Comparator.reverseOrder())
         .skip(servers - 2L)
         .findFirst()

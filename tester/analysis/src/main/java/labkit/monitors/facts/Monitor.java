@@ -13,79 +13,73 @@ import org.jspecify.annotations.Nullable;
  */
 public abstract class Monitor {
 
-  /** A server in one of its terms. */
   public record ServerTerm(int server, int term) {}
 
-  /** The way from one server to another. */
   public record Link(int from, int to) {}
 
   /** What is known so far. {@code MonitorRunner} gives all its monitors the same facts. */
   public ClusterFacts facts = new ClusterFacts();
 
-  public void sent(RaftExchange rpc, ServerFacts from) {}
+  public void onRequestSent(RaftExchange rpc, ServerFacts from) {}
 
   /**
    * A message between servers that cannot be read is sent, and later delivered. It may be any: a
    * monitor that waits for a message must not miss it.
    */
-  public void unread(ServerFacts from, ServerFacts to) {}
+  public void onUnknownMessage(ServerFacts from, ServerFacts to) {}
 
   /** The request has arrived. */
-  public void delivered(RaftExchange rpc, ServerFacts to) {}
+  public void onRequestDelivered(RaftExchange rpc, ServerFacts to) {}
 
   /** The request has been answered; the exchange has the reply. */
-  public void answered(RaftExchange rpc, ServerFacts by) {}
+  public void onReplySent(RaftExchange rpc, ServerFacts by) {}
 
   /** The reply has arrived. The facts are already updated. */
-  public void arrived(RaftExchange rpc, ServerFacts at) {}
+  public void onReplyReceived(RaftExchange rpc, ServerFacts at) {}
 
   /** A server's service applies a command. */
-  public void applied(ServerFacts server, int index, LogCommand command) {}
+  public void onApplied(ServerFacts server, int index, LogCommand command) {}
 
   /**
    * Any event, including those above. The facts are already updated, except after SnapshotApplied
    * and Accepted. If it belongs to the request of a client, {@link ClusterFacts#request} has that.
    */
-  public void event(Event event) {}
+  public void onEvent(Event event) {}
 
-  /**
-   * Whether it takes the log of this group for all that clients have done. Then it is left out if
-   * there are several groups.
-   */
-  public boolean needsOnlyGroup() {
+  /** Whether this monitor assumes that one log holds all client operations, unlike in Lab 5. */
+  public boolean requiresSingleGroup() {
     return false;
   }
 
-  /** Reports what no correct run does. The caller adds the details to what it returns. */
-  protected final Evidence wrong(Evidence evidence) {
+  /** Reports something that no correct run does. Add the details to the returned evidence. */
+  protected final Evidence reportViolation(Evidence evidence) {
     return facts.report(Certainty.SURE, this, evidence);
   }
 
-  /** The same with a headline that begins with the server: see {@link #about}. */
-  protected final Evidence wrong(
+  protected final Evidence reportViolation(
       ServerFacts server, ViolationKind kind, @Nullable Object... values) {
-    return wrong(about(server, kind, values));
+    return reportViolation(about(server, kind, values));
   }
 
-  /** Reports in the same way what a correct run hardly ever does. */
-  protected final Evidence suspicious(Evidence evidence) {
+  /** Reports something that a correct run rarely does. */
+  protected final Evidence reportSuspicion(Evidence evidence) {
     return facts.report(Certainty.SUSPECTED, this, evidence);
   }
 
-  protected final Evidence suspicious(
+  protected final Evidence reportSuspicion(
       ServerFacts server, ViolationKind kind, @Nullable Object... values) {
-    return suspicious(about(server, kind, values));
+    return reportSuspicion(about(server, kind, values));
   }
 
-  /** Evidence about one server. The server is the first value of the headline. */
+  /** Creates evidence about a server, which is also the headline's first argument. */
   protected static Evidence about(
       ServerFacts server, ViolationKind kind, @Nullable Object... values) {
-    return headline(
+    return evidenceAt(
         server, kind, Stream.concat(Stream.of(server), Arrays.stream(values)).toArray());
   }
 
-  /** Evidence about one server, with all the values of the headline. */
-  protected static Evidence headline(
+  /** Like {@link #about}, but the caller supplies all of the headline's arguments. */
+  protected static Evidence evidenceAt(
       ServerFacts server, ViolationKind kind, @Nullable Object... values) {
     return Evidence.of(kind, values).at(server.id);
   }

@@ -5,7 +5,7 @@ import java.util.Map;
 import labkit.events.Caller;
 import labkit.events.Event;
 
-/** The RPCs of each server that have not ended: they show who calls its peers one at a time. */
+/** Tracks each server's outstanding RPCs, to detect one that calls its peers sequentially. */
 public final class OpenCalls {
 
   public static final int NOBODY = -1;
@@ -13,19 +13,18 @@ public final class OpenCalls {
   private static final Calls NONE = new Calls(0, 0, 0, false);
 
   /**
-   * The open RPCs of a server.
+   * A server's outstanding RPCs.
    *
-   * @param open how many are open
-   * @param last the number of the latest RPC
-   * @param isLastAlone whether the latest RPC is open and began when no other was
+   * @param last the ID of the latest RPC
+   * @param isLastAlone whether the latest RPC is outstanding and began when no other was
    */
   private record Calls(int open, long last, int to, boolean isLastAlone) {
-    Calls and(Event.Sent call) {
+    Calls plus(Event.Sent call) {
       return new Calls(open + 1, call.rpc(), call.to(), open == 0);
     }
 
-    /** Nothing tells when the call ends, but the next one shows that it has. */
-    Calls untilNext() {
+    /** No event marks the end of such a call, so it stays awaited until the next call begins. */
+    Calls withoutUnreachable() {
       return new Calls(open - 1, last, to, isLastAlone);
     }
 
@@ -37,37 +36,35 @@ public final class OpenCalls {
   private final Map<Integer, Calls> calls = new HashMap<>();
 
   /**
-   * Takes any event.
-   *
-   * @param isDelayed whether calls to servers that cannot be reached take seconds
+   * @param hasLongDelays whether calls to unreachable servers take seconds to fail
    */
-  public void take(Event event, boolean isDelayed) {
+  public void onEvent(Event event, boolean hasLongDelays) {
     switch (event) {
       case Event.Crashed(int server) -> calls.remove(server);
       case Event.Ended(int server) -> calls.remove(server);
       case Event.Sent sent when sent.from().kind() == Caller.Kind.SERVER ->
-          calls.merge(sent.from().number(), NONE.and(sent), (known, _) -> known.and(sent));
-      case Event.Arrived(long rpc, Caller at) -> ends(rpc, at);
+          calls.merge(sent.from().number(), NONE.plus(sent), (known, _) -> known.plus(sent));
+      case Event.Arrived(long rpc, Caller at) -> onCallEnded(rpc, at);
       case Event.Lost(long rpc, Caller caller, Event.Loss why) -> {
-        if (!isDelayed || why != Event.Loss.UNREACHABLE) {
-          ends(rpc, caller);
+        if (!hasLongDelays || why != Event.Loss.UNREACHABLE) {
+          onCallEnded(rpc, caller);
         } else if (caller.kind() == Caller.Kind.SERVER) {
-          calls.computeIfPresent(caller.number(), (_, known) -> known.untilNext());
+          calls.computeIfPresent(caller.number(), (_, known) -> known.withoutUnreachable());
         }
       }
       default -> {}
     }
   }
 
-  private void ends(long rpc, Caller caller) {
+  private void onCallEnded(long rpc, Caller caller) {
     if (caller.kind() == Caller.Kind.SERVER) {
       calls.computeIfPresent(caller.number(), (_, known) -> known.without(rpc));
     }
   }
 
-  /** The only server to which a server has sent a request that is open; or {@link #NOBODY}. */
-  public int awaited(int server) {
-    Calls its = calls.getOrDefault(server, NONE);
-    return its.isLastAlone ? its.to : NOBODY;
+  /** The peer of the server's only outstanding RPC, or {@link #NOBODY}. */
+  public int onlyAwaitedPeer(int server) {
+    Calls open = calls.getOrDefault(server, NONE);
+    return open.isLastAlone ? open.to : NOBODY;
   }
 }

@@ -8,14 +8,14 @@ import labkit.timeline.RaftMessage;
 import labkit.timeline.RaftReply;
 import org.jspecify.annotations.Nullable;
 
-/** A request between two servers, its reply, and what was known when it was delivered. */
+/** An RPC between two servers: the request, the reply, and the receiver's state on delivery. */
 public final class RaftExchange extends RaftMessage {
 
-  /** No reply reaches the sender of a copy that the network has made. */
-  public static final int NOBODY = -1;
+  /** The {@link #senderStarts} of a network duplicate, whose reply reaches nobody. */
+  public static final int DUPLICATE = -1;
 
-  /** A message that brings no more than a few numbers is shorter. */
-  private static final int BYTES_WITHOUT_ENTRIES = 200;
+  /** A message with only a few numeric fields is smaller than this. */
+  private static final int MAX_BYTES_WITHOUT_ENTRIES = 200;
 
   /**
    * The monitors keep logs in arrays, so a wild prevLogIndex would exhaust the heap. Entries beyond
@@ -34,146 +34,139 @@ public final class RaftExchange extends RaftMessage {
   public final int from;
   public final int to;
 
-  /** The size of the request. */
   public final int bytes;
 
-  /** Whether it may change the receiver's log if it cannot be read. */
-  public final boolean mayBringEntries;
+  /** Whether the request could change the receiver's log, even if its format is unrecognized. */
+  public final boolean mayCarryEntries;
 
-  /** Whether it is an AppendEntries that tells nothing of a log, as in Lab 3A. */
-  final boolean isWithoutLog;
+  /** Whether this is an AppendEntries without log fields, as in Lab 3A. */
+  final boolean lacksLogFields;
 
-  /** How often the sender had started when it sent the request. */
-  public int senderStarts = NOBODY;
+  /** How many times the sender had started when it sent the request. */
+  public int senderStarts = DUPLICATE;
 
-  /** Until it is answered, a reply that tells nothing. */
   private RaftReply reply = NO_REPLY;
 
-  // ---- What is known since its delivery. deliveredAt is the event's number; -1 if not yet.
+  // ---- Set on delivery
 
-  public long deliveredAt = -1;
+  public long deliveredEvent = -1;
   public int receiverStarts;
   public int savesBefore;
 
-  /** The highest term in the receiver's replies before. */
-  public int termToldBefore;
+  /** The highest term that the receiver had put in a reply before this request. */
+  public int replyTermBefore;
 
-  /** {@link ServerFacts#longest} of the receiver before. */
-  int longestBefore;
+  int maxLogLengthBefore;
 
-  /** How many messages of leaders the receiver had got, including this one. */
-  public int leadersMessages;
+  /** How many requests the receiver has had from leaders, including this one. */
+  public int leaderRpcCount;
 
-  /** Of a request for a vote: the first one for the same vote that the receiver has got. */
-  public RaftExchange firstForVote = this;
+  /** For a RequestVote, the first one that the receiver got from this candidate in this term. */
+  public RaftExchange firstVoteRequest = this;
 
-  /** Why the receiver must refuse it; null if there is no known reason. */
-  public @Nullable String mustRefuse;
+  /** Why the receiver must reject the request, or null if no reason is known. */
+  public @Nullable String rejectionReason;
 
-  /** Whether it brings entries that the receiver certainly lacked. */
-  public boolean bringsNew;
+  /** Whether the request has entries that the receiver certainly lacked. */
+  public boolean hasNewEntries;
 
-  /** Whether it is a snapshot that replaces the whole log (Figure 13). */
+  /** Whether this is a snapshot that replaces the whole log (Figure 13). */
   boolean replacesLog;
 
-  /** Whether its entries end before the receiver's log did. */
+  /** Whether the request's entries end before the receiver's log did. */
   boolean endsEarly;
 
-  public boolean isAnswered;
+  public boolean hasReply;
 
-  /** Whether the reply has come back. */
-  public boolean hasArrived;
+  public boolean isReplyReceived;
 
-  /** An index where the leader had an entry of another term before, in its term; -1 if none. */
-  public int rewrites = -1;
+  /** An index at which the leader previously sent an entry with a different term, or -1. */
+  public int overwrittenIndex = -1;
 
-  /** The same with another command in an entry of the same term. */
-  public int exchanges = -1;
+  /** An index at which the leader previously sent the same term but another command, or -1. */
+  public int changedCommandIndex = -1;
 
   public RaftExchange(Event.Sent sent, RaftMessage.Kind kind) {
     super(kind, sent.request());
     this.from = sent.from().number();
     this.to = sent.to();
     bytes = sent.request().size();
-    mayBringEntries = isLeaders() || sent.request().size() > BYTES_WITHOUT_ENTRIES;
-    isWithoutLog = isHeartbeat() && before < 0 && tellsOnlyTermAndLeader(sent.request());
+    mayCarryEntries = isLeaders() || sent.request().size() > MAX_BYTES_WITHOUT_ENTRIES;
+    lacksLogFields = isHeartbeat() && before < 0 && hasOnlyTermAndLeader(sent.request());
   }
 
   public Link link() {
     return new Link(from, to);
   }
 
-  private static boolean tellsOnlyTermAndLeader(MessageJson request) {
+  private static boolean hasOnlyTermAndLeader(MessageJson request) {
     MessageFields fields = MessageFields.of(request);
     return fields.names().count() <= 2 && fields.names().allMatch(it -> fields.number(it) >= 0);
   }
 
-  /** Whether a correct receiver refuses it, having answered with a newer term (Figure 2). */
-  boolean comesTooLate() {
-    return term < termToldBefore;
+  /** Whether the receiver had already replied with a later term, and so must reject this. */
+  boolean isStale() {
+    return term < replyTermBefore;
   }
 
-  /** Whether the indices and terms of its entries are known. */
-  public boolean tellsLog() {
+  /** Whether this is an AppendEntries whose indices and terms could be read. */
+  public boolean hasKnownEntries() {
     return isAppend() && before >= 0 && before <= MAX_TRACKED_INDEX && areEntriesWhole;
   }
 
-  /** The index of the last entry that it brings or confirms; -1 if unknown. */
+  /** The last index that the request carries or confirms, or -1 if unknown. */
   @Override
   public int end() {
-    return isSnapshot() || tellsLog() ? super.end() : MessageFields.UNKNOWN;
+    return isSnapshot() || hasKnownEntries() ? super.end() : MessageFields.UNKNOWN;
   }
 
   // ---- The reply
 
-  public void answer(MessageJson json) {
+  public void setReply(MessageJson json) {
     reply = RaftReply.of(this, json);
-    isAnswered = true;
+    hasReply = true;
   }
 
   public boolean isGranted() {
     return isVote() && reply.isYes();
   }
 
-  /** Whether the vote counts for the request's term. With a later term in the reply it does not. */
-  public boolean isVoteInItsTerm() {
+  /** Whether the vote counts, which it does not if the reply has a later term. */
+  public boolean isGrantedInTerm() {
     return isGranted() && replyTerm() <= term;
   }
 
-  /** Whether the receiver accepted the leader's entries or snapshot. */
-  public boolean isTaken() {
-    return isAnswered
+  public boolean isAccepted() {
+    return hasReply
         && replyTerm() <= term
         && ((isSnapshot() && !reply.isNo()) || (isAppend() && reply.isYes()));
   }
 
-  /** Whether the receiver has acknowledged fewer entries than the message had. */
-  boolean isTakenPartly() {
+  boolean isPartlyAccepted() {
     return reply.result() == RaftReply.Result.PARTLY;
   }
 
   /** Whether the reply has a readable voteGranted or success. */
-  public boolean tellsResult() {
+  public boolean hasReadableResult() {
     return reply.tellsResult();
   }
 
-  /** Whether the entries were refused for another reason than an outdated term. */
-  public boolean isRefusedInItsTerm() {
+  /** Whether the entries were rejected for a reason other than a stale term. */
+  public boolean isRejectedInTerm() {
     return isAppend() && reply.isNo() && replyTerm() <= term;
   }
 
-  /** Whether it changed nothing, because the receiver was in a later term. */
-  boolean isRefusedAsOutdated() {
+  boolean isRejectedAsStale() {
     return isAppend() && reply.isNo() && replyTerm() > term;
   }
 
-  /** The term in the reply; -1 if it has none. */
+  /** The term in the reply, or -1 if it has none. */
   public int replyTerm() {
     return reply.term();
   }
 
-  /** An upper limit for the last index that the reply tells of the receiver's log; -1 if none. */
-  int mostTold() {
+  /** An upper bound on any log index that the reply reports, or -1 if it reports none. */
+  int maxIndexInReply() {
     return reply.mostTold();
   }
 }

@@ -5,20 +5,19 @@ import labkit.events.ServerId;
 import labkit.timeline.MessageFields;
 
 /**
- * What a server has saved. Term and vote are known only if the state is JSON that begins with them.
+ * A server's persisted state. Term and vote are known only if it is JSON that starts with them.
  *
- * @param term -1 if it is unknown
- * @param vote the {@link ServerId} of the server that has its vote
+ * @param term -1 if unknown
+ * @param vote the {@link ServerId} of the candidate that it voted for
  */
 public record SavedState(int term, int vote, int stateBytes, int snapshotBytes) {
 
-  /** The vote for nobody, and one that cannot be read. */
   public static final int NOBODY = -1;
 
   public static final int UNKNOWN_VOTE = -2;
 
-  /** By so much a state may become shorter if only its term and vote change. */
-  public static final int FEW_BYTES = 8;
+  /** How much the state can shrink when only the term and the vote change. */
+  public static final int TERM_AND_VOTE_BYTES = 8;
 
   static final SavedState NONE = new SavedState(MessageFields.UNKNOWN, UNKNOWN_VOTE, 0, 0);
 
@@ -34,7 +33,7 @@ public record SavedState(int term, int vote, int stateBytes, int snapshotBytes) 
         saved.snapshotBytes());
   }
 
-  /** Servers know each other by their numbers in the group. */
+  /** Converts votedFor, an index within the group, to a server ID. */
   private static int vote(MessageFields fields, String name, int group) {
     if (fields.text(name).orElse("").equals("-1")) {
       return NOBODY;

@@ -14,225 +14,217 @@ import labkit.timeline.SavedSnapshot;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What is known for sure about a server. A reply is recorded only after its handler has released
- * the lock, so its contents were true at some time since the delivery of the request.
+ * What is certain about a server. Only {@link FactsUpdater} can change it.
+ *
+ * <p>A reply is recorded after its handler has released the lock, so it shows only what was true at
+ * some point since the request was delivered.
  */
 public final class ServerFacts {
 
-  /** Its {@link ServerId}. */
+  /** The {@link ServerId}. */
   public final int id;
 
   // ---- Starts and crashes
 
-  /** How often it has started. */
+  /** How many times the server has started. */
   public int starts;
 
   public boolean isUp;
 
-  /** The events of its last start and its last crash, and the time of that start. */
-  public long startedAt = -1;
+  public long startEvent = -1;
 
-  public long crashedAt = -1;
+  public long crashEvent = -1;
   public long startedNanos;
 
-  /** The first event of a leader's entries that it has accepted since its start; -1 if none. */
-  public long acceptedAt = -1;
+  /** The first event since its start in which it accepted a leader's entries, or -1. */
+  public long firstAcceptEvent = -1;
 
   // ---- Terms
 
-  /** The highest term in its messages: ever, before its last start, and in replies since then. */
-  public int termShown;
+  /** The highest term in any message that the server has sent. */
+  public int maxTerm;
 
   public int termBeforeStart;
-  int termAnswered;
+  int maxReplyTerm;
 
-  /** The terms for which it has asked for votes since its start. */
-  public final Set<Integer> campaigns = new HashSet<>();
+  public final Set<Integer> campaignTerms = new HashSet<>();
 
-  /** By term: the servers whose votes have reached it. */
+  /** By term, the servers whose votes it has received. */
   final Map<Integer, Set<Integer>> votes = new HashMap<>();
 
-  /** By candidate and term: the first request for its vote, also before a restart. */
+  /** The first RequestVote that it got from each candidate in each term. Survives restarts. */
   final Map<ServerTerm, RaftExchange> voteRequests = new HashMap<>();
 
-  /** The last vote that arrived too late for its election; null if none did. */
+  /** The last vote that arrived after its election was over, if any. */
   public @Nullable LateVote lateVote;
 
-  // ---- What it saves
+  // ---- Persistent state
 
-  /** The number of saves, and of those before its last start. */
+  /** How many times the server has persisted its state. */
   public int saves;
 
   public int savesBeforeStart;
 
-  /** The number of saves that certainly came before its last message with a term. */
-  int savesWhenShown;
+  /** How many saves certainly preceded its last message that carried a term. */
+  int savesAtLastMessage;
 
-  /**
-   * Whether its disk may have had a newer term at its start than its messages showed, because it
-   * had just begun an election.
-   */
-  public boolean mayHaveSavedMore;
+  /** Whether it may have restarted with a term that it had persisted but not yet sent. */
+  public boolean mayHaveUnseenTerm;
 
-  /**
-   * The number of saves when it last acknowledged entries and had saved nothing since they came.
-   */
-  int savesWhenUnsaved = -1;
+  /** The save count when it last acknowledged entries without persisting them first. */
+  int savesAtUnpersistedAck = -1;
 
-  /** Whether its last crash may have cost it entries that it had acknowledged. */
+  /** Whether its last crash may have lost entries that it had acknowledged. */
   private boolean mayHaveLostEntries;
 
-  /** The sizes of the state and of the snapshot that it found at its start; 0 if none. */
-  private int foundBytes;
+  private int restoredStateBytes;
 
-  private int foundSnapshotBytes;
+  private int restoredSnapshotBytes;
 
-  /** What it has saved last, and what before that. */
   public SavedState saved = SavedState.NONE;
 
   public SavedState savedBefore = SavedState.NONE;
 
-  /** By term: the number of saves when it first heard of the term since its start. */
-  public final Map<Integer, Integer> savesWhenHeard = new HashMap<>();
+  /** By term, the save count when it first saw that term since its start. */
+  public final Map<Integer, Integer> savesWhenTermSeen = new HashMap<>();
 
-  // ---- Its log
+  // ---- Log
 
   public final KnownLog log = new KnownLog();
 
-  /** Requests of leaders that were delivered and are not answered yet. */
+  /** Requests from leaders that it has received but not yet answered. */
   public final Set<RaftExchange> pending = new LinkedHashSet<>();
 
-  /** The last snapshot that a leader has sent it; null if none did. */
+  /** The last InstallSnapshot that it received, if any. */
   public @Nullable RaftExchange lastSnapshot;
 
-  /** The number of messages from leaders, and the highest term of any. */
-  public int leadersMessages;
+  /** How many requests it has received from leaders. */
+  public int leaderRpcCount;
 
-  public int leadersTerm;
+  public int maxLeaderTerm;
 
-  /** The highest term of which a leader has sent it entries, and the last one of that term. */
-  int ownTerm;
+  /** The newest entry that it received from the leader that created the entry. */
+  int newestEntryTerm;
 
-  int ownLast;
+  int newestEntryIndex;
 
-  /** An upper limit for the length of its log; valid only if isLongestKnown. */
-  public int longest;
+  /** An upper bound on the length of its log, valid only if {@link #isLogLengthBounded}. */
+  public int maxLogLength;
 
-  public boolean isLongestKnown = true;
-  int longestOfTerm;
+  public boolean isLogLengthBounded = true;
+  int maxLogLengthTerm;
 
   /**
-   * What was known of its log before this event may not be what it has, if it is faulty: it has
-   * taken a message that ended before its log did. The rest must stay, or go if there was a
-   * conflict.
+   * The event after it last accepted a short append, or -1. A short append is an AppendEntries that
+   * ends before the log does. A buggy server truncates its log there, even without a conflict.
    */
-  public long inDoubtBefore = -1;
+  public long shortAppendEvent = -1;
 
-  /** The last index of that message. */
-  public int inDoubtFrom;
+  /** The last index in that short append. */
+  public int shortAppendEnd;
 
-  // ---- What it may regard as committed, and what it has applied
+  // ---- Committed and applied entries
 
-  /** The last entry that it may regard as committed. */
-  public int justified;
+  /** The highest commit index that the requests it has answered allow. */
+  public int legalCommitIndex;
 
-  public final AnnouncedCommits followed = new AnnouncedCommits();
+  public final AnnouncedCommits announcedCommits = new AnnouncedCommits();
 
-  /** The last entry that any snapshot of a leader covers. */
-  public int covered;
+  /** The highest index covered by any snapshot that it has received. */
+  public int maxSnapshotReceived;
 
-  /** The last entry that it has applied since its start, and ever. */
-  public int applied;
+  /** The last index that it has applied since its start. */
+  public int lastApplied;
 
-  public int appliedEver;
+  public int maxApplied;
 
-  /** The last entry that it has applied, or that the snapshot covers with which it has started. */
-  private int reached;
+  /** The last index that it has applied, or else the end of the snapshot that it started from. */
+  private int serviceIndex;
 
-  /** What its newest saved snapshot covers, as far as that is certain. */
   public final SavedSnapshot snapshot = new SavedSnapshot();
 
-  // ---- As a leader
+  // ---- Leader state
 
-  /** The last term that it has led since its start. */
-  public Leadership leads = new Leadership(-1);
+  /** Its latest leadership since its start. */
+  public Leadership leadership = new Leadership(-1);
 
-  /** By follower: the last entry that it has sent to it since its start. */
-  public final Map<Integer, Integer> offered = new HashMap<>();
+  /** By follower, the highest index sent since its start. */
+  public final Map<Integer, Integer> lastSentTo = new HashMap<>();
 
-  /** A vote of an earlier term that arrived in a later one. */
-  public record LateVote(int voter, int term, int cameIn) {}
+  public record LateVote(int voter, int term, int arrivalTerm) {}
 
   ServerFacts(int id) {
     this.id = id;
   }
 
-  void started(long event, long nanos) {
+  void onStarted(long event, long nanos) {
     starts++;
-    startedAt = event;
+    startEvent = event;
     startedNanos = nanos;
     isUp = true;
-    termBeforeStart = termShown;
-    termAnswered = 0;
-    campaigns.clear();
+    termBeforeStart = maxTerm;
+    maxReplyTerm = 0;
+    campaignTerms.clear();
     savesBeforeStart = saves;
-    mayHaveSavedMore = saves > savesWhenShown;
-    justified = Math.max(justified, covered); // may have saved that snapshot
-    savesWhenHeard.clear();
-    foundBytes = 0;
-    foundSnapshotBytes = 0;
+    mayHaveUnseenTerm = saves > savesAtLastMessage;
+    legalCommitIndex =
+        Math.max(legalCommitIndex, maxSnapshotReceived); // it may have persisted that snapshot
+    savesWhenTermSeen.clear();
+    restoredStateBytes = 0;
+    restoredSnapshotBytes = 0;
     pending.clear();
-    followed.forget();
-    applied = 0;
-    reached = snapshot.index();
+    announcedCommits.clear();
+    lastApplied = 0;
+    serviceIndex = snapshot.index();
     snapshot.started();
-    acceptedAt = -1;
-    leads = new Leadership(-1);
-    offered.clear();
+    firstAcceptEvent = -1;
+    leadership = new Leadership(-1);
+    lastSentTo.clear();
   }
 
-  void crashed(long event) {
-    justified = justifiedByNow(); // it may have taken and saved what it did not answer
-    mayHaveLostEntries = saves == savesWhenUnsaved;
+  void onCrashed(long event) {
+    legalCommitIndex =
+        maxLegalCommitIndex(); // it may have persisted requests that it never answered
+    mayHaveLostEntries = saves == savesAtUnpersistedAck;
     isUp = false;
-    crashedAt = event;
-    log.forgetOwn();
+    crashEvent = event;
+    log.forgetUnacknowledged();
   }
 
-  /** Whether no message has brought it this entry, which the leader of the term has made. */
-  boolean lacksOwn(int term, int index) {
-    return index > covered && (term > ownTerm || (term == ownTerm && index > ownLast));
+  /** Whether no request has delivered this entry, which the given term's leader created. */
+  boolean neverReceived(int term, int index) {
+    return index > maxSnapshotReceived
+        && (term > newestEntryTerm || (term == newestEntryTerm && index > newestEntryIndex));
+  }
+
+  /** Whether it stopped applying at the end of a short append, and so probably truncated there. */
+  public boolean isStalledAfterShortAppend() {
+    return shortAppendEvent >= 0 && shortAppendEnd == lastApplied && log.last() > lastApplied;
+  }
+
+  public void onStateRestored(Event.Found found) {
+    restoredStateBytes = found.stateBytes();
+    restoredSnapshotBytes = found.snapshotBytes();
+  }
+
+  public boolean hasRestoredSnapshot() {
+    return restoredSnapshotBytes != 0;
   }
 
   /**
-   * Whether it has applied no more than a message brought that ended before its log did: it has
-   * probably removed the rest, which it had acknowledged.
-   */
-  public boolean hasStoppedAfterOldMessage() {
-    return inDoubtBefore >= 0 && inDoubtFrom == applied && log.last() > applied;
-  }
-
-  public void found(Event.Found found) {
-    foundBytes = found.stateBytes();
-    foundSnapshotBytes = found.snapshotBytes();
-  }
-
-  public boolean hasFoundSnapshot() {
-    return foundSnapshotBytes != 0;
-  }
-
-  /**
-   * Whether it certainly still has the log that it had before its last restart: it had saved what
-   * it had acknowledged, and has saved a state since that is no smaller.
+   * Whether its log certainly survived its last restart: it had persisted everything that it
+   * acknowledged, and has since persisted a state that is no smaller.
    */
   public boolean hasKeptItsLog() {
     int savedBytes = saves > savesBeforeStart ? saved.stateBytes() : 0;
-    return !mayHaveLostEntries && foundBytes > 0 && savedBytes + SavedState.FEW_BYTES >= foundBytes;
+    return !mayHaveLostEntries
+        && restoredStateBytes > 0
+        && savedBytes + SavedState.TERM_AND_VOTE_BYTES >= restoredStateBytes;
   }
 
-  /** The highest index that a snapshot on its disk can cover, its own or a leader's. */
-  public int reachedEver() {
-    return Math.max(appliedEver, covered);
+  /** The highest index that its own snapshot or a leader's could cover. */
+  public int maxSnapshotIndex() {
+    return Math.max(maxApplied, maxSnapshotReceived);
   }
 
   public boolean isRestarted() {
@@ -240,83 +232,79 @@ public final class ServerFacts {
   }
 
   /** The servers that have voted for it in a term, including itself. */
-  public Set<Integer> votesWithItsOwn(int term) {
+  public Set<Integer> voters(int term) {
     Set<Integer> all = new TreeSet<>(votes.getOrDefault(term, Set.of()));
     all.add(id);
     return all;
   }
 
-  /** Whether a request that it sends is the first of an election. */
-  public boolean beginsElection(RaftExchange rpc) {
-    return rpc.isVote() && !campaigns.contains(rpc.term);
+  /** Whether this request, which the server is sending, starts an election. */
+  public boolean isNewElection(RaftExchange rpc) {
+    return rpc.isVote() && !campaignTerms.contains(rpc.term);
   }
 
-  /** It leads a term, perhaps since earlier. */
-  public void beginsToLead(int term) {
-    if (term > leads.term) {
-      leads = new Leadership(term);
+  /** Does nothing if it already leads this term or a later one. */
+  public void becomeLeader(int term) {
+    if (term > leadership.term) {
+      leadership = new Leadership(term);
     }
   }
 
-  /** Whether it has led the last term that its messages show. */
+  /** Whether it has been the leader of {@link #maxTerm}. */
   public boolean isLeader() {
-    return leads.term == termShown;
+    return leadership.term == maxTerm;
   }
 
-  public void applies(int index) {
-    if (applied == 0) {
+  public void onApplied(int index) {
+    if (lastApplied == 0) {
       snapshot.isFollowedBy(index);
     }
-    reaches(index);
+    advanceTo(index);
   }
 
-  public void appliesSnapshot(int end) {
+  public void onSnapshotApplied(int end) {
     snapshot.installed(end);
-    reaches(end);
+    advanceTo(end);
   }
 
-  /** The server has applied everything up to {@code index}. */
-  void reaches(int index) {
-    applied = index;
-    reached = index;
-    appliedEver = Math.max(appliedEver, index);
-    justified = Math.max(justified, index);
+  void advanceTo(int index) {
+    lastApplied = index;
+    serviceIndex = index;
+    maxApplied = Math.max(maxApplied, index);
+    legalCommitIndex = Math.max(legalCommitIndex, index);
   }
 
-  /** It saves its state. See {@link SavedSnapshot#saved} for {@code made}. */
-  public void saved(Event.Saved event, Map<Integer, Integer> made) {
+  public void onSaved(Event.Saved event, Map<Integer, Integer> snapshotIndexBySize) {
     saves++;
     savedBefore = saved;
     saved = SavedState.of(event);
-    snapshot.saved(event, reached, made);
+    snapshot.saved(event, serviceIndex, snapshotIndexBySize);
   }
 
-  /** The end of the last snapshot that a leader has sent it and that it had to install; or 0. */
-  public int installed() {
-    return lastSnapshot != null && lastSnapshot.bringsNew ? lastSnapshot.last : 0;
+  /** The last index of {@link #lastSnapshot} if the server had to install it, or else 0. */
+  public int installedIndex() {
+    return lastSnapshot != null && lastSnapshot.hasNewEntries ? lastSnapshot.last : 0;
   }
 
-  /** Whether that snapshot has come since its start. */
-  public boolean isInstalledNow() {
+  public boolean isInstalledSinceStart() {
     return lastSnapshot != null && lastSnapshot.receiverStarts == starts;
   }
 
-  /** It has accepted a leader's entries, and learned which are committed. */
-  void accepts(RaftExchange append) {
-    justified = Math.max(justified, followed.accepts(append));
+  void onAppendAccepted(RaftExchange append) {
+    legalCommitIndex = Math.max(legalCommitIndex, announcedCommits.accept(append));
   }
 
-  /** The last entry that it may regard as committed if it has accepted all pending requests. */
-  public int justifiedByNow() {
-    int most = justified;
+  /** The highest commit index that it may have, assuming that it accepts all pending requests. */
+  public int maxLegalCommitIndex() {
+    int max = legalCommitIndex;
     for (RaftExchange rpc : pending) {
       if (rpc.isSnapshot()) {
-        most = Math.max(most, rpc.last < 0 ? Integer.MAX_VALUE : rpc.last);
+        max = Math.max(max, rpc.last < 0 ? Integer.MAX_VALUE : rpc.last);
       }
     }
     List<RaftExchange> appends =
-        pending.stream().filter(rpc -> rpc.isAppend() && !rpc.comesTooLate()).toList();
-    return Math.max(most, followed.committedWith(appends));
+        pending.stream().filter(rpc -> rpc.isAppend() && !rpc.isStale()).toList();
+    return Math.max(max, announcedCommits.commitIndexWith(appends));
   }
 
   @Override

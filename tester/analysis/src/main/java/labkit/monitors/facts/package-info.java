@@ -1,12 +1,10 @@
 /**
- * What the events of a run prove about its servers, and what all monitors share.
+ * The facts that a run's events prove about its servers, and the base class of the monitors.
  *
- * <p>Read first: {@link labkit.monitors.facts.Monitor} is the base class of each rule; {@link
- * labkit.monitors.facts.ClusterFacts} and {@link labkit.monitors.facts.ServerFacts} are what it
- * knows, {@link labkit.monitors.facts.RaftExchange} and {@link
- * labkit.monitors.facts.ClientExchange} the requests with their replies; {@link
- * labkit.monitors.facts.FoundViolations} keeps the {@link labkit.monitors.facts.Evidence} that it
- * reports.
+ * <p>Start with {@link labkit.monitors.facts.Monitor} and {@link labkit.monitors.facts.Listener}.
+ * Monitors read {@link labkit.monitors.facts.ClusterFacts} and {@link
+ * labkit.monitors.facts.ServerFacts}, which only {@link labkit.monitors.facts.FactsUpdater} can
+ * change, and report {@link labkit.monitors.facts.Evidence}.
  */
 @NullMarked
 package labkit.monitors.facts;

@@ -8,7 +8,7 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 
-/** The texts by which the test compares commands of servers that are processes. */
+/** The text by which commands are compared across processes. */
 class CommandReaderTest {
 
   private record Install(Map<String, Integer> data, byte[] more) {}
@@ -18,7 +18,7 @@ class CommandReaderTest {
   }
 
   @Test
-  void theOrderOfAMapDoesNotMatter() {
+  void ignoresMapOrder() {
     Map<String, Integer> other = new LinkedHashMap<>(Map.of("b", 2));
     other.put("a", 1);
     assertThat(text(new Install(new HashMap<>(Map.of("a", 1, "b", 2)), new byte[] {7})))
@@ -27,7 +27,7 @@ class CommandReaderTest {
   }
 
   @Test
-  void whatIsOfTheJdkAndHasNoKnownPartsIsNotRead() {
+  void treatsUnknownJdkClassesAsUnreadable() {
     assertThat(text(List.of(new StringBuilder("x")))).isEqualTo("unreadable");
   }
 }

@@ -13,7 +13,7 @@ class KvOperationTest {
 
   @ParameterizedTest
   @ValueSource(longs = {0, 7, 4_294_967_297L, Long.MAX_VALUE})
-  void aRequestHasItsVersionWhateverItsSize(long version) {
+  void parsesVersionsOfAnySize(long version) {
     String request = "{\"key\":\"k\",\"value\":\"v\",\"version\":%d}".formatted(version);
     Event.Sent sent =
         new Event.Sent(

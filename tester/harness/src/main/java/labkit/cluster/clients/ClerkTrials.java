@@ -25,51 +25,50 @@ public final class ClerkTrials {
 
   private static final String MINE = "mine";
 
-  /** What the key of a Put is like. */
-  private enum Key {
-    HAS_THE_VERSION,
-    HAS_ANOTHER_VERSION,
-    IS_MISSING,
-    /** The Put names version 0. */
-    IS_TO_BE_CREATED
+  private enum KeyState {
+    MATCHING_VERSION,
+    WRONG_VERSION,
+    MISSING,
+    /** The key is missing, and the Put creates it with version 0. */
+    NEW
   }
 
-  /** What another client does before the clerk asks again. */
-  private enum Other {
+  /** What another client does before the clerk retries. */
+  private enum Interference {
     NOTHING,
     PUT,
     /** It puts the same value. */
     SAME_PUT
   }
 
-  private record Case(Key key, Other other, List<Loss> losses) {
+  private record Case(KeyState key, Interference interference, List<Loss> losses) {
 
-    static Case of(Key key, Loss... losses) {
-      return new Case(key, Other.NOTHING, List.of(losses));
+    static Case of(KeyState key, Loss... losses) {
+      return new Case(key, Interference.NOTHING, List.of(losses));
     }
   }
 
   private static final List<Case> PUTS =
       List.of(
-          Case.of(Key.HAS_THE_VERSION),
-          Case.of(Key.HAS_ANOTHER_VERSION),
-          Case.of(Key.IS_MISSING),
-          Case.of(Key.HAS_THE_VERSION, REQUEST),
-          Case.of(Key.HAS_THE_VERSION, REPLY),
-          Case.of(Key.IS_TO_BE_CREATED, REPLY),
-          Case.of(Key.HAS_THE_VERSION, REPLY, REQUEST, REPLY),
-          Case.of(Key.HAS_THE_VERSION, REQUEST, REQUEST, REQUEST, REQUEST, REQUEST),
-          Case.of(Key.HAS_ANOTHER_VERSION, REPLY),
-          Case.of(Key.IS_MISSING, REQUEST),
-          new Case(Key.HAS_THE_VERSION, Other.PUT, List.of(REQUEST)),
-          new Case(Key.HAS_THE_VERSION, Other.PUT, List.of(REPLY)),
-          new Case(Key.HAS_THE_VERSION, Other.SAME_PUT, List.of(REQUEST)),
-          new Case(Key.IS_TO_BE_CREATED, Other.SAME_PUT, List.of(REQUEST)),
-          // The doubts of earlier Puts are none about this one.
-          Case.of(Key.HAS_ANOTHER_VERSION),
-          Case.of(Key.IS_MISSING));
+          Case.of(KeyState.MATCHING_VERSION),
+          Case.of(KeyState.WRONG_VERSION),
+          Case.of(KeyState.MISSING),
+          Case.of(KeyState.MATCHING_VERSION, REQUEST),
+          Case.of(KeyState.MATCHING_VERSION, REPLY),
+          Case.of(KeyState.NEW, REPLY),
+          Case.of(KeyState.MATCHING_VERSION, REPLY, REQUEST, REPLY),
+          Case.of(KeyState.MATCHING_VERSION, REQUEST, REQUEST, REQUEST, REQUEST, REQUEST),
+          Case.of(KeyState.WRONG_VERSION, REPLY),
+          Case.of(KeyState.MISSING, REQUEST),
+          new Case(KeyState.MATCHING_VERSION, Interference.PUT, List.of(REQUEST)),
+          new Case(KeyState.MATCHING_VERSION, Interference.PUT, List.of(REPLY)),
+          new Case(KeyState.MATCHING_VERSION, Interference.SAME_PUT, List.of(REQUEST)),
+          new Case(KeyState.NEW, Interference.SAME_PUT, List.of(REQUEST)),
+          // Retries of earlier Puts must not turn these results into ErrMaybe.
+          Case.of(KeyState.WRONG_VERSION),
+          Case.of(KeyState.MISSING));
 
-  private static final List<List<Loss>> LOSSES_OF_GETS =
+  private static final List<List<Loss>> GET_LOSSES =
       List.of(
           List.of(),
           List.of(REQUEST),
@@ -103,54 +102,54 @@ public final class ClerkTrials {
    * @param afterEach runs after each Put
    */
   public void checkPuts(Runnable afterEach) {
-    for (Case each : PUTS) {
-      while (!isPutRight(each)) {
-        // Another server has become the leader.
+    for (Case trial : PUTS) {
+      while (!tryPut(trial)) {
+        // The leader changed, so repeat the trial.
       }
       afterEach.run();
     }
   }
 
-  /** Returns false if it proves nothing. */
-  private boolean isPutRight(Case each) {
+  /** Checks one Put. Returns false if a leader change made the trial inconclusive. */
+  private boolean tryPut(Case trial) {
     int before = term.getAsInt();
-    KvInput.Put put = prepare(each.key);
+    KvInput.Put put = prepare(trial.key);
     AtomicBoolean isExecuted = new AtomicBoolean();
-    losses.begin(each.losses, () -> interfere(each.other, put, isExecuted));
+    losses.begin(trial.losses, () -> interfere(trial.interference, put, isExecuted));
     Err err = clerk.put(put.key(), put.value(), put.version());
     boolean isAnswered = losses.replies() > 0;
     losses.end();
     boolean hasRetried = err == Err.ErrMaybe ? losses.hasRetried() : losses.requests() > 1;
     int requests = losses.requests();
-    if (each.other == Other.NOTHING) {
+    if (trial.interference == Interference.NOTHING) {
       isExecuted.set(isExecuted(put));
     }
-    Set<Err> right = right(each, isExecuted.get(), hasRetried);
+    Set<Err> allowedResults = allowedResults(trial, isExecuted.get(), hasRetried);
     if (term.getAsInt() != before) {
       return false;
     }
     String shown = RecordedStore.shown(put);
     expect(isAnswered, "%s returned %s before the clerk had received a reply", shown, err);
     expect(
-        right.contains(err),
+        allowedResults.contains(err),
         "%s %s; %s; the clerk returned %s, expected %s",
         shown,
         isExecuted.get() ? "was executed" : "was not executed",
-        shown(each.losses, requests),
+        describeLosses(trial.losses, requests),
         err,
-        right.stream().map(Err::name).collect(Collectors.joining(" or ")));
+        allowedResults.stream().map(Err::name).collect(Collectors.joining(" or ")));
     return true;
   }
 
   /**
-   * Makes the key of a Put, and lets the clerk find the leader. Nothing can be said about Puts if a
-   * Get does not find what is there.
+   * Sets up the Put's key. A Get lets the clerk find the leader, and confirms that Gets work, which
+   * the check depends on.
    */
-  private KvInput.Put prepare(Key what) {
+  private KvInput.Put prepare(KeyState what) {
     String key = "k" + keys++;
-    boolean exists = what == Key.HAS_THE_VERSION || what == Key.HAS_ANOTHER_VERSION;
+    boolean exists = what == KeyState.MATCHING_VERSION || what == KeyState.WRONG_VERSION;
     long version = exists ? other.putAtLeastOnce(key, "old", 0) : 0;
-    boolean fits = what == Key.HAS_THE_VERSION || what == Key.IS_TO_BE_CREATED;
+    boolean fits = what == KeyState.MATCHING_VERSION || what == KeyState.NEW;
     checkGet(
         key,
         exists ? new GetReply("old", version, Err.OK) : new GetReply("", 0, Err.ErrNoKey),
@@ -158,11 +157,11 @@ public final class ClerkTrials {
     return new KvInput.Put(key, MINE, fits ? version : version + 1);
   }
 
-  private void interfere(Other what, KvInput.Put put, AtomicBoolean isExecuted) {
-    if (what != Other.NOTHING) {
+  private void interfere(Interference what, KvInput.Put put, AtomicBoolean isExecuted) {
+    if (what != Interference.NOTHING) {
       isExecuted.set(isExecuted(put));
       long version = isExecuted.get() ? put.version() + 1 : put.version();
-      other.put(put.key(), what == Other.SAME_PUT ? MINE : "other", version);
+      other.put(put.key(), what == Interference.SAME_PUT ? MINE : "other", version);
     }
   }
 
@@ -171,18 +170,18 @@ public final class ClerkTrials {
     return found.version() == put.version() + 1 && found.value().equals(MINE);
   }
 
-  /** The clerk may always return the truth, and ErrMaybe if a retry can have been rejected. */
-  private Set<Err> right(Case each, boolean isExecuted, boolean hasRetried) {
+  /** The true outcome is always allowed, and so is ErrMaybe if a retry may have been rejected. */
+  private Set<Err> allowedResults(Case trial, boolean isExecuted, boolean hasRetried) {
     if (isExecuted) {
       return hasRetried && losses.isReplyMissed()
           ? EnumSet.of(Err.OK, Err.ErrMaybe)
           : EnumSet.of(Err.OK);
     }
-    Err truth = each.key == Key.IS_MISSING ? Err.ErrNoKey : Err.ErrVersion;
-    return hasRetried ? EnumSet.of(truth, Err.ErrMaybe) : EnumSet.of(truth);
+    Err actualError = trial.key == KeyState.MISSING ? Err.ErrNoKey : Err.ErrVersion;
+    return hasRetried ? EnumSet.of(actualError, Err.ErrMaybe) : EnumSet.of(actualError);
   }
 
-  private static String shown(List<Loss> losses, int requests) {
+  private static String describeLosses(List<Loss> losses, int requests) {
     if (losses.isEmpty()) {
       return "no messages were lost, and the clerk sent "
           + Counted.of(requests, "request", "requests");
@@ -197,9 +196,9 @@ public final class ClerkTrials {
   public void checkGets() {
     String key = "k" + keys++;
     GetReply missing = new GetReply("", 0, Err.ErrNoKey);
-    LOSSES_OF_GETS.forEach(lost -> checkGet(key, missing, lost));
-    GetReply there = new GetReply("found", other.putAtLeastOnce(key, "found", 0), Err.OK);
-    LOSSES_OF_GETS.forEach(lost -> checkGet(key, there, lost));
+    GET_LOSSES.forEach(lost -> checkGet(key, missing, lost));
+    GetReply present = new GetReply("found", other.putAtLeastOnce(key, "found", 0), Err.OK);
+    GET_LOSSES.forEach(lost -> checkGet(key, present, lost));
   }
 
   private void checkGet(String key, GetReply expected, List<Loss> lost) {
@@ -215,7 +214,7 @@ public final class ClerkTrials {
         reply.err() == expected.err() && (reply.err() != Err.OK || reply.equals(expected)),
         "Get(\"%s\"): %s; the clerk returned %s, expected %s",
         key,
-        shown(lost, losses.requests()),
+        describeLosses(lost, losses.requests()),
         RecordedStore.shown(reply),
         RecordedStore.shown(expected));
   }

@@ -21,12 +21,7 @@ import labkit.cluster.environment.ClientPace;
  */
 public final class PutLoop implements ClientLoop<RecordedStore> {
 
-  /**
-   * The value that a client puts.
-   *
-   * @param id the client
-   * @param v the version that it put over
-   */
+  /** The value that a client puts: its ID and the version that it is overwriting. */
   private record Entry(int id, long v) {
 
     String toJson() {
@@ -57,23 +52,18 @@ public final class PutLoop implements ClientLoop<RecordedStore> {
     PutCounts counts = PutCounts.NONE;
     while (!stop.get()) {
       String key = keys.get(random.nextInt(keys.size()));
-      Outcome outcome = onePut(clerk, mine, key, versions.getOrDefault(key, 0L));
+      Outcome outcome = putOnce(clerk, mine, key, versions.getOrDefault(key, 0L));
       versions.put(key, outcome.version);
       counts = counts.plus(outcome.err);
     }
     return counts;
   }
 
-  /**
-   * How a Put ended.
-   *
-   * @param err OK or ErrMaybe
-   * @param version what the key has now, as far as the client knows
-   */
+  /** A Put's result, OK or ErrMaybe, and the key's latest version as seen by the client. */
   private record Outcome(Err err, long version) {}
 
-  /** Puts until a Put has been executed, or may have been. */
-  private static Outcome onePut(RecordedStore clerk, ClientPace pace, String key, long version)
+  /** Retries until a Put has been executed, or may have been. */
+  private static Outcome putOnce(RecordedStore clerk, ClientPace pace, String key, long version)
       throws InterruptedException {
     while (true) {
       pace.awaitTurn();
@@ -84,12 +74,12 @@ public final class PutLoop implements ClientLoop<RecordedStore> {
         throw clerk.wrongError(err, put);
       }
       GetReply now = clerk.get(key);
-      if (now.err() != Err.OK && err != Err.ErrMaybe) { // else the first Put may not be executed
+      if (now.err() != Err.OK && err != Err.ErrMaybe) { // after ErrMaybe, the key may not exist
         String get = RecordedStore.shown(new KvInput.Get(key));
         throw clerk.wrongError(now.err(), "%s after %s: %s".formatted(get, put, err));
       }
       if (err == Err.OK && now.version() == version + 1) {
-        checkMine(clerk, key, now, mine);
+        checkValue(clerk, key, now, mine);
       }
       version = now.err() == Err.OK ? now.version() : 0;
       if (err != Err.ErrVersion) {
@@ -98,7 +88,7 @@ public final class PutLoop implements ClientLoop<RecordedStore> {
     }
   }
 
-  private static void checkMine(RecordedStore clerk, String key, GetReply now, String mine) {
+  private static void checkValue(RecordedStore clerk, String key, GetReply now, String mine) {
     if (!now.value().equals(mine)) {
       CheckFailedError.fatal(
           "Wrong value: Get(\"%s\") of client %d returned %s, expected \"%s\"",

@@ -21,28 +21,27 @@ import labkit.events.OperationText;
  */
 public final class RecordedLocks {
 
-  /** The clerks' operations are numbered from 0. */
+  /** Avoids the clerks' operation numbers, which start at 0. */
   private static final int FIRST_OPERATION = 1_000_000;
 
-  /** Even a client that waits twice as long each time tries again within this time. */
-  private static final Duration PATIENCE = Duration.ofSeconds(30);
+  /** Long enough even for a client that uses exponential backoff. */
+  private static final Duration TIMEOUT = Duration.ofSeconds(30);
 
-  private static final Duration LOOKS_PERIOD = Duration.ofSeconds(1);
+  private static final Duration CHECK_INTERVAL = Duration.ofSeconds(1);
 
   private final TestRun run;
   private final DistributedLock.Factory factory;
   private final AtomicInteger operations = new AtomicInteger(FIRST_OPERATION);
 
-  /** By name; guarded by this. */
+  /** Keyed by lock name. Guarded by this. */
   private final Map<String, State> states = new HashMap<>();
 
-  /** A lock as the test sees it. */
   private static final class State {
     private int holder = -1;
     private final Set<Integer> waiting = new HashSet<>();
     private long idleSince = System.nanoTime();
 
-    /** By client: since when it is in release(). */
+    /** By client, when it entered release(). */
     private final Map<Integer, Long> releasing = new TreeMap<>();
   }
 
@@ -78,23 +77,23 @@ public final class RecordedLocks {
 
     @Override
     public void acquire() {
-      int operation = called(OperationText.acquire(name));
-      waits(name, client);
+      int operation = recordCall(OperationText.acquire(name));
+      onAcquireCalled(name, client);
       lock.acquire();
       run.events().add(new Event.Returned(operation, Event.Answer.DONE, OperationText.HAS_LOCK));
-      has(name, client);
+      onAcquired(name, client);
     }
 
     @Override
     public void release() {
-      int operation = called(OperationText.release(name));
-      releases(name, client);
+      int operation = recordCall(OperationText.release(name));
+      onReleaseCalled(name, client);
       lock.release();
-      hasReleased(name, client);
+      onReleased(name, client);
       run.events().add(new Event.Returned(operation, Event.Answer.DONE, "done"));
     }
 
-    private int called(String what) {
+    private int recordCall(String what) {
       int operation = operations.getAndIncrement();
       run.events().add(new Event.Called(client, operation, "", what));
       return operation;
@@ -105,7 +104,7 @@ public final class RecordedLocks {
     return states.computeIfAbsent(name, _ -> new State());
   }
 
-  private synchronized void waits(String name, int client) {
+  private synchronized void onAcquireCalled(String name, int client) {
     State lock = state(name);
     if (lock.waiting.isEmpty()) {
       lock.idleSince = System.nanoTime();
@@ -113,7 +112,7 @@ public final class RecordedLocks {
     lock.waiting.add(client);
   }
 
-  private synchronized void has(String name, int client) {
+  private synchronized void onAcquired(String name, int client) {
     State lock = state(name);
     lock.waiting.remove(client);
     if (lock.holder >= 0) {
@@ -122,8 +121,8 @@ public final class RecordedLocks {
     lock.holder = client;
   }
 
-  /** Only the holder frees a lock; anybody may call release(). */
-  private synchronized void releases(String name, int client) {
+  /** Any client may call release(), but only the holder's call frees the lock. */
+  private synchronized void onReleaseCalled(String name, int client) {
     State lock = state(name);
     lock.releasing.put(client, System.nanoTime());
     if (lock.holder == client) {
@@ -132,38 +131,38 @@ public final class RecordedLocks {
     }
   }
 
-  private synchronized void hasReleased(String name, int client) {
+  private synchronized void onReleased(String name, int client) {
     state(name).releasing.remove(client);
   }
 
   private Void watch() throws InterruptedException {
     while (true) {
-      Thread.sleep(LOOKS_PERIOD);
-      look();
+      Thread.sleep(CHECK_INTERVAL);
+      checkTimeouts();
     }
   }
 
-  private synchronized void look() {
+  private synchronized void checkTimeouts() {
     states.forEach((name, lock) -> {
       lock.releasing.forEach((client, since) -> {
-        if (System.nanoTime() - since > PATIENCE.toNanos()) {
+        if (System.nanoTime() - since > TIMEOUT.toNanos()) {
           CheckFailedError.fatal(
               "client %d has been blocked in release() for %d s%s",
               client,
-              PATIENCE.toSeconds(),
+              TIMEOUT.toSeconds(),
               lock.holder < 0 ? "" : ", while client " + lock.holder + " holds the lock");
         }
       });
       boolean isIdle = lock.holder < 0 && !lock.waiting.isEmpty();
-      if (isIdle && System.nanoTime() - lock.idleSince > PATIENCE.toNanos()) {
+      if (isIdle && System.nanoTime() - lock.idleSince > TIMEOUT.toNanos()) {
         CheckFailedError.fatal(
             "lock %s has been free for %d s, but %s in acquire()",
-            name, PATIENCE.toSeconds(), waiting(lock.waiting));
+            name, TIMEOUT.toSeconds(), describeWaiters(lock.waiting));
       }
     });
   }
 
-  private static String waiting(Set<Integer> clients) {
+  private static String describeWaiters(Set<Integer> clients) {
     return clients.size() == 1
         ? "client " + clients.iterator().next() + " is still waiting"
         : clients.size() + " clients are still waiting";

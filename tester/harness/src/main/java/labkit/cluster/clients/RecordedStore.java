@@ -16,7 +16,7 @@ import labkit.cluster.KvHistoryRecorder;
  */
 public class RecordedStore implements VersionedStore {
 
-  private static final int MOST_SHOWN = 200;
+  private static final int MAX_VALUE_LENGTH = 200;
 
   private final int client;
   private final Cluster cluster;
@@ -101,7 +101,7 @@ public class RecordedStore implements VersionedStore {
         return version + 1;
       }
       if (err == Err.ErrNoKey && version == 0) {
-        // version 0 makes the key
+        // version 0 should create the key
         throw wrongError(err, shown(new KvInput.Put(key, value, version)));
       }
       version = err == Err.ErrNoKey ? 0 : version + 1;
@@ -152,8 +152,9 @@ public class RecordedStore implements VersionedStore {
    * Formats a value for display, in quotes so that spaces are visible. Long values are truncated.
    */
   public static String quoted(String value) {
-    return value.length() <= MOST_SHOWN
+    return value.length() <= MAX_VALUE_LENGTH
         ? "\"" + value + "\""
-        : "\"%s...\" (%,d characters)".formatted(value.substring(0, MOST_SHOWN), value.length());
+        : "\"%s...\" (%,d characters)"
+            .formatted(value.substring(0, MAX_VALUE_LENGTH), value.length());
   }
 }

@@ -7,11 +7,11 @@ import labkit.cluster.TestRun;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs what a {@link RequestRelay} does in the middle of a client's operation: one step at a time,
- * on threads of the test.
+ * Runs a {@link RequestRelay}'s steps in the middle of a client's operation, one at a time and on
+ * the test's threads.
  *
- * <p>The thread that sent the request must not run such a step. A client with timeouts may
- * interrupt that thread, or retry on another one and return while the step still runs.
+ * <p>The thread that sent the request must not run them, because a client with timeouts may
+ * interrupt that thread, or retry on another one and return while the step is still running.
  *
  * <p>Threading: any thread.
  */

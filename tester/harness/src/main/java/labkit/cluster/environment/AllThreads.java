@@ -13,18 +13,17 @@ import labkit.simulator.Simulation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * All threads of this process, including virtual ones: their list, what they have inherited, and
- * where they are.
+ * Lists this process's threads, including virtual ones, and reads their inherited values.
  *
- * <p>The JDK knows all that, but has no public API for it. So the JVM needs the flags {@code
- * --add-exports java.base/jdk.internal.vm=ALL-UNNAMED --add-opens java.base/java.lang=ALL-UNNAMED},
- * as the Makefile and Surefire set them. Without them only platform threads are listed, and no
- * inherited values are found. (HotSpotDiagnosticMXBean.dumpThreads is no alternative: JDK 25 has
- * crashed in it while virtual threads were busy.)
+ * <p>The JDK has no public API for this, so the JVM needs {@code --add-exports
+ * java.base/jdk.internal.vm=ALL-UNNAMED --add-opens java.base/java.lang=ALL-UNNAMED}, which make
+ * and Surefire set. Without them, only platform threads are listed and no inherited values are
+ * found. HotSpotDiagnosticMXBean.dumpThreads is not an option, because it can crash JDK 25 while
+ * virtual threads are busy.
  */
 public final class AllThreads {
 
-  private static final int MOST_PLACES = 8;
+  private static final int MAX_PLACES = 8;
 
   private static final Optional<Internals> JDK = Internals.open();
 
@@ -38,13 +37,13 @@ public final class AllThreads {
             .orElseGet(() -> Thread.getAllStackTraces().keySet().stream());
   }
 
-  /** The value that a thread has inherited; empty if there is none, or if it cannot be read. */
+  /** A thread's inherited value, or empty if it has none or the value cannot be read. */
   public static <T> Optional<T> inheritedBy(
       Thread thread, InheritableThreadLocal<@Nullable T> local) {
     return JDK.flatMap(internals -> internals.inheritedBy(thread, local));
   }
 
-  /** The thread that holds the lock of java.util.concurrent for which this one waits, if any. */
+  /** The holder of the java.util.concurrent lock that this thread is waiting for, if any. */
   public static Optional<Thread> holderOfLockFor(Thread waiting) {
     return LockWaits.holderFor(waiting);
   }
@@ -60,10 +59,10 @@ public final class AllThreads {
         threads.stream()
             .collect(Collectors.groupingBy(AllThreads::placeOf, TreeMap::new, Collectors.toList()));
     return byPlace.entrySet().stream()
-            .limit(MOST_PLACES)
+            .limit(MAX_PLACES)
             .map(place -> names(place.getValue()) + place.getKey())
             .collect(Collectors.joining(", "))
-        + (byPlace.size() > MOST_PLACES ? ", ..." : "");
+        + (byPlace.size() > MAX_PLACES ? ", ..." : "");
   }
 
   private static String names(List<Thread> threads) {
@@ -99,7 +98,7 @@ public final class AllThreads {
                 values.getDeclaredMethod("getEntry", ThreadLocal.class),
                 Class.forName("java.lang.ThreadLocal$ThreadLocalMap$Entry")
                     .getDeclaredField("value"));
-        // False without the second flag. Then reading fails, which a node does not need.
+        // Without --add-opens these fail, which is fine in a node because it never reads them.
         boolean _ = internals.inheritedValues.trySetAccessible();
         boolean _ = internals.entryOf.trySetAccessible();
         boolean _ = internals.entryValue.trySetAccessible();
@@ -120,7 +119,7 @@ public final class AllThreads {
       }
     }
 
-    @SuppressWarnings("unchecked") // only such a value is ever put there
+    @SuppressWarnings("unchecked") // the map holds only values of type T for this key
     <T> Optional<T> inheritedBy(Thread thread, InheritableThreadLocal<@Nullable T> local) {
       try {
         Object values = inheritedValues.get(thread);

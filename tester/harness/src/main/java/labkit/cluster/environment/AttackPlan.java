@@ -3,18 +3,18 @@ package labkit.cluster.environment;
 import labkit.events.Violation;
 
 /**
- * An attack in a simulated run that repeats another one until a monitor finds the same violation.
+ * A plan for targeted fault injection: replay a simulated run until a monitor reports the same
+ * violation, then try to turn it into a visible failure.
  *
- * @param violation what the monitor has found
- * @param next what the server still does after it
+ * @param violation the violation to wait for
+ * @param next what happens to the offending server afterward
  */
 public record AttackPlan(Violation violation, Next next) {
 
-  /** What a server still does that has broken a rule. */
   public enum Next {
-    /** It crashes; what it has sent arrives. */
+    /** It crashes, but the messages that it has sent still arrive. */
     CRASHES,
-    /** It goes on for a moment, and others hear of it. */
+    /** It keeps running briefly, so that other servers hear from it. */
     GOES_ON
   }
 }

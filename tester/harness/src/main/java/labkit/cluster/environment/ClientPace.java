@@ -12,37 +12,38 @@ import labkit.simulator.Simulation;
  */
 public final class ClientPace {
 
-  /** The Puts of all clients together. */
-  private static final int PUTS_IN_A_SECOND = 100;
+  /** The combined rate of all clients. */
+  private static final int PUTS_PER_SECOND = 100;
 
-  private static final long PUTS_IN_A_TURN = 5;
+  private static final long PUTS_PER_TURN = 5;
 
-  private final long nanosFromTurnToTurn;
+  private final long turnIntervalNanos;
   private long turn = System.nanoTime();
   private int puts;
 
   /** Creates the pace for one of the given number of clients. */
   public ClientPace(int clients) {
-    this(clients, PUTS_IN_A_SECOND);
+    this(clients, PUTS_PER_SECOND);
   }
 
   /**
    * The same with a custom rate, for long-running tests.
    *
-   * @param putsInASecond the combined rate of all clients
+   * @param putsPerSecond the combined rate of all clients
    */
-  public ClientPace(int clients, int putsInASecond) {
-    nanosFromTurnToTurn = clients * PUTS_IN_A_TURN * TimeUnit.SECONDS.toNanos(1) / putsInASecond;
+  public ClientPace(int clients, int putsPerSecond) {
+    turnIntervalNanos = clients * PUTS_PER_TURN * TimeUnit.SECONDS.toNanos(1) / putsPerSecond;
   }
 
   public void awaitTurn() throws InterruptedException {
     if (!Simulation.isRunning()) {
       return;
     }
-    if (puts == PUTS_IN_A_TURN) {
+    if (puts == PUTS_PER_TURN) {
       puts = 0;
-      turn += nanosFromTurnToTurn;
-      TimeUnit.NANOSECONDS.sleep(turn - System.nanoTime()); // not at all if it is late
+      turn += turnIntervalNanos;
+      TimeUnit.NANOSECONDS.sleep(
+          turn - System.nanoTime()); // returns at once if the turn has passed
     }
     puts++;
   }

@@ -4,8 +4,8 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 
 /**
- * Decides which threads of a test may act on its cluster: those of its plan, until an attack takes
- * over. Then each thread of the plan ends at its next action.
+ * Decides which threads may act on a test's cluster. Once targeted fault injection takes over, each
+ * of the test's original threads stops at its next action.
  *
  * <p>Threading: any thread.
  */
@@ -23,7 +23,7 @@ public final class ClusterControl {
   private final Set<Thread> attackers = ConcurrentHashMap.newKeySet();
   private volatile boolean isTaken;
 
-  /** From now on only the calling thread acts, and others that call this method. */
+  /** Restricts control to the threads that have called this method. */
   public void take() {
     attackers.add(Thread.currentThread());
     isTaken = true;
@@ -37,7 +37,7 @@ public final class ClusterControl {
     return !isTaken || attackers.contains(Thread.currentThread());
   }
 
-  /** Ends the calling thread, which belongs to the plan, if an attack has taken over. */
+  /** Throws {@link LostError} if the calling thread has lost control. */
   public void check() {
     if (!isMine()) {
       throw new LostError();

@@ -59,7 +59,7 @@ public final class CrashPoints {
   private volatile @Nullable Watch watch;
 
   /**
-   * @param hostPause pauses the server of the calling thread, and returns what resumes it
+   * @param hostPause pauses the calling thread's server, and returns an action to resume it
    */
   public CrashPoints(Supplier<Runnable> hostPause) {
     this.hostPause = hostPause;
@@ -97,7 +97,7 @@ public final class CrashPoints {
    * Reports that a server was stopped. If one of its threads is waiting for the test, that thread
    * is released, because it may hold a lock that the server needs in order to stop.
    */
-  public void isOver(int server) {
+  public void onServerStopped(int server) {
     Watch current = watch;
     if (current != null && current.reached.getNow(-1) == server) {
       current.acted.countDown();

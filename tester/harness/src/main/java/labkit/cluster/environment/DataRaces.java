@@ -12,8 +12,8 @@ import labkit.simulator.Simulation;
 /** Thrown when the running test has data races. Any of them fails it, as a failed check does. */
 public final class DataRaces extends AssertionError {
 
-  private static final int MOST_IN_FULL = 3;
-  private static final int MOST_NAMED = 5;
+  private static final int MAX_DETAILED = 3;
+  private static final int MAX_SUMMARIZED = 5;
 
   private final transient List<RaceReport> races;
 
@@ -29,7 +29,7 @@ public final class DataRaces extends AssertionError {
     return races.isEmpty() ? Optional.empty() : Optional.of(new DataRaces(races));
   }
 
-  /** The first race in one line, which is the same with each seed. */
+  /** A one-line summary of the first race, which does not depend on the seed. */
   public String summary() {
     return races.getFirst().summary();
   }
@@ -38,17 +38,17 @@ public final class DataRaces extends AssertionError {
     return races.getFirst().place();
   }
 
-  /** The lines to print: some races in full, one for each variable; then the others, in short. */
+  /** Full reports for the first few variables, followed by summaries of the other races. */
   public List<String> lines() {
     Set<String> variables = new HashSet<>();
     List<RaceReport> full =
-        races.stream().filter(race -> variables.add(race.variable())).limit(MOST_IN_FULL).toList();
+        races.stream().filter(race -> variables.add(race.variable())).limit(MAX_DETAILED).toList();
     List<RaceReport> others = races.stream().filter(race -> !full.contains(race)).toList();
     List<String> lines = new ArrayList<>();
     full.forEach(race -> lines.addAll(race.lines()));
-    others.stream().limit(MOST_NAMED).forEach(race -> lines.add("and a " + race.summary()));
-    if (others.size() > MOST_NAMED) {
-      lines.add("and %d more".formatted(others.size() - MOST_NAMED));
+    others.stream().limit(MAX_SUMMARIZED).forEach(race -> lines.add("and a " + race.summary()));
+    if (others.size() > MAX_SUMMARIZED) {
+      lines.add("and %d more".formatted(others.size() - MAX_SUMMARIZED));
     }
     return lines;
   }
@@ -57,7 +57,7 @@ public final class DataRaces extends AssertionError {
   public static List<Event.Warned> warnings() {
     return found().stream()
         .flatMap(found -> found.races.stream())
-        .limit(MOST_IN_FULL)
+        .limit(MAX_DETAILED)
         .map(RaceReport::warning)
         .toList();
   }

@@ -7,10 +7,9 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 
 /**
- * The files of a simulation.
+ * The files of a simulated test.
  *
- * <p>Threading: any thread. No method waits, so that no crash of a server can leave the lock
- * locked.
+ * <p>Threading: any thread. No method blocks, so a crash can never leave the lock held.
  */
 public final class FilesInMemory implements FileStore {
 
@@ -33,7 +32,7 @@ public final class FilesInMemory implements FileStore {
     public void close() {}
   }
 
-  /** As on a disk, who has the old file open writes to the same file. */
+  /** As on a real disk, a writer that has the file open keeps writing to the truncated file. */
   @Override
   public synchronized Output create(String name) {
     Content file = files.computeIfAbsent(name, _ -> new Content());

@@ -17,14 +17,13 @@ import labkit.simulator.hooks.KitMethod;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds what threads wait for without a limit in real time, and which thread holds it, if known.
+ * Finds what threads are waiting for without a timeout in real time, and who holds it.
  *
- * <p>The JVM knows the holder of a lock of java.util.concurrent, and that of a monitor if both
- * threads are platform threads. It does not know who shares a lock for reading. If one of the
- * threads is virtual, the JVM cannot safely be asked who holds a monitor: see {@link AllThreads}.
+ * <p>The JVM knows who holds a java.util.concurrent lock, except for read locks. It can safely
+ * report who holds a monitor only if both threads are platform threads; see {@link AllThreads}.
  *
- * <p>The JVM needs the flag {@code --add-opens java.base/java.util.concurrent.locks=ALL-UNNAMED},
- * which build/jvm.args sets.
+ * <p>This needs {@code --add-opens java.base/java.util.concurrent.locks=ALL-UNNAMED}, which
+ * build/jvm.args sets.
  */
 final class LockWaits {
 
@@ -38,14 +37,14 @@ final class LockWaits {
     this.rpcs = rpcs;
   }
 
-  /** The waits of those threads that wait without a limit. */
+  /** Builds the wait-for graph of the threads that are waiting without a timeout. */
   static WaitGraph<OwnedThread> of(Collection<OwnedThread> threads, Optional<OpenRpcs> rpcs) {
     LockWaits all = new LockWaits(threads, rpcs);
     Map<OwnedThread, Wait<OwnedThread>> waits = new LinkedHashMap<>();
     for (OwnedThread owned : threads) {
       switch (owned.thread().getState()) {
         case WAITING -> waits.put(owned, all.parked(owned));
-        case BLOCKED -> waits.put(owned, all.atAMonitor(owned));
+        case BLOCKED -> waits.put(owned, all.blockedOnMonitor(owned));
         case NEW, RUNNABLE, TIMED_WAITING, TERMINATED -> {}
       }
     }
@@ -72,20 +71,20 @@ final class LockWaits {
     return threads.stream().filter(owned -> wanted.test(owned.thread())).findFirst().orElse(null);
   }
 
-  /** Latches and semaphores are such synchronizers, too, but no thread holds them. */
+  /** Latches and semaphores are synchronizers too, but they have no holder. */
   private static boolean isLock(AbstractOwnableSynchronizer synchronizer) {
     Class<?> type = synchronizer.getClass().getEnclosingClass();
     return ownerOf(synchronizer) != null || (type != null && type.getName().endsWith("Lock"));
   }
 
-  /** The thread that holds the lock of java.util.concurrent for which this one waits, if any. */
+  /** The holder of the java.util.concurrent lock that this thread is waiting for, if any. */
   static Optional<Thread> holderFor(Thread waiting) {
     return LockSupport.getBlocker(waiting) instanceof AbstractOwnableSynchronizer lock
         ? Optional.ofNullable(ownerOf(lock))
         : Optional.empty();
   }
 
-  private Wait<OwnedThread> atAMonitor(OwnedThread owned) {
+  private Wait<OwnedThread> blockedOnMonitor(OwnedThread owned) {
     long id = owned.thread().threadId();
     ThreadInfo info =
         owned.thread().isVirtual() ? null : ManagementFactory.getThreadMXBean().getThreadInfo(id);

@@ -13,10 +13,7 @@ import labkit.events.MessageRate;
 import labkit.simulator.Simulation;
 import labrpc.NetworkObserver;
 
-/**
- * Records what happens on the network in the events of the test. The network knows only names; this
- * class knows which client or server has each name.
- */
+/** Records network activity as events, translating endpoint and server names to IDs. */
 public final class NetworkRecorder implements NetworkObserver {
 
   private final EventLog events;
@@ -26,19 +23,19 @@ public final class NetworkRecorder implements NetworkObserver {
   private final OldRequests oldRequests = new OldRequests();
   private final Map<String, Caller> callers = new ConcurrentHashMap<>();
   private final Map<String, Integer> servers = new ConcurrentHashMap<>();
-  private volatile Consumer<Request> watch = _ -> {};
+  private volatile Consumer<Request> requestWatcher = _ -> {};
 
-  /** A request that is about to leave. */
+  /** A request that is about to be sent. */
   public record Request(
       long rpc, Caller from, int to, String method, byte[] bytes, String endName, String server) {}
 
   /**
-   * @param open counts the RPCs that are under way, if that is needed
-   * @param flooded gets a complaint about a server that floods the network of a simulation
+   * @param open tracks the RPCs in flight, if that is needed
+   * @param onFlood receives a message if a server floods a simulated network
    */
   public NetworkRecorder(
-      EventLog events, Optional<OpenRpcs> open, CrashPoints crashPoints, Consumer<String> flooded) {
-    rate = new MessageRate(flooded);
+      EventLog events, Optional<OpenRpcs> open, CrashPoints crashPoints, Consumer<String> onFlood) {
+    rate = new MessageRate(onFlood);
     this.events = events;
     this.open = open;
     this.crashPoints = crashPoints;
@@ -53,23 +50,23 @@ public final class NetworkRecorder implements NetworkObserver {
    * fault.
    */
   public void watchRequests(Consumer<Request> watcher) {
-    watch = watcher;
+    requestWatcher = watcher;
   }
 
-  /** Sets who makes the calls of an end. */
+  /** Registers the client or server that uses an endpoint. */
   public void addEnd(String endName, Caller caller) {
     callers.put(endName, caller);
   }
 
-  /** Sets the number of the server that has this name on the network. */
+  /** Registers the server ID for a network name. */
   public void addServer(String serverName, int server) {
     servers.put(serverName, server);
   }
 
   @Override
   public void sent(long rpc, String endName, String serverName, String method, byte[] request) {
-    open.ifPresent(rpcs -> rpcs.called(rpc));
-    if (Simulation.isRunning()) { // in real time a flood cannot stop the clock
+    open.ifPresent(rpcs -> rpcs.onCalled(rpc));
+    if (Simulation.isRunning()) { // a flood stalls only the virtual clock
       count(caller(endName), server(serverName), method);
     }
     record(() ->
@@ -77,7 +74,8 @@ public final class NetworkRecorder implements NetworkObserver {
             rpc, caller(endName), server(serverName), method, MessageJson.whole(request)));
     oldRequests.sent(rpc, new OldRequests.Old(endName, server(serverName), method, request));
     Caller from = caller(endName);
-    watch.accept(new Request(rpc, from, server(serverName), method, request, endName, serverName));
+    requestWatcher.accept(
+        new Request(rpc, from, server(serverName), method, request, endName, serverName));
     if (from.kind() == Caller.Kind.SERVER) {
       crashPoints.happens(CrashPoints.Moment.SENT, from.number());
     }
@@ -85,13 +83,13 @@ public final class NetworkRecorder implements NetworkObserver {
 
   @Override
   public void delivered(long rpc, String serverName) {
-    open.ifPresent(rpcs -> rpcs.handled(rpc));
+    open.ifPresent(rpcs -> rpcs.onHandlerStarted(rpc));
     record(() -> new Event.Delivered(rpc, server(serverName)));
   }
 
   @Override
   public void answered(long rpc, String serverName, byte[] reply) {
-    open.ifPresent(rpcs -> rpcs.answered(rpc));
+    open.ifPresent(rpcs -> rpcs.onHandlerReturned(rpc));
     record(() -> new Event.Answered(rpc, server(serverName), MessageJson.whole(reply)));
     oldRequests.settled(rpc);
     crashPoints.happens(CrashPoints.Moment.ANSWERED, server(serverName));
@@ -114,13 +112,13 @@ public final class NetworkRecorder implements NetworkObserver {
 
   @Override
   public void arrived(long rpc, String endName) {
-    open.ifPresent(rpcs -> rpcs.ended(rpc));
+    open.ifPresent(rpcs -> rpcs.onCallEnded(rpc));
     record(() -> new Event.Arrived(rpc, caller(endName)));
   }
 
   @Override
   public void lost(long rpc, String endName, Loss why) {
-    open.ifPresent(rpcs -> rpcs.ended(rpc));
+    open.ifPresent(rpcs -> rpcs.onCallEnded(rpc));
     record(() -> new Event.Lost(rpc, caller(endName), Event.Loss.valueOf(why.name())));
     oldRequests.settled(rpc);
   }
@@ -130,7 +128,7 @@ public final class NetworkRecorder implements NetworkObserver {
     events.add(new Event.NetworkSet(Event.Treatment.valueOf(treatment.name()), isOn));
   }
 
-  /** Most runs of a sweep record nothing. */
+  /** Builds the event lazily, because most runs in a sweep record nothing. */
   private void record(Supplier<Event> event) {
     if (events.isOn()) {
       events.add(event.get());
@@ -145,7 +143,7 @@ public final class NetworkRecorder implements NetworkObserver {
     }
   }
 
-  /** An end that was never added is the test's own. */
+  /** An unregistered endpoint belongs to the test itself. */
   private Caller caller(String endName) {
     return callers.getOrDefault(endName, Caller.client(Caller.TESTER));
   }

@@ -22,10 +22,8 @@ import java.util.TreeSet;
  */
 public final class OldRequests {
 
-  /**
-   * The oldest are dropped first: after some elections, a server refuses them for their term alone.
-   */
-  private static final int MOST = 300;
+  /** The oldest are evicted first, since after a few elections their term alone rejects them. */
+  private static final int CAPACITY = 300;
 
   public record Old(String endName, int server, String method, byte[] request) {}
 
@@ -35,53 +33,53 @@ public final class OldRequests {
   // Guarded by this.
   private final List<Old> requests = new ArrayList<>();
   private final List<Reply> replies = new ArrayList<>();
-  private final Map<Long, Old> underWay = new HashMap<>();
-  private boolean areKept;
+  private final Map<Long, Old> inFlight = new HashMap<>();
+  private boolean isEnabled;
 
   public synchronized void keep() {
-    areKept = true;
+    isEnabled = true;
   }
 
-  /** A request was sent to a server. */
   public synchronized void sent(long rpc, Old request) {
-    if (areKept) {
-      underWay.put(rpc, request);
+    if (isEnabled) {
+      inFlight.put(rpc, request);
     }
   }
 
-  /** A request was answered or lost: from now on it is old. */
+  /** Marks a request as answered or lost, which makes it eligible for redelivery. */
   public synchronized void settled(long rpc) {
-    Old old = underWay.remove(rpc);
+    Old old = inFlight.remove(rpc);
     if (old == null) {
       return;
     }
-    if (requests.size() == MOST) {
+    if (requests.size() == CAPACITY) {
       requests.removeFirst();
     }
     requests.add(old);
   }
 
-  /** A server has answered a request that has come again. */
+  /** Records the reply to a redelivered request. */
   public synchronized void answered(long nanos, byte[] reply) {
-    if (areKept && replies.size() < MOST) {
+    if (isEnabled && replies.size() < CAPACITY) {
       replies.add(new Reply(nanos, new String(reply, UTF_8)));
     }
   }
 
-  /** The first answers to old requests, in their order. */
+  /** The earliest replies to redelivered requests, in order. */
   public synchronized List<Reply> replies() {
     return List.copyOf(replies);
   }
 
-  /** Draws an old request to a server: first its method, because most requests are heartbeats. */
+  /** Picks a random old request. The method is picked first, since most requests are heartbeats. */
   public synchronized Optional<Old> draw(int server, Random random) {
-    List<Old> toIt = requests.stream().filter(old -> old.server == server).toList();
-    List<String> methods = List.copyOf(new TreeSet<>(toIt.stream().map(Old::method).toList()));
+    List<Old> candidates = requests.stream().filter(old -> old.server == server).toList();
+    List<String> methods =
+        List.copyOf(new TreeSet<>(candidates.stream().map(Old::method).toList()));
     if (methods.isEmpty()) {
       return Optional.empty();
     }
     String method = methods.get(random.nextInt(methods.size()));
-    List<Old> ofMethod = toIt.stream().filter(old -> old.method.equals(method)).toList();
-    return Optional.of(ofMethod.get(random.nextInt(ofMethod.size())));
+    List<Old> matching = candidates.stream().filter(old -> old.method.equals(method)).toList();
+    return Optional.of(matching.get(random.nextInt(matching.size())));
   }
 }

@@ -6,8 +6,8 @@ import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Knows which thread handles the RPC that another thread waits for, in real time. (The simulator
- * has its own way to know.)
+ * Maps each thread that is waiting for an RPC to the thread that is handling it, for real-time
+ * deadlock detection.
  *
  * <p>Threading: any thread.
  */
@@ -16,27 +16,24 @@ public final class OpenRpcs {
   private final Map<Long, Thread> callers = new ConcurrentHashMap<>();
   private final Map<Long, Thread> handlers = new ConcurrentHashMap<>();
 
-  /** The calling thread begins a call. */
-  public void called(long rpc) {
+  /** Must run on the caller's thread. */
+  public void onCalled(long rpc) {
     callers.put(rpc, Thread.currentThread());
   }
 
-  /** The calling thread begins to handle a call. */
-  public void handled(long rpc) {
+  /** Must run on the handler's thread. */
+  public void onHandlerStarted(long rpc) {
     handlers.put(rpc, Thread.currentThread());
   }
 
-  /** The handler has returned. */
-  public void answered(long rpc) {
+  public void onHandlerReturned(long rpc) {
     handlers.remove(rpc);
   }
 
-  /** The caller no longer waits for the reply. */
-  public void ended(long rpc) {
+  public void onCallEnded(long rpc) {
     callers.remove(rpc);
   }
 
-  /** The thread that handles the call of {@code caller}; null if there is none. */
   @Nullable Thread handlerFor(Thread caller) {
     return callers.entrySet().stream()
         .filter(call -> call.getValue() == caller)

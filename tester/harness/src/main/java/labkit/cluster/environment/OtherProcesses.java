@@ -9,80 +9,79 @@ import java.util.concurrent.TimeoutException;
 import java.util.stream.Stream;
 
 /**
- * The other processes in which code under test runs for one test. They are asked where their
- * threads are.
+ * A test's separate server and client processes, which can be asked where their threads are.
  *
  * <p>Threading: any thread.
  */
 public final class OtherProcesses {
 
-  private record Answer(String name, Optional<String> places, boolean isMissing) {}
+  private record Status(String name, Optional<String> places, boolean isUnresponsive) {}
 
-  /** Enough time, because the kit answers on a thread of its own. */
+  /** Ample, because the kit replies on its own thread. */
   private static final Duration LIMIT = Duration.ofSeconds(2);
 
-  private static final String MISSING =
+  private static final String UNRESPONSIVE =
       " is not responding: its process has stopped or is very busy";
 
-  private final List<ProcessControl> members = new CopyOnWriteArrayList<>();
+  private final List<ProcessControl> processes = new CopyOnWriteArrayList<>();
 
-  public void add(ProcessControl member) {
-    members.add(member);
+  public void add(ProcessControl process) {
+    processes.add(process);
   }
 
-  public void remove(ProcessControl member) {
-    members.remove(member);
+  public void remove(ProcessControl process) {
+    processes.remove(process);
   }
 
-  /** Where the threads of a process are, as the end of a sentence; empty if that is not known. */
+  /** Returns a message suffix that says where a process's threads are, or an empty string. */
   public String placesOf(String name) {
-    return members.stream()
-        .filter(member -> member.toString().equals(name))
-        .flatMap(member -> ask(member).places.stream())
+    return processes.stream()
+        .filter(process -> process.toString().equals(name))
+        .flatMap(process -> ask(process).places.stream())
         .filter(places -> !places.isEmpty())
         .map("; its threads: "::concat)
         .findFirst()
         .orElse("");
   }
 
-  /** A line for each process that tells where its threads are. */
+  /** One line per process, saying where its threads are. */
   public List<String> describe() {
     return askAll()
-        .flatMap(answer ->
-            answer.isMissing
-                ? Stream.of(answer.name + MISSING)
-                : answer.places.map(places -> answer.name + ": " + places).stream())
+        .flatMap(status ->
+            status.isUnresponsive
+                ? Stream.of(status.name + UNRESPONSIVE)
+                : status.places.map(places -> status.name + ": " + places).stream())
         .toList();
   }
 
-  /** A line for each process that does not answer. */
+  /** One note per unresponsive process. */
   public List<String> notes() {
     return askAll()
-        .filter(Answer::isMissing)
-        .map(answer -> "note: " + answer.name + MISSING)
+        .filter(Status::isUnresponsive)
+        .map(status -> "note: " + status.name + UNRESPONSIVE)
         .toList();
   }
 
-  private Stream<Answer> askAll() {
-    List<CompletableFuture<Answer>> answers =
-        members.stream()
-            .map(member ->
+  private Stream<Status> askAll() {
+    List<CompletableFuture<Status>> statuses =
+        processes.stream()
+            .map(process ->
                 CompletableFuture.supplyAsync(
-                    () -> ask(member), task -> Thread.ofVirtual().start(task)))
+                    () -> ask(process), task -> Thread.ofVirtual().start(task)))
             .toList();
-    return answers.stream().map(CompletableFuture::join);
+    return statuses.stream().map(CompletableFuture::join);
   }
 
-  private static Answer ask(ProcessControl member) {
+  private static Status ask(ProcessControl process) {
     Optional<String> places = Optional.empty();
-    boolean isMissing = false;
+    boolean isUnresponsive = false;
     try {
-      places = member.places(LIMIT);
+      places = process.places(LIMIT);
     } catch (TimeoutException _) {
-      isMissing = true;
+      isUnresponsive = true;
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
     }
-    return new Answer(member.toString(), places, isMissing);
+    return new Status(process.toString(), places, isUnresponsive);
   }
 }

@@ -7,18 +7,18 @@ import labkit.simulator.WaitGraph;
 /** A thread of a test or of one of its servers. */
 public record OwnedThread(Thread thread, Owner owner) implements WaitGraph.Node {
 
-  /** Whose a thread is: the test's, or that of one of its servers. Its text is its name. */
+  /** A test or one of its servers. {@code toString()} returns its name. */
   public interface Owner {
 
-    /** The number by which events know it. */
+    /** The ID that identifies the owner in events. */
     int server();
   }
 
-  boolean isTests() {
+  boolean belongsToTest() {
     return owner.server() == Caller.TESTER;
   }
 
-  /** Its name, with its owner if the name does not tell it. */
+  /** The thread's name, followed by its owner's unless the name already includes that. */
   public String fullName() {
     String name = thread.getName();
     return name.contains(owner.toString()) ? name : name + " of " + owner;

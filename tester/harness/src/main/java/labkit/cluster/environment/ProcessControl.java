@@ -4,23 +4,22 @@ import java.time.Duration;
 import java.util.Optional;
 import java.util.concurrent.TimeoutException;
 
-/** Another process in which code under test runs; {@link Object#toString} is its name. */
+/** A separate process that runs code under test. {@code toString()} returns its name. */
 public interface ProcessControl {
 
   /**
-   * Whether the student's code has had this much time to run since {@code sinceNanos}. A process
-   * that is still starting has had none, and on a busy computer a process has less than the clock
-   * says.
+   * Whether the student's code has had this much time to run since {@code sinceNanos}. JVM startup
+   * does not count, and time on an overloaded machine counts only in part.
    */
-  boolean hasHad(Duration time, long sinceNanos);
+  boolean hasRunFor(Duration time, long sinceNanos);
 
   /**
-   * Where the threads of the process are, in words; empty if the process has ended.
+   * Describes where the process's threads are, or returns empty if it has exited.
    *
-   * @throws TimeoutException if the process does not answer
+   * @throws TimeoutException if the process does not reply
    */
   Optional<String> places(Duration limit) throws InterruptedException, TimeoutException;
 
-  /** Kills the process. When this returns, all that the process has saved is on its disk. */
+  /** Kills the process. Everything that it persisted is on its disk when this returns. */
   void end();
 }

@@ -13,22 +13,20 @@ import labkit.simulator.WaitGraph.Wait;
 import labkit.simulator.WaitGraph.What;
 
 /**
- * Threads of servers that cannot go on, in real time: they wait for locks in a circle, or for a
- * lock whose holder waits without a limit.
+ * Server threads that are stuck in a real-time test, either in a lock cycle or behind a lock holder
+ * that is waiting without a timeout.
  *
- * @param kind which of these two
- * @param what all of it in a sentence
- * @param details a line for each thread of a circle, or what cannot be known
- * @param waits the waits that make it up; if they are the same some time later, that is proof
+ * @param what a one-sentence summary
+ * @param details one line per thread in a cycle, or a note on what cannot be determined
+ * @param waits the waits involved, which confirm the deadlock if a later sample has them too
  */
 public record RealTimeDeadlock(
     Kind kind, String what, List<String> details, List<Wait<OwnedThread>> waits) {
 
-  /** How sure it is that the threads never go on. */
   public enum Kind {
-    /** Certain: each of them waits for the next. */
-    CIRCLE,
-    /** Unknown: they go on if what the last one waits for happens. */
+    /** Certainly stuck, because each thread is waiting for the next. */
+    CYCLE,
+    /** Possibly stuck, unless the event that the last thread is waiting for happens. */
     CHAIN
   }
 
@@ -37,25 +35,24 @@ public record RealTimeDeadlock(
     waits = List.copyOf(waits);
   }
 
-  /** Whether a later sample has found the same threads in the same waits, and perhaps more. */
-  private boolean isIn(RealTimeDeadlock later) {
+  private boolean persistsIn(RealTimeDeadlock later) {
     return later.waits.containsAll(waits);
   }
 
-  /** The first deadlock that an earlier sample has found, too. */
-  public static Optional<RealTimeDeadlock> lasting(
+  /** The first deadlock that also appeared in the earlier sample. */
+  public static Optional<RealTimeDeadlock> firstPersistent(
       List<RealTimeDeadlock> earlier, List<RealTimeDeadlock> now) {
     return now.stream()
-        .filter(found -> earlier.stream().anyMatch(before -> before.isIn(found)))
+        .filter(found -> earlier.stream().anyMatch(before -> before.persistsIn(found)))
         .findFirst();
   }
 
-  /** Finds the deadlocks among a test's threads; circles come first. */
+  /** Finds the deadlocks among a test's threads, with cycles first. */
   public static List<RealTimeDeadlock> find(
       Collection<OwnedThread> threads, Optional<OpenRpcs> rpcs) {
     WaitGraph<OwnedThread> graph = LockWaits.of(threads, rpcs);
     List<RealTimeDeadlock> all = new ArrayList<>();
-    graph.circles().forEach(circle -> all.add(circle(circle)));
+    graph.circles().forEach(cycle -> all.add(cycle(cycle)));
     graph
         .byHolder()
         .forEach((holder, waiting) -> {
@@ -65,30 +62,29 @@ public record RealTimeDeadlock(
           }
         });
     for (Wait<OwnedThread> wait : graph.waits().values()) {
-      if (wait.what() == What.MONITOR && wait.by() == null && !wait.waiting().isTests()) {
+      if (wait.what() == What.MONITOR && wait.by() == null && !wait.waiting().belongsToTest()) {
         unknownHolder(wait, threads, graph.waits()).ifPresent(all::add);
       }
     }
     return all;
   }
 
-  /** The lines to print about it. */
   public List<String> lines() {
-    String first = (kind == Kind.CIRCLE ? "warning: " : "note: ") + what;
+    String first = (kind == Kind.CYCLE ? "warning: " : "note: ") + what;
     return Stream.concat(Stream.of(first), details.stream().map(detail -> "    " + detail))
         .toList();
   }
 
-  private static RealTimeDeadlock circle(List<Wait<OwnedThread>> circle) {
-    Event.Warned found = WaitGraph.deadlock(circle);
+  private static RealTimeDeadlock cycle(List<Wait<OwnedThread>> cycle) {
+    Event.Warned found = WaitGraph.deadlock(cycle);
     return new RealTimeDeadlock(
-        Kind.CIRCLE,
+        Kind.CYCLE,
         found.what().text(),
         found.details().stream().map(ThreadSentence::text).toList(),
-        circle);
+        cycle);
   }
 
-  /** A lock whose holder waits for something that is no lock. */
+  /** Describes a lock whose holder is waiting for something other than a lock. */
   private static RealTimeDeadlock chain(Wait<OwnedThread> last, List<Wait<OwnedThread>> waiting) {
     List<Wait<OwnedThread>> all = new ArrayList<>(waiting);
     all.add(last);
@@ -101,22 +97,22 @@ public record RealTimeDeadlock(
   }
 
   /**
-   * A monitor whose holder the JVM does not tell. A thread of the same server must hold it. If all
-   * of them wait without a limit, the holder does, too.
+   * Handles a monitor whose holder the JVM does not reveal. The holder must be on the same server,
+   * so if all of that server's threads are waiting without a timeout, the holder is too.
    */
   private static Optional<RealTimeDeadlock> unknownHolder(
       Wait<OwnedThread> wait,
       Collection<OwnedThread> threads,
       Map<OwnedThread, Wait<OwnedThread>> waits) {
-    List<OwnedThread> ofServer =
+    List<OwnedThread> serverThreads =
         threads.stream()
             .filter(found -> found.owner().equals(wait.waiting().owner()))
             .filter(found -> !found.at().isEmpty())
             .toList();
-    if (!waits.keySet().containsAll(ofServer)) {
+    if (!waits.keySet().containsAll(serverThreads)) {
       return Optional.empty();
     }
-    List<Wait<OwnedThread>> all = ofServer.stream().map(waits::get).toList();
+    List<Wait<OwnedThread>> all = serverThreads.stream().map(waits::get).toList();
     List<Wait<OwnedThread>> others = all.stream().filter(other -> !other.what().isHeld()).toList();
     String possible =
         others.isEmpty()

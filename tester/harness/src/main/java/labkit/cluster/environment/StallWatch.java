@@ -5,15 +5,14 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * Distinguishes a busy computer from a bug: it measures how late its own short sleeps end.
+ * Distinguishes a busy machine from a bug, by measuring how late its own short sleeps end.
  *
- * <p>A late platform thread means that the computer stalled, or that the garbage collector stopped
- * all threads. A late virtual thread while platform threads are on time means that all carrier
- * threads were busy: code that loops without ever blocking.
+ * <p>A late platform thread means that the machine stalled or the garbage collector paused. If only
+ * the virtual thread is late, all carrier threads were busy with code that never blocks.
  */
 public final class StallWatch implements AutoCloseable {
 
-  /** Shorter stalls cannot be the cause of a failure: election timeouts are longer. */
+  /** Shorter stalls cannot cause a failure, because election timeouts are longer. */
   private static final int LONG_STALL_MS = 100;
 
   /** Shorter stalls are normal while code is loaded and compiled. */
@@ -24,13 +23,13 @@ public final class StallWatch implements AutoCloseable {
   private final Sleeper onVirtualThread = new Sleeper(Thread.ofVirtual().name("stall-watch"));
 
   public List<String> notes() {
-    long computerMs = onPlatformThread.longestStallMs();
+    long machineMs = onPlatformThread.longestStallMs();
     long carriersMs = onVirtualThread.longestStallMs();
     List<String> notes = new ArrayList<>();
-    if (computerMs >= LONG_STALL_MS) {
-      notes.add("note: this machine stalled for %d ms during the test".formatted(computerMs));
+    if (machineMs >= LONG_STALL_MS) {
+      notes.add("note: this machine stalled for %d ms during the test".formatted(machineMs));
     }
-    if (carriersMs >= computerMs + CARRIERS_BUSY_MS) {
+    if (carriersMs >= machineMs + CARRIERS_BUSY_MS) {
       notes.add(
           ("note: virtual threads waited up to %d ms for a CPU; do you have a loop that"
                   + " never blocks?")
@@ -45,10 +44,10 @@ public final class StallWatch implements AutoCloseable {
     onVirtualThread.thread.interrupt();
   }
 
-  /** A thread that sleeps again and again, and remembers how late it woke up at worst. */
+  /** A thread that sleeps repeatedly and remembers its worst oversleep. */
   private static final class Sleeper {
 
-    private static final Duration NAP = Duration.ofMillis(10);
+    private static final Duration SLEEP_TIME = Duration.ofMillis(10);
 
     // Guarded by this.
     private long asleepSince = System.nanoTime();
@@ -57,11 +56,11 @@ public final class StallWatch implements AutoCloseable {
     private final Thread thread;
 
     Sleeper(Thread.Builder builder) {
-      thread = builder.start(this::sleepAgainAndAgain);
+      thread = builder.start(this::sleepLoop);
     }
 
     synchronized long longestStallMs() {
-      longestNanos = Math.max(longestNanos, System.nanoTime() - asleepSince - NAP.toNanos());
+      longestNanos = Math.max(longestNanos, System.nanoTime() - asleepSince - SLEEP_TIME.toNanos());
       return Duration.ofNanos(longestNanos).toMillis();
     }
 
@@ -71,10 +70,10 @@ public final class StallWatch implements AutoCloseable {
     }
 
     /** Ends when interrupted. */
-    private void sleepAgainAndAgain() {
+    private void sleepLoop() {
       try {
         while (true) {
-          Thread.sleep(NAP);
+          Thread.sleep(SLEEP_TIME);
           wakeUp();
         }
       } catch (InterruptedException _) {

@@ -14,8 +14,8 @@ import labkit.processes.Reports;
 import trace.Probe;
 
 /**
- * Passes on what a node reports, and what it does wrong. The first fault ends the test, with a
- * sentence that names the node; later faults are only consequences.
+ * Handles a node's reports and misbehavior. The first fault fails the test with a message that
+ * names the node, and later faults are ignored as consequences.
  *
  * <p>Threading: any thread.
  */
@@ -27,18 +27,16 @@ final class NodeReports implements Reports {
   private final Consumer<Throwable> failures;
   private final Probe probe = Probe.installed().ofThisServer();
 
-  /** Completes when the process is ready, with the time of that. */
   final CompletableFuture<Long> readyNanos = new CompletableFuture<>();
 
-  /** Whether the node is expected to end, so that nothing is a fault any more. */
+  /** Whether the node is expected to exit, in which case faults are ignored. */
   private volatile boolean isEnding;
 
   /** Used only by the thread that reads the frames. */
   private boolean hasUncaught;
 
   /**
-   * @param owner the server instance, or the test, to which the node belongs
-   * @param failures gets the failures
+   * @param owner the server instance or test that the node belongs to
    */
   NodeReports(ThreadOwner owner, String name, NodeProcess process, Consumer<Throwable> failures) {
     this.owner = owner;
@@ -52,7 +50,7 @@ final class NodeReports implements Reports {
     readyNanos.complete(System.nanoTime());
   }
 
-  /** The process may never really exit. */
+  /** Fails the test immediately, because the process may hang instead of exiting. */
   @Override
   public void exits(String call, RemoteThrowable stack) {
     blame("called " + call, stack.stackTrace());
@@ -60,7 +58,7 @@ final class NodeReports implements Reports {
 
   @Override
   public boolean startsProcess() {
-    process.childStarted();
+    process.onChildStarted();
     return true;
   }
 
@@ -97,15 +95,14 @@ final class NodeReports implements Reports {
     failures.accept(thrown.toThrowable());
   }
 
-  // ---- faults
+  // ---- Faults
 
   /** Ignores all faults from now on. */
   void expectEnd() {
     isEnding = true;
   }
 
-  /** Reports that the node has closed its output. */
-  void outputEnded() {
+  void onOutputClosed() {
     if (isEnding) {
       return;
     }
@@ -121,10 +118,10 @@ final class NodeReports implements Reports {
   }
 
   /**
-   * Ends the test with a failure of this node, and kills its process.
+   * Fails the test because of this node, and kills its process.
    *
    * @param what the rest of a sentence that begins with the node's name
-   * @param stack the place of the fault in the code under test, if it is known
+   * @param stack where the fault occurred in the code under test, if known
    */
   synchronized void blame(String what, StackTraceElement... stack) {
     if (!isEnding && !owner.isGone()) {

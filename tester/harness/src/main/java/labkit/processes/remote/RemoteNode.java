@@ -35,31 +35,31 @@ import org.jspecify.annotations.Nullable;
 import rsm.SubmitResult;
 
 /**
- * A process that runs code under test, and the connection to it. Anything that breaks the protocol
- * ends the test, with a sentence that names the process.
+ * The test's end of the connection to a node. Any protocol violation fails the test with a message
+ * that names the node.
  *
- * <p>Threading: any thread. One thread reads the frames; it never waits for the process.
+ * <p>Threading: any thread. One thread reads frames, and it never waits for the node.
  */
 final class RemoteNode extends Connection implements ProcessControl {
 
-  /** Each call needs a thread here. A server needs some hundreds when all others are cut off. */
-  private static final int MOST_CALLS = 5_000;
+  /** Each call needs a thread here. A server whose peers are all cut off makes hundreds. */
+  private static final int MAX_INCOMING_CALLS = 5_000;
 
   private static final int DRAIN_MS = 2_000;
 
   /** How long a JVM may take to start, even on a busy computer. */
   private static final Duration START_LIMIT = Duration.ofSeconds(60);
 
-  /** How long a submit may go on after kill(). */
+  /** How long a submit() may stay blocked after kill(). */
   private static final Duration RETURN_LIMIT = Duration.ofSeconds(1);
 
   private static final long POLL_NANOS = 5_000_000;
-  private static final int MOST_CROWDED = 3;
+  private static final int MAX_LOAD_FACTOR = 3;
 
-  /** Half of what a test may print, so that others can print, too. */
-  private static final int MOST_PRINTED = 500_000;
+  /** Half of a test's output limit, which leaves room for the other processes. */
+  private static final int MAX_PRINTED_CHARS = 500_000;
 
-  private static final int LONGEST_PLACES = 2_000;
+  private static final int MAX_PLACES_LENGTH = 2_000;
 
   private final ThreadOwner owner;
   private final String name;
@@ -68,23 +68,22 @@ final class RemoteNode extends Connection implements ProcessControl {
   private final Thread reader;
   private final Node node = proxy(Node.class, 0);
 
-  /** By the number of an object, that of the service with its RPC handlers. */
+  /** Maps an object's ID to the ID of the service that has its RPC handlers. */
   private final Map<Integer, Integer> services = new ConcurrentHashMap<>();
 
-  /** The submits of the test that wait for an answer. */
-  private final AtomicInteger submits = new AtomicInteger();
+  private final AtomicInteger pendingSubmits = new AtomicInteger();
 
-  /** How many characters the process has printed. Used only by the thread that reads them. */
-  private int printed;
+  /** Used only by the thread that reads the node's output. */
+  private int printedChars;
 
   /**
-   * Starts to read what a process sends.
+   * Starts reading the node's frames.
    *
-   * @param owner the server instance, or the test, to which the node belongs
-   * @param failures gets the errors of the process, and exceptions that have ended threads in it
+   * @param owner the server instance or test that the node belongs to
+   * @param failures receives the node's faults and uncaught exceptions
    */
   RemoteNode(ThreadOwner owner, String name, NodeProcess process, Consumer<Throwable> failures) {
-    super(process::send, MOST_CALLS);
+    super(process::send, MAX_INCOMING_CALLS);
     this.owner = owner;
     this.name = name;
     this.process = process;
@@ -95,7 +94,6 @@ final class RemoteNode extends Connection implements ProcessControl {
     reader = Thread.ofPlatform().daemon().name("reader of " + name).start(this::read);
   }
 
-  /** Waits until the process is ready to be told what to run. */
   void awaitReady() {
     try {
       reports.readyNanos.get(START_LIMIT.toNanos(), TimeUnit.NANOSECONDS);
@@ -110,11 +108,7 @@ final class RemoteNode extends Connection implements ProcessControl {
     }
   }
 
-  /**
-   * Tells the process what to run, and returns the factory that makes it.
-   *
-   * @param lambda see {@link Node.Program}, as for the others
-   */
+  /** Loads the code under test, and returns a proxy for its factory. See {@link Node.Program}. */
   <F> F load(Class<F> factory, byte[] lambda, List<String> initialized, boolean reportsApplied) {
     TestRun run = owner.testRun();
     Node.Program program =
@@ -129,14 +123,14 @@ final class RemoteNode extends Connection implements ProcessControl {
     return proxy(factory, node.load(program));
   }
 
-  // ---- calls to the node
+  // ---- Calls to the node
 
-  /** Each object of a server may have RPC handlers. */
+  /** Any of a server's objects may have RPC handlers. */
   @Override
-  protected Class<?>[] facesOf(Class<?> face) {
+  protected Class<?>[] proxyInterfaces(Class<?> contract) {
     return owner instanceof TestRun
-        ? super.facesOf(face)
-        : Stream.of(face, RemoteService.class, ServerMemory.class)
+        ? super.proxyInterfaces(contract)
+        : Stream.of(contract, RemoteService.class, ServerMemory.class)
             .distinct()
             .toArray(Class<?>[]::new);
   }
@@ -148,21 +142,21 @@ final class RemoteNode extends Connection implements ProcessControl {
       return node.usedMemory();
     }
     if (method.getDeclaringClass() == RemoteService.class) {
-      return ask(services.computeIfAbsent(object, node::service), method, arguments);
+      return callOrFallBack(services.computeIfAbsent(object, node::service), method, arguments);
     }
     if (method.getName().equals("kill")) {
-      return askToStop(object, method);
+      return callKill(object, method);
     }
     int submit = method.getReturnType() == SubmitResult.class ? 1 : 0;
-    submits.addAndGet(submit);
+    pendingSubmits.addAndGet(submit);
     try {
-      return ask(object, method, arguments);
+      return callOrFallBack(object, method, arguments);
     } finally {
-      submits.addAndGet(-submit);
+      pendingSubmits.addAndGet(-submit);
     }
   }
 
-  private @Nullable Object ask(int object, Method method, @Nullable Object... arguments)
+  private @Nullable Object callOrFallBack(int object, Method method, @Nullable Object... arguments)
       throws InterruptedException {
     try {
       Object answer = call(object, method, arguments);
@@ -173,13 +167,13 @@ final class RemoteNode extends Connection implements ProcessControl {
     } catch (BadFrameException e) {
       reports.blame("sent " + e.getMessage());
     } catch (ProcessGoneException _) {
-      // It answers as below.
+      // Handled below.
     }
-    if (owner instanceof TestRun) { // clients end with their test, and so has its network
+    if (owner instanceof TestRun) { // client processes exit only when the test is over
       throw new NetworkClosedException();
     }
     if (method.getReturnType() == SubmitResult.class) {
-      return new SubmitResult.WrongLeader(); // another replica must be asked
+      return new SubmitResult.WrongLeader(); // the caller must try another server
     }
     return switch (method.getName()) {
       case "kill", "snapshot", "handle" -> null;
@@ -188,15 +182,15 @@ final class RemoteNode extends Connection implements ProcessControl {
     };
   }
 
-  /** Also checks that all waiting submits return after kill(), before the process is ended. */
-  private @Nullable Object askToStop(int object, Method kill) throws InterruptedException {
+  /** Also checks that every blocked submit() returns after kill(). */
+  private @Nullable Object callKill(int object, Method kill) throws InterruptedException {
     reports.expectEnd();
-    Object answer = ask(object, kill);
+    Object answer = callOrFallBack(object, kill);
     long begin = System.nanoTime();
-    while (submits.get() > 0 && !hasHad(RETURN_LIMIT, begin)) {
+    while (pendingSubmits.get() > 0 && !hasRunFor(RETURN_LIMIT, begin)) {
       LockSupport.parkNanos(POLL_NANOS);
     }
-    int left = submits.get();
+    int left = pendingSubmits.get();
     if (left > 0) {
       throw new IllegalStateException(
           "%d submit() calls were still blocked after it returned".formatted(left));
@@ -205,27 +199,27 @@ final class RemoteNode extends Connection implements ProcessControl {
   }
 
   @Override
-  protected void isWrong(BadFrameException call) {
+  protected void onBadFrame(BadFrameException call) {
     reports.blame("sent " + call.getMessage());
   }
 
-  // ---- the process
+  // ---- ProcessControl
 
   @Override
-  public boolean hasHad(Duration time, long sinceNanos) {
+  public boolean hasRunFor(Duration time, long sinceNanos) {
     if (reports.readyNanos.state() != Future.State.SUCCESS) {
       return false;
     }
     long now = System.nanoTime();
     long elapsed = Math.min(now - reports.readyNanos.resultNow(), now - sinceNanos);
-    return elapsed / crowding() >= time.toNanos();
+    return elapsed / loadFactor() >= time.toNanos();
   }
 
-  /** How many threads compete for each processor of this computer, between 1 and a limit. */
-  private static double crowding() {
+  /** The number of runnable threads per CPU, clamped to between 1 and a limit. */
+  private static double loadFactor() {
     OperatingSystemMXBean system = ManagementFactory.getOperatingSystemMXBean();
-    double wanted = system.getSystemLoadAverage() / system.getAvailableProcessors();
-    return Math.clamp(wanted, 1, MOST_CROWDED);
+    double load = system.getSystemLoadAverage() / system.getAvailableProcessors();
+    return Math.clamp(load, 1, MAX_LOAD_FACTOR);
   }
 
   @Override
@@ -233,12 +227,12 @@ final class RemoteNode extends Connection implements ProcessControl {
     if (!reports.readyNanos.isDone()) {
       return Optional.empty();
     }
-    Duration extended = limit.multipliedBy((long) crowding());
+    Duration extended = limit.multipliedBy((long) loadFactor());
     try {
       String places =
           CompletableFuture.supplyAsync(node::places, task -> Thread.ofVirtual().start(task))
               .get(extended.toNanos(), TimeUnit.NANOSECONDS);
-      return Optional.of(places.substring(0, Math.min(LONGEST_PLACES, places.length())));
+      return Optional.of(places.substring(0, Math.min(MAX_PLACES_LENGTH, places.length())));
     } catch (ExecutionException _) {
       return Optional.empty();
     }
@@ -249,9 +243,7 @@ final class RemoteNode extends Connection implements ProcessControl {
     return name;
   }
 
-  /**
-   * Kills the process, and reads what it has written before. Threads that wait for it are released.
-   */
+  /** Kills the process, reads its remaining frames, and releases any waiting callers. */
   @Override
   public void end() {
     reports.expectEnd();
@@ -271,13 +263,13 @@ final class RemoteNode extends Connection implements ProcessControl {
   }
 
   private void print(String line) {
-    if (printed <= MOST_PRINTED) {
-      printed += line.length();
+    if (printedChars <= MAX_PRINTED_CHARS) {
+      printedChars += line.length();
       TestOutput.printOfServer(name + ": " + line);
-      if (printed > MOST_PRINTED) {
+      if (printedChars > MAX_PRINTED_CHARS) {
         TestOutput.print(
             "note: %s has printed more than %,d characters; the rest is not shown"
-                .formatted(name, MOST_PRINTED));
+                .formatted(name, MAX_PRINTED_CHARS));
       }
     }
   }
@@ -285,11 +277,11 @@ final class RemoteNode extends Connection implements ProcessControl {
   private void read() {
     try {
       readAll(process.output());
-      reports.outputEnded();
+      reports.onOutputClosed();
     } catch (BadFrameException e) {
       reports.blame("sent " + e.getMessage());
     } finally {
-      synchronized (reports) { // a fault is reported before its consequences
+      synchronized (reports) { // let a fault be reported before its consequences
         close();
       }
       reports.readyNanos.completeExceptionally(new ProcessGoneException());

@@ -9,10 +9,9 @@ import labkit.cluster.ServerFactory;
 import labkit.cluster.ServerProcesses;
 
 /**
- * Puts the servers of a lab of one's own into processes; {@code labkit.cluster} finds this class as
- * a service. Their factory is sent to the processes. That is impossible if it uses an object that
- * the test may use, too; then the servers stay here, unless the factory itself uses {@link
- * ServerPrograms#servers}.
+ * Runs a custom lab's servers in separate processes, by serializing their factory. {@code
+ * labkit.cluster} loads this class as a service. A factory that captures the test's objects cannot
+ * be sent, so its servers stay in this process unless it uses {@link ServerPrograms#servers}.
  */
 public final class ServerNodes implements ServerProcesses {
 
@@ -27,7 +26,7 @@ public final class ServerNodes implements ServerProcesses {
     return ServerPrograms.inProcesses(ServerFactory.class, lambda.toByteArray(), count);
   }
 
-  /** Writes a lambda that uses only numbers, texts and other lambdas of this kind. */
+  /** Serializes a lambda that captures only numbers, strings, enums and other such lambdas. */
   private static final class LambdaOutput extends ObjectOutputStream {
 
     LambdaOutput(ByteArrayOutputStream out) throws IOException {
@@ -39,7 +38,7 @@ public final class ServerNodes implements ServerProcesses {
     protected Object replaceObject(Object used) throws NotSerializableException {
       Class<?> type = used.getClass();
       if (type == SerializedLambda.class
-          || type == Object[].class // what a lambda uses
+          || type == Object[].class // a lambda's captured arguments
           || type.getPackageName().equals("java.lang")
           || used instanceof Enum) {
         return used;

@@ -31,7 +31,7 @@ import raft.ApplyChannel;
  */
 public final class ServerPrograms {
 
-  private static final byte[] OF_TEST_CLASS = {};
+  private static final byte[] FROM_TEST_CLASS = {};
   private static final AtomicBoolean DEBUGGER_ATTACHED = new AtomicBoolean();
 
   private ServerPrograms() {}
@@ -40,7 +40,7 @@ public final class ServerPrograms {
     return TestRun.current().settings().processes();
   }
 
-  // ---- servers
+  // ---- Servers
 
   /**
    * Returns a server factory: {@code own} itself, or one that runs each server in its own process.
@@ -48,19 +48,20 @@ public final class ServerPrograms {
    * @param count the number of servers
    */
   public static <F> F servers(Class<F> factory, F own, int count) {
-    return mode().which() == Which.NONE ? own : inProcesses(factory, OF_TEST_CLASS, count);
+    return mode().which() == Which.NONE ? own : inProcesses(factory, FROM_TEST_CLASS, count);
   }
 
   static <F> F inProcesses(Class<F> factory, byte[] lambda, int count) {
-    NodePool.shared().prepare(count + 1); // one for clients
+    NodePool.shared().prepare(count + 1); // plus one for the clients
     return proxy(factory, (_, method, arguments) -> start(factory, lambda, method, arguments));
   }
 
-  private static <F> F proxy(Class<F> face, InvocationHandler handler) {
-    return face.cast(Proxy.newProxyInstance(face.getClassLoader(), new Class<?>[] {face}, handler));
+  private static <F> F proxy(Class<F> contract, InvocationHandler handler) {
+    return contract.cast(
+        Proxy.newProxyInstance(contract.getClassLoader(), new Class<?>[] {contract}, handler));
   }
 
-  /** Starts a server in a process, for the server instance of the calling thread. */
+  /** Starts a process for the calling thread's server instance. */
   private static Object start(
       Class<?> factory, byte[] lambda, Method method, Object @Nullable [] arguments)
       throws Throwable {
@@ -76,10 +77,10 @@ public final class ServerPrograms {
     List<String> classes =
         all.stream()
             .map(Object::getClass)
-            .filter(type -> !type.isHidden()) // no lambda has a name
+            .filter(type -> !type.isHidden()) // a lambda cannot be loaded by name
             .map(Class::getName)
             .toList();
-    // The service of Lab 3 runs in this process, which sees what it applies.
+    // Lab 3's service runs in this process, so it already sees what is applied.
     boolean reportsApplied = all.stream().noneMatch(ApplyChannel.class::isInstance);
     method.setAccessible(true); // the interface itself need not be public
     try {
@@ -101,7 +102,7 @@ public final class ServerPrograms {
     return NodePool.start(List.of(agent));
   }
 
-  // ---- clients
+  // ---- Clients
 
   /**
    * Returns a client factory: {@code own} itself, or one that uses separate processes if the
@@ -127,12 +128,12 @@ public final class ServerPrograms {
     RemoteNode node = new RemoteNode(run, name, NodePool.shared().take(), run::fail);
     run.atEnd(node::end);
     node.awaitReady();
-    return node.load(factory, OF_TEST_CLASS, List.of(), false);
+    return node.load(factory, FROM_TEST_CLASS, List.of(), false);
   }
 
   /**
-   * The same for locks, which run in their clerk's process. There they call the clerk directly, so
-   * the test does not see their Gets and Puts.
+   * Returns a factory for locks that run in their clerk's process. There they call the clerk
+   * directly, so the test does not see their Gets and Puts.
    */
   public static DistributedLock.Factory locks(DistributedLock.Factory own) {
     return mode().which() == Which.NONE ? own : ServerPrograms::makeLock;
@@ -143,7 +144,7 @@ public final class ServerPrograms {
     if (!(Connection.of(clerk) instanceof RemoteNode node)) {
       throw new IllegalArgumentException("this clerk does not belong to the test: " + store);
     }
-    return node.load(DistributedLock.Factory.class, OF_TEST_CLASS, List.of(), false)
+    return node.load(DistributedLock.Factory.class, FROM_TEST_CLASS, List.of(), false)
         .make(clerk, name);
   }
 }

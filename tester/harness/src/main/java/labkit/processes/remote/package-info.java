@@ -1,10 +1,10 @@
 /**
- * The test's side of servers and clerks that run in nodes. If a node sends nonsense, or too much,
- * or nothing, its server has failed the test.
+ * The test's end of the connection to servers and clerks that run in nodes. A node that sends
+ * malformed data, too much data or nothing at all fails the test.
  *
- * <p>Read first {@link labkit.processes.remote.ServerPrograms}, which the clusters of the lab tests
- * call; {@link labkit.processes.remote.RemoteNode}, a process and the calls to and from it; {@link
- * labkit.processes.remote.NodeReports}, what it reports or does wrong.
+ * <p>Start with {@link labkit.processes.remote.ServerPrograms}, which the lab tests call; {@link
+ * labkit.processes.remote.RemoteNode}, which makes the calls; and {@link
+ * labkit.processes.remote.NodeReports}, which handles a node's reports and faults.
  */
 @NullMarked
 package labkit.processes.remote;

@@ -9,11 +9,11 @@ import labrpc.FaultInjector;
 import labrpc.NetworkObserver;
 import org.junit.jupiter.api.Test;
 
-/** Constants that the cluster translates by their names, from one enum into another. */
+/** The cluster converts between these enums by name. */
 class EnumNamesTest {
 
   @Test
-  void eachConstantHasOneOfTheSameName() {
+  void everyConstantHasACounterpart() {
     check(NetworkObserver.Loss.values(), Event.Loss.class);
     check(NetworkObserver.Treatment.values(), Event.Treatment.class);
     check(FaultInjector.Decision.values(), ChoiceKind.class);

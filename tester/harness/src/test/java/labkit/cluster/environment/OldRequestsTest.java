@@ -11,9 +11,9 @@ class OldRequestsTest {
 
   private final OldRequests requests = new OldRequests();
 
-  // A copy that came first would be executed, and the clerk be told that its only Put was not.
+  // If the duplicate arrived first, the clerk would be told that its executed Put had failed.
   @Test
-  void aRequestWhoseCallerWaitsIsNotOld() {
+  void neverRedeliversARequestThatIsStillInFlight() {
     requests.keep();
     requests.sent(1, new OldRequests.Old("C0-0", 0, "KvServer.put", REQUEST));
     assertThat(requests.draw(0, new Random(1))).isEmpty();
@@ -28,7 +28,7 @@ class OldRequestsTest {
   }
 
   @Test
-  void whatWasSentBeforeAnybodyAskedIsNotKept() {
+  void ignoresRequestsSentBeforeKeep() {
     requests.sent(1, new OldRequests.Old("C0-0", 0, "KvServer.put", REQUEST));
     requests.keep();
     requests.settled(1);

@@ -6,10 +6,10 @@ import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 
-/** A process that is not there, but output something. */
+/** A stub process with the given streams. */
 final class FakeProcess extends Process {
 
-  /** Of a real one that has ended. */
+  /** The handle of a real process that has exited, so that killing it is harmless. */
   private static final ProcessHandle HANDLE = ended();
 
   private final InputStream output;
@@ -66,7 +66,7 @@ final class FakeProcess extends Process {
       output.close();
       input.close();
     } catch (IOException _) {
-      // It output nothing more.
+      // Nothing more will be read.
     }
   }
 }

@@ -18,29 +18,29 @@ import raft.ApplyChannel;
 import raft.Persister;
 import raft.RaftPeer;
 
-/** What save() has returned from outlives a SIGKILL, whole; what it has not may. */
+/** A save that has returned survives SIGKILL intact. One still in progress is all or nothing. */
 class SavingTest {
 
-  /** In one test, which may take two minutes even on a busy computer. */
-  private static final int MOST_AT_ONCE = 50;
+  /** Few enough to fit in the two-minute limit, even on a busy machine. */
+  private static final int KILLS_PER_TEST = 50;
 
-  private static final int LONGEST_LIFE_MS = 30;
+  private static final int MAX_LIFETIME_MS = 30;
 
   private final Random random = new Random(1);
 
   @Tag("long")
   @Tag("soak")
   @Test
-  void whatSaveHasReturnedFromIsThereAfterAKill() throws Throwable {
+  void completedSavesSurviveAKill() throws Throwable {
     killInTheMiddleOfSaves(10);
   }
 
   @Tag("long")
   @Tag("soak")
   @Test
-  void whatSaveHasReturnedFromIsThereAfterAThousandKills() throws Throwable {
-    for (int kills = 0; kills < 1000; kills += MOST_AT_ONCE) {
-      killInTheMiddleOfSaves(MOST_AT_ONCE);
+  void completedSavesSurviveAThousandKills() throws Throwable {
+    for (int kills = 0; kills < 1000; kills += KILLS_PER_TEST) {
+      killInTheMiddleOfSaves(KILLS_PER_TEST);
     }
   }
 
@@ -69,7 +69,7 @@ class SavingTest {
         node.load(RaftPeer.Factory.class, new byte[0], List.of(), false)
             .make(List.of(), 0, disk, new ApplyChannel());
     await().until(() -> returned() > 0);
-    Thread.sleep(random.nextInt(LONGEST_LIFE_MS), random.nextInt(1_000_000));
+    Thread.sleep(random.nextInt(MAX_LIFETIME_MS), random.nextInt(1_000_000));
 
     node.end();
 

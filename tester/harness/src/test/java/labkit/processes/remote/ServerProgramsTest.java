@@ -21,14 +21,14 @@ import labrpc.json.Json;
 import org.junit.jupiter.api.Test;
 import raft.Persister;
 
-/** Servers of a lab of one's own with PROCESS=1. */
+/** A custom lab's servers with PROCESS=1. */
 class ServerProgramsTest {
 
   record Start(int number) {}
 
   record Started(int number, long process, String text) {}
 
-  /** Counts its starts on its disk. */
+  /** Persists a number, and reports it along with its process ID. */
   record Server(Persister disk, String text) {
 
     public Started ask(Start start) {
@@ -69,7 +69,7 @@ class ServerProgramsTest {
   }
 
   @Test
-  void eachStartIsAProcess() {
+  void eachStartUsesANewProcess() {
     String text = "a text of the test";
 
     String printed = crash((_, _, disk) -> Replica.of(new Server(disk, text)));
@@ -84,7 +84,7 @@ class ServerProgramsTest {
   }
 
   @Test
-  void aFactoryThatUsesObjectsOfTheTestStaysWithThem() {
+  void factoryThatCapturesTestObjectsStaysInProcess() {
     AtomicInteger starts = new AtomicInteger();
 
     String printed =

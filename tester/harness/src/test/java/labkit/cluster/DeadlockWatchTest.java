@@ -13,15 +13,15 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** In real time, deadlocked threads are named and end the test. */
-class StandstillTest {
+class DeadlockWatchTest {
 
-  private static final Duration UNTIL_THEY_WAIT = Duration.ofMillis(300);
+  private static final Duration SETTLE_TIME = Duration.ofMillis(300);
 
   @Test
-  void aCircleOfLocksOfVirtualThreadsIsADeadlock() {
+  void detectsALockCycleOfVirtualThreads() {
     RealTimeDeadlock found =
-        find(() -> StandingStill.circleOfLocks(Thread.ofVirtual())).orElseThrow();
-    assertThat(found.kind()).isEqualTo(RealTimeDeadlock.Kind.CIRCLE);
+        find(() -> StandingStill.deadlockOnLocks(Thread.ofVirtual())).orElseThrow();
+    assertThat(found.kind()).isEqualTo(RealTimeDeadlock.Kind.CYCLE);
     assertThat(found.what()).startsWith("deadlock: ").contains(" at StandingStill.java:");
     assertThat(found.details())
         .hasSize(2)
@@ -31,18 +31,18 @@ class StandstillTest {
   }
 
   @Test
-  void aCircleOfMonitorsOfPlatformThreadsIsADeadlock() {
+  void detectsAMonitorCycleOfPlatformThreads() {
     RealTimeDeadlock found =
-        find(() -> StandingStill.circleOfMonitors(Thread.ofPlatform().daemon())).orElseThrow();
-    assertThat(found.kind()).isEqualTo(RealTimeDeadlock.Kind.CIRCLE);
+        find(() -> StandingStill.deadlockOnMonitors(Thread.ofPlatform().daemon())).orElseThrow();
+    assertThat(found.kind()).isEqualTo(RealTimeDeadlock.Kind.CYCLE);
     assertThat(found.details()).allMatch(line -> line.contains("monitor"));
   }
 
   @Tag("long")
   @Test
-  void ofMonitorsOfVirtualThreadsItSaysWhatIsNotKnown() {
+  void admitsThatVirtualThreadMonitorHoldersAreUnknown() {
     RealTimeDeadlock found =
-        find(() -> StandingStill.circleOfMonitors(Thread.ofVirtual())).orElseThrow();
+        find(() -> StandingStill.deadlockOnMonitors(Thread.ofVirtual())).orElseThrow();
     assertThat(found.what()).contains("monitor");
     assertThat(found.details())
         .singleElement()
@@ -53,8 +53,8 @@ class StandstillTest {
   }
 
   @Test
-  void aHolderThatWaitsWithoutALimitIsNamed() {
-    RealTimeDeadlock found = find(StandingStill::behindAHolderThatWaits).orElseThrow();
+  void namesAHolderThatWaitsWithoutATimeout() {
+    RealTimeDeadlock found = find(StandingStill::blockBehindWaitingHolder).orElseThrow();
     assertThat(found.kind()).isEqualTo(RealTimeDeadlock.Kind.CHAIN);
     assertThat(found.what())
         .startsWith("holder of server-0-0 at StandingStill.java:")
@@ -62,9 +62,9 @@ class StandstillTest {
   }
 
   @Test
-  void whoWillGoOnIsNoStandstill() {
-    assertThat(find(StandingStill::behindAHolderThatSleeps)).isEmpty();
-    assertThat(find(StandingStill::onlyWait)).isEmpty();
+  void ignoresThreadsThatCanStillProceed() {
+    assertThat(find(StandingStill::blockBehindSleepingHolder)).isEmpty();
+    assertThat(find(StandingStill::waitWithoutLocks)).isEmpty();
   }
 
   @Tag("long")
@@ -73,8 +73,8 @@ class StandstillTest {
     long start = System.nanoTime();
     Outcome outcome =
         Outcome.of(() -> {
-          Cluster cluster = startOne(() -> StandingStill.circleOfLocks(Thread.ofVirtual()));
-          while (true) { // a server whose service stands still can send heartbeats
+          Cluster cluster = startOne(() -> StandingStill.deadlockOnLocks(Thread.ofVirtual()));
+          while (true) { // a deadlocked server can still produce events
             cluster.operations().call("Get").done("");
             Thread.sleep(100);
           }
@@ -92,18 +92,16 @@ class StandstillTest {
   @Test
   void aTestThatOnlyWaitsIsNotEnded() {
     Outcome.passes(() -> {
-      startOne(StandingStill::onlyWait);
+      startOne(StandingStill::waitWithoutLocks);
       Thread.sleep(Duration.ofSeconds(14));
     });
   }
-
-  // ---- steps
 
   private static Optional<RealTimeDeadlock> find(Runnable server) {
     AtomicReference<Optional<RealTimeDeadlock>> found = new AtomicReference<>(Optional.empty());
     Outcome.of(() -> {
       startOne(server);
-      Thread.sleep(UNTIL_THEY_WAIT);
+      Thread.sleep(SETTLE_TIME);
       found.set(DeadlockWatch.find(TestRun.current()).stream().findFirst());
     });
     return found.get();

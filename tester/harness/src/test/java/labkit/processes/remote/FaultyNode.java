@@ -18,23 +18,23 @@ import org.jspecify.annotations.Nullable;
 import raft.RaftState;
 import raft.StartResult;
 
-/** A node that answers each question at once, but some of its answers do not fit the question. */
-final class Liar {
+/** A node that replies to every call immediately, but sometimes with a value of the wrong type. */
+final class FaultyNode {
 
-  private static final int PIPE = 1 << 16;
-  private static final int HONEST_OF_TEN = 7;
+  private static final int PIPE_BYTES = 1 << 16;
+  private static final int VALID_IN_TEN = 7;
 
   private final Random random;
-  private final PipedInputStream output = new PipedInputStream(PIPE);
+  private final PipedInputStream output = new PipedInputStream(PIPE_BYTES);
   private final PipedOutputStream input = new PipedOutputStream();
   private final PipedOutputStream toTest;
   private final InputStream fromTest;
   private final AtomicInteger answers = new AtomicInteger();
 
-  Liar(Random random) throws IOException {
+  FaultyNode(Random random) throws IOException {
     this.random = random;
     toTest = new PipedOutputStream(output);
-    fromTest = new PipedInputStream(input, PIPE);
+    fromTest = new PipedInputStream(input, PIPE_BYTES);
     Thread.ofPlatform().daemon().name("liar").start(this::answerAll);
   }
 
@@ -42,12 +42,10 @@ final class Liar {
     return new FakeProcess(output, input);
   }
 
-  /** Ends the node. */
   void end() throws IOException {
     input.close();
   }
 
-  /** How many answers it has given. */
   int answers() {
     return answers.get();
   }
@@ -60,11 +58,12 @@ final class Liar {
     }
   }
 
-  private void answer(Frame question) {
-    String called = new String(question.parts().get(1), StandardCharsets.UTF_8);
-    byte[] part = random.nextInt(10) < HONEST_OF_TEN ? honest(called.split("\\(", 2)[0]) : any();
+  private void answer(Frame call) {
+    String called = new String(call.parts().get(1), StandardCharsets.UTF_8);
+    byte[] part =
+        random.nextInt(10) < VALID_IN_TEN ? validReply(called.split("\\(", 2)[0]) : randomReply();
     Kind kind = random.nextInt(20) == 0 ? Kind.THREW : Kind.ANSWER;
-    Frame answer = new Frame(kind, question.number(), Collections.singletonList(part));
+    Frame answer = new Frame(kind, call.number(), Collections.singletonList(part));
     try {
       toTest.write(answer.toBytes());
       toTest.flush();
@@ -74,7 +73,7 @@ final class Liar {
     answers.incrementAndGet();
   }
 
-  private byte @Nullable [] honest(String method) {
+  private byte @Nullable [] validReply(String method) {
     return switch (method) {
       case "load", "make", "service" -> number(1);
       case "persistBytes" -> number(random.nextInt());
@@ -88,7 +87,7 @@ final class Liar {
     };
   }
 
-  private byte @Nullable [] any() {
+  private byte @Nullable [] randomReply() {
     return switch (random.nextInt(5)) {
       case 0 -> null;
       case 1 -> number(random.nextInt());

@@ -21,69 +21,69 @@ import raft.Persister;
 import raft.RaftPeer;
 import rsm.RsmPeer;
 
-/** Nodes whose answers do not fit the questions: callers go on, and the node is blamed. */
-class LiesTest {
+/** When a node sends malformed replies, its callers continue and the node is blamed. */
+class MalformedRepliesTest {
 
-  private static final int MOST_QUESTIONS = 50;
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final int MAX_CALLS = 50;
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private final List<Throwable> failures = Collections.synchronizedList(new ArrayList<>());
 
   @Test
-  void whoAsksALiarGoesOn() throws Throwable {
-    askAbout(1_000);
+  void callersNeverHang() throws Throwable {
+    fuzz(1_000);
   }
 
   @Tag("long")
   @Tag("soak")
   @Test
-  void whoAsksLiarsForLongGoesOn() throws Throwable {
-    askAbout(30_000);
+  void callersNeverHangInALongRun() throws Throwable {
+    fuzz(30_000);
   }
 
-  private void askAbout(int answers) throws Throwable {
+  private void fuzz(int answers) throws Throwable {
     TestRun.execute(
         "lies",
         RunSettings.withSeed(1),
         () -> {
           int given = 0;
           for (int seed = 0; given < answers; seed++) {
-            given += askOne(seed);
+            given += fuzzOneNode(seed);
           }
         });
   }
 
-  /** Returns how many answers it has given. */
-  private int askOne(int seed) throws Exception {
+  /** Returns the number of replies that the node sent. */
+  private int fuzzOneNode(int seed) throws Exception {
     Random random = new Random(seed);
-    Liar liar = new Liar(new Random(seed));
+    FaultyNode faulty = new FaultyNode(new Random(seed));
     failures.clear();
     RemoteNode node =
-        new RemoteNode(TestRun.current(), "lies", new NodeProcess(liar.process()), failures::add);
+        new RemoteNode(TestRun.current(), "lies", new NodeProcess(faulty.process()), failures::add);
     Thread asking = Thread.ofPlatform().daemon().start(() -> askAll(node, random));
 
-    boolean hasGoneOn = asking.join(PATIENCE);
+    boolean hasFinished = asking.join(TIMEOUT);
 
-    assertThat(hasGoneOn).as("seed %d", seed).isTrue();
+    assertThat(hasFinished).as("seed %d", seed).isTrue();
     assertThat(failures)
         .as("seed %d", seed)
         .allSatisfy(failure -> assertThat(failure).hasMessageStartingWith("lies sent "));
-    liar.end();
+    faulty.end();
     node.end();
-    return liar.answers();
+    return faulty.answers();
   }
 
   private void askAll(RemoteNode node, Random random) {
     try {
-      for (int questions = 0; questions < MOST_QUESTIONS; questions++) {
+      for (int calls = 0; calls < MAX_CALLS; calls++) {
         ask(node, random);
       }
     } catch (NetworkClosedException _) {
-      // It has been found out.
+      // The malformed reply was detected.
     }
   }
 
-  /** What it says it has thrown is passed on; anything else is a fault of the kit. */
+  /** Exceptions that the node claims to have thrown are expected. Any other is a bug in the kit. */
   private void ask(RemoteNode node, Random random) {
     Node program = node.proxy(Node.class, 0);
     RaftPeer raft = node.proxy(RaftPeer.class, 2);

@@ -24,41 +24,41 @@ import raft.Persister;
 import raft.RaftPeer;
 
 /** Nodes that send random frames: the test always ends, and blames the node. */
-class NonsenseTest {
+class MalformedFramesTest {
 
-  private static final int MOST_KEPT = 300 << 20;
+  private static final int MAX_HEAP_BYTES = 300 << 20;
   private static final Duration POLL = Duration.ofMillis(1);
 
   @Test
-  void whateverAMachineSaysIsItsFault() throws Throwable {
-    hearOut(3_000);
+  void blamesTheNodeForAnyGarbage() throws Throwable {
+    fuzz(3_000);
   }
 
   @Tag("long")
   @Tag("soak")
   @Test
-  void whateverAMachineSaysIsItsFaultForLong() throws Throwable {
-    hearOut(100_000);
+  void blamesTheNodeForAnyGarbageInALongRun() throws Throwable {
+    fuzz(100_000);
   }
 
-  private void hearOut(int frames) throws Throwable {
+  private void fuzz(int frames) throws Throwable {
     TestRun.execute(
         "nonsense",
         RunSettings.withSeed(1),
         () -> {
-          int heard = 0;
-          for (int seed = 0; heard < frames; seed++) {
-            heard += hearOutOne(seed);
+          int sent = 0;
+          for (int seed = 0; sent < frames; seed++) {
+            sent += fuzzOneNode(seed);
           }
         });
     System.gc();
     Runtime runtime = Runtime.getRuntime();
-    assertThat(runtime.totalMemory() - runtime.freeMemory()).isLessThan(MOST_KEPT);
+    assertThat(runtime.totalMemory() - runtime.freeMemory()).isLessThan(MAX_HEAP_BYTES);
   }
 
-  /** Returns how many frames it has sent. */
-  private static int hearOutOne(int seed) throws InterruptedException {
-    Babbler babbler = new Babbler(new Random(seed));
+  /** Returns the number of frames that the node sent. */
+  private static int fuzzOneNode(int seed) throws InterruptedException {
+    RandomFrames generator = new RandomFrames(new Random(seed));
     CountDownLatch isAsked = new CountDownLatch(1);
     List<Throwable> failures = Collections.synchronizedList(new ArrayList<>());
     ApplyChannel applied = new ApplyChannel();
@@ -67,30 +67,30 @@ class NonsenseTest {
         new RemoteNode(
             TestRun.current(),
             "nonsense",
-            new NodeProcess(new FakeProcess(outputAfter(isAsked, babbler), signalling(isAsked))),
+            new NodeProcess(new FakeProcess(outputAfter(isAsked, generator), signaling(isAsked))),
             failures::add);
-    // The question exports a disk and a service. It is never answered.
+    // This call exports a disk and a service, and never gets a reply.
     Thread asking =
         Thread.ofVirtual()
             .start(() -> {
               try {
                 node.proxy(RaftPeer.Factory.class, 1).make(List.of(), 0, new Persister(), applied);
               } catch (NetworkClosedException _) {
-                // The end.
+                // The node has been stopped.
               }
             });
 
     await("seed " + seed).pollInterval(POLL).until(() -> !failures.isEmpty());
 
-    assertThat(failures).allSatisfy(NonsenseTest::saysWhoseFaultItIs);
+    assertThat(failures).allSatisfy(MalformedFramesTest::assertBlamesTheNode);
     node.end();
     asking.join(10_000);
     service.join(10_000);
     assertThat(service.isAlive()).as("seed %d", seed).isFalse();
-    return babbler.frames();
+    return generator.frames();
   }
 
-  private static OutputStream signalling(CountDownLatch isWritten) {
+  private static OutputStream signaling(CountDownLatch isWritten) {
     return new OutputStream() {
       @Override
       public void write(int written) {
@@ -99,8 +99,8 @@ class NonsenseTest {
     };
   }
 
-  private static InputStream outputAfter(CountDownLatch isAsked, Babbler babbler) {
-    return new FilterInputStream(babbler.output()) {
+  private static InputStream outputAfter(CountDownLatch isAsked, RandomFrames generator) {
+    return new FilterInputStream(generator.output()) {
       @Override
       public int read(byte[] bytes, int offset, int length) throws IOException {
         try {
@@ -113,8 +113,8 @@ class NonsenseTest {
     };
   }
 
-  /** What was thrown in a node may say anything; all other messages begin with its name. */
-  private static void saysWhoseFaultItIs(Throwable failure) {
+  /** A remote exception can have any message, but every other failure must name the node. */
+  private static void assertBlamesTheNode(Throwable failure) {
     assertThat(
             failure.getClass().getSimpleName().startsWith("There")
                 || String.valueOf(failure.getMessage()).startsWith("nonsense "))
@@ -126,7 +126,7 @@ class NonsenseTest {
     try {
       while (applied.receive().isPresent()) {}
     } catch (InterruptedException _) {
-      // The end.
+      // The test is over.
     }
   }
 }

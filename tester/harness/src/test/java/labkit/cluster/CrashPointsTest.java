@@ -1,7 +1,7 @@
 package labkit.cluster;
 
-import static labkit.cluster.Clusters.PATIENCE;
-import static labkit.cluster.Clusters.SHORT;
+import static labkit.cluster.Clusters.SHORT_WAIT;
+import static labkit.cluster.Clusters.TIMEOUT;
 import static labkit.cluster.Clusters.events;
 import static labkit.cluster.Clusters.fork;
 import static labkit.cluster.Clusters.start;
@@ -18,13 +18,13 @@ import labrpc.ClientEnd;
 import org.junit.jupiter.api.Test;
 import raft.Persister;
 
-/** A test can crash a server between its save and its answer, and right after its answer. */
+/** A test can crash a server between its save and its reply, or right after the reply. */
 @LabTest
-class MomentsTest {
+class CrashPointsTest {
 
   record Note(int value) {}
 
-  /** Saves what it gets, and answers. */
+  /** Persists each note, then replies. */
   record Notebook(Persister disk) {
     public Note note(Note note) {
       disk.save(new byte[] {(byte) note.value}, new byte[0]);
@@ -54,13 +54,13 @@ class MomentsTest {
   }
 
   @Test
-  void aServerThatCrashesWhenItHasSavedDoesNotAnswer() throws Exception {
+  void crashAfterSaveLosesTheReply() throws Exception {
     Cluster cluster = open();
     Watch watch = watch(Moment.SAVED, 2, 0, 1);
     var first = fork(() -> note(cluster, 0, 1));
     assertThat(first.get()).isTrue();
     var second = fork(() -> note(cluster, 1, 2));
-    assertThat(watch.await(PATIENCE, cluster.servers()::crash)).isTrue();
+    assertThat(watch.await(TIMEOUT, cluster.servers()::crash)).isTrue();
     assertThat(second.get()).isFalse();
     assertThat(cluster.servers().isRunning(1)).isFalse();
     cluster.servers().start(1);
@@ -68,7 +68,7 @@ class MomentsTest {
   }
 
   @Test
-  void aServerThatSavesUnderTheLockThatItsKillNeedsCanBeCrashed() throws Exception {
+  void crashesAServerThatSavesUnderTheLockThatKillNeeds() throws Exception {
     AtomicBoolean killed = new AtomicBoolean();
     Watch watch = watch(Moment.SAVED, 1, 0);
     Cluster cluster =
@@ -78,7 +78,7 @@ class MomentsTest {
               Thread.ofVirtual().start(() -> locked(() -> disk.save(new byte[] {1}, new byte[0])));
               return new Replica(List.of(), () -> locked(() -> killed.set(true)));
             });
-    assertThat(watch.await(PATIENCE, cluster.servers()::crash)).isTrue();
+    assertThat(watch.await(TIMEOUT, cluster.servers()::crash)).isTrue();
     assertThat(killed).isTrue();
   }
 
@@ -87,28 +87,28 @@ class MomentsTest {
   }
 
   @Test
-  void aServerThatHasAnsweredHasBeenHeard() throws Exception {
+  void replyArrivesAfterTheAnsweredMoment() throws Exception {
     Cluster cluster = open();
     Watch watch = watch(Moment.ANSWERED, 1, 0);
     var answer = fork(() -> note(cluster, 0, 1));
-    AtomicBoolean told = new AtomicBoolean();
-    assertThat(watch.await(PATIENCE, server -> told.set(server == 0))).isTrue();
-    assertThat(told).isTrue();
+    AtomicBoolean isNotified = new AtomicBoolean();
+    assertThat(watch.await(TIMEOUT, server -> isNotified.set(server == 0))).isTrue();
+    assertThat(isNotified).isTrue();
     assertThat(answer.get()).isTrue();
   }
 
   @Test
-  void whatIsNotWatchedIsNoMoment() throws Exception {
+  void ignoresUnwatchedServers() throws Exception {
     Cluster cluster = open();
     Watch watch = watch(Moment.SAVED, 1, 0);
     assertThat(note(cluster, 1, 1)).isTrue();
-    assertThat(watch.await(SHORT, _ -> cluster.servers().crashAll())).isFalse();
+    assertThat(watch.await(SHORT_WAIT, _ -> cluster.servers().crashAll())).isFalse();
     // The watch is over: servers are no longer paused.
     assertThat(note(cluster, 0, 1)).isTrue();
   }
 
   @Test
-  void anOldRequestComesAgain() throws Exception {
+  void redeliversAnOldRequest() throws Exception {
     Cluster cluster = open();
     cluster.servers().bringOldRequest(0); // there is none
     cluster.servers().keepOldRequests();
@@ -117,7 +117,7 @@ class MomentsTest {
     cluster.servers().start(0);
     Watch watch = watch(Moment.SAVED, 1, 0);
     cluster.servers().bringOldRequest(0);
-    assertThat(watch.await(PATIENCE, _ -> {})).isTrue();
+    assertThat(watch.await(TIMEOUT, _ -> {})).isTrue();
     assertThat(events(Event.CameAgain.class))
         .singleElement()
         .satisfies(again -> assertThat(again.copy().method()).isEqualTo("Notebook.note"))

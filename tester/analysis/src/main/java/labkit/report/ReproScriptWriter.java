@@ -20,15 +20,15 @@ import labkit.timeline.ServerStates;
 import labkit.timeline.Timeline;
 
 /**
- * What a test has done to its cluster until it failed, as a script of {@code labkit.script}: the
- * same course of events, though messages take other times.
+ * Turns a run's faults and requests into a playground script. The script repeats the same sequence
+ * of events, but its message timing differs.
  */
-final class CourseScript {
+final class ReproScriptWriter {
 
-  /** That of the course's tests. */
+  /** The value that the course's tests use. */
   private static final int MAX_RAFT_STATE = 1000;
 
-  private static final long AT_ONCE_NANOS = 1_000_000;
+  private static final long BACK_TO_BACK_NANOS = 1_000_000;
 
   private final Timeline timeline;
   private final ServerStates states;
@@ -38,15 +38,15 @@ final class CourseScript {
   private final ScriptLines lines = new ScriptLines();
   private final Set<Integer> started = new HashSet<>();
 
-  /** By client: when its last operation has returned. */
+  /** By client, when its last operation returned. */
   private final Map<Integer, Long> returnedNanos = new HashMap<>();
 
-  /** By group: the line that divides its servers now; empty if all reach each other. */
+  /** By group, the current partition line, or an empty string if there is no partition. */
   private final Map<Integer, String> partitions = new HashMap<>();
 
   private int commands;
 
-  private CourseScript(Timeline timeline) {
+  private ReproScriptWriter(Timeline timeline) {
     this.timeline = timeline;
     states = new ServerStates(timeline);
     names = new ScriptNames(timeline);
@@ -55,15 +55,15 @@ final class CourseScript {
   }
 
   /**
-   * Makes the script of a run; empty if scripts cannot say what has happened.
+   * Returns the run's script, or empty if the script language cannot express the run.
    *
-   * @param file where the script will be
+   * @param file where the script will be written
    */
   static Optional<PageData.AsScript> of(Timeline timeline, RunSummary summary, Path file) {
     ScriptCommand command = summary.scripts();
     boolean isScript =
         timeline.entries().stream().anyMatch(it -> it.event() instanceof Event.ScriptLine);
-    if (command == null || isScript || servers(timeline) > ScriptNames.MOST_SERVERS) {
+    if (command == null || isScript || serverCount(timeline) > ScriptNames.MAX_SERVERS) {
       return Optional.empty();
     }
     List<String> lines = new ArrayList<>();
@@ -74,14 +74,14 @@ final class CourseScript {
                 timeline.recording().seed(),
                 ResultText.sentence(timeline, summary)));
     lines.add("# Message timing differs from the test, so your code may pass this script.");
-    lines.addAll(new CourseScript(timeline).lines());
+    lines.addAll(new ReproScriptWriter(timeline).lines());
     return Optional.of(
         new PageData.AsScript(
             String.join("\n", lines) + "\n", command.run(file), command.play(file)));
   }
 
-  /** How many there are in group 0. */
-  private static long servers(Timeline timeline) {
+  /** Counts the servers in group 0. */
+  private static long serverCount(Timeline timeline) {
     return timeline.servers().stream().filter(it -> ServerId.groupOf(it) == 0).count();
   }
 
@@ -90,34 +90,33 @@ final class CourseScript {
     for (RecordedEvent entry : entries) {
       Optional<ServerState> before = entry.event().lane().map(states::of);
       states.take(entry);
-      before.ifPresent(was -> elect(entry, was));
-      take(entry);
+      before.ifPresent(previous -> addElection(entry, previous));
+      translate(entry);
     }
     List<String> all = new ArrayList<>();
-    boolean isReplicated = names.groups() > 0 || servers(timeline) > 1;
-    if (names.groups() > 0) {
-      all.add("groups " + names.groups());
+    boolean isReplicated = names.groupCount() > 0 || serverCount(timeline) > 1;
+    if (names.groupCount() > 0) {
+      all.add("groups " + names.groupCount());
     } else if (isReplicated) {
-      all.add("servers " + servers(timeline));
-      if (doServicesSnapshot()) {
+      all.add("servers " + serverCount(timeline));
+      if (usesServiceSnapshots()) {
         all.add("maxraftstate " + MAX_RAFT_STATE);
       }
     }
-    all.addAll(lines.until(entries.isEmpty() ? 0 : entries.getLast().nanos()));
+    all.addAll(lines.linesUntil(entries.isEmpty() ? 0 : entries.getLast().nanos()));
     if (isReplicated) {
       all.add("expect agreement");
     }
     return all;
   }
 
-  /** Whether the services of the solution give snapshots to their Rafts. */
-  private boolean doServicesSnapshot() {
+  private boolean usesServiceSnapshots() {
     return timeline.entries().stream()
             .anyMatch(it -> it.event() instanceof Event.Saved saved && saved.hasNewSnapshot())
         && timeline.entries().stream().noneMatch(it -> it.event() instanceof Event.SnapshotMade);
   }
 
-  private void elect(RecordedEvent entry, ServerState before) {
+  private void addElection(RecordedEvent entry, ServerState before) {
     int server = entry.event().lane().orElseThrow();
     ServerState now = states.of(server);
     if (now.isLeader() && !now.isSameRoleAs(before)) {
@@ -125,7 +124,7 @@ final class CourseScript {
     }
   }
 
-  private void take(RecordedEvent entry) {
+  private void translate(RecordedEvent entry) {
     switch (entry.event()) {
       case Event.Started(int server) -> {
         if (!started.add(server)) {
@@ -136,7 +135,7 @@ final class CourseScript {
           add(entry, server, "crash");
       case Event.GroupAdded(int group, int _) ->
           started.removeIf(server -> ServerId.groupOf(server) == group);
-      case Event.Parted parted -> part(entry, parted);
+      case Event.Parted parted -> addPartition(entry, parted);
       case Event.NetworkSet(Event.Treatment treatment, boolean isOn)
           when treatment == Event.Treatment.UNRELIABLE ->
           lines.add(entry.nanos(), isOn ? "network unreliable" : "network reliable");
@@ -144,8 +143,8 @@ final class CourseScript {
           lines.add(entry.nanos(), "try submit S%d x%d".formatted(server, ++commands));
       case Event.SnapshotMade(int server, int _, int _) -> add(entry, server, "try snapshot");
       case Event.Sent sent when sent.from().kind() == Caller.Kind.SERVER ->
-          lost.before(sent).ifPresent(line -> lines.add(entry.nanos(), line));
-      case Event.Called called -> call(entry, called);
+          lost.linesBefore(sent).ifPresent(line -> lines.add(entry.nanos(), line));
+      case Event.Called called -> addCall(entry, called);
       case Event.Returned(int operation, Event.Answer _, String _) ->
           Optional.ofNullable(timeline.operations().get(operation))
               .ifPresent(call -> returnedNanos.put(call.called().client(), entry.nanos()));
@@ -158,17 +157,17 @@ final class CourseScript {
     }
   }
 
-  private void call(RecordedEvent entry, Event.Called called) {
+  private void addCall(RecordedEvent entry, Event.Called called) {
     Optional<String> client = names.client(called.client(), entry.nanos());
     if (client.isEmpty()) {
       return;
     }
-    List<String> all = new ArrayList<>(lost.before(called, client.get()));
+    List<String> all = new ArrayList<>(lost.linesBefore(called, client.get()));
     all.addAll(clients.call(client.get(), called));
-    // A client that has just done something goes on: no time need pass before it is asked.
-    boolean isNext =
-        entry.nanos() - returnedNanos.getOrDefault(called.client(), 0L) < AT_ONCE_NANOS;
-    long nanos = isNext ? lines.lastNanos(entry.nanos()) : entry.nanos();
+    // A client's back-to-back operations need no wait between them.
+    boolean isBackToBack =
+        entry.nanos() - returnedNanos.getOrDefault(called.client(), 0L) < BACK_TO_BACK_NANOS;
+    long nanos = isBackToBack ? lines.lastNanos(entry.nanos()) : entry.nanos();
     all.forEach(line -> lines.add(nanos, line));
   }
 
@@ -176,7 +175,7 @@ final class CourseScript {
     names.server(server).ifPresent(name -> lines.add(entry.nanos(), action + " " + name));
   }
 
-  /** Whether the servers of a group crash because it has left for good: in a script, it runs on. */
+  /** Whether the crash is part of removing a group. In a script, such a group keeps running. */
   private boolean isLeaving(RecordedEvent crash, int group) {
     return group > 0
         && timeline.entries().stream()
@@ -186,8 +185,8 @@ final class CourseScript {
                     && removed == group);
   }
 
-  /** Servers that are down belong to the first side: nobody reaches them anyway. */
-  private void part(RecordedEvent entry, Event.Parted parted) {
+  /** Stopped servers are put on the first side, since they are unreachable anyway. */
+  private void addPartition(RecordedEvent entry, Event.Parted parted) {
     List<Integer> first =
         new ArrayList<>(
             timeline.servers().stream()

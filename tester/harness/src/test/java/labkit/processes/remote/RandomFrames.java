@@ -13,17 +13,17 @@ import labkit.processes.Frame.Kind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Random output of a node: mostly calls that a node may make; some with wrong objects, methods or
- * arguments, and some bytes that are cut, or no frames at all.
+ * Generates a node's output at random. Most frames are valid calls, but some have the wrong object,
+ * method or arguments, are truncated, or are not frames at all.
  */
-final class Babbler {
+final class RandomFrames {
 
-  private static final int MOST_FRAMES = 60;
-  private static final int SENSIBLE_OF_TEN = 9;
-  private static final int ONE_IS_HUGE = 500;
-  private static final int HUGE = Frame.LONGEST - 1_000;
+  private static final int MAX_FRAMES = 60;
+  private static final int VALID_IN_TEN = 9;
+  private static final int HUGE_FRAME_ODDS = 500;
+  private static final int HUGE_BYTES = Frame.MAX_BYTES - 1_000;
 
-  /** The objects that the test exports: its reports, a disk, and the service of a Raft. */
+  /** The test exports three objects: its reports, a disk and a Raft's service. */
   private static final int OBJECTS = 3;
 
   private static final List<String> METHODS =
@@ -44,10 +44,10 @@ final class Babbler {
   private final ByteArrayOutputStream bytes = new ByteArrayOutputStream();
   private int frames;
 
-  Babbler(Random random) {
+  RandomFrames(Random random) {
     this.random = random;
-    for (int left = random.nextInt(1, MOST_FRAMES); left > 0; left--) {
-      bytes.writeBytes(random.nextInt(10) < SENSIBLE_OF_TEN ? sensible() : nonsense());
+    for (int left = random.nextInt(1, MAX_FRAMES); left > 0; left--) {
+      bytes.writeBytes(random.nextInt(10) < VALID_IN_TEN ? validFrame() : invalidFrame());
       frames++;
     }
   }
@@ -56,14 +56,13 @@ final class Babbler {
     return new ByteArrayInputStream(bytes.toByteArray());
   }
 
-  /** How many frames there are. */
   int frames() {
     return frames;
   }
 
-  private byte[] sensible() {
-    if (random.nextInt(ONE_IS_HUGE) == 0) {
-      return call("1 appended([B)V", new byte[random.nextInt(HUGE)]);
+  private byte[] validFrame() {
+    if (random.nextInt(HUGE_FRAME_ODDS) == 0) {
+      return call("1 appended([B)V", new byte[random.nextInt(HUGE_BYTES)]);
     }
     return call(METHODS.get(random.nextInt(METHODS.size())));
   }
@@ -84,20 +83,21 @@ final class Babbler {
     return ByteBuffer.allocate(4).putInt(number).array();
   }
 
-  private byte[] nonsense() {
-    byte[] whole = sensible();
+  private byte[] invalidFrame() {
+    byte[] whole = validFrame();
     return switch (random.nextInt(6)) {
-      case 0 -> some(); // no frame
+      case 0 -> randomBytes(); // not a frame
       case 1 ->
-          new Frame(Kind.values()[random.nextInt(3)], random.nextInt(5), List.of(some())).toBytes();
+          new Frame(Kind.values()[random.nextInt(3)], random.nextInt(5), List.of(randomBytes()))
+              .toBytes();
       case 2 -> Arrays.copyOf(whole, random.nextInt(whole.length));
-      case 3 -> { // another object
+      case 3 -> { // wrong object
         String method = METHODS.get(random.nextInt(METHODS.size())).substring(2);
         yield call(random.nextInt(OBJECTS + 1) + " " + method);
       }
       case 4 -> { // wrong arguments
         String method = METHODS.get(random.nextInt(METHODS.size())).split(" ", -1)[1];
-        yield call("0 " + method, some(), some());
+        yield call("0 " + method, randomBytes(), randomBytes());
       }
       default -> { // one byte is wrong
         whole[random.nextInt(Math.min(whole.length, 60))] = (byte) random.nextInt();
@@ -106,9 +106,9 @@ final class Babbler {
     };
   }
 
-  private byte[] some() {
-    byte[] some = new byte[random.nextInt(100)];
-    random.nextBytes(some);
-    return some;
+  private byte[] randomBytes() {
+    byte[] result = new byte[random.nextInt(100)];
+    random.nextBytes(result);
+    return result;
   }
 }

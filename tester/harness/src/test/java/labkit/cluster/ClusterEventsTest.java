@@ -22,8 +22,8 @@ import raft.ApplyMsg;
 import raft.Persister;
 import trace.Trace;
 
-/** What a cluster tells of itself. */
-class EventsOfAClusterTest {
+/** The events that a cluster records. */
+class ClusterEventsTest {
 
   private final EchoService echo = new EchoService();
 
@@ -46,7 +46,7 @@ class EventsOfAClusterTest {
   }
 
   @Test
-  void serversStartAndCrashAndTellWhatTheyFindOnTheirDisks() {
+  void recordsStartsCrashesAndRestoredState() {
     passes((_, servers) -> {
       echo.instance(1).disk.save(new byte[10], new byte[3]);
       servers.crash(1);
@@ -59,7 +59,7 @@ class EventsOfAClusterTest {
   }
 
   @Test
-  void messagesAreThoseOfServersAndOfClientsByTheirNumbers() {
+  void identifiesSendersByNumber() {
     passes((cluster, _) -> {
       assertThat(EchoService.answers(echo.instance(0).peers.get(2))).isTrue();
       assertThat(EchoService.answers(cluster.makeClerkEnds(4).ends().get(1))).isTrue();
@@ -72,7 +72,7 @@ class EventsOfAClusterTest {
   }
 
   @Test
-  void whatServersSaveIsTheirs() {
+  void attributesSavesToTheirServer() {
     passes((_, servers) -> {
       Persister disk = echo.instance(1).disk;
       call(servers, 1, () -> disk.save(new byte[10], new byte[3]));
@@ -85,7 +85,7 @@ class EventsOfAClusterTest {
   }
 
   @Test
-  void whatAServerSavesIsItsWhateverThreadCalls() {
+  void attributesSavesToTheDisksOwnerOnAnyThread() {
     passes((_, servers) -> {
       Persister disk = echo.instance(1).disk;
       disk.save(new byte[10], new byte[0]); // as in a submit
@@ -105,7 +105,7 @@ class EventsOfAClusterTest {
   }
 
   @Test
-  void whatComesOutOfAChannelIsAppliedByTheServerThatHasMadeIt() {
+  void attributesAppliesToTheChannelsCreator() {
     passes((_, servers) -> {
       ApplyChannel channel = servers.ask(1, ApplyChannel::new).orElseThrow();
       Future<Boolean> _ = fork(() -> channel.send(new ApplyMsg.Command("x", 1)));
@@ -115,13 +115,13 @@ class EventsOfAClusterTest {
   }
 
   @Test
-  void whatAServiceSaysInACallOfTheTestIsItsOwn() {
+  void attributesAnnotationsToTheCalledService() {
     passes((_, servers) -> servers.callAsService(1, returning(() -> Trace.annotate("submitted"))));
     assertThat(events()).contains(new Event.Annotated(1, "submitted"));
   }
 
   @Test
-  void whatACrashedServerStillDoesIsNotTold() {
+  void recordsNothingFromACrashedServer() {
     CompletableFuture<Boolean> crashed = new CompletableFuture<>();
     Runnable saving =
         () -> {
@@ -137,7 +137,7 @@ class EventsOfAClusterTest {
     assertThat(events()).doesNotContain(new Saved(1, 99, 0, false));
   }
 
-  /** Fails at once, but takes its time to say why. */
+  /** A failure whose getMessage() is slow. */
   private static final class SlowFailure extends AssertionError {
 
     @Override
@@ -145,14 +145,14 @@ class EventsOfAClusterTest {
       try {
         Thread.sleep(200);
       } catch (InterruptedException _) {
-        // Then it says so now.
+        // Return the message early.
       }
       return "slow";
     }
   }
 
   @Test
-  void whatStopsTheServersIsNoPartOfTheRun() {
+  void omitsShutdownAfterAFailure() {
     String failure =
         failureOf((_, servers) -> {
           servers.disconnect(2);
@@ -165,7 +165,7 @@ class EventsOfAClusterTest {
   }
 
   @Test
-  void theEndOfATestThatPassesIsNoPartOfTheRun() {
+  void omitsShutdownAfterAPass() {
     for (int i = 0; i < 20; i++) {
       passes((_, _) -> {});
       assertThat(events(Crashed.class)).isEmpty();
@@ -173,14 +173,14 @@ class EventsOfAClusterTest {
   }
 
   @Test
-  void nothingIsToldAfterTheVerdict() {
+  void recordsNothingAfterTheVerdict() {
     assertThat(failureOf((_, _) -> CheckFailedError.fatal("first line%nsecond line")))
         .startsWith("first line");
     assertThat(events().getLast()).isEqualTo(new Event.Failed("first line"));
   }
 
   @Test
-  void theTestItselfCanHaveOperations() {
+  void recordsTheTestsOwnOperations() {
     passes((cluster, _) -> cluster.operations().call(Caller.TESTER, "query()").done("done"));
     assertThat(events()).contains(new Event.Returned(0, Event.Answer.DONE, "done"));
   }

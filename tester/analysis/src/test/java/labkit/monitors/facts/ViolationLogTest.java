@@ -10,7 +10,7 @@ import labkit.events.ViolationKind;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-class FoundViolationsTest {
+class ViolationLogTest {
 
   private static final long SECOND = 1_000_000_000;
 
@@ -23,12 +23,12 @@ class FoundViolationsTest {
   void startServers() {
     rule.facts = facts;
     for (int server = 0; server < 3; server++) {
-      facts.starts(server);
+      facts.onServerStarted(server);
     }
   }
 
   private Evidence about(int server) {
-    return Monitor.about(facts.peer(server), ViolationKind.NO_ELECTION);
+    return Monitor.about(facts.server(server), ViolationKind.NO_ELECTION);
   }
 
   private Violation only() {
@@ -37,57 +37,57 @@ class FoundViolationsTest {
   }
 
   @Test
-  void aSuspicionIsOverWhenItsServerHasAppliedWhatTheOthersHave() {
-    facts.peer(0).reaches(7);
-    facts.happens(SECOND);
-    rule.suspicious(about(1));
-    facts.peer(1).reaches(7);
+  void endsSuspicionWhenItsServerCatchesUp() {
+    facts.server(0).advanceTo(7);
+    facts.advance(SECOND);
+    rule.reportSuspicion(about(1));
+    facts.server(1).advanceTo(7);
     assertThat(only().isOver()).as("nothing new was applied").isFalse();
-    facts.peer(0).reaches(8);
-    facts.happens(2 * SECOND);
+    facts.server(0).advanceTo(8);
+    facts.advance(2 * SECOND);
     assertThat(only().isOver()).as("S1 lacks entry 8").isFalse();
-    facts.peer(1).reaches(8);
-    facts.happens(3 * SECOND);
+    facts.server(1).advanceTo(8);
+    facts.advance(3 * SECOND);
     assertThat(only().untilNanos()).isEqualTo(3 * SECOND);
   }
 
   @Test
-  void aMonitorSaysHowLongItLasts() {
-    AtomicBoolean isSo = new AtomicBoolean(true);
-    facts.happens(SECOND);
-    rule.wrong(about(1).lastsWhile(isSo::get));
-    facts.happens(2 * SECOND);
+  void endsViolationWhenItsConditionTurnsFalse() {
+    AtomicBoolean isOngoing = new AtomicBoolean(true);
+    facts.advance(SECOND);
+    rule.reportViolation(about(1).lastsWhile(isOngoing::get));
+    facts.advance(2 * SECOND);
     assertThat(only().isOver()).isFalse();
-    isSo.set(false);
-    facts.happens(3 * SECOND);
+    isOngoing.set(false);
+    facts.advance(3 * SECOND);
     assertThat(only().untilNanos()).isEqualTo(3 * SECOND);
   }
 
   @Test
-  void whatIsNotSavedDoesHarmIfTheServerCrashesBeforeItsNextSave() {
+  void unpersistedStateIsHarmfulOnlyAfterACrash() {
     AtomicBoolean isUnsaved = new AtomicBoolean(true);
-    rule.wrong(about(1).harms(Harm.DATA_IN_CRASH).lastsWhile(isUnsaved::get));
+    rule.reportViolation(about(1).harms(Harm.DATA_IN_CRASH).lastsWhile(isUnsaved::get));
     crashAndStart(2);
     assertThat(only().harm()).as("of another server").isEqualTo(Harm.DATA_IN_CRASH);
     crashAndStart(1);
     assertThat(only().harm()).isEqualTo(Harm.DATA_OVER_RESTART);
 
-    rule.wrong(about(2).harms(Harm.DATA_IN_CRASH).lastsWhile(isUnsaved::get));
+    rule.reportViolation(about(2).harms(Harm.DATA_IN_CRASH).lastsWhile(isUnsaved::get));
     isUnsaved.set(false);
     crashAndStart(2);
     assertThat(facts.violations().getLast().harm()).isEqualTo(Harm.DATA_IN_CRASH);
   }
 
   private void crashAndStart(int server) {
-    facts.stops(server);
-    facts.starts(server);
+    facts.onServerStopped(server);
+    facts.onServerStarted(server);
   }
 
   @Test
-  void keepsTheFirstOfEachRuleAndTheLatest() {
+  void keepsEachRulesEarliestAndLatestViolations() {
     for (int i = 1; i <= 5; i++) {
-      facts.happens(i * SECOND);
-      rule.wrong(about(i));
+      facts.advance(i * SECOND);
+      rule.reportViolation(about(i));
     }
     assertThat(facts.violations())
         .extracting(violation -> violation.servers().getFirst())

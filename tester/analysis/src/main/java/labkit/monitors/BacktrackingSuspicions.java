@@ -1,0 +1,236 @@
+package labkit.monitors;
+
+import java.util.HashMap;
+import java.util.Map;
+import labkit.events.Event;
+import labkit.events.ViolationKind;
+import labkit.monitors.Streaks.Streak;
+import labkit.monitors.facts.Evidence;
+import labkit.monitors.facts.Monitor;
+import labkit.monitors.facts.RaftExchange;
+import labkit.monitors.facts.ServerFacts;
+
+/** Suspicions about log backtracking, in which a leader finds where a follower's log matches. */
+final class BacktrackingSuspicions {
+
+  private BacktrackingSuspicions() {}
+
+  /**
+   * A leader keeps sending the same rejected prevLogIndex, instead of decrementing nextIndex (§5.3)
+   * or sending a snapshot. This also happens if either server has forgotten its snapshot's last
+   * included term (§7). {@link OneEntryAHeartbeat} catches backtracking that is merely slow.
+   */
+  static final class RefusedAgain extends Monitor {
+
+    private static final int REJECTION_THRESHOLD = 21;
+
+    private record Refused(int term, int before) {}
+
+    /** The last request that a follower accepted, and when the leader got the reply. */
+    private record Accepted(RaftExchange rpc, long nanos) {}
+
+    private final Streaks<Refused> refusals = new Streaks<>();
+    private final Map<Link, Accepted> accepted = new HashMap<>();
+
+    @Override
+    public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
+
+      if (rpc.isLeaders() && rpc.isAccepted()) {
+        accepted.put(rpc.link(), new Accepted(rpc, facts.nanos()));
+      }
+      if (!rpc.isAppend()) {
+        return;
+      }
+      if (!rpc.isRejectedInTerm()) {
+        refusals.end(rpc.link());
+        return;
+      }
+      Streak<Refused> streak =
+          refusals.add(rpc.link(), new Refused(rpc.term, rpc.before), facts.nanos());
+      if (streak.count() == REJECTION_THRESHOLD) {
+        Evidence evidence =
+            reportSuspicion(diagnose(rpc).at(rpc.to))
+                .because(
+                    "S%d has rejected the same prevLogIndex %d times since %.3f s, in term %d",
+                    rpc.to, streak.count(), streak.sinceNanos() / 1e9, rpc.term)
+                .since(streak.sinceNanos());
+        Accepted last = accepted.get(rpc.link());
+        if (last != null
+            && last.rpc.term == rpc.term) { // the leader's nextIndex derives from that reply
+          evidence
+              .since(last.nanos)
+              .because(
+                  "%s; the last RPC that S%d accepted was an %s through index %d, at %.3f s",
+                  evidence.details(),
+                  rpc.to,
+                  last.rpc.kind.paperName,
+                  last.rpc.end(),
+                  last.nanos / 1e9);
+        }
+      }
+    }
+
+    private Evidence diagnose(RaftExchange rpc) {
+      if (rpc.before > 0 && rpc.termBefore == 0) {
+        return Evidence.of(ViolationKind.PREV_LOG_TERM_FORGOTTEN, rpc.from, rpc.before, rpc.to);
+      }
+      RaftExchange snapshot = facts.server(rpc.to).lastSnapshot;
+      if (snapshot != null
+          && snapshot.from == rpc.from
+          && snapshot.last == rpc.before
+          && snapshot.lastTerm != rpc.termBefore) {
+        return Evidence.of(
+            ViolationKind.WRONG_LAST_INCLUDED_TERM,
+            rpc.from,
+            rpc.to,
+            rpc.before,
+            snapshot.lastTerm,
+            rpc.termBefore);
+      }
+      if (isAtSnapshotEnd(facts.server(rpc.to), rpc)) {
+        return Evidence.of(ViolationKind.REJECTS_AT_SNAPSHOT_END, rpc.to, rpc.before);
+      }
+      // Applied entries are committed, as is the sentinel at index 0, so every leader has them.
+      return facts.areIndicesComparable && rpc.before <= facts.server(rpc.to).lastApplied
+          ? Evidence.of(
+              ViolationKind.REJECTS_AT_APPLIED_ENTRY,
+              rpc.to,
+              rpc.before,
+              facts.server(rpc.to).lastApplied)
+          : Evidence.of(ViolationKind.NO_LOG_BACKTRACKING, rpc.from, rpc.to, rpc.before);
+    }
+
+    private static boolean isAtSnapshotEnd(ServerFacts follower, RaftExchange rpc) {
+      RaftExchange snapshot = follower.lastSnapshot;
+      return snapshot != null
+          && snapshot.isAccepted()
+          && snapshot.last == rpc.before
+          && snapshot.lastTerm == rpc.termBefore;
+    }
+  }
+
+  /**
+   * After a rejection, a leader decrements nextIndex by one and waits for its next heartbeat to
+   * retry, which takes many seconds after a long partition. Retrying immediately is fine.
+   */
+  static final class OneEntryAHeartbeat extends Monitor {
+
+    private static final int STEP_THRESHOLD = 8;
+
+    /** Longer than an immediate retry takes, and shorter than a heartbeat interval. */
+    private static final long SLOW_RETRY_NANOS = 25_000_000;
+
+    /**
+     * Consecutive slow backtracking steps.
+     *
+     * @param refused the last rejected request
+     * @param refusedNanos when the leader got that rejection, or -1 if it has retried since
+     */
+    private record Steps(RaftExchange refused, long refusedNanos, int count, long sinceNanos) {}
+
+    private final Map<Link, Steps> steps = new HashMap<>();
+
+    @Override
+    public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
+
+      if (!rpc.isAppend() || !rpc.isRejectedInTerm() || rpc.before <= 0) {
+        steps.remove(rpc.link());
+        return;
+      }
+      Steps last = steps.get(rpc.link());
+      steps.put(
+          rpc.link(),
+          last != null && last.refused.term == rpc.term
+              ? new Steps(rpc, facts.nanos(), last.count, last.sinceNanos)
+              : new Steps(rpc, facts.nanos(), 0, facts.nanos()));
+    }
+
+    @Override
+    public void onRequestSent(RaftExchange rpc, ServerFacts from) {
+
+      Steps last = steps.get(rpc.link());
+      if (last == null || last.refusedNanos < 0 || !rpc.isLeaders()) {
+        return;
+      }
+      boolean isSlowStep =
+          rpc.isAppend()
+              && rpc.before == last.refused.before - 1
+              && facts.nanos() - last.refusedNanos > SLOW_RETRY_NANOS;
+      if (!isSlowStep) {
+        steps.remove(rpc.link());
+        return;
+      }
+      steps.put(rpc.link(), new Steps(last.refused, -1, last.count + 1, last.sinceNanos));
+      if (last.count + 1 == STEP_THRESHOLD) {
+        reportSuspicion(from, ViolationKind.SLOW_LOG_BACKTRACKING, rpc.to)
+            .because(
+                "S%d has rejected prevLogIndex %d down to %d since %.3f s, and each retry"
+                    + " waited for the next heartbeat",
+                rpc.to, rpc.before + STEP_THRESHOLD, rpc.before + 1, last.sinceNanos / 1e9)
+            .since(last.sinceNanos);
+      }
+    }
+  }
+
+  /**
+   * A leader keeps resending a snapshot that the follower has acknowledged. The reply must advance
+   * nextIndex (Figure 2), so that the entries after the snapshot come next (§7).
+   *
+   * <p>Requests sent before the first reply arrived are not counted.
+   */
+  static final class AcknowledgedSnapshots extends Monitor {
+
+    private static final int RESEND_THRESHOLD = 5;
+    private static final long TIMEOUT_NANOS = 1_000_000_000;
+
+    private record Acknowledged(int term, int end, long atNanos, int resends) {}
+
+    private final Map<Link, Acknowledged> snapshots = new HashMap<>();
+
+    @Override
+    public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
+      Link link = rpc.link();
+      Acknowledged last = snapshots.get(link);
+      if (rpc.isSnapshot() && rpc.isAccepted() && rpc.last > 0) {
+        if (last == null || last.term != rpc.term || last.end != rpc.last) {
+          snapshots.put(link, new Acknowledged(rpc.term, rpc.last, facts.nanos(), 0));
+        }
+      } else if (last != null && rpc.isAppend() && (!rpc.isAccepted() || rpc.end() > last.end)) {
+        // The follower has moved on, or reports that it lacks the snapshot's entries.
+        snapshots.remove(link);
+      }
+    }
+
+    @Override
+    public void onRequestSent(RaftExchange rpc, ServerFacts from) {
+      Link link = rpc.link();
+      Acknowledged last = snapshots.get(link);
+      if (last == null || !rpc.isSnapshot() || rpc.term != last.term || rpc.last != last.end) {
+        return;
+      }
+      int resends = last.resends + 1;
+      snapshots.put(link, new Acknowledged(last.term, last.end, last.atNanos, resends));
+      boolean hasMoreToSend = from.log.last() > last.end;
+      if (resends >= RESEND_THRESHOLD
+          && hasMoreToSend
+          && facts.nanos() - last.atNanos > TIMEOUT_NANOS) {
+        ServerFacts follower = facts.server(rpc.to);
+        reportSuspicion(from, ViolationKind.SNAPSHOT_RESENT, follower, last.end)
+            .because(
+                "%d times since the reply arrived; entry %d should come next, so check that"
+                    + " the reply advances nextIndex",
+                resends, last.end + 1)
+            .since(last.atNanos)
+            .lastsWhile(() -> follower.lastApplied <= last.end);
+        snapshots.remove(link);
+      }
+    }
+
+    @Override
+    public void onEvent(Event event) {
+      if (event instanceof Event.Crashed(int server)) {
+        snapshots.keySet().removeIf(link -> link.from() == server || link.to() == server);
+      }
+    }
+  }
+}
