@@ -9,6 +9,7 @@ import labkit.events.Caller;
 import labkit.events.CodePosition;
 import labkit.events.Event;
 import labkit.events.RecordedEvent;
+import labkit.events.RuleId;
 import labkit.events.Violation;
 import labkit.timeline.RecordedRpc;
 import labkit.timeline.Timeline;
@@ -79,7 +80,7 @@ record FirstViolation(
       Timeline timeline, Violation violation, RecordedRpc rpc, Set<RecordedRpc> messages) {
     messages.add(rpc);
     boolean isElection = rpc.request().isVote() || violation.servers().size() > 1;
-    boolean isCommit = violation.property().equals("CommitRule");
+    boolean isCommit = violation.rule().equals(RuleId.COMMIT_RULE);
     for (RecordedRpc other : timeline.rpcs().all()) {
       if (other.sentNanos() > violation.nanos()) {
         break;

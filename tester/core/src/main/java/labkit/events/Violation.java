@@ -8,7 +8,7 @@ import java.util.Locale;
  *
  * @param nanos when it was found, from the start of the test
  * @param sinceNanos when it began: earlier if it took a while to be sure
- * @param property the class that checks the property
+ * @param rule the monitor that found it
  * @param kind identifies the violation independently of its wording
  * @param headline the violation in a few words: {@code term 4 has two leaders}
  * @param evidence how the violation is known; empty if the headline says it all
@@ -21,7 +21,7 @@ public record Violation(
     long nanos,
     long sinceNanos,
     Certainty certainty,
-    String property,
+    RuleId rule,
     ViolationKind kind,
     String headline,
     String evidence,
@@ -66,7 +66,7 @@ public record Violation(
       long nanos,
       long sinceNanos,
       Certainty certainty,
-      String property,
+      String rule,
       String headline,
       String evidence,
       List<Integer> servers) {
@@ -74,7 +74,7 @@ public record Violation(
         nanos,
         sinceNanos,
         certainty,
-        property,
+        new RuleId(rule),
         ViolationKind.CUSTOM,
         headline,
         evidence,
@@ -90,7 +90,7 @@ public record Violation(
         nanos,
         sinceNanos,
         certainty,
-        property,
+        rule,
         kind,
         headline,
         evidence,
@@ -111,12 +111,12 @@ public record Violation(
 
   /** Whether it is a difference between a server before and after a restart. */
   public boolean isOfRestart() {
-    return property.equals("KeptOverRestarts");
+    return rule.equals(RuleId.KEPT_OVER_RESTARTS);
   }
 
   /** Whether a server has sent what depends on something that it has not saved. */
   public boolean isOfPersistence() {
-    return property.equals("SavedFirst") || property.equals("SavedTermAndVote");
+    return rule.equals(RuleId.SAVED_FIRST) || rule.equals(RuleId.SAVED_TERM_AND_VOTE);
   }
 
   public boolean isOver() {
@@ -125,7 +125,7 @@ public record Violation(
 
   /** Whether it says so much of a wrong answer that a guess at its cause would only mislead. */
   public boolean isOfAnswers() {
-    return isSure() || property.equals("ServiceAnswers");
+    return isSure() || rule.equals(RuleId.SERVICE_ANSWERS);
   }
 
   public String text() {

@@ -11,6 +11,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import labkit.events.Event;
 import labkit.events.RecordedEvent;
+import labkit.events.RuleId;
 import labkit.events.ServerId;
 import labkit.events.Violation;
 import labkit.events.Violation.Certainty;
@@ -130,7 +131,7 @@ public final class ClusterFacts {
   }
 
   Evidence report(Certainty certainty, Monitor monitor, Evidence evidence) {
-    return violationLog.add(certainty, monitor.getClass().getSimpleName(), evidence);
+    return violationLog.add(certainty, new RuleId(monitor.getClass().getSimpleName()), evidence);
   }
 
   public void onServerStopped(int server) {

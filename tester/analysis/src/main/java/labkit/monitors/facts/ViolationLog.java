@@ -5,6 +5,7 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
 import labkit.events.Harm;
+import labkit.events.RuleId;
 import labkit.events.Violation;
 import labkit.events.Violation.Certainty;
 import org.jspecify.annotations.Nullable;
@@ -26,7 +27,7 @@ final class ViolationLog {
 
   private final class Entry {
     private final Certainty certainty;
-    private final String rule;
+    private final RuleId rule;
     private final Evidence evidence;
     private final long nanos = facts.nanos();
     private final int appliedBefore = facts.maxApplied();
@@ -35,7 +36,7 @@ final class ViolationLog {
     /** The server that crashed while its state was still unpersisted, if any. */
     private @Nullable Integer crashedServer;
 
-    private Entry(Certainty certainty, String rule, Evidence evidence) {
+    private Entry(Certainty certainty, RuleId rule, Evidence evidence) {
       this.certainty = certainty;
       this.rule = rule;
       this.evidence = evidence;
@@ -97,7 +98,7 @@ final class ViolationLog {
   }
 
   /** Stores a copy of the evidence, and returns the copy so that the monitor can add details. */
-  Evidence add(Certainty certainty, String rule, Evidence evidence) {
+  Evidence add(Certainty certainty, RuleId rule, Evidence evidence) {
     List<Entry> others = all.stream().filter(entry -> entry.rule.equals(rule)).toList();
     if (others.size() >= MAX_PER_RULE) {
       all.remove(

@@ -201,7 +201,7 @@ public final class Attacker extends AttackRounds {
     EventLog events = run().events();
     resume = null;
     events.atNext(
-        found -> found.property().equals(violation.property()) && found.servers().contains(which),
+        found -> found.rule().equals(violation.rule()) && found.servers().contains(which),
         () -> resume = SimulatedHost.standStill());
     for (long limit = System.nanoTime() + patience.toNanos();
         resume == null && System.nanoTime() < limit; ) {

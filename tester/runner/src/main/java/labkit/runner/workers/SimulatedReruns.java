@@ -22,6 +22,7 @@ import labkit.events.Event;
 import labkit.events.EventLog;
 import labkit.events.RecordedEvent;
 import labkit.events.RecordedRun;
+import labkit.events.RuleId;
 import labkit.events.ServerId;
 import labkit.events.TestOutput;
 import labkit.events.Traces;
@@ -141,13 +142,13 @@ record SimulatedReruns(
   }
 
   private static List<AttackPlan> attacks(List<Violation> violations) {
-    Set<String> monitors = new HashSet<>();
+    Set<RuleId> monitors = new HashSet<>();
     List<Violation> first = new ArrayList<>();
     List<Violation> later = new ArrayList<>();
     violations.stream()
         .filter(violation -> violation.isSure() && !violation.servers().isEmpty())
         .filter(violation -> ServerId.groupOf(violation.servers().getFirst()) == 0)
-        .forEach(violation -> (monitors.add(violation.property()) ? first : later).add(violation));
+        .forEach(violation -> (monitors.add(violation.rule()) ? first : later).add(violation));
     return Stream.concat(first.stream(), later.stream())
         .flatMap(violation ->
             Stream.of(AttackPlan.Next.values()).map(next -> new AttackPlan(violation, next)))
