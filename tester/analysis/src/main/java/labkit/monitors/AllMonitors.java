@@ -1,11 +1,9 @@
 package labkit.monitors;
 
-import java.lang.reflect.Method;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
-import java.util.stream.Collectors;
 import labkit.events.Event;
+import labkit.events.RuleId;
 import labkit.events.ViolationKind;
 import labkit.monitors.clients.AppliedOperations;
 import labkit.monitors.clients.ClerkRules;
@@ -15,45 +13,48 @@ import labkit.monitors.clients.LockRules;
 import labkit.monitors.clients.RequestNumbers;
 import labkit.monitors.clients.ServiceAnswers;
 import labkit.monitors.clients.SingleServerPuts;
-import labkit.monitors.facts.ClusterFacts;
 import labkit.monitors.facts.Evidence;
+import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 
-/** Creates all monitors and finds those that override a method. */
+/** The list of monitors that run for each group of servers. */
 final class AllMonitors {
 
   private AllMonitors() {}
 
-  /** If two can find the same fault, the one with the better explanation comes first. */
-  static List<Monitor> of(ClusterFacts facts, MonitorRunner.Pace pace) {
+  /**
+   * The log model comes first, so that it is up to date when others consult it. Otherwise, the
+   * order only breaks ties: list the monitor with the better explanation first.
+   */
+  static List<Monitor> of(MonitorRunner.Pace pace) {
     AppliedOperations operations = new AppliedOperations();
     RequestNumbers numbers = new RequestNumbers();
     List<Monitor> all =
         new ArrayList<>(
             List.of(
+                operations,
                 new OwnRules(),
-                new VoteRules.OneVote(),
-                new VoteRules.LeadersVotes(),
-                new VoteRules.OneLeader(),
+                new VoteRules.OneVote().withId(RuleId.ONE_VOTE),
+                new VoteRules.LeadersVotes().withId(RuleId.LEADERS_VOTES),
+                new VoteRules.OneLeader().withId(RuleId.ONE_LEADER),
                 new VoteRules.SaidToLead(),
-                new PersistenceRules.TermsGrow(),
-                new VoteRules.UpToDateVotes(),
+                new PersistenceRules.TermsGrow().withId(RuleId.TERMS_GROW),
+                new VoteRules.UpToDateVotes().withId(RuleId.UP_TO_DATE_VOTES),
                 new LogRules.LogMatching(),
                 new LogRules.AcknowledgedEntries(),
-                new LogRules.LeaderAppendOnly(),
-                new ApplyRules.CommitRule(),
-                new LogRules.LeaderCompleteness(),
-                new PersistenceRules.SavedFirst(),
-                new PersistenceRules.SavedTermAndVote(),
+                new LogRules.LeaderAppendOnly().withId(RuleId.LEADER_APPEND_ONLY),
+                new ApplyRules.CommitRule().withId(RuleId.COMMIT_RULE),
+                new LogRules.LeaderCompleteness().withId(RuleId.LEADER_COMPLETENESS),
+                new PersistenceRules.SavedFirst().withId(RuleId.SAVED_FIRST),
+                new PersistenceRules.SavedTermAndVote().withId(RuleId.SAVED_TERM_AND_VOTE),
                 new ApplyRules.AppliedInOrder(),
                 new ApplyRules.StateMachineSafety(),
                 new SnapshotRules.SnapshotsKept(operations),
-                operations, // before the monitors that use it
                 new SnapshotRules.EmptySnapshots(operations),
                 new SingleServerPuts(operations),
-                new ServiceAnswers(operations),
+                new ServiceAnswers(operations).withId(RuleId.SERVICE_ANSWERS),
                 new EarlyAnswers(),
-                numbers, // before the monitor that uses it
+                numbers,
                 new ClerkRules.ClerkAnswers(operations, numbers),
                 new ClerkRules.CounterAnswers(),
                 new LockRules(),
@@ -63,7 +64,7 @@ final class AllMonitors {
                 new LeaderSuspicions.HeartbeatPace(),
                 new ServerSuspicions.RepeatedTasks(),
                 new ServerSuspicions.FailedLookups(),
-                new ServerSuspicions.KeptOverRestarts()));
+                new ServerSuspicions.KeptOverRestarts().withId(RuleId.KEPT_OVER_RESTARTS)));
     if (pace == MonitorRunner.Pace.STEADY) {
       all.addAll(
           List.of(
@@ -86,7 +87,6 @@ final class AllMonitors {
               new ServerSuspicions.PromptHandlers(),
               new RequestSuspicions.AnswersInTime()));
     }
-    all.forEach(monitor -> monitor.facts = facts);
     return all;
   }
 
@@ -95,18 +95,8 @@ final class AllMonitors {
     return monitor instanceof AppliedOperations || monitor instanceof RequestNumbers;
   }
 
-  /** Calling only these saves time: most monitors need only a few kinds of events. */
-  static List<Monitor> thatOverride(String method, List<Monitor> monitors) {
-    return monitors.stream()
-        .filter(monitor ->
-            Arrays.stream(monitor.getClass().getDeclaredMethods())
-                .map(Method::getName)
-                .anyMatch(method::equals))
-        .collect(Collectors.toCollection(ArrayList::new));
-  }
-
   /** Reports the violations that a lab's own tests record with {@code TestRun.breaksRule}. */
-  private static final class OwnRules extends Monitor {
+  private static final class OwnRules extends Monitor implements Listener.AnyEvent {
 
     @Override
     public void onEvent(Event event) {

@@ -7,6 +7,7 @@ import labkit.events.Event;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.AnnouncedCommits;
 import labkit.monitors.facts.Evidence;
+import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
@@ -26,7 +27,7 @@ final class ApplyRules {
    * <p>Misses a commit index that is never sent. Checks nothing unless indices start at 1, messages
    * have prevLogIndex and success, and there are no custom RPCs.
    */
-  static final class CommitRule extends Monitor {
+  static final class CommitRule extends Monitor implements Listener.RequestSent, Listener.Applied {
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
@@ -34,7 +35,7 @@ final class ApplyRules {
         return;
       }
       if (rpc.commit > from.maxLegalCommitIndex()
-          && !facts.committed.mayApply(rpc.commit, from.leadership.termAt(rpc.commit))) {
+          && !facts.committed.mayApply(rpc.commit, from.leadership().termAt(rpc.commit))) {
         Evidence headline = about(from, ViolationKind.COMMITTED_TOO_EARLY, rpc.term, rpc.commit);
         reportViolation(diagnoseEarlyCommit(from, rpc.commit, headline));
       }
@@ -42,30 +43,30 @@ final class ApplyRules {
 
     /** Replaces the headline with a more specific cause, if one is known. */
     private Evidence diagnoseEarlyCommit(ServerFacts leader, int index, Evidence headline) {
-      int term = leader.leadership.termAt(index);
-      int acks = leader.leadership.followersWith(index);
-      long recipients = leader.lastSentTo.values().stream().filter(end -> end >= index).count();
-      RaftExchange staleAck = leader.leadership.staleAck;
+      int term = leader.leadership().termAt(index);
+      int acks = leader.leadership().followersWith(index);
+      long recipients = leader.followersSent(index);
+      RaftExchange staleAck = leader.leadership().staleAck();
       Evidence evidence = headline;
-      if (acks + 1 >= facts.majority() && term > 0 && term < leader.leadership.term) {
+      if (acks + 1 >= facts.majority() && term > 0 && term < leader.leadership().term) {
         evidence =
             about(
                 leader,
                 ViolationKind.COMMITTED_OLD_TERM_ENTRY,
                 index,
                 term,
-                leader.leadership.term);
+                leader.leadership().term);
       } else if (staleAck != null && staleAck.end() >= index && acks + 2 >= facts.majority()) {
         evidence =
             about(
                 leader,
                 ViolationKind.COMMITTED_WITH_STALE_REPLY,
-                leader.leadership.term,
+                leader.leadership().term,
                 staleAck.term,
                 index);
       } else if (recipients + 1 < facts.majority()) {
         evidence =
-            about(leader, ViolationKind.COMMITTED_BEFORE_SENDING, leader.leadership.term, index);
+            about(leader, ViolationKind.COMMITTED_BEFORE_SENDING, leader.leadership().term, index);
       }
       return evidence.because(
           "%s acknowledged entry %d%s, so commitIndex may be at most %d",
@@ -78,7 +79,7 @@ final class ApplyRules {
     @Override
     public void onApplied(ServerFacts server, int index, LogCommand command) {
       if (!canCheck()
-          || index <= server.legalCommitIndex
+          || index <= server.legalCommitIndex()
           || index <= server.maxLegalCommitIndex()
           || facts.committed.mayApply(index, server.log.term(index))) {
         return;
@@ -86,7 +87,7 @@ final class ApplyRules {
       Evidence headline = about(server, ViolationKind.APPLIED_UNCOMMITTED, index);
       AnnouncedCommits.Announcement announced = server.announcedCommits.newest();
       reportViolation(
-          server.leadership.term > announced.term()
+          server.leadership().term > announced.term()
               ? diagnoseEarlyCommit(server, index, headline)
               : headline.because(
                   "it has accepted entries through index %d from the leader of term %d, whose"
@@ -96,10 +97,10 @@ final class ApplyRules {
 
     private boolean canCheck() {
       return facts.size() > 1
-          && facts.areIndicesComparable
-          && facts.canReadSuccess
-          && !facts.hasCustomRpcs
-          && !facts.hasPartialAcks;
+          && facts.areIndicesComparable()
+          && facts.canReadSuccess()
+          && !facts.hasCustomRpcs()
+          && !facts.hasPartialAcks();
     }
   }
 
@@ -110,26 +111,26 @@ final class ApplyRules {
    * <p>Misses entries that are skipped right after a restart, if the server had reached them
    * before.
    */
-  static final class AppliedInOrder extends Monitor {
+  static final class AppliedInOrder extends Monitor implements Listener.Applied, Listener.AnyEvent {
 
     @Override
     public void onApplied(ServerFacts server, int index, LogCommand command) {
-      boolean isFirst = server.lastApplied == 0;
+      boolean isFirst = server.lastApplied() == 0;
       if (isFirst && index > server.maxSnapshotIndex() + 1) {
         reportViolation(server, ViolationKind.SKIPPED_FIRST_ENTRIES, index)
             .because(
                 "it had applied entries only through index %d, and has received no snapshot"
                     + " that covers later ones",
-                server.maxApplied);
-      } else if (!isFirst && index != server.lastApplied + 1) {
-        reportViolation(server, ViolationKind.APPLIED_OUT_OF_ORDER, index, server.lastApplied);
+                server.maxApplied());
+      } else if (!isFirst && index != server.lastApplied() + 1) {
+        reportViolation(server, ViolationKind.APPLIED_OUT_OF_ORDER, index, server.lastApplied());
       }
     }
 
     @Override
     public void onEvent(Event event) {
       if (event instanceof Event.SnapshotApplied(int id, int index) && id >= 0) {
-        int applied = facts.server(id).lastApplied;
+        int applied = facts.server(id).lastApplied();
         if (index < applied) {
           reportViolation(
                   Evidence.of(ViolationKind.SNAPSHOT_ROLLED_BACK_SERVICE, id, applied, index))
@@ -145,7 +146,7 @@ final class ApplyRules {
    *
    * <p>Commands are compared field by field, so unreadable commands are not checked.
    */
-  static final class StateMachineSafety extends Monitor {
+  static final class StateMachineSafety extends Monitor implements Listener.Applied {
 
     private record FirstApplied(LogCommand command, int server) {}
 

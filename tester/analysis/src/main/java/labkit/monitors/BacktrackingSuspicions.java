@@ -6,6 +6,7 @@ import labkit.events.Event;
 import labkit.events.ViolationKind;
 import labkit.monitors.Streaks.Streak;
 import labkit.monitors.facts.Evidence;
+import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
@@ -20,7 +21,7 @@ final class BacktrackingSuspicions {
    * or sending a snapshot. This also happens if either server has forgotten its snapshot's last
    * included term (§7). {@link OneEntryAHeartbeat} catches backtracking that is merely slow.
    */
-  static final class RefusedAgain extends Monitor {
+  static final class RefusedAgain extends Monitor implements Listener.ReplyReceived {
 
     private static final int REJECTION_THRESHOLD = 21;
 
@@ -74,7 +75,7 @@ final class BacktrackingSuspicions {
       if (rpc.before > 0 && rpc.termBefore == 0) {
         return Evidence.of(ViolationKind.PREV_LOG_TERM_FORGOTTEN, rpc.from, rpc.before, rpc.to);
       }
-      RaftExchange snapshot = facts.server(rpc.to).lastSnapshot;
+      RaftExchange snapshot = facts.server(rpc.to).lastSnapshot();
       if (snapshot != null
           && snapshot.from == rpc.from
           && snapshot.last == rpc.before
@@ -91,17 +92,17 @@ final class BacktrackingSuspicions {
         return Evidence.of(ViolationKind.REJECTS_AT_SNAPSHOT_END, rpc.to, rpc.before);
       }
       // Applied entries are committed, as is the sentinel at index 0, so every leader has them.
-      return facts.areIndicesComparable && rpc.before <= facts.server(rpc.to).lastApplied
+      return facts.areIndicesComparable() && rpc.before <= facts.server(rpc.to).lastApplied()
           ? Evidence.of(
               ViolationKind.REJECTS_AT_APPLIED_ENTRY,
               rpc.to,
               rpc.before,
-              facts.server(rpc.to).lastApplied)
+              facts.server(rpc.to).lastApplied())
           : Evidence.of(ViolationKind.NO_LOG_BACKTRACKING, rpc.from, rpc.to, rpc.before);
     }
 
     private static boolean isAtSnapshotEnd(ServerFacts follower, RaftExchange rpc) {
-      RaftExchange snapshot = follower.lastSnapshot;
+      RaftExchange snapshot = follower.lastSnapshot();
       return snapshot != null
           && snapshot.isAccepted()
           && snapshot.last == rpc.before
@@ -113,7 +114,8 @@ final class BacktrackingSuspicions {
    * After a rejection, a leader decrements nextIndex by one and waits for its next heartbeat to
    * retry, which takes many seconds after a long partition. Retrying immediately is fine.
    */
-  static final class OneEntryAHeartbeat extends Monitor {
+  static final class OneEntryAHeartbeat extends Monitor
+      implements Listener.RequestSent, Listener.ReplyReceived {
 
     private static final int STEP_THRESHOLD = 8;
 
@@ -178,7 +180,8 @@ final class BacktrackingSuspicions {
    *
    * <p>Requests sent before the first reply arrived are not counted.
    */
-  static final class AcknowledgedSnapshots extends Monitor {
+  static final class AcknowledgedSnapshots extends Monitor
+      implements Listener.RequestSent, Listener.ReplyReceived, Listener.AnyEvent {
 
     private static final int RESEND_THRESHOLD = 5;
     private static final long TIMEOUT_NANOS = 1_000_000_000;
@@ -221,7 +224,7 @@ final class BacktrackingSuspicions {
                     + " the reply advances nextIndex",
                 resends, last.end + 1)
             .since(last.atNanos)
-            .lastsWhile(() -> follower.lastApplied <= last.end);
+            .lastsWhile(() -> follower.lastApplied() <= last.end);
         snapshots.remove(link);
       }
     }

@@ -9,6 +9,7 @@ import java.util.stream.Collectors;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.ViolationKind;
+import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
@@ -24,7 +25,8 @@ final class CandidateSuspicions {
    *
    * <p>Misses a candidate that asks sequentially but quickly.
    */
-  static final class VotesInParallel extends Monitor {
+  static final class VotesInParallel extends Monitor
+      implements Listener.RequestSent, Listener.UnknownMessage, Listener.AnyEvent {
 
     private static final int UNFINISHED_THRESHOLD = 2;
 
@@ -59,9 +61,9 @@ final class CandidateSuspicions {
     private void checkProgress(int id, Campaign campaign) {
       ServerFacts candidate = facts.server(id);
       boolean isCandidate =
-          candidate.isUp
-              && candidate.maxTerm == campaign.term
-              && candidate.maxLeaderTerm < campaign.term
+          candidate.isUp()
+              && candidate.maxTerm() == campaign.term
+              && candidate.maxLeaderTerm() < campaign.term
               && candidate.voters(campaign.term).size() < facts.majority();
       if (isCandidate
           && campaign.asked.size() == 1
@@ -73,8 +75,8 @@ final class CandidateSuspicions {
                 TIMEOUT_NANOS / 1e9, campaign.term)
             .since(campaign.sinceNanos)
             .lastsWhile(() ->
-                candidate.maxLeaderTerm < campaign.term
-                    && candidate.leadership.term < campaign.term);
+                candidate.maxLeaderTerm() < campaign.term
+                    && candidate.leadership().term < campaign.term);
         campaigns.remove(id);
       }
     }
@@ -108,7 +110,12 @@ final class CandidateSuspicions {
    * A candidate wins a majority, counting its own vote, but starts another election instead of
    * leading (§5.2). Once is tolerated, because the last vote can race with the election timeout.
    */
-  static final class WonElections extends Monitor {
+  static final class WonElections extends Monitor
+      implements Listener.RequestSent,
+          Listener.UnknownMessage,
+          Listener.RequestDelivered,
+          Listener.ReplyReceived,
+          Listener.AnyEvent {
 
     private static final int WIN_THRESHOLD = 2;
 
@@ -124,8 +131,8 @@ final class CandidateSuspicions {
     public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
       Won last = elections.get(sender.id);
       if (rpc.isGrantedInTerm()
-          && rpc.term == sender.maxTerm
-          && rpc.term > sender.leadership.term
+          && rpc.term == sender.maxTerm()
+          && rpc.term > sender.leadership().term
           && (last == null || last.term < rpc.term)
           && sender.voters(rpc.term).size() >= facts.majority()) {
         int earlierWins = last != null && last.term == rpc.term - 1 ? last.earlierWins + 1 : 0;
@@ -156,7 +163,8 @@ final class CandidateSuspicions {
                 "it has %s, out of %d servers, yet it starts another election",
                 VoteRules.LeadersVotes.describeVotes(from.voters(last.term)), facts.size())
             .since(last.atNanos)
-            .lastsWhile(() -> from.maxLeaderTerm < last.term && from.leadership.term < last.term);
+            .lastsWhile(
+                () -> from.maxLeaderTerm() < last.term && from.leadership().term < last.term);
       }
     }
 
@@ -178,7 +186,7 @@ final class CandidateSuspicions {
   }
 
   /** A server's term keeps rising according to {@code getState()}, but it sends no RPCs (§5.2). */
-  static final class SilentCandidates extends Monitor {
+  static final class SilentCandidates extends Monitor implements Listener.AnyEvent {
 
     private static final int ELECTION_THRESHOLD = 3;
 
@@ -222,7 +230,8 @@ final class CandidateSuspicions {
    * A candidate asks again for votes that were denied in the same term. Each election needs a new
    * term (§5.2). Retries after a missing reply are not counted.
    */
-  static final class TermsOfCampaigns extends Monitor {
+  static final class TermsOfCampaigns extends Monitor
+      implements Listener.RequestSent, Listener.ReplyReceived {
 
     private static final int REPEAT_THRESHOLD = 3;
 

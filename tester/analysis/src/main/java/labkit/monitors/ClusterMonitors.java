@@ -31,9 +31,7 @@ public final class ClusterMonitors implements EventListener {
   private final ClusterFacts sharedFacts = new ClusterFacts();
 
   private final ShardMonitors shardMonitors = new ShardMonitors(sharedFacts);
-
   private final WaitingCalls waiting = shardMonitors.waitingCalls();
-
   private final List<Violation> removedGroupViolations = new ArrayList<>();
 
   /** Replayed to each new group's monitors. */

@@ -9,6 +9,7 @@ import java.util.regex.Pattern;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.ViolationKind;
+import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
@@ -22,7 +23,11 @@ final class ElectionSuspicions {
    * Elections keep failing although a majority is connected by a reliable network. Election
    * timeouts must be randomized, and much longer than the heartbeat interval (§5.2).
    */
-  static final class EndlessElections extends Monitor {
+  static final class EndlessElections extends Monitor
+      implements Listener.RequestSent,
+          Listener.UnknownMessage,
+          Listener.RequestDelivered,
+          Listener.AnyEvent {
 
     private static final int TERM_THRESHOLD = 16;
     private static final int TIE_THRESHOLD = 4;
@@ -34,7 +39,6 @@ final class ElectionSuspicions {
     private static final Pattern FORCED = Pattern.compile("(try )?(campaign|elect) .*");
 
     private final Map<Integer, Long> lastHeartbeatNanos = new HashMap<>();
-
     private final Map<Integer, Campaigns> campaigns = new HashMap<>();
 
     private record Campaigns(long lastNanos, int tooSoon) {}
@@ -79,7 +83,7 @@ final class ElectionSuspicions {
     public void onRequestDelivered(RaftExchange rpc, ServerFacts to) {
       if (rpc.isLeaders()) {
         reset();
-        if (rpc.term >= to.maxTerm) {
+        if (rpc.term >= to.maxTerm()) {
           lastHeartbeatNanos.put(to.id, facts.nanos());
         }
       }
@@ -110,8 +114,7 @@ final class ElectionSuspicions {
       }
       terms.add(rpc.term);
       countTies(rpc.term, startTimes);
-      if (facts.treatments.contains(Event.Treatment.UNRELIABLE)
-          || facts.treatments.contains(Event.Treatment.LONG_REORDERING)) {
+      if (facts.isOn(Event.Treatment.UNRELIABLE) || facts.isOn(Event.Treatment.LONG_REORDERING)) {
         return;
       }
       checkAfterHeartbeat(rpc, from);
@@ -140,9 +143,9 @@ final class ElectionSuspicions {
     }
 
     private void checkAfterRestart(ServerFacts from) {
-      long sinceStart = facts.nanos() - from.startedNanos;
+      long sinceStart = facts.nanos() - from.startedNanos();
       if (from.isRestarted()
-          && from.campaignTerms.isEmpty()
+          && from.campaignTerms().isEmpty()
           && sinceStart < TOO_SOON_NANOS
           && facts.size() > 1) {
         reportSuspicion(from, ViolationKind.ELECTION_RIGHT_AFTER_RESTART)
@@ -170,7 +173,7 @@ final class ElectionSuspicions {
       Long heard = lastHeartbeatNanos.get(from.id);
       if (heard == null
           || facts.nanos() - heard >= TOO_SOON_NANOS
-          || from.leadership.term >= rpc.term - 1) {
+          || from.leadership().term >= rpc.term - 1) {
         return;
       }
       tooSoon++;
@@ -189,7 +192,11 @@ final class ElectionSuspicions {
    *
    * <p>Misses a server that resets its timer on messages from a stale leader.
    */
-  static final class ElectionDue extends Monitor {
+  static final class ElectionDue extends Monitor
+      implements Listener.UnknownMessage,
+          Listener.RequestDelivered,
+          Listener.ReplySent,
+          Listener.AnyEvent {
 
     private static final long TIMEOUT_NANOS = 3_000_000_000L;
 
@@ -258,7 +265,7 @@ final class ElectionSuspicions {
     }
 
     private void resetTimer(int server) {
-      if (facts.server(server).isUp || quietSince.containsKey(server)) {
+      if (facts.server(server).isUp() || quietSince.containsKey(server)) {
         quietSince.put(server, facts.steadyNanos());
       }
     }

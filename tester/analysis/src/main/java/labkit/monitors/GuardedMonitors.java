@@ -35,8 +35,7 @@ public final class GuardedMonitors implements EventListener {
     monitors =
         new ClusterMonitors(
             pace,
-            (monitor, thrown) ->
-                notes.accept(note("its monitor " + monitor.getClass().getSimpleName(), thrown)));
+            (monitor, thrown) -> notes.accept(note("its monitor " + monitor.id().name(), thrown)));
   }
 
   private static String note(String what, Throwable thrown) {

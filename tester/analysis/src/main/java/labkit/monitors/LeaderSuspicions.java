@@ -10,6 +10,7 @@ import labkit.events.Harm;
 import labkit.events.ViolationKind;
 import labkit.monitors.Streaks.Streak;
 import labkit.monitors.facts.Evidence;
+import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.OpenCalls;
 import labkit.monitors.facts.RaftExchange;
@@ -26,7 +27,8 @@ final class LeaderSuspicions {
    *
    * <p>Checks nothing if messages lack leaderCommit or prevLogIndex, or if there are custom RPCs.
    */
-  static final class CommitsInTime extends Monitor {
+  static final class CommitsInTime extends Monitor
+      implements Listener.RequestSent, Listener.ReplyReceived {
 
     private static final long TIMEOUT_NANOS = 1_000_000_000;
 
@@ -45,17 +47,18 @@ final class LeaderSuspicions {
     @Override
     public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
       Due known = due.get(sender.id);
-      if (rpc.term == sender.leadership.term
-          && sender.leadership.isCurrentTermReplicated()
+      if (rpc.term == sender.leadership().term
+          && sender.leadership().isCurrentTermReplicated()
           && (known == null || known.term != rpc.term)) {
-        due.put(sender.id, new Due(rpc.term, sender.leadership.majorityIndex, facts.nanos(), 0));
+        due.put(
+            sender.id, new Due(rpc.term, sender.leadership().majorityIndex(), facts.nanos(), 0));
       }
     }
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       Due first = due.get(from.id);
-      if (first == null || !rpc.isAppend() || rpc.commit < 0 || facts.hasCustomRpcs) {
+      if (first == null || !rpc.isAppend() || rpc.commit < 0 || facts.hasCustomRpcs()) {
         return;
       }
       if (first.term != rpc.term || rpc.commit >= first.index) {
@@ -72,7 +75,7 @@ final class LeaderSuspicions {
     }
 
     private static ViolationKind kindOf(ServerFacts leader, Due entry) {
-      return leader.lastApplied >= entry.index
+      return leader.lastApplied() >= entry.index
           ? ViolationKind.COMMIT_NOT_ANNOUNCED
           : ViolationKind.COMMIT_OVERDUE;
     }
@@ -82,7 +85,8 @@ final class LeaderSuspicions {
    * A leader sends nothing for a second, or for long enough that a follower starts an election
    * (Figure 2). Only servers that {@code getState()} reports as leaders are checked.
    */
-  static final class SilentLeader extends Monitor {
+  static final class SilentLeader extends Monitor
+      implements Listener.RequestSent, Listener.UnknownMessage, Listener.AnyEvent {
 
     private static final long MAX_SILENCE_NANOS = 1_000_000_000;
 
@@ -92,11 +96,9 @@ final class LeaderSuspicions {
     private record LastRequest(RaftExchange rpc, long atNanos) {}
 
     private final Map<Link, LastRequest> requests = new HashMap<>();
-
     private final Map<Integer, Long> lastSent = new HashMap<>();
 
     private final OpenCalls calls = new OpenCalls();
-
     private final Set<Integer> silent = new HashSet<>();
 
     /** Each server's side of the current partition. A missing server can reach everyone. */
@@ -106,7 +108,7 @@ final class LeaderSuspicions {
 
     @Override
     public void onEvent(Event event) {
-      calls.onEvent(event, facts.treatments.contains(Event.Treatment.LONG_DELAYS));
+      calls.onEvent(event, facts.isOn(Event.Treatment.LONG_DELAYS));
       switch (event) {
         case Event.Observed(int server, int _, boolean isLeader) when server >= 0 -> {
           if (isLeader) {
@@ -203,8 +205,8 @@ final class LeaderSuspicions {
       }
       LastRequest last = requests.get(new Link(leader.id, follower.id));
       if (last != null
-          && last.rpc.term == leader.leadership.term
-          && last.rpc.isReplyReceived // otherwise the follower may be unreachable or slow
+          && last.rpc.term == leader.leadership().term
+          && last.rpc.isReplyReceived() // otherwise the follower may be unreachable or slow
           && facts.nanos() - last.atNanos > MAX_HEARTBEAT_GAP_NANOS) {
         int awaited = awaitedBy(leader.id);
         reportSuspicion(
@@ -222,7 +224,8 @@ final class LeaderSuspicions {
    * A leader sends far more than the ten heartbeats per second that Lab 3A allows. Messages that
    * carry entries or a new commit index are not counted.
    */
-  static final class HeartbeatPace extends Monitor {
+  static final class HeartbeatPace extends Monitor
+      implements Listener.RequestSent, Listener.ReplyReceived {
 
     private static final int MAX_HEARTBEATS = 25;
     private static final long WINDOW_NANOS = 1_000_000_000;

@@ -4,11 +4,11 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
-import labkit.events.Counted;
 import labkit.events.Event;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KnownLog;
+import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
@@ -25,51 +25,35 @@ final class LogRules {
    * <p>Misses a wrong acceptance if the receiver's log is unknown, as it is after leading, or if it
    * is handling two requests from leaders at once.
    */
-  static final class LogMatching extends Monitor {
+  static final class LogMatching extends Monitor
+      implements Listener.RequestSent, Listener.ReplySent {
 
     /** Skips a RequestVote for a term that is over or decided, since it describes an older log. */
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
-      boolean isCurrent = rpc.term >= from.maxTerm && rpc.term > from.maxLeaderTerm;
-      if (rpc.isVote() && isCurrent && from.isLogLengthBounded && rpc.last > from.maxLogLength) {
+      boolean isCurrent = rpc.term >= from.maxTerm() && rpc.term > from.maxLeaderTerm();
+      if (rpc.isVote()
+          && isCurrent
+          && from.isLogLengthBounded()
+          && rpc.last > from.maxLogLength()) {
         reportViolation(from, ViolationKind.CLAIMED_UNSENT_ENTRIES)
             .because(
                 "its RequestVote for term %d has lastLogIndex %d, but leaders have sent it"
                     + " entries only through index %d",
-                rpc.term, rpc.last, from.maxLogLength);
-      }
-    }
-
-    @Override
-    public void onRequestDelivered(RaftExchange rpc, ServerFacts to) {
-      if (!rpc.isAppend() || rpc.before < 0 || !facts.areIndicesComparable) {
-        return;
-      }
-      if (to.pending.isEmpty()) {
-        int known = to.log.term(rpc.before);
-        if (known > 0
-            && rpc.termBefore >= 0
-            && known != rpc.termBefore
-            && rpc.before > to.maxApplied) {
-          rpc.rejectionReason =
-              "the follower's entry %d is from term %d".formatted(rpc.before, known);
-        } else if (to.isLogLengthBounded && rpc.before > to.maxLogLength) {
-          rpc.rejectionReason =
-              "the follower's log has only %s".formatted(Counted.entries(to.maxLogLength));
-        }
+                rpc.term, rpc.last, from.maxLogLength());
       }
     }
 
     @Override
     public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
-      if (rpc.rejectionReason != null
+      if (rpc.rejectionReason() != null
           && rpc.isAppend()
           && rpc.isAccepted()
-          && receiver.leaderRpcCount == rpc.leaderRpcCount) {
+          && receiver.leaderRpcCount() == rpc.leaderRpcCount()) {
         reportViolation(receiver, ViolationKind.LOG_MATCHING)
             .because(
                 "S%d, leader of term %d, sent prevLogIndex %d and prevLogTerm %d, but %s",
-                rpc.from, rpc.term, rpc.before, rpc.termBefore, rpc.rejectionReason);
+                rpc.from, rpc.term, rpc.before, rpc.termBefore, rpc.rejectionReason());
       }
     }
   }
@@ -78,7 +62,8 @@ final class LogRules {
    * An acknowledged entry stays in the log, even across restarts, until a leader sends a
    * conflicting one (§5.3, Figure 2). Misses a lost entry that no later message mentions.
    */
-  static final class AcknowledgedEntries extends Monitor {
+  static final class AcknowledgedEntries extends Monitor
+      implements Listener.RequestSent, Listener.ReplySent {
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
@@ -97,7 +82,7 @@ final class LogRules {
       int term = from.log.term(index);
       boolean hasLogFields = rpc.last >= 0 && rpc.lastTerm >= 0;
       boolean isCovered =
-          index <= from.maxSnapshotReceived; // a snapshot may have discarded the entry
+          index <= from.maxSnapshotReceived(); // a snapshot may have discarded the entry
       if (!isCovered
           && term > 0
           && hasLogFields
@@ -136,8 +121,8 @@ final class LogRules {
       if (rpc.isRejectedInTerm()
           && rpc.before > receiver.maxSnapshotIndex()
           && rpc.replyTerm() >= 0
-          && facts.areIndicesComparable
-          && receiver.log.isKnownBefore(rpc.before, rpc.deliveredEvent)
+          && facts.areIndicesComparable()
+          && receiver.log.isKnownBefore(rpc.before, rpc.deliveredEvent())
           && receiver.log.term(rpc.before) == rpc.termBefore) {
         reportLoss(
             receiver,
@@ -167,20 +152,20 @@ final class LogRules {
     }
 
     private static Evidence diagnoseLoss(ServerFacts server, int index) {
-      RaftExchange snapshot = server.lastSnapshot;
+      RaftExchange snapshot = server.lastSnapshot();
       if (snapshot != null
           && snapshot.last < index
-          && server.log.isKnownBefore(index, snapshot.deliveredEvent)) {
+          && server.log.isKnownBefore(index, snapshot.deliveredEvent())) {
         return about(server, ViolationKind.ENTRY_LOST_TO_SNAPSHOT, index, snapshot.last);
       }
       if (server.isRestarted()
-          && server.firstAcceptEvent < 0
-          && server.log.isKnownBefore(index, server.crashEvent)) {
+          && server.firstAcceptEvent() < 0
+          && server.log.isKnownBefore(index, server.crashEvent())) {
         return about(server, ViolationKind.ENTRY_LOST_IN_RESTART, index);
       }
-      return server.shortAppendEnd < index
-              && server.log.isKnownBefore(index, server.shortAppendEvent)
-          ? about(server, ViolationKind.ENTRY_LOST_TO_TRUNCATION, index, server.shortAppendEnd)
+      return server.shortAppendEnd() < index
+              && server.log.isKnownBefore(index, server.shortAppendEvent())
+          ? about(server, ViolationKind.ENTRY_LOST_TO_TRUNCATION, index, server.shortAppendEnd())
           : about(server, ViolationKind.ENTRY_LOST, index);
     }
   }
@@ -192,24 +177,25 @@ final class LogRules {
    * <p>Sees only entries that the leader sends. Commands are compared only if they are in a field
    * named command, or in the entry's only field besides term and index.
    */
-  static final class LeaderAppendOnly extends Monitor {
+  static final class LeaderAppendOnly extends Monitor
+      implements Listener.RequestSent, Listener.AnyEvent {
 
     private final Map<ServerTerm, Set<Integer>> accepted = new HashMap<>();
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
-      if (rpc.overwrittenIndex >= 0) {
+      if (rpc.overwrittenIndex() >= 0) {
         reportViolation(from, ViolationKind.LEADER_OVERWROTE_LOG, rpc.term)
             .because(
                 "its entry %d is now from term %d but used to be from a different term",
-                rpc.overwrittenIndex, rpc.termAt(rpc.overwrittenIndex));
-      } else if (rpc.changedCommandIndex >= 0) {
+                rpc.overwrittenIndex(), rpc.termAt(rpc.overwrittenIndex()));
+      } else if (rpc.changedCommandIndex() >= 0) {
         reportViolation(
-                from, ViolationKind.LEADER_CHANGED_COMMAND, rpc.term, rpc.changedCommandIndex)
+                from, ViolationKind.LEADER_CHANGED_COMMAND, rpc.term, rpc.changedCommandIndex())
             .because(
                 "the command it sends S%d differs from one it sent earlier, and both are from"
                     + " term %d",
-                rpc.to, rpc.termAt(rpc.changedCommandIndex));
+                rpc.to, rpc.termAt(rpc.changedCommandIndex()));
       }
     }
 
@@ -229,7 +215,7 @@ final class LogRules {
    * Leader Completeness (Figure 3, §5.4.3): every later leader has all committed entries. Misses a
    * lost entry if no message reveals the term at its index.
    */
-  static final class LeaderCompleteness extends Monitor {
+  static final class LeaderCompleteness extends Monitor implements Listener.RequestSent {
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {

@@ -13,6 +13,7 @@ import labkit.events.Harm;
 import labkit.events.ServerId;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.Evidence;
+import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.SavedState;
@@ -31,7 +32,8 @@ final class PersistenceRules {
    * <p>Misses a term that falls and rises again between messages, unless the persisted state is
    * JSON that starts with the term. Ignores replies whose term is missing or 0.
    */
-  static final class TermsGrow extends Monitor {
+  static final class TermsGrow extends Monitor
+      implements Listener.RequestSent, Listener.ReplySent, Listener.AnyEvent {
 
     /**
      * A later term that a reply failed to show. One such reply is tolerated, because a handler may
@@ -44,7 +46,7 @@ final class PersistenceRules {
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       // After a restart, a server sends requests only once it has started a new election.
-      if (from.isRestarted() && rpc.term <= from.termBeforeStart) {
+      if (from.isRestarted() && rpc.term <= from.termBeforeStart()) {
         reportLostTerm(from, "it sends %s with term %d".formatted(rpc.kind.paperName, rpc.term));
       }
     }
@@ -55,7 +57,7 @@ final class PersistenceRules {
         case Event.Saved save when save.server() >= 0 -> onSaved(facts.server(save.server()));
         case Event.Observed(int server, int term, boolean _) when server >= 0 -> {
           ServerFacts known = facts.server(server);
-          if (known.isUp && known.isRestarted() && term < known.termBeforeStart) {
+          if (known.isUp() && known.isRestarted() && term < known.termBeforeStart()) {
             reportLostTerm(known, "getState() returns term " + term);
           }
         }
@@ -64,9 +66,9 @@ final class PersistenceRules {
     }
 
     private void onSaved(ServerFacts server) {
-      int now = server.saved.term();
-      int before = server.savedBefore.term();
-      boolean isTerm = before == server.maxTerm; // otherwise the field is not currentTerm
+      int now = server.saved().term();
+      int before = server.savedBefore().term();
+      boolean isTerm = before == server.maxTerm(); // otherwise the field is not currentTerm
       if (isTerm && now >= 0 && now < before) {
         reportViolation(server, ViolationKind.TERM_DECREASED, before, now)
             .because("it persisted the lower term, but terms must never decrease");
@@ -77,13 +79,13 @@ final class PersistenceRules {
     public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
       int term = rpc.replyTerm();
       boolean echoesRequestTerm = term == rpc.term && !rpc.isAccepted() && !rpc.isGranted();
-      if (term <= 0 || (echoesRequestTerm && term < rpc.replyTermBefore)) {
+      if (term <= 0 || (echoesRequestTerm && term < rpc.replyTermBefore())) {
         return;
       }
-      if (receiver.isRestarted() && term < receiver.termBeforeStart) {
+      if (receiver.isRestarted() && term < receiver.termBeforeStart()) {
         reportLostTerm(receiver, "it replies with term " + term);
-      } else if (term < rpc.replyTermBefore) {
-        reportViolation(receiver, ViolationKind.TERM_DECREASED, rpc.replyTermBefore, term)
+      } else if (term < rpc.replyTermBefore()) {
+        reportViolation(receiver, ViolationKind.TERM_DECREASED, rpc.replyTermBefore(), term)
             .because("it replies to S%d's %s with term %d", rpc.from, rpc.kind.paperName, term);
       } else {
         checkTermAdopted(rpc, receiver);
@@ -93,20 +95,20 @@ final class PersistenceRules {
     private void checkTermAdopted(RaftExchange rpc, ServerFacts receiver) {
       int term = rpc.replyTerm();
       IgnoredTerm ignored = ignoredTerms.get(receiver.id);
-      if (ignored != null && ignored.starts == receiver.starts && term < ignored.term) {
-        if (rpc.deliveredEvent > ignored.replyEvent) {
+      if (ignored != null && ignored.starts == receiver.starts() && term < ignored.term) {
+        if (rpc.deliveredEvent() > ignored.replyEvent) {
           reportViolation(receiver, ViolationKind.LATER_TERM_IGNORED, ignored.term)
               .because("it replies to S%d's %s with term %d", rpc.from, rpc.kind.paperName, term);
         }
       } else if (term < rpc.term && (rpc.isLeaders() || rpc.isGranted())) {
         ignoredTerms.put(
-            receiver.id, new IgnoredTerm(rpc.term, receiver.starts, facts.eventNumber()));
+            receiver.id, new IgnoredTerm(rpc.term, receiver.starts(), facts.eventNumber()));
       }
     }
 
     private void reportLostTerm(ServerFacts server, String what) {
       reportViolation(server, ViolationKind.TERM_LOST_IN_RESTART)
-          .because("before the restart it was in term %d; now %s", server.termBeforeStart, what)
+          .because("before the restart it was in term %d; now %s", server.termBeforeStart(), what)
           .harms(Harm.DATA_OVER_RESTART);
     }
   }
@@ -115,7 +117,8 @@ final class PersistenceRules {
    * A server persists a new term, vote or entry before it sends a message that depends on it
    * (Figure 2). This only counts saves; {@link SavedTermAndVote} checks their contents.
    */
-  static final class SavedFirst extends Monitor {
+  static final class SavedFirst extends Monitor
+      implements Listener.RequestSent, Listener.ReplySent {
 
     private static final long CONFIRMATION_NANOS = 1_000_000_000;
 
@@ -129,19 +132,12 @@ final class PersistenceRules {
 
     private final List<Suspect> suspects = new ArrayList<>();
 
-    @Override
-    public void onRequestDelivered(RaftExchange rpc, ServerFacts to) {
-      if (rpc.isAppend() && rpc.entries() > 0) {
-        rpc.hasNewEntries |= to.isLogLengthBounded && rpc.end() > to.maxLogLength;
-      }
-    }
-
     /** The violation is harmful only if the server crashes before its next save. */
     private Evidence reportUnpersisted(ServerFacts server, ViolationKind kind, Object... values) {
-      int saves = server.saves;
+      int saves = server.saves();
       return reportViolation(server, kind, values)
           .harms(Harm.DATA_IN_CRASH)
-          .lastsWhile(() -> server.saves == saves);
+          .lastsWhile(() -> server.saves() == saves);
     }
 
     @Override
@@ -149,15 +145,17 @@ final class PersistenceRules {
       if (!rpc.isVote()) {
         return;
       }
-      int campaigns = from.campaignTerms.size() + (from.campaignTerms.contains(rpc.term) ? 0 : 1);
-      if (from.saves - from.savesBeforeStart < campaigns) {
+      int campaigns =
+          from.campaignTerms().size() + (from.campaignTerms().contains(rpc.term) ? 0 : 1);
+      if (from.saves() - from.savesBeforeStart() < campaigns) {
         reportUnpersisted(from, ViolationKind.CAMPAIGN_NOT_PERSISTED, rpc.term)
             .because(
                 "since it came up, it has started %s and %s",
                 Counted.of(campaigns, "election", "elections"),
-                from.saves == from.savesBeforeStart
+                from.saves() == from.savesBeforeStart()
                     ? "never persisted its state"
-                    : "persisted its state " + Counted.times(from.saves - from.savesBeforeStart));
+                    : "persisted its state "
+                        + Counted.times(from.saves() - from.savesBeforeStart()));
       }
     }
 
@@ -167,16 +165,16 @@ final class PersistenceRules {
       if (rpc.isGranted()
           && rpc.from != receiver.id
           && grantedVotes.add(new Vote(rpc.from, rpc.term, receiver.id))
-          && rpc.firstVoteRequest.savesBefore == receiver.saves) {
+          && rpc.firstVoteRequest().savesBefore() == receiver.saves()) {
         reportUnpersisted(receiver, ViolationKind.VOTE_NOT_PERSISTED, rpc.term)
             .because(
                 "it has persisted nothing since S%d's RequestVote arrived; persist before replying",
                 rpc.from);
       }
       if (rpc.isAppend()
-          && rpc.hasNewEntries
+          && rpc.hasNewEntries()
           && rpc.isAccepted()
-          && rpc.savesBefore == receiver.saves) {
+          && rpc.savesBefore() == receiver.saves()) {
         reportUnpersisted(receiver, ViolationKind.ENTRIES_NOT_PERSISTED)
             .because(
                 "it has persisted nothing since S%d's entries through index %d arrived;"
@@ -194,15 +192,12 @@ final class PersistenceRules {
      */
     private void suspectUnpersistedTerm(RaftExchange rpc, ServerFacts receiver) {
       int term = rpc.replyTerm();
-      Integer saves = receiver.savesWhenTermSeen.get(term);
-      if (!facts.hasCustomTermRpcs
-          && term > receiver.maxTerm
-          && saves != null
-          && saves == receiver.saves
-          && !receiver.campaignTerms.contains(term)
-          && !receiver.mayHaveUnseenTerm
+      if (!facts.hasCustomTermRpcs()
+          && term > receiver.maxTerm()
+          && receiver.hasNotSavedSinceSeeing(term)
+          && !receiver.campaignTerms().contains(term)
           && suspects.stream().noneMatch(known -> known.server == receiver && known.term == term)) {
-        suspects.add(new Suspect(receiver, receiver.starts, term, facts.nanos()));
+        suspects.add(new Suspect(receiver, receiver.starts(), term, facts.nanos()));
       }
     }
 
@@ -213,7 +208,7 @@ final class PersistenceRules {
           continue;
         }
         boolean isCleared =
-            suspect.starts != server.starts || server.campaignTerms.contains(suspect.term);
+            suspect.starts != server.starts() || server.campaignTerms().contains(suspect.term);
         boolean isSure = facts.nanos() - suspect.nanos > CONFIRMATION_NANOS;
         if (!isCleared && isSure) {
           reportUnpersisted(server, ViolationKind.TERM_NOT_PERSISTED, suspect.term)
@@ -234,26 +229,27 @@ final class PersistenceRules {
    * <p>Checked only if the state is JSON that starts with them, and only after a candidate has
    * confirmed the fields' meaning by persisting its own term and a vote for itself.
    */
-  static final class SavedTermAndVote extends Monitor {
+  static final class SavedTermAndVote extends Monitor
+      implements Listener.RequestSent, Listener.ReplySent, Listener.AnyEvent {
 
     private boolean isTermFieldConfirmed;
     private boolean isVoteFieldConfirmed;
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
-      if (!rpc.isVote() || from.saved.term() < 0) {
+      if (!rpc.isVote() || from.saved().term() < 0) {
         return;
       }
-      isTermFieldConfirmed |= from.saved.term() == rpc.term;
+      isTermFieldConfirmed |= from.saved().term() == rpc.term;
       isVoteFieldConfirmed |=
-          from.saved.term() == rpc.term
-              && from.saved.vote() == from.id
+          from.saved().term() == rpc.term
+              && from.saved().vote() == from.id
               && ServerId.numberOf(from.id) > 0;
-      if (isTermFieldConfirmed && from.saved.term() < rpc.term) {
+      if (isTermFieldConfirmed && from.saved().term() < rpc.term) {
         reportViolation(from, ViolationKind.CAMPAIGN_NOT_PERSISTED, rpc.term)
-            .because("the last term it persisted is %d", from.saved.term())
+            .because("the last term it persisted is %d", from.saved().term())
             .harms(Harm.DATA_IN_CRASH)
-            .lastsWhile(() -> from.saved.term() < rpc.term);
+            .lastsWhile(() -> from.saved().term() < rpc.term);
       }
     }
 
@@ -266,8 +262,8 @@ final class PersistenceRules {
 
     /** A persisted vote must stay until the term changes. */
     private void onSaved(ServerFacts server) {
-      SavedState now = server.saved;
-      SavedState before = server.savedBefore;
+      SavedState now = server.saved();
+      SavedState before = server.savedBefore();
       if (isVoteFieldConfirmed
           && before.term() == now.term()
           && before.vote() >= 0
@@ -277,33 +273,33 @@ final class PersistenceRules {
                 "it had persisted a vote for S%d, and votedFor must not change until the term does",
                 before.vote())
             .harms(Harm.DATA_IN_CRASH)
-            .lastsWhile(() -> server.saved.term() == now.term() && server.saved.vote() < 0);
+            .lastsWhile(() -> server.saved().term() == now.term() && server.saved().vote() < 0);
       }
     }
 
     @Override
     public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
-      if (receiver.saved.term() < 0 || !isTermFieldConfirmed) {
+      if (receiver.saved().term() < 0 || !isTermFieldConfirmed) {
         return;
       }
       int repliedTerm = rpc.isGranted() ? Math.max(rpc.term, rpc.replyTerm()) : rpc.replyTerm();
-      if (repliedTerm > receiver.saved.term()) {
+      if (repliedTerm > receiver.saved().term()) {
         reportViolation(receiver, ViolationKind.TERM_NOT_PERSISTED, repliedTerm)
-            .because("the last term it persisted is %d", receiver.saved.term())
+            .because("the last term it persisted is %d", receiver.saved().term())
             .harms(Harm.DATA_IN_CRASH)
-            .lastsWhile(() -> receiver.saved.term() < repliedTerm);
+            .lastsWhile(() -> receiver.saved().term() < repliedTerm);
       } else if (isVoteFieldConfirmed
           && rpc.isGrantedInTerm()
-          && receiver.saved.term() == rpc.term
-          && receiver.saved.vote() != SavedState.UNKNOWN_VOTE
-          && receiver.saved.vote() != rpc.from) {
+          && receiver.saved().term() == rpc.term
+          && receiver.saved().vote() != SavedState.UNKNOWN_VOTE
+          && receiver.saved().vote() != rpc.from) {
         String saved =
-            receiver.saved.vote() < 0 ? "no vote" : "a vote for S" + receiver.saved.vote();
+            receiver.saved().vote() < 0 ? "no vote" : "a vote for S" + receiver.saved().vote();
         reportViolation(receiver, ViolationKind.VOTE_NOT_PERSISTED, rpc.term)
             .because("it votes for S%d, but its persisted state has %s", rpc.from, saved)
             .harms(Harm.DATA_IN_CRASH)
             .lastsWhile(
-                () -> receiver.saved.term() == rpc.term && receiver.saved.vote() != rpc.from);
+                () -> receiver.saved().term() == rpc.term && receiver.saved().vote() != rpc.from);
       }
     }
   }

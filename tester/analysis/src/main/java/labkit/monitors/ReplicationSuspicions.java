@@ -9,6 +9,7 @@ import labkit.events.ViolationKind;
 import labkit.monitors.Streaks.Streak;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
+import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
@@ -25,7 +26,8 @@ final class ReplicationSuspicions {
    *
    * <p>Not checked with several groups, where a request may be waiting for its shard to move.
    */
-  static final class DelayedEntries extends Monitor {
+  static final class DelayedEntries extends Monitor
+      implements Listener.RequestSent, Listener.ReplyReceived, Listener.Applied, Listener.AnyEvent {
 
     private static final long SLOW_NANOS = 8_000_000;
     private static final int SAMPLE_SIZE = 60;
@@ -117,11 +119,11 @@ final class ReplicationSuspicions {
     @Override
     public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
       LeaderTimings timings = leaders.get(sender.id);
-      int index = sender.leadership.majorityIndex;
+      int index = sender.leadership().majorityIndex();
       if (timings != null
-          && rpc.term == sender.leadership.term
-          && index > sender.lastApplied
-          && sender.leadership.isCurrentTermReplicated()) {
+          && rpc.term == sender.leadership().term
+          && index > sender.lastApplied()
+          && sender.leadership().isCurrentTermReplicated()) {
         timings.replicatedNanos.putIfAbsent(index, facts.nanos());
       }
     }
@@ -155,7 +157,8 @@ final class ReplicationSuspicions {
    *
    * <p>Misses a follower that is catching up slowly.
    */
-  static final class LeftBehind extends Monitor {
+  static final class LeftBehind extends Monitor
+      implements Listener.RequestSent, Listener.ReplyReceived {
 
     private static final long TIMEOUT_NANOS = 1_000_000_000;
     private static final int REPLY_THRESHOLD = 5;
@@ -178,8 +181,8 @@ final class ReplicationSuspicions {
       if (!rpc.isAppend()
           || !rpc.isAccepted()
           || rpc.end() < 0
-          || Math.max(rpc.end(), follower.lastApplied) >= rpc.commit
-          || !facts.areIndicesComparable) {
+          || Math.max(rpc.end(), follower.lastApplied()) >= rpc.commit
+          || !facts.areIndicesComparable()) {
         behind.end(rpc.link());
         return;
       }
@@ -201,7 +204,7 @@ final class ReplicationSuspicions {
   }
 
   private static Evidence stalledAfterTruncation(ServerFacts server) {
-    return Evidence.of(ViolationKind.STALLED_AFTER_TRUNCATION, server, server.lastApplied)
+    return Evidence.of(ViolationKind.STALLED_AFTER_TRUNCATION, server, server.lastApplied())
         .at(server.id);
   }
 
@@ -209,7 +212,8 @@ final class ReplicationSuspicions {
    * A server learned that an entry is committed, but has not applied it a second later. Misses a
    * server that never learns of the commit or stops sending messages.
    */
-  static final class CommittedNotApplied extends Monitor {
+  static final class CommittedNotApplied extends Monitor
+      implements Listener.RequestSent, Listener.ReplySent, Listener.AnyEvent {
 
     private static final long TIMEOUT_NANOS = 1_000_000_000;
 
@@ -234,8 +238,8 @@ final class ReplicationSuspicions {
 
     private void recordCommit(ServerFacts server, int index) {
       // A restarted server resumes after its snapshot, whose last index no event reveals.
-      boolean isCovered = server.lastApplied == 0 && index <= server.maxSnapshotIndex();
-      if (index > server.lastApplied && !isCovered && facts.areIndicesComparable) {
+      boolean isCovered = server.lastApplied() == 0 && index <= server.maxSnapshotIndex();
+      if (index > server.lastApplied() && !isCovered && facts.areIndicesComparable()) {
         TreeMap<Integer, Long> unapplied =
             commitTimes.computeIfAbsent(server.id, _ -> new TreeMap<>());
         if (unapplied.isEmpty() || unapplied.lastKey() < index) {
@@ -249,9 +253,9 @@ final class ReplicationSuspicions {
       if (unapplied == null) {
         return;
       }
-      unapplied.headMap(server.lastApplied, true).clear();
+      unapplied.headMap(server.lastApplied(), true).clear();
       Map.Entry<Integer, Long> first = unapplied.firstEntry();
-      if (first != null && server.isUp && facts.nanos() - first.getValue() > TIMEOUT_NANOS) {
+      if (first != null && server.isUp() && facts.nanos() - first.getValue() > TIMEOUT_NANOS) {
         Evidence evidence =
             server.isStalledAfterShortAppend()
                 ? stalledAfterTruncation(server)
@@ -259,7 +263,7 @@ final class ReplicationSuspicions {
         reportSuspicion(evidence)
             .because(
                 "%.1f s later, it has applied entries only through index %d",
-                (facts.nanos() - first.getValue()) / 1e9, server.lastApplied)
+                (facts.nanos() - first.getValue()) / 1e9, server.lastApplied())
             .since(first.getValue());
         unapplied.clear();
       }

@@ -11,6 +11,7 @@ import labkit.events.Event;
 import labkit.events.OperationText;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.ClientExchange;
+import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
@@ -29,7 +30,7 @@ final class RequestSuspicions {
    * A client is still waiting although its server has applied its whole log. Either the waiting
    * handler was not notified or the applier has died. Checks nothing if the log is unreadable.
    */
-  static final class AnswersInTime extends Monitor {
+  static final class AnswersInTime extends Monitor implements Listener.AnyEvent {
 
     private static final long TIMEOUT_NANOS = 1_000_000_000;
 
@@ -63,14 +64,14 @@ final class RequestSuspicions {
             waiting.values().removeIf(request -> request.server == server);
         default -> {}
       }
-      if (facts.isTick() && facts.areIndicesComparable && facts.canReadSuccess) {
+      if (facts.isTick() && facts.areIndicesComparable() && facts.canReadSuccess()) {
         waiting.replaceAll(this::checkTimeout);
       }
     }
 
     private void onRequest(long key, int server, String what) {
       ServerFacts target = facts.server(server);
-      int leaderTerm = target.isLeader() ? target.leadership.term : -1;
+      int leaderTerm = target.isLeader() ? target.leadership().term : -1;
       waiting.put(
           key,
           new Waiting(
@@ -78,24 +79,24 @@ final class RequestSuspicions {
               what,
               leaderTerm,
               target.log.last(),
-              target.lastApplied,
+              target.lastApplied(),
               facts.steadyNanos()));
     }
 
     /** Restarts the wait while the server still has entries to apply. */
     private Waiting checkTimeout(long key, Waiting request) {
       ServerFacts server = facts.server(request.server);
-      if (server.log.last() <= server.lastApplied) {
+      if (server.log.last() <= server.lastApplied()) {
         if (facts.steadyNanos() - request.sinceNanos <= TIMEOUT_NANOS) {
           return request;
         }
         reportSuspicion(server, kindOf(server, request), request.what)
             .because(
-                server.lastApplied > request.applied
+                server.lastApplied() > request.applied
                     ? "it has applied %s, the last one %d s ago; check that it executes the"
                         + " operation and wakes the waiting handler"
                     : "it finished applying its whole log (%s) %d s ago",
-                Counted.entries(server.lastApplied),
+                Counted.entries(server.lastApplied()),
                 TIMEOUT_NANOS / 1_000_000_000)
             .since(facts.nanosAt(request.sinceNanos))
             .lastsWhile(() -> waiting.containsKey(key));
@@ -108,13 +109,13 @@ final class RequestSuspicions {
       if (request.leaderTerm < 0) {
         return ViolationKind.NO_REPLY_FROM_FOLLOWER;
       }
-      if (server.maxTerm > request.leaderTerm) {
+      if (server.maxTerm() > request.leaderTerm) {
         return ViolationKind.NO_REPLY_AFTER_STEPPING_DOWN;
       }
       if (server.log.last() == request.lastIndex) {
         return ViolationKind.OPERATION_NOT_APPENDED;
       }
-      return server.lastApplied > request.applied
+      return server.lastApplied() > request.applied
           ? ViolationKind.NO_REPLY_AFTER_APPLYING
           : ViolationKind.NO_REPLY_WITH_NOTHING_TO_APPLY;
     }
@@ -124,7 +125,8 @@ final class RequestSuspicions {
    * A server keeps replying that it is not the leader, although it leads the same term throughout
    * and a majority follows it. Misses a new leader that has not sent anything yet.
    */
-  static final class LeaderRefuses extends Monitor {
+  static final class LeaderRefuses extends Monitor
+      implements Listener.RequestDelivered, Listener.ReplyReceived, Listener.AnyEvent {
 
     private static final int REFUSAL_THRESHOLD = 5;
 
@@ -132,7 +134,6 @@ final class RequestSuspicions {
     private final Map<Long, Request> requests = new HashMap<>();
 
     private final Map<Integer, Refusals> refusals = new HashMap<>();
-
     private final Map<Integer, Integer> maxTermReceived = new HashMap<>();
 
     private record Request(int server, int term, int applied) {}
@@ -189,14 +190,14 @@ final class RequestSuspicions {
     private void onRequest(long key, int server) {
       if (server >= 0 && isCurrentLeader(facts.server(server))) {
         ServerFacts leader = facts.server(server);
-        requests.put(key, new Request(server, leader.leadership.term, leader.lastApplied));
+        requests.put(key, new Request(server, leader.leadership().term, leader.lastApplied()));
       }
     }
 
     private boolean isCurrentLeader(ServerFacts server) {
-      return server.isUp
+      return server.isUp()
           && server.isLeader()
-          && server.leadership.term >= maxTermReceived.getOrDefault(server.id, 0);
+          && server.leadership().term >= maxTermReceived.getOrDefault(server.id, 0);
     }
 
     private void onReply(long key, boolean isRefused, String callers) {
@@ -205,7 +206,7 @@ final class RequestSuspicions {
         return;
       }
       ServerFacts leader = facts.server(request.server);
-      if (!isCurrentLeader(leader) || leader.leadership.term != request.term) {
+      if (!isCurrentLeader(leader) || leader.leadership().term != request.term) {
         return;
       }
       Refusals before = refusals.get(leader.id);
@@ -213,7 +214,7 @@ final class RequestSuspicions {
           (before != null && before.term == request.term
                   ? before
                   : new Refusals(request.term, 0, 0, facts.nanos(), new HashSet<>()))
-              .plusOne(leader.lastApplied > request.applied);
+              .plusOne(leader.lastApplied() > request.applied);
       refusals.put(leader.id, now);
       if (now.count >= REFUSAL_THRESHOLD && now.followers.size() + 1 >= facts.majority()) {
         reportSuspicion(leader, ViolationKind.LEADER_DENIES_LEADING, callers)
@@ -222,7 +223,7 @@ final class RequestSuspicions {
                     + " entry since the request arrived",
                 now.count, now.sinceNanos / 1e9, now.term, now.applied)
             .since(now.sinceNanos)
-            .lastsWhile(() -> isCurrentLeader(leader) && leader.leadership.term == now.term);
+            .lastsWhile(() -> isCurrentLeader(leader) && leader.leadership().term == now.term);
         refusals.remove(leader.id);
       }
     }

@@ -9,6 +9,7 @@ import labkit.events.Counted;
 import labkit.events.Event;
 import labkit.events.Harm;
 import labkit.events.ViolationKind;
+import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
@@ -26,7 +27,8 @@ final class ServerSuspicions {
    *
    * <p>Stays silent if no cause is known, if the service threw, or if the list may not be the log.
    */
-  static final class FailedLookups extends Monitor {
+  static final class FailedLookups extends Monitor
+      implements Listener.RequestDelivered, Listener.AnyEvent {
 
     private static final Pattern RANGE =
         Pattern.compile("fromIndex\\((\\d+)\\) > toIndex\\((\\d+)\\)");
@@ -91,17 +93,17 @@ final class ServerSuspicions {
 
     private void diagnoseNegativeIndex(ServerFacts server, int position, String exception) {
       int installed = server.installedIndex();
-      int saved = server.snapshot.index();
-      boolean isInstalled = installed > 0 && installed >= Math.max(saved, server.lastApplied);
+      int saved = server.snapshotIndex();
+      boolean isInstalled = installed > 0 && installed >= Math.max(saved, server.lastApplied());
       int covered = isInstalled ? installed : saved;
       if (covered <= 0) {
         return;
       }
       // This is entry 1's position, or the one before it if the log has a sentinel.
       boolean startsOver =
-          server.lastApplied == 0 && server.isRestarted() && position <= 1 - covered;
+          server.lastApplied() == 0 && server.isRestarted() && position <= 1 - covered;
       ViolationKind kind = ViolationKind.READ_COMPACTED_ENTRY;
-      String reason = "it has applied entries through index %d".formatted(server.lastApplied);
+      String reason = "it has applied entries through index %d".formatted(server.lastApplied());
       if (isInstalled && 0 <= saved && saved < covered) {
         kind = ViolationKind.READ_COMPACTED_ENTRY_UNPERSISTED;
       } else if (isInstalled && server.isInstalledSinceStart()) {
@@ -109,9 +111,10 @@ final class ServerSuspicions {
       } else if (startsOver) {
         kind = ViolationKind.READ_COMPACTED_ENTRY_AFTER_RESTART;
         reason = "it starts over at entry 1 but must resume at entry %d".formatted(covered + 1);
-      } else if (server.isLeader() && server.leadership.followersWith(covered) + 1 < facts.size()) {
+      } else if (server.isLeader()
+          && server.leadership().followersWith(covered) + 1 < facts.size()) {
         kind = ViolationKind.READ_COMPACTED_ENTRY_FOR_FOLLOWER;
-      } else if (server.lastApplied == 0 && server.isRestarted()) {
+      } else if (server.lastApplied() == 0 && server.isRestarted()) {
         kind = ViolationKind.READ_COMPACTED_ENTRY_AFTER_RESTART;
       }
       reportSuspicion(server, kind, covered).because("%s; %s", reason, exception);
@@ -120,7 +123,7 @@ final class ServerSuspicions {
     private void diagnoseIndexPastEnd(
         ServerFacts server, int position, int length, String exception) {
       RaftExchange last = lastAppend.get(server.id);
-      int covered = server.snapshot.index();
+      int covered = server.snapshotIndex();
       if (last == null || covered < 0) {
         return;
       }
@@ -143,8 +146,8 @@ final class ServerSuspicions {
 
     private void diagnoseReversedRange(ServerFacts server, String exception) {
       RaftExchange last = lastAppend.get(server.id);
-      if (last != null && Math.min(last.commit, last.end()) < server.lastApplied) {
-        reportSuspicion(server, ViolationKind.COMMIT_INDEX_DECREASED, server.lastApplied)
+      if (last != null && Math.min(last.commit, last.end()) < server.lastApplied()) {
+        reportSuspicion(server, ViolationKind.COMMIT_INDEX_DECREASED, server.lastApplied())
             .because(
                 "the RPC had leaderCommit %d and ended at index %d; %s",
                 last.commit, last.end(), exception);
@@ -159,7 +162,12 @@ final class ServerSuspicions {
    * <p>A crashed leader's log is not checked, because it may have persisted entries that it never
    * sent.
    */
-  static final class KeptOverRestarts extends Monitor {
+  static final class KeptOverRestarts extends Monitor
+      implements Listener.RequestSent,
+          Listener.RequestDelivered,
+          Listener.ReplySent,
+          Listener.Applied,
+          Listener.AnyEvent {
 
     /**
      * @param last an upper bound on its last log index
@@ -168,7 +176,6 @@ final class ServerSuspicions {
     private record StateAtCrash(int last, boolean hasLed, int snapshot, int leaderRpcCount) {}
 
     private final Map<Integer, StateAtCrash> crashed = new HashMap<>();
-
     private final Map<Integer, Integer> maxLogLength = new HashMap<>();
 
     /** By server, the last InstallSnapshot that it acknowledged and had to install. */
@@ -183,8 +190,8 @@ final class ServerSuspicions {
 
     @Override
     public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
-      boolean isEmpty = facts.server(rpc.from).snapshot.isEmpty(); // an empty one cannot be lost
-      if (rpc.isSnapshot() && rpc.isAccepted() && rpc.hasNewEntries && !isEmpty) {
+      boolean isEmpty = facts.server(rpc.from).isSnapshotEmpty(); // an empty one cannot be lost
+      if (rpc.isSnapshot() && rpc.isAccepted() && rpc.hasNewEntries() && !isEmpty) {
         installed.put(receiver.id, rpc);
       }
     }
@@ -193,9 +200,9 @@ final class ServerSuspicions {
     public void onEvent(Event event) {
       if (event instanceof Event.Crashed(int id) && id >= 0) {
         ServerFacts server = facts.server(id);
-        boolean hasLed = server.leadership.term >= 0; // it may have unsent entries
+        boolean hasLed = server.leadership().term >= 0; // it may have unsent entries
         RaftExchange snapshot = installed.remove(id);
-        int saved = server.snapshot.index();
+        int saved = server.snapshotIndex();
         if (snapshot != null && saved >= 0 && snapshot.last > saved) {
           reportSuspicion(
                   server, ViolationKind.INSTALLED_SNAPSHOT_LOST, snapshot.last, snapshot.from)
@@ -205,10 +212,10 @@ final class ServerSuspicions {
                   snapshot.from, saved)
               .harms(Harm.DATA_OVER_RESTART);
         }
-        int covered = server.snapshot.mostCovered();
+        int covered = server.snapshotIndexBound();
         int last =
             covered < 0 ? Integer.MAX_VALUE : Math.max(covered, maxLogLength.getOrDefault(id, 0));
-        crashed.put(id, new StateAtCrash(last, hasLed, saved, server.leaderRpcCount));
+        crashed.put(id, new StateAtCrash(last, hasLed, saved, server.leaderRpcCount()));
       }
     }
 
@@ -224,7 +231,7 @@ final class ServerSuspicions {
       StateAtCrash before = crashed.get(from.id);
       if (before != null
           && !before.hasLed
-          && before.leaderRpcCount == from.leaderRpcCount
+          && before.leaderRpcCount == from.leaderRpcCount()
           && rpc.last > before.last) {
         reportSuspicion(
                 from, ViolationKind.LOG_GREW_IN_RESTART, Counted.entries(before.last), rpc.last)
@@ -238,7 +245,7 @@ final class ServerSuspicions {
     public void onApplied(ServerFacts server, int index, LogCommand command) {
       StateAtCrash before = crashed.remove(server.id);
       if (before != null
-          && server.lastApplied == 0
+          && server.lastApplied() == 0
           && before.snapshot > 0
           && index <= before.snapshot) {
         reportSuspicion(server, ViolationKind.REAPPLIED_SNAPSHOTTED_ENTRY, before.snapshot, index)
@@ -251,7 +258,8 @@ final class ServerSuspicions {
    * A server does not reply to a peer's request. A Raft handler has no reason to wait, so it is
    * probably blocked on a lock or another thread.
    */
-  static final class PromptHandlers extends Monitor {
+  static final class PromptHandlers extends Monitor
+      implements Listener.RequestDelivered, Listener.ReplySent, Listener.AnyEvent {
 
     /** Shorter than {@link LeaderSuspicions.SilentLeader}'s, so that the cause comes first. */
     private static final long TIMEOUT_NANOS = 900_000_000;
@@ -276,7 +284,8 @@ final class ServerSuspicions {
       unanswered
           .keySet()
           .removeIf(rpc ->
-              !facts.server(rpc.to).isUp || facts.server(rpc.to).starts != rpc.receiverStarts);
+              !facts.server(rpc.to).isUp()
+                  || facts.server(rpc.to).starts() != rpc.receiverStarts());
       if (!unanswered.isEmpty()) {
         Map.Entry<RaftExchange, Long> oldest = unanswered.entrySet().iterator().next();
         RaftExchange rpc = oldest.getKey();
@@ -298,15 +307,15 @@ final class ServerSuspicions {
    * A periodic task, such as sending heartbeats, has thrown, so its executor silently canceled it.
    * Only the JDK's executors are watched.
    */
-  static final class RepeatedTasks extends Monitor {
+  static final class RepeatedTasks extends Monitor implements Listener.AnyEvent {
 
     @Override
     public void onEvent(Event event) {
       if (event instanceof Event.TaskEnded(int id, String exception)) {
         ServerFacts server = facts.server(id);
-        int starts = server.starts;
+        int starts = server.starts();
         reportSuspicion(server, ViolationKind.PERIODIC_TASK_DIED, exception)
-            .lastsWhile(() -> server.starts == starts);
+            .lastsWhile(() -> server.starts() == starts);
       }
     }
   }

@@ -8,6 +8,7 @@ import labkit.events.Event;
 import labkit.events.Harm;
 import labkit.events.ViolationKind;
 import labkit.monitors.clients.AppliedOperations;
+import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
@@ -27,7 +28,8 @@ final class SnapshotRules {
    * lastIncludedIndex. These checks need to know what each snapshot covers, so they skip services
    * that take snapshots in the background. Misses an older snapshot that replaces a newer one.
    */
-  static final class SnapshotsKept extends Monitor {
+  static final class SnapshotsKept extends Monitor
+      implements Listener.RequestSent, Listener.Applied, Listener.AnyEvent {
 
     private final Map<Integer, State> lastStates = new HashMap<>();
 
@@ -56,13 +58,13 @@ final class SnapshotRules {
     }
 
     private void onSaved(ServerFacts server, Event.Saved saved) {
-      int before = server.savedBefore.snapshotBytes();
+      int before = server.savedBefore().snapshotBytes();
       if (before > 0 && saved.snapshotBytes() == 0) {
         reportViolation(server, ViolationKind.SNAPSHOT_ERASED)
             .because("this erases the %d-byte snapshot it had persisted earlier", before);
       }
       State last = lastStates.getOrDefault(server.id, new State(0, false));
-      int lostBytes = server.savedBefore.stateBytes() - saved.stateBytes();
+      int lostBytes = server.savedBefore().stateBytes() - saved.stateBytes();
       if (saved.isNewSnapshot() && last.lacksEntries && lostBytes == 0) {
         reportSuspicion(server, ViolationKind.SNAPSHOT_NOT_ATOMIC)
             .because(
@@ -72,7 +74,7 @@ final class SnapshotRules {
       }
       // A new snapshot may equal the previous one, in which case only the log shrinks.
       if (saved.isNewSnapshot() || (saved.snapshotBytes() > 0 && lostBytes > 0)) {
-        int end = server.snapshot.index();
+        int end = server.snapshotIndex();
         if (end < 0) {
           uncertain.add(saved.server());
         }
@@ -80,15 +82,15 @@ final class SnapshotRules {
       }
       // A changed vote can also shrink the state, and an empty log has nothing to lose.
       boolean hadEntries =
-          0 <= last.end && last.end < Math.max(server.lastApplied, server.log.last());
+          0 <= last.end && last.end < Math.max(server.lastApplied(), server.log.last());
       boolean lacksEntries =
           !saved.isNewSnapshot() && lostBytes > SavedState.TERM_AND_VOTE_BYTES && hadEntries;
-      lastStates.put(server.id, new State(server.snapshot.index(), lacksEntries));
+      lastStates.put(server.id, new State(server.snapshotIndex(), lacksEntries));
     }
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
-      int saved = from.saved.snapshotBytes();
+      int saved = from.saved().snapshotBytes();
       if (rpc.isSnapshot() && rpc.bytes < saved) {
         reportSuspicion(from, ViolationKind.PARTIAL_SNAPSHOT_SENT)
             .because(
@@ -113,7 +115,7 @@ final class SnapshotRules {
 
     @Override
     public void onApplied(ServerFacts server, int index, LogCommand command) {
-      if (server.lastApplied == 0
+      if (server.lastApplied() == 0
           && index != 1
           && !server.hasRestoredSnapshot()
           && !operations.isEmptyAt(index - 1)) { // otherwise an empty snapshot is correct
@@ -128,10 +130,9 @@ final class SnapshotRules {
    * <p>Checked when the service applies its next command, so this misses a snapshot that Raft
    * persists later on another thread.
    */
-  static final class EmptySnapshots extends Monitor {
+  static final class EmptySnapshots extends Monitor implements Listener.Applied, Listener.AnyEvent {
 
     private final AppliedOperations operations;
-
     private final Map<Integer, Integer> emptySnapshotEnds = new HashMap<>();
 
     EmptySnapshots(AppliedOperations operations) {
@@ -163,7 +164,7 @@ final class SnapshotRules {
             .because(
                 "Puts were executed before that index; check that the service's snapshot()"
                     + " returns its state")
-            .lastsWhile(server.snapshot::isEmpty);
+            .lastsWhile(server::isSnapshotEmpty);
       }
     }
   }

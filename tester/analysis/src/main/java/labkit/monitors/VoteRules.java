@@ -10,6 +10,7 @@ import labkit.events.Event;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KnownLog;
+import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
@@ -23,7 +24,7 @@ final class VoteRules {
    * A server votes for at most one candidate per term (§5.2), even across restarts (Figure 2). A
    * candidate votes for itself. Misses a vote for a request that the network reported as lost.
    */
-  static final class OneVote extends Monitor {
+  static final class OneVote extends Monitor implements Listener.RequestSent, Listener.ReplySent {
 
     private record Vote(int candidate, int starts) {}
 
@@ -45,11 +46,11 @@ final class VoteRules {
 
     private void recordVote(ServerFacts server, int term, int candidate) {
       Vote before =
-          votes.putIfAbsent(new ServerTerm(server.id, term), new Vote(candidate, server.starts));
+          votes.putIfAbsent(new ServerTerm(server.id, term), new Vote(candidate, server.starts()));
       if (before != null && before.candidate != candidate) {
         reportViolation(
                 server,
-                before.starts == server.starts
+                before.starts == server.starts()
                     ? ViolationKind.VOTED_TWICE
                     : ViolationKind.VOTED_TWICE_ACROSS_RESTART,
                 term)
@@ -64,7 +65,7 @@ final class VoteRules {
    * <p>{@link SaidToLead} catches a leader that sends nothing, and {@link OneVote} and {@link
    * UpToDateVotes} check the votes themselves. Checks nothing if replies lack voteGranted.
    */
-  static final class LeadersVotes extends Monitor {
+  static final class LeadersVotes extends Monitor implements Listener.RequestSent {
 
     private final Set<ServerTerm> seen = new HashSet<>();
 
@@ -74,7 +75,7 @@ final class VoteRules {
         return;
       }
       Set<Integer> votes = from.voters(rpc.term);
-      if (facts.canReadVotes && votes.size() < facts.majority()) {
+      if (facts.canReadVotes() && votes.size() < facts.majority()) {
         reportViolation(diagnose(from, rpc.term))
             .because(
                 "in this term it received only %s, out of %d servers",
@@ -83,11 +84,11 @@ final class VoteRules {
     }
 
     private Evidence diagnose(ServerFacts leader, int term) {
-      ServerFacts.LateVote late = leader.lateVote;
+      ServerFacts.LateVote late = leader.lateVote();
       if (late != null && late.arrivalTerm() == term) {
         return about(leader, ViolationKind.ELECTED_WITH_STALE_VOTE, term, late.term());
       }
-      return leader.campaignTerms.stream()
+      return leader.campaignTerms().stream()
           .filter(before -> before < term && leader.voters(before).size() >= facts.majority())
           .max(Comparator.naturalOrder())
           .map(before -> about(leader, ViolationKind.ELECTED_WITH_EARLIER_VOTES, term, before))
@@ -104,7 +105,7 @@ final class VoteRules {
    * {@code getState()} reports leadership only after a majority has voted (§5.2). Brief claims are
    * missed, and {@link LeadersVotes} reports a server that also acts as leader.
    */
-  static final class SaidToLead extends Monitor {
+  static final class SaidToLead extends Monitor implements Listener.AnyEvent {
 
     /** Longer than a leader needs to send its first heartbeat. */
     private static final long GRACE_NANOS = 250_000_000;
@@ -126,7 +127,7 @@ final class VoteRules {
         case Event.Crashed(int server) -> claims.remove(server);
         default -> {}
       }
-      if (facts.isTick() && facts.canReadVotes) {
+      if (facts.isTick() && facts.canReadVotes()) {
         claims.replaceAll((server, claim) -> check(facts.server(server), claim));
       }
     }
@@ -149,7 +150,7 @@ final class VoteRules {
     }
 
     private boolean isUnfounded(ServerFacts server, Claim claim) {
-      return server.leadership.term != claim.term
+      return server.leadership().term != claim.term
           && server.voters(claim.term).size() < facts.majority();
     }
   }
@@ -158,7 +159,7 @@ final class VoteRules {
    * Election Safety (Figure 3, §5.2): each term has at most one leader. A server counts as leader
    * once it sends AppendEntries or InstallSnapshot.
    */
-  static final class OneLeader extends Monitor {
+  static final class OneLeader extends Monitor implements Listener.RequestSent {
 
     private final Map<Integer, Integer> leaders = new HashMap<>();
 
@@ -189,14 +190,14 @@ final class VoteRules {
    * <p>Misses a bad vote if the voter's last entries are unknown, because it never sent them as
    * leader or received them in unrecognized messages.
    */
-  static final class UpToDateVotes extends Monitor {
+  static final class UpToDateVotes extends Monitor implements Listener.ReplySent {
 
     @Override
     public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
       if (!rpc.isGranted() || rpc.last < 0 || rpc.lastTerm < 0) {
         return;
       }
-      int lastIndex = lastKnownBefore(rpc.firstVoteRequest.deliveredEvent, receiver.log);
+      int lastIndex = lastKnownBefore(rpc.firstVoteRequest().deliveredEvent(), receiver.log);
       int lastTerm = receiver.log.term(lastIndex);
       if (lastIndex > 0 && isBehind(rpc, lastIndex, lastTerm)) {
         reportViolation(diagnose(rpc, receiver, lastIndex))
@@ -208,11 +209,11 @@ final class VoteRules {
 
     /** The comparison may be correct, and the real bug an earlier loss of entries. */
     private static Evidence diagnose(RaftExchange rpc, ServerFacts receiver, int lastIndex) {
-      RaftExchange snapshot = receiver.lastSnapshot;
+      RaftExchange snapshot = receiver.lastSnapshot();
       if (snapshot != null
           && 0 < snapshot.last
           && snapshot.last < lastIndex
-          && receiver.log.isKnownBefore(lastIndex, snapshot.deliveredEvent)
+          && receiver.log.isKnownBefore(lastIndex, snapshot.deliveredEvent())
           && !isBehind(rpc, snapshot.last, snapshot.lastTerm)) {
         return about(
             receiver,
@@ -222,15 +223,15 @@ final class VoteRules {
             snapshot.last);
       }
       if (receiver.isRestarted()
-          && receiver.firstAcceptEvent < 0
-          && receiver.log.isKnownBefore(lastIndex, receiver.crashEvent)
+          && receiver.firstAcceptEvent() < 0
+          && receiver.log.isKnownBefore(lastIndex, receiver.crashEvent())
           && !receiver.hasKeptItsLog()) {
         return about(receiver, ViolationKind.VOTED_AFTER_LOSING_LOG, rpc.from, rpc.term);
       }
-      if (!receiver.log.isKnownBefore(lastIndex, receiver.shortAppendEvent)) {
+      if (!receiver.log.isKnownBefore(lastIndex, receiver.shortAppendEvent())) {
         return about(receiver, ViolationKind.VOTED_FOR_STALE_LOG, rpc.from, rpc.term);
       }
-      int end = receiver.shortAppendEnd;
+      int end = receiver.shortAppendEnd();
       boolean isTruncated =
           0 < end && end < lastIndex && !isBehind(rpc, end, receiver.log.term(end));
       if (isTruncated) {

@@ -6,6 +6,7 @@ import java.util.Map;
 import java.util.Set;
 import labkit.events.ViolationKind;
 import labkit.monitors.Streaks.Streak;
+import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.RaftExchange;
 import labkit.monitors.facts.ServerFacts;
@@ -21,15 +22,17 @@ final class VotingSuspicions {
    *
    * <p>Skips a server whose log is unknown, or that recently heard from a leader (§6).
    */
-  static final class RefusedVotes extends Monitor {
+  static final class RefusedVotes extends Monitor
+      implements Listener.RequestSent,
+          Listener.UnknownMessage,
+          Listener.RequestDelivered,
+          Listener.ReplySent {
 
     private static final int TERM_THRESHOLD = 3;
     private static final long LEADER_LEASE_NANOS = 250_000_000;
 
     private final Set<ServerTerm> granted = new HashSet<>();
-
     private final Map<ServerTerm, Integer> unanswered = new HashMap<>();
-
     private final Map<Integer, Long> lastHeartbeatNanos = new HashMap<>();
     private final Map<Integer, Set<Integer>> refusedTerms = new HashMap<>();
 
@@ -82,18 +85,18 @@ final class VotingSuspicions {
     }
 
     private static boolean isUpToDate(RaftExchange rpc, ServerFacts voter) {
-      int term = voter.log.term(voter.maxLogLength);
-      return voter.isLogLengthBounded
-          && (voter.maxLogLength == 0
-              || (rpc.last >= voter.maxLogLength
-                  && rpc.lastTerm >= (term < 0 ? voter.maxLeaderTerm : term)));
+      int term = voter.log.term(voter.maxLogLength());
+      return voter.isLogLengthBounded()
+          && (voter.maxLogLength() == 0
+              || (rpc.last >= voter.maxLogLength()
+                  && rpc.lastTerm >= (term < 0 ? voter.maxLeaderTerm() : term)));
     }
 
     private boolean hasNoReasonToDeny(RaftExchange rpc, ServerFacts voter) {
       long heard = lastHeartbeatNanos.getOrDefault(voter.id, -LEADER_LEASE_NANOS);
       return rpc.hasReadableResult()
           && rpc.replyTerm() == rpc.term
-          && !voter.campaignTerms.contains(rpc.term)
+          && !voter.campaignTerms().contains(rpc.term)
           && facts.nanos() - heard > LEADER_LEASE_NANOS;
     }
   }
@@ -102,7 +105,7 @@ final class VotingSuspicions {
    * A leader starts an election, although election timeouts apply only to followers and candidates
    * (§5.2). {@link LeaderSuspicions.SilentLeader} explains elections that followers start.
    */
-  static final class LeaderCampaigns extends Monitor {
+  static final class LeaderCampaigns extends Monitor implements Listener.RequestSent {
 
     /** Shorter than any election timeout, so the server cannot have stepped down and timed out. */
     private static final long RECENT_NANOS = 120_000_000;
@@ -114,10 +117,10 @@ final class VotingSuspicions {
       if (rpc.isLeaders()) {
         lastSentAsLeader.put(from.id, facts.nanos());
       } else if (from.isNewElection(rpc)
-          && from.leadership.term == rpc.term - 1
-          && from.maxTerm < rpc.term
+          && from.leadership().term == rpc.term - 1
+          && from.maxTerm() < rpc.term
           && facts.nanos() - lastSentAsLeader.getOrDefault(from.id, 0L) < RECENT_NANOS) {
-        reportSuspicion(from, ViolationKind.LEADER_STARTED_ELECTION, from.leadership.term);
+        reportSuspicion(from, ViolationKind.LEADER_STARTED_ELECTION, from.leadership().term);
       }
     }
   }
@@ -126,7 +129,7 @@ final class VotingSuspicions {
    * A leader stays in its term despite replies from a server in a later one. It must step down
    * (§5.1), or that server will never accept a leader again.
    */
-  static final class LaterTermIgnored extends Monitor {
+  static final class LaterTermIgnored extends Monitor implements Listener.ReplyReceived {
 
     private static final int REPLY_THRESHOLD = 10;
     private static final long TIMEOUT_NANOS = 1_500_000_000;
@@ -137,7 +140,7 @@ final class VotingSuspicions {
     @Override
     public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
       ServerFacts follower = facts.server(rpc.to);
-      if (!rpc.isLeaders() || follower.maxTerm <= rpc.term) {
+      if (!rpc.isLeaders() || follower.maxTerm() <= rpc.term) {
         laterTermReplies.end(rpc.link());
         return;
       }
@@ -146,9 +149,9 @@ final class VotingSuspicions {
         reportSuspicion(sender, ViolationKind.LEADER_DID_NOT_STEP_DOWN, rpc.term, rpc.to)
             .because(
                 "S%d has moved on to term %d and has since replied to the leader %d times",
-                rpc.to, follower.maxTerm, streak.count() - 1)
+                rpc.to, follower.maxTerm(), streak.count() - 1)
             .since(streak.sinceNanos())
-            .lastsWhile(() -> sender.maxTerm == rpc.term);
+            .lastsWhile(() -> sender.maxTerm() == rpc.term);
         laterTermReplies.end(rpc.link());
       }
     }

@@ -14,7 +14,6 @@ import org.apache.commons.lang3.StringUtils;
 public final class RunFiles {
 
   public static final Path FOLDER = Path.of("target", "timeline");
-
   private static final int MAX_NAME_LENGTH = 80;
 
   private RunFiles() {}

@@ -38,7 +38,6 @@ final class TextLog {
   private static final int LANE_WIDTH = 4;
   private static final int TERM_WIDTH = 4;
   private static final int ROLE_WIDTH = 9;
-
   private static final int MAX_HEADER_LENGTH = 500;
 
   private final EventFormatter formatter;

@@ -7,10 +7,13 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Optional;
+import java.util.Set;
 import java.util.stream.Stream;
 import labkit.GoldenFile;
+import labkit.events.RuleId;
 import labkit.timeline.EventFormatter;
 import labkit.timeline.MadeUpRun;
 import labkit.timeline.Script;
@@ -53,6 +56,17 @@ class MadeUpRunsTest {
       }
     }
     return runs;
+  }
+
+  /** The monitors that report something in at least one run. */
+  static Set<RuleId> rulesViolated() throws IOException {
+    Set<RuleId> rules = new HashSet<>();
+    for (Run known : runs()) {
+      MadeUpRun run = new MadeUpRun();
+      known.text.lines().filter(line -> !line.matches("[ #].*|.*\\?")).forEach(run::step);
+      monitors(run.script()).violations().forEach(violation -> rules.add(violation.rule()));
+    }
+    return rules;
   }
 
   @ParameterizedTest

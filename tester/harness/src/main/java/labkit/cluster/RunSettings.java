@@ -34,7 +34,6 @@ public record RunSettings(
     Optional<ScriptFile> script) {
 
   public static final Duration LIMIT = Duration.ofSeconds(120);
-
   private static final Duration ATTACK_TIME = Duration.ofSeconds(60);
   private static final int SEED_BOUND = 1_000_000_000;
 

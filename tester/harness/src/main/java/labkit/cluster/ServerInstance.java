@@ -40,7 +40,6 @@ abstract sealed class ServerInstance extends ThreadOwner
   private static final Duration START_LIMIT = Duration.ofSeconds(10);
 
   private static final Duration KILL_LIMIT = Duration.ofSeconds(2);
-
   private static final Duration RECHECK_INTERVAL = Duration.ofMillis(500);
 
   private final String name;

@@ -25,7 +25,6 @@ final class ServerProbe extends Probe {
   private static final int STATE_PREFIX_BYTES = 80;
 
   private final EventLog events;
-
   private final Set<String> topics;
 
   /** The bound instance, or null to use the calling thread's. */

@@ -15,7 +15,6 @@ import raft.RaftState;
 record StateSampler(ServerInstance instance, RaftPeer raft) implements Runnable {
 
   static final String THREAD_NAME_PREFIX = "the kit's getState() of ";
-
   private static final Duration PERIOD = Duration.ofMillis(50);
 
   @Override

@@ -115,6 +115,11 @@ public abstract class Connection {
 
   // ---- Outgoing calls
 
+  /** Goes by name, because the labs' contracts, including custom ones, share no supertype. */
+  protected static boolean isKill(Method method) {
+    return method.getName().equals("kill");
+  }
+
   /** Called by proxies. */
   protected @Nullable Object invoke(int object, Method method, @Nullable Object... arguments)
       throws Throwable {

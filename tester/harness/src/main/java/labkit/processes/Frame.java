@@ -31,7 +31,6 @@ public record Frame(Kind kind, int number, List<byte @Nullable []> parts) {
   }
 
   public static final int MAX_BYTES = 16 << 20;
-
   private static final int HEADER_BYTES = 5;
   private static final int BUFFER_BYTES = 1 << 16;
 

@@ -26,7 +26,6 @@ import java.util.function.Consumer;
 public final class NodeProcess {
 
   private static final int MAX_QUEUED_BYTES = 4 * Frame.MAX_BYTES;
-
   private static final int EXIT_LIMIT_MS = 2_000;
   private static final int OUTPUT_LIMIT_MS = 200;
 
@@ -55,7 +54,6 @@ public final class NodeProcess {
           new DiscardPolicy());
 
   private final AtomicInteger queuedBytes = new AtomicInteger();
-
   private volatile boolean isOpen;
   private volatile Runnable onInputStalled = () -> {};
   private volatile Consumer<String> lineReceiver = line -> System.out.println("a node: " + line);

@@ -79,7 +79,7 @@ final class NodeProgram extends Connection implements Node {
     if (method.getDeclaringClass() != Transport.class) {
       return call(object, method, arguments);
     }
-    if (method.getName().equals("isClosed")) {
+    if (method.getReturnType() == boolean.class) { // isClosed()
       return false; // a node does not outlive its network
     }
     try {

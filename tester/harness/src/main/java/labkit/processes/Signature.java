@@ -61,7 +61,9 @@ record Signature(
 
   /** Whether it needs a platform thread, so that spinning virtual threads cannot starve it. */
   boolean isUrgent() {
-    return method.getName().equals("kill") || method.getName().equals("places");
+    boolean isPlaces =
+        method.getDeclaringClass() == Node.class && method.getReturnType() == String.class;
+    return Connection.isKill(method) || isPlaces;
   }
 
   /** An interface's methods, keyed by {@link #text}. */

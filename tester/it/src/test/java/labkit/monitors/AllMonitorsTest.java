@@ -2,38 +2,73 @@ package labkit.monitors;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.io.IOException;
+import java.lang.reflect.Field;
+import java.lang.reflect.Modifier;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Set;
+import labkit.events.RuleId;
+import labkit.monitors.facts.ClientExchange;
+import labkit.monitors.facts.ClusterFacts;
+import labkit.monitors.facts.KnownLog;
+import labkit.monitors.facts.Leadership;
+import labkit.monitors.facts.Monitor;
+import labkit.monitors.facts.RaftExchange;
+import labkit.monitors.facts.ServerFacts;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class AllMonitorsTest {
 
-  /** Of these only made-up runs are tested, or the tests that tell them what is wrong. */
-  private static final Set<String> OTHERS =
-      Set.of(
-          "OwnRules",
-          "PromptHandlers",
-          "RepeatedTasks",
-          "KeptOverRestarts",
-          "OneEntryAHeartbeat",
-          "LeftBehind",
-          "AcknowledgedSnapshots",
-          "WonElections",
-          "SaidToLead",
-          "SingleServerPuts",
-          "RequestNumbers");
+  private final List<Monitor> monitors = AllMonitors.of(MonitorRunner.Pace.STEADY);
+  private final List<RuleId> ids = monitors.stream().map(Monitor::id).toList();
 
   @Test
-  void everyBreachNamesValidViolationKinds() {
-    assertThat(Breach.all()).noneMatch(breach -> breach.isReportedBy("PASS"));
+  void everyBreachNamesAMonitorAndValidViolationKinds() {
+    assertThat(Breach.all())
+        .allMatch(breach -> ids.contains(new RuleId(breach.rule())))
+        .noneMatch(breach -> breach.isReportedBy("PASS"));
   }
 
-  /** {@link BreachTest} lets them fail, which takes minutes. */
+  /** {@link BreachTest} runs the mutants, which takes minutes. */
   @Test
-  void eachRuleHasASolutionThatBreaksIt() {
-    Set<String> named = new HashSet<>(OTHERS);
-    named.add("AppliedOperations"); // finds nothing by itself
-    Breach.all().forEach(breach -> named.add(breach.rule()));
-    assertThat(named).containsExactlyInAnyOrderElementsOf(MonitorNames.all());
+  void everyMonitorIsTriggeredByASyntheticRunOrAMutant() throws IOException {
+    Set<RuleId> tested = new HashSet<>(MadeUpRunsTest.rulesViolated());
+    Breach.all().forEach(breach -> tested.add(new RuleId(breach.rule())));
+    assertThat(ids)
+        .filteredOn(id -> !tested.contains(id))
+        .extracting(RuleId::name)
+        .containsExactlyInAnyOrder(
+            "OwnRules", // see GuardedMonitorsTest
+            "AppliedOperations"); // reports nothing itself
+  }
+
+  @Test
+  void everyRuleIdConstantBelongsToOneMonitor() throws IllegalAccessException {
+    assertThat(ids).doesNotHaveDuplicates();
+    for (Field constant : RuleId.class.getFields()) {
+      assertThat(ids).contains((RuleId) constant.get(null));
+    }
+  }
+
+  @ParameterizedTest
+  @ValueSource(
+      classes = {
+        ClusterFacts.class,
+        ServerFacts.class,
+        KnownLog.class,
+        Leadership.class,
+        RaftExchange.class,
+        ClientExchange.class
+      })
+  void monitorsCannotChangeTheFacts(Class<?> facts) {
+    assertThat(facts.getFields())
+        .filteredOn(field -> !Modifier.isFinal(field.getModifiers()))
+        .isEmpty();
+    assertThat(facts.getMethods())
+        .filteredOn(method -> method.getDeclaringClass() != Object.class)
+        .noneMatch(method -> method.getReturnType() == void.class);
   }
 }

@@ -12,12 +12,14 @@ import labkit.events.Event;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KvModelState;
 import labkit.monitors.facts.KvOperation;
+import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.ServerFacts;
 
 /** Replays the log's Gets and Puts on a model, so that other monitors know the correct results. */
-public final class AppliedOperations extends Monitor {
+public final class AppliedOperations extends Monitor
+    implements Listener.Applied, Listener.AnyEvent {
 
   private final KvModelState store = new KvModelState();
 
@@ -40,7 +42,8 @@ public final class AppliedOperations extends Monitor {
 
   boolean hasPuts;
 
-  private boolean hasOtherCommands;
+  /** The first event that applied a command with no Get or Put in it. */
+  private long firstOtherEvent = Long.MAX_VALUE;
 
   /** Whether clients send requests in a custom format, which might be Puts. */
   private boolean hasCustomRequests;
@@ -51,7 +54,9 @@ public final class AppliedOperations extends Monitor {
       List<String> entryResults = command.operations().stream().map(this::execute).toList();
       results.add(entryResults.size() == 1 ? entryResults.getFirst() : "");
       log.add(command.operations());
-      hasOtherCommands |= entryResults.isEmpty();
+      if (entryResults.isEmpty()) {
+        firstOtherEvent = Math.min(firstOtherEvent, facts.eventNumber());
+      }
     }
   }
 
@@ -65,7 +70,7 @@ public final class AppliedOperations extends Monitor {
    * has standard Puts and clients send only standard requests.
    */
   boolean knowsAllPuts() {
-    return !hasOtherCommands || (hasPuts && !hasCustomRequests);
+    return firstOtherEvent == Long.MAX_VALUE || (hasPuts && !hasCustomRequests);
   }
 
   private String execute(KvOperation operation) {
@@ -121,7 +126,7 @@ public final class AppliedOperations extends Monitor {
   /** Whether the store is certainly empty after the entry at this index. */
   public boolean isEmptyAt(int index) {
     return (hasGets || hasPuts)
-        && !hasOtherCommands
+        && firstOtherEvent >= facts.eventNumber()
         && index < log.size()
         && IntStream.rangeClosed(1, index).allMatch(i -> log.get(i).size() == 1)
         && !hasDataAt(index);

@@ -11,6 +11,7 @@ import labkit.events.Event;
 import labkit.events.OperationText;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.Evidence;
+import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.ServerFacts;
@@ -29,7 +30,7 @@ public final class ClerkRules {
    * <p>Results that are wrong only in combination are left to the linearizability checker.
    * ErrVersion is not checked for identical Puts, or if the network duplicates requests.
    */
-  public static final class ClerkAnswers extends Monitor {
+  public static final class ClerkAnswers extends Monitor implements Listener.AnyEvent {
 
     /** A call, its event number, and the version that its key had certainly reached by then. */
     private record Call(Event.Called called, long event, long minVersion) {}
@@ -38,7 +39,6 @@ public final class ClerkRules {
     private final RequestNumbers requestIds;
     private final Map<Integer, Call> calls = new HashMap<>();
     private final Map<Integer, Integer> sends = new HashMap<>();
-
     private final Map<String, Long> storedVersions = new HashMap<>();
 
     /** How many times each operation was called, by its text. */
@@ -91,12 +91,12 @@ public final class ClerkRules {
           }
         }
         case REFUSED -> {
-          if (isExecuted && callCounts.getOrDefault(put, 0) == 1 && !facts.isDuplicating) {
+          if (isExecuted && callCounts.getOrDefault(put, 0) == 1 && !facts.isDuplicating()) {
             reportExecutedPut(call, returned.what(), sent);
           }
         }
         case MAYBE -> {
-          if (sent == 1 && !facts.areRequestsForwarded) {
+          if (sent == 1 && !facts.areRequestsForwarded()) {
             reportViolation(Evidence.of(ViolationKind.ERR_MAYBE_WITHOUT_RETRY))
                 .because("%s", describe(call));
           }
@@ -177,7 +177,8 @@ public final class ClerkRules {
    * <p>Checks nothing unless the log contains the test's Inc, Null and Dec objects, or if the
    * server crashed during the call. Misses a result that belongs to a concurrent Inc.
    */
-  public static final class CounterAnswers extends Monitor {
+  public static final class CounterAnswers extends Monitor
+      implements Listener.Applied, Listener.AnyEvent {
 
     /** Matches the toString() of a record with no fields. */
     private static final Pattern REQUEST = Pattern.compile("(\\w+)\\[]");
@@ -245,7 +246,7 @@ public final class ClerkRules {
 
     private void checkResult(Submitted call, String answer) {
       ServerFacts server = facts.server(call.server);
-      if (!isReadable || isBatched || server.crashEvent > call.event) {
+      if (!isReadable || isBatched || server.crashEvent() > call.event) {
         return;
       }
       List<String> expected = expected(call);

@@ -5,6 +5,7 @@ import labkit.events.Event;
 import labkit.events.OperationText;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.Evidence;
+import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.timeline.ShardStep;
 import org.jspecify.annotations.Nullable;
@@ -18,7 +19,7 @@ final class ControllerRules {
    * A new controller can finish a change only if the old one stored it first. Lab 5A does not
    * require this, so it is reported only once a controller attempts a recovery.
    */
-  static final class StoredBeforeMoves extends Monitor {
+  static final class StoredBeforeMoves extends Monitor implements Listener.AnyEvent {
 
     private final StoredConfigs configs;
     private final CustomShardRequests customRequests;
@@ -70,7 +71,7 @@ final class ControllerRules {
   }
 
   /** When controllers compete, only the one whose configuration was stored may move shards. */
-  static final class MovesAsStored extends Monitor {
+  static final class MovesAsStored extends Monitor implements Listener.AnyEvent {
 
     private final StoredConfigs configs;
 

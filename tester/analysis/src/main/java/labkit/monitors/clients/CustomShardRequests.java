@@ -8,6 +8,7 @@ import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.MessageJson;
 import labkit.events.ServerId;
+import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.timeline.MessageFields;
 import labkit.timeline.ShardStep;
@@ -16,7 +17,7 @@ import labkit.timeline.ShardStep;
  * Tracks requests to Lab 5's groups that use the solution's own format. Any of them might move a
  * shard, so once there is one, a missing freeze or install proves nothing.
  */
-final class CustomShardRequests extends Monitor {
+final class CustomShardRequests extends Monitor implements Listener.AnyEvent {
 
   /** Identifies duplicates of a request. */
   private record Content(int group, String method, int hash) {}

@@ -9,13 +9,14 @@ import labkit.events.OperationText;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
+import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 
 /**
  * A clerk returns only a reply to the current call. A clerk that times out and takes whichever
  * reply comes next will return a late reply to an earlier request.
  */
-public final class EarlyAnswers extends Monitor {
+public final class EarlyAnswers extends Monitor implements Listener.AnyEvent {
 
   private static final class Call {
     private final Event.Called called;
@@ -28,11 +29,8 @@ public final class EarlyAnswers extends Monitor {
   }
 
   private final Map<Integer, Call> lastCallByClient = new HashMap<>();
-
   private final Map<ClientExchange, Call> callByRequest = new HashMap<>();
-
   private final Set<Integer> clientsWithLateReply = new HashSet<>();
-
   private final Map<Integer, Call> byOperation = new HashMap<>();
 
   /** With several groups, {@link ShardMonitors} runs one instance that sees all of them. */
@@ -85,7 +83,7 @@ public final class EarlyAnswers extends Monitor {
     int client = call.called.client();
     boolean hasLateReply = clientsWithLateReply.contains(client);
     boolean isInDoubt =
-        returned.answer() == Event.Answer.MAYBE && call.sends == 1 && !facts.areRequestsForwarded;
+        returned.answer() == Event.Answer.MAYBE && call.sends == 1 && !facts.areRequestsForwarded();
     boolean usedLateReply = hasLateReply && (!call.isAnswered || isInDoubt);
     if (!usedLateReply && (call.isAnswered || call.sends == 0)) {
       return;

@@ -8,6 +8,7 @@ import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.OperationText;
 import labkit.events.ViolationKind;
+import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.ServerFacts;
 
@@ -18,7 +19,7 @@ import labkit.monitors.facts.ServerFacts;
  * <p>Solutions define their own RPCs, so a worker's first request after a map is treated as its
  * report. The coordinator cannot know about the map any earlier.
  */
-public final class JobRules extends Monitor {
+public final class JobRules extends Monitor implements Listener.AnyEvent {
 
   private static final long NEVER = Long.MAX_VALUE;
 
@@ -38,9 +39,7 @@ public final class JobRules extends Monitor {
     private boolean hasWorkerStopped;
     private long request = -1;
     private String method = "";
-
     private long arrivalEvent = NEVER;
-
     private long answeredNanos = NEVER;
 
     private MapCall(String file, int worker, int operation, long calledNanos) {
@@ -52,7 +51,6 @@ public final class JobRules extends Monitor {
   }
 
   private final List<MapCall> maps = new ArrayList<>();
-
   private final Map<Long, Long> replyEventByRpc = new HashMap<>();
 
   /** The event in which the coordinator sent the last reply that each worker received. */

@@ -10,6 +10,7 @@ import labkit.events.ViolationKind;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KvOperation;
+import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +18,7 @@ import org.jspecify.annotations.Nullable;
  * Finds the Get or Put that caused a Lab 2 lock to have two holders, or never to be acquired. A
  * lock may use any keys and values, so only two holders are a certain violation.
  */
-public final class LockRules extends Monitor {
+public final class LockRules extends Monitor implements Listener.AnyEvent {
 
   private static final int NOBODY = -1;
 

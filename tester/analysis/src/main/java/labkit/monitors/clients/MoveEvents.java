@@ -25,7 +25,6 @@ final class MoveEvents {
   private record Outcome(ShardStep step, String what) {}
 
   private final Map<ClientExchange, List<RecordedEvent>> inFlight = new HashMap<>();
-
   private final Map<Outcome, Integer> outcomeCounts = new HashMap<>();
   private final List<RecordedEvent> kept = new ArrayList<>();
 

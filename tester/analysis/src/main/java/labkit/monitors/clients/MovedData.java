@@ -8,6 +8,7 @@ import labkit.events.ServerId;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
+import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.timeline.ShardStep;
 
@@ -15,7 +16,7 @@ import labkit.timeline.ShardStep;
  * A group should not keep data for shards that it has given away. How and when to delete it is up
  * to the solution, so this only explains failures about space or leftover shards.
  */
-final class MovedData extends Monitor {
+final class MovedData extends Monitor implements Listener.AnyEvent {
 
   /** Allows time for a configuration change's other requests to go first. */
   private static final long DELETE_TIMEOUT_NANOS = 1_000_000_000;
@@ -37,10 +38,8 @@ final class MovedData extends Monitor {
 
   private final StoredConfigs configs;
   private final CustomShardRequests customRequests;
-
   private final Map<Place, FrozenShard> frozenShards = new HashMap<>();
   private final Map<Integer, Integer> snapshotBytes = new HashMap<>();
-
   private final Map<Integer, Integer> lastApplied = new HashMap<>();
 
   /**

@@ -11,6 +11,7 @@ import labkit.events.Harm;
 import labkit.events.ViolationKind;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
+import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.timeline.MessageFields;
 
@@ -21,7 +22,7 @@ import labkit.timeline.MessageFields;
  * <p>Any field beyond the lab's standard ones counts as an ID. Only a client's latest request is
  * checked, since it waits for no other.
  */
-public final class RequestNumbers extends Monitor {
+public final class RequestNumbers extends Monitor implements Listener.AnyEvent {
 
   private static final Set<String> STANDARD_FIELDS = Set.of("key", "value", "version");
 
@@ -34,11 +35,8 @@ public final class RequestNumbers extends Monitor {
   private final Map<Integer, Request> lastRequests = new HashMap<>();
 
   private final Map<Integer, String> firstErrors = new HashMap<>();
-
   private final Map<Integer, Evidence> changedReplies = new HashMap<>();
-
   private final Map<Integer, String> firstIds = new HashMap<>();
-
   private boolean isDuplicateReported;
 
   public boolean usesRequestIds(int client) {

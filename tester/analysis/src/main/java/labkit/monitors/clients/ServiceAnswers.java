@@ -16,6 +16,7 @@ import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KvModelState;
 import labkit.monitors.facts.KvOperation;
+import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.LogCommand;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.ServerFacts;
@@ -28,7 +29,7 @@ import labkit.timeline.MessageFields;
  * <p>Checks nothing unless the log contains the lab's GetArgs and PutArgs, or if servers forward
  * requests. Misses a reply that belongs to an equal operation elsewhere in the log.
  */
-public final class ServiceAnswers extends Monitor {
+public final class ServiceAnswers extends Monitor implements Listener.Applied, Listener.AnyEvent {
 
   /** A Get or Put, and the event that delivered it to a server. */
   private record Request(KvOperation operation, int client, int server, long event) {}
@@ -101,7 +102,7 @@ public final class ServiceAnswers extends Monitor {
         applied.remove(server);
       }
       case Event.Found found when found.snapshotBytes() > 0 ->
-          onSnapshotRestored(found.server(), facts.server(found.server()).snapshot.index());
+          onSnapshotRestored(found.server(), facts.server(found.server()).snapshotIndex());
       case Event.SnapshotApplied(int server, int index) -> onSnapshotRestored(server, index);
       default -> {}
     }
@@ -122,12 +123,13 @@ public final class ServiceAnswers extends Monitor {
     ServerFacts server = facts.server(request.server);
     String error = rpc.error();
     KvOperation operation = request.operation;
-    if (rpc.isWrongLeader() && server.leadership.term < 0) { // it never led, so it appended nothing
+    if (rpc.isWrongLeader()
+        && server.leadership().term < 0) { // it never led, so it appended nothing
       attempts.computeIfPresent(operation, (_, count) -> count - 1);
     }
-    if (!server.isUp
-        || facts.areRequestsForwarded
-        || server.startEvent > request.event
+    if (!server.isUp()
+        || facts.areRequestsForwarded()
+        || server.startEvent() > request.event
         || error.isEmpty()
         || rpc.isWrongLeader()) {
       return;
@@ -175,7 +177,7 @@ public final class ServiceAnswers extends Monitor {
           request,
           lacksSnapshot
               || (operation.isPut() && !actual.equals(KvModelState.ERR_VERSION))
-              || (isRejected && !facts.isDuplicating && attempts.getOrDefault(operation, 0) == 1),
+              || (isRejected && !facts.isDuplicating() && attempts.getOrDefault(operation, 0) == 1),
           evidence.because(
               "it replied to %s with %s, but replaying the log gives %s",
               operation.describe(), actual, String.join(", or ", expected)));

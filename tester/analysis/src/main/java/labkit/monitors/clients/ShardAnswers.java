@@ -12,13 +12,14 @@ import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KvModelState;
 import labkit.monitors.facts.KvOperation;
+import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 
 /**
  * A Lab 5 clerk reports that a Put failed only if no group executed it, and returns ErrNoKey only
  * if a group did. Identical or duplicated Puts are not checked.
  */
-final class ShardAnswers extends Monitor {
+final class ShardAnswers extends Monitor implements Listener.AnyEvent {
 
   private record Executed(int server, long nanos) {}
 

@@ -3,7 +3,10 @@ package labkit.monitors.clients;
 import java.util.List;
 import labkit.events.RecordedEvent;
 import labkit.monitors.facts.ClusterFacts;
+import labkit.monitors.facts.FactsUpdater;
 import labkit.monitors.facts.Monitor;
+import labkit.monitors.facts.Subscribers;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 
 /** The monitors that see the requests to all groups of Lab 5. */
 public final class ShardMonitors {
@@ -11,31 +14,30 @@ public final class ShardMonitors {
   private final ClusterFacts facts;
   private final ShardMoves moves;
   private final MoveEvents events = new MoveEvents();
-
-  /** If two monitors report the same event, the one listed first is shown first. */
-  private final List<Monitor> all;
+  private final FactsUpdater updater;
 
   public ShardMonitors(ClusterFacts facts) {
     this.facts = facts;
     StoredConfigs configs = new StoredConfigs();
     CustomShardRequests customRequests = new CustomShardRequests();
     moves = new ShardMoves(configs, customRequests);
-    all =
+    // The two trackers come first, so that they are up to date when the others consult them.
+    List<Monitor> all =
         List.of(
-            configs, // before the monitors that use it
-            customRequests, // the same
+            configs,
+            customRequests,
             new ControllerRules.MovesAsStored(configs),
             new ControllerRules.StoredBeforeMoves(configs, customRequests),
             new EarlyAnswers(),
             new ShardAnswers(),
             moves,
             new MovedData(configs, customRequests));
-    all.forEach(monitor -> monitor.facts = facts);
+    updater =
+        new FactsUpdater(facts, new Subscribers(facts, all, (_, e) -> ExceptionUtils.rethrow(e)));
   }
 
   public void take(RecordedEvent entry) {
-    facts.advance(entry);
-    all.forEach(monitor -> monitor.onEvent(entry.event()));
+    updater.takeAcrossGroups(entry);
     events.record(entry, facts.request());
   }
 

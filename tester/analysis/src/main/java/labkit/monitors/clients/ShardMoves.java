@@ -15,6 +15,7 @@ import labkit.monitors.clients.ShardFacts.StepRecord;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KvOperation;
+import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.timeline.MessageFields;
 import labkit.timeline.ShardStep;
@@ -26,7 +27,7 @@ import shardkv.ShardConfig;
  * <p>Wrong values and wrong clerk results are left to {@link ShardAnswers} and the linearizability
  * checker. If the solution moves shards with custom RPCs, only Gets and Puts are checked.
  */
-final class ShardMoves extends Monitor {
+final class ShardMoves extends Monitor implements Listener.AnyEvent {
 
   private static final String WRONG_GROUP = "ErrWrongGroup";
 

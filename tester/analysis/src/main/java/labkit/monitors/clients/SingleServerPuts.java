@@ -10,6 +10,7 @@ import labkit.events.ViolationKind;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KvOperation;
+import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.monitors.facts.ServerFacts;
 import labkit.timeline.MessageFields;
@@ -18,7 +19,7 @@ import labkit.timeline.MessageFields;
  * A key/value server without a log (Lab 2) executes one Put per version of a key, and then
  * increments the version. This also records the executed Puts in {@link AppliedOperations}.
  */
-public final class SingleServerPuts extends Monitor {
+public final class SingleServerPuts extends Monitor implements Listener.AnyEvent {
 
   private record Version(String key, long version) {}
 

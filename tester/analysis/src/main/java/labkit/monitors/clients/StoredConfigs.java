@@ -15,6 +15,7 @@ import labkit.events.ViolationKind;
 import labkit.monitors.facts.ClientExchange;
 import labkit.monitors.facts.Evidence;
 import labkit.monitors.facts.KvOperation;
+import labkit.monitors.facts.Listener;
 import labkit.monitors.facts.Monitor;
 import labkit.timeline.MessageFields;
 
@@ -23,7 +24,7 @@ import labkit.timeline.MessageFields;
  * {@code ShardConfig}. A published configuration must never be replaced by an older one, or clerks
  * would return to groups that gave their shards away. An unpublished one may be withdrawn.
  */
-final class StoredConfigs extends Monitor {
+final class StoredConfigs extends Monitor implements Listener.AnyEvent {
 
   private static final Pattern CONFIG =
       Pattern.compile(
@@ -53,7 +54,6 @@ final class StoredConfigs extends Monitor {
   private final Map<Integer, Long> lastPutNanos = new HashMap<>();
 
   private final Set<Integer> attemptedNums = new HashSet<>();
-
   private boolean hasReadConfig;
   private boolean hasOtherValues;
 

@@ -28,11 +28,8 @@ public final class ClientExchange {
   public final Optional<KvOperation> operation;
 
   public final Optional<ShardStep> step;
-
   public final long sentEvent;
-
   public final long sentNanos;
-
   private long deliveredEvent = -1;
   private boolean isDeliveredLate;
   private Event.@Nullable Loss loss;

@@ -28,44 +28,24 @@ public final class ClusterFacts {
   private final ViolationLog violationLog = new ViolationLog(this);
   private final ClientExchange.Tracker requests = new ClientExchange.Tracker();
   private Optional<ClientExchange> request = Optional.empty();
-
   private long nanos;
-
   private long eventNumber;
-
   private long steadyNanos;
-
   private boolean isTick;
-
   public final CommittedEntries committed = new CommittedEntries();
 
   /** The last index of each snapshot that the test's service took, by its size in bytes. */
-  public final Map<Integer, Integer> snapshotIndexBySize = new HashMap<>();
+  final Map<Integer, Integer> snapshotIndexBySize = new HashMap<>();
 
-  /** Whether messages number log entries from 1, as applied commands do. */
-  public boolean areIndicesComparable;
-
-  /** Whether replies have a readable voteGranted field. */
-  public boolean canReadVotes;
-
-  public boolean canReadSuccess;
-
-  /** Whether a follower has acknowledged fewer entries than a request contained. */
-  public boolean hasPartialAcks;
-
-  /** Whether servers use RPCs beyond the paper's and PreVote, which might announce commits. */
-  public boolean hasCustomRpcs;
-
-  /** Whether servers use any RPC beyond the paper's, which might carry a term. */
-  public boolean hasCustomTermRpcs;
-
-  /** Whether servers forward client requests, so the one that replies may not have the result. */
-  public boolean areRequestsForwarded;
-
-  /** Whether the network has ever been set to duplicate requests. */
-  public boolean isDuplicating;
-
-  public final Set<Event.Treatment> treatments = EnumSet.noneOf(Event.Treatment.class);
+  boolean areIndicesComparable;
+  boolean canReadVotes;
+  boolean canReadSuccess;
+  boolean hasPartialAcks;
+  boolean hasCustomRpcs;
+  boolean hasCustomTermRpcs;
+  boolean areRequestsForwarded;
+  boolean isDuplicating;
+  private final Set<Event.Treatment> treatments = EnumSet.noneOf(Event.Treatment.class);
 
   public long nanos() {
     return nanos;
@@ -96,7 +76,7 @@ public final class ClusterFacts {
     return request;
   }
 
-  public void advance(RecordedEvent entry) {
+  void advance(RecordedEvent entry) {
     advance(entry.nanos());
     request = requests.update(entry.event(), eventNumber, nanos);
   }
@@ -130,27 +110,31 @@ public final class ClusterFacts {
     return servers.values().stream().mapToInt(server -> server.maxApplied).max().orElse(0);
   }
 
-  Evidence report(Certainty certainty, Monitor monitor, Evidence evidence) {
-    return violationLog.add(certainty, new RuleId(monitor.getClass().getSimpleName()), evidence);
+  Evidence report(Certainty certainty, RuleId rule, Evidence evidence) {
+    return violationLog.add(certainty, rule, evidence);
   }
 
-  public void onServerStopped(int server) {
+  void onServerStopped(int server) {
     violationLog.beforeCrash(server);
     server(server).onCrashed(eventNumber);
   }
 
-  public void onServerStarted(int server) {
+  void onServerStarted(int server) {
     violationLog.onServerStarted(server);
     server(server).onStarted(eventNumber, nanos);
   }
 
-  public void onNetworkSet(Event.Treatment how, boolean isOn) {
+  void onNetworkSet(Event.Treatment how, boolean isOn) {
     isDuplicating |= isOn && how == Event.Treatment.DUPLICATING;
     if (isOn) {
       treatments.add(how);
     } else {
       treatments.remove(how);
     }
+  }
+
+  public boolean isOn(Event.Treatment treatment) {
+    return treatments.contains(treatment);
   }
 
   /** The violations that the current event revealed. */
@@ -161,5 +145,44 @@ public final class ClusterFacts {
   /** Certain violations first, then suspicions, each in chronological order. */
   public List<Violation> violations() {
     return violationLog.all();
+  }
+
+  /** Whether messages number log entries from 1, as applied commands do. */
+  public boolean areIndicesComparable() {
+    return areIndicesComparable;
+  }
+
+  /** Whether replies have a readable voteGranted field. */
+  public boolean canReadVotes() {
+    return canReadVotes;
+  }
+
+  public boolean canReadSuccess() {
+    return canReadSuccess;
+  }
+
+  /** Whether a follower has acknowledged fewer entries than a request contained. */
+  public boolean hasPartialAcks() {
+    return hasPartialAcks;
+  }
+
+  /** Whether servers use RPCs beyond the paper's and PreVote, which might announce commits. */
+  public boolean hasCustomRpcs() {
+    return hasCustomRpcs;
+  }
+
+  /** Whether servers use any RPC beyond the paper's, which might carry a term. */
+  public boolean hasCustomTermRpcs() {
+    return hasCustomTermRpcs;
+  }
+
+  /** Whether servers forward client requests, so the one that replies may not have the result. */
+  public boolean areRequestsForwarded() {
+    return areRequestsForwarded;
+  }
+
+  /** Whether the network has ever been set to duplicate requests. */
+  public boolean isDuplicating() {
+    return isDuplicating;
   }
 }

@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
 public final class CommandReader {
 
   private static final int MAX_DEPTH = 8;
-
   private static final LogCommand UNREADABLE = new LogCommand("", Set.of(), List.of());
 
   /** The fields to read for each class, or empty if the class is unreadable. */

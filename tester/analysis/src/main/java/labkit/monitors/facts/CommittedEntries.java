@@ -13,7 +13,6 @@ public final class CommittedEntries {
   private int[] terms = new int[64];
 
   private int[] committedIn = new int[64];
-
   private Committer[] committers = new Committer[64];
 
   private record Committer(ServerFacts leader, int starts) {}

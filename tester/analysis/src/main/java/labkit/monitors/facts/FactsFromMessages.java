@@ -2,22 +2,23 @@ package labkit.monitors.facts;
 
 import java.util.HashSet;
 import java.util.Set;
+import labkit.events.Counted;
 import labkit.monitors.facts.Monitor.ServerTerm;
 
 /** The part of {@link FactsUpdater} that infers the servers' state from Raft's RPCs. */
-public final class FactsFromMessages {
+final class FactsFromMessages {
 
   private final ClusterFacts facts;
   private boolean hasSeenIndices;
 
-  public FactsFromMessages(ClusterFacts facts) {
+  FactsFromMessages(ClusterFacts facts) {
     this.facts = facts;
   }
 
   // ---- Requests
 
   /** Learns a leader's log from its request. Runs before the monitors see the request. */
-  public void learnLeaderLog(RaftExchange rpc, ServerFacts leader) {
+  void learnLeaderLog(RaftExchange rpc, ServerFacts leader) {
     leader.becomeLeader(rpc.term);
     if (rpc.before >= 0 && !hasSeenIndices) {
       hasSeenIndices = true;
@@ -30,7 +31,7 @@ public final class FactsFromMessages {
     }
   }
 
-  public void onRequestSent(RaftExchange rpc, ServerFacts sender) {
+  void onRequestSent(RaftExchange rpc, ServerFacts sender) {
     sender.maxTerm = Math.max(sender.maxTerm, rpc.term);
     sender.mayHaveUnseenTerm = false;
     if (rpc.isVote()) {
@@ -59,7 +60,7 @@ public final class FactsFromMessages {
   }
 
   /** Stores in a request what was known about its receiver just before the delivery. */
-  public void recordReceiverState(RaftExchange rpc, ServerFacts receiver) {
+  void recordReceiverState(RaftExchange rpc, ServerFacts receiver) {
     rpc.deliveredEvent = facts.eventNumber();
     rpc.receiverStarts = receiver.starts;
     rpc.replyTermBefore = receiver.maxReplyTerm;
@@ -71,6 +72,27 @@ public final class FactsFromMessages {
     }
     if (rpc.hasKnownEntries() && rpc.from != receiver.id) {
       checkCurrentTermEntries(rpc, receiver);
+    }
+    if (rpc.isAppend() && rpc.entries() > 0) {
+      rpc.hasNewEntries |= receiver.isLogLengthBounded && rpc.end() > receiver.maxLogLength;
+    }
+    if (rpc.isAppend()
+        && rpc.before >= 0
+        && facts.areIndicesComparable
+        && receiver.pending.isEmpty()) {
+      checkPreviousEntry(rpc, receiver);
+    }
+  }
+
+  private static void checkPreviousEntry(RaftExchange rpc, ServerFacts receiver) {
+    int term = receiver.log.term(rpc.before);
+    if (term > 0
+        && rpc.termBefore >= 0
+        && term != rpc.termBefore
+        && rpc.before > receiver.maxApplied) {
+      rpc.rejectionReason = "the follower's entry %d is from term %d".formatted(rpc.before, term);
+    } else if (receiver.isLogLengthBounded && rpc.before > receiver.maxLogLength) {
+      rpc.rejectionReason = "the follower's log has only " + Counted.entries(receiver.maxLogLength);
     }
   }
 
@@ -90,13 +112,13 @@ public final class FactsFromMessages {
   }
 
   /** An unrecognized message may have changed the receiver's log in any way. */
-  public void onUnknownMessage(ServerFacts receiver) {
+  void onUnknownMessage(ServerFacts receiver) {
     receiver.log.forgetFrom(1);
     receiver.isLogLengthBounded = false;
     receiver.maxSnapshotReceived = Integer.MAX_VALUE - 1;
   }
 
-  public void onRequestDelivered(RaftExchange rpc, ServerFacts receiver) {
+  void onRequestDelivered(RaftExchange rpc, ServerFacts receiver) {
     if (!rpc.isLeaders()) {
       return;
     }
@@ -148,7 +170,7 @@ public final class FactsFromMessages {
 
   // ---- Replies
 
-  public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
+  void onReplySent(RaftExchange rpc, ServerFacts receiver) {
     facts.canReadVotes |= rpc.isVote() && rpc.hasReadableResult();
     facts.canReadSuccess |= rpc.isAppend() && rpc.hasReadableResult();
     facts.hasPartialAcks |= rpc.isPartlyAccepted();
@@ -194,7 +216,7 @@ public final class FactsFromMessages {
     }
   }
 
-  public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
+  void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
     rpc.isReplyReceived = true;
     if (rpc.replyTerm() > 0) {
       sender.savesWhenTermSeen.putIfAbsent(rpc.replyTerm(), sender.saves);

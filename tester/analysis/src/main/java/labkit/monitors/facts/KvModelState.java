@@ -11,7 +11,6 @@ import labkit.events.OperationText;
 public final class KvModelState {
 
   public static final String ERR_VERSION = "ErrVersion";
-
   public static final String ERR_NO_KEY = "ErrNoKey";
   public static final String OK = "OK";
 

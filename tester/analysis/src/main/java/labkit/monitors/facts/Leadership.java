@@ -19,12 +19,8 @@ public final class Leadership {
   private int[] commands = new int[64];
 
   private final Map<Integer, Integer> matchIndex = new HashMap<>();
-
-  /** The last index known to be on a majority, counting the leader, or 0. */
-  public int majorityIndex;
-
-  /** The last request from an earlier term whose acknowledgment arrived in this one. */
-  public @Nullable RaftExchange staleAck;
+  int majorityIndex;
+  @Nullable RaftExchange staleAck;
 
   Leadership(int term) {
     this.term = term;
@@ -86,5 +82,15 @@ public final class Leadership {
         .skip(servers - 2L)
         .findFirst()
         .orElse(0);
+  }
+
+  /** The last index known to be on a majority, counting the leader, or 0. */
+  public int majorityIndex() {
+    return majorityIndex;
+  }
+
+  /** The last request from an earlier term whose acknowledgment arrived in this one. */
+  public @Nullable RaftExchange staleAck() {
+    return staleAck;
   }
 }

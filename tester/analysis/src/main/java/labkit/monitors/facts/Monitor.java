@@ -2,14 +2,14 @@ package labkit.monitors.facts;
 
 import java.util.Arrays;
 import java.util.stream.Stream;
-import labkit.events.Event;
+import labkit.events.RuleId;
 import labkit.events.Violation.Certainty;
 import labkit.events.ViolationKind;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks one property of a run. Monitors see an event before the {@link ClusterFacts} are updated
- * with it, unless a method's comment says otherwise.
+ * Checks one invariant. A monitor implements the {@link Listener}s that it needs, reads the shared
+ * facts and keeps any other state to itself.
  */
 public abstract class Monitor {
 
@@ -17,34 +17,20 @@ public abstract class Monitor {
 
   public record Link(int from, int to) {}
 
-  /** What is known so far. {@code MonitorRunner} gives all its monitors the same facts. */
-  public ClusterFacts facts = new ClusterFacts();
+  /** Replaced by the shared facts when the monitor is added to its {@link Subscribers}. */
+  protected ClusterFacts facts = new ClusterFacts();
 
-  public void onRequestSent(RaftExchange rpc, ServerFacts from) {}
+  private RuleId id = new RuleId(getClass().getSimpleName());
 
-  /**
-   * A message between servers that cannot be read is sent, and later delivered. It may be any: a
-   * monitor that waits for a message must not miss it.
-   */
-  public void onUnknownMessage(ServerFacts from, ServerFacts to) {}
+  /** The class's name, unless {@link #withId} has set a constant that other code refers to. */
+  public final RuleId id() {
+    return id;
+  }
 
-  /** The request has arrived. */
-  public void onRequestDelivered(RaftExchange rpc, ServerFacts to) {}
-
-  /** The request has been answered; the exchange has the reply. */
-  public void onReplySent(RaftExchange rpc, ServerFacts by) {}
-
-  /** The reply has arrived. The facts are already updated. */
-  public void onReplyReceived(RaftExchange rpc, ServerFacts at) {}
-
-  /** A server's service applies a command. */
-  public void onApplied(ServerFacts server, int index, LogCommand command) {}
-
-  /**
-   * Any event, including those above. The facts are already updated, except after SnapshotApplied
-   * and Accepted. If it belongs to the request of a client, {@link ClusterFacts#request} has that.
-   */
-  public void onEvent(Event event) {}
+  public final Monitor withId(RuleId constant) {
+    id = constant;
+    return this;
+  }
 
   /** Whether this monitor assumes that one log holds all client operations, unlike in Lab 5. */
   public boolean requiresSingleGroup() {
@@ -53,7 +39,7 @@ public abstract class Monitor {
 
   /** Reports something that no correct run does. Add the details to the returned evidence. */
   protected final Evidence reportViolation(Evidence evidence) {
-    return facts.report(Certainty.SURE, this, evidence);
+    return facts.report(Certainty.SURE, id, evidence);
   }
 
   protected final Evidence reportViolation(
@@ -63,7 +49,7 @@ public abstract class Monitor {
 
   /** Reports something that a correct run rarely does. */
   protected final Evidence reportSuspicion(Evidence evidence) {
-    return facts.report(Certainty.SUSPECTED, this, evidence);
+    return facts.report(Certainty.SUSPECTED, id, evidence);
   }
 
   protected final Evidence reportSuspicion(

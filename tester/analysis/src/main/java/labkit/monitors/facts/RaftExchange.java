@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
 public final class RaftExchange extends RaftMessage {
 
   /** The {@link #senderStarts} of a network duplicate, whose reply reaches nobody. */
-  public static final int DUPLICATE = -1;
+  static final int DUPLICATE = -1;
 
   /** A message with only a few numeric fields is smaller than this. */
   private static final int MAX_BYTES_WITHOUT_ENTRIES = 200;
@@ -33,42 +33,30 @@ public final class RaftExchange extends RaftMessage {
 
   public final int from;
   public final int to;
-
   public final int bytes;
 
   /** Whether the request could change the receiver's log, even if its format is unrecognized. */
-  public final boolean mayCarryEntries;
+  final boolean mayCarryEntries;
 
   /** Whether this is an AppendEntries without log fields, as in Lab 3A. */
   final boolean lacksLogFields;
 
   /** How many times the sender had started when it sent the request. */
-  public int senderStarts = DUPLICATE;
+  int senderStarts = DUPLICATE;
 
   private RaftReply reply = NO_REPLY;
 
   // ---- Set on delivery
 
-  public long deliveredEvent = -1;
-  public int receiverStarts;
-  public int savesBefore;
-
-  /** The highest term that the receiver had put in a reply before this request. */
-  public int replyTermBefore;
-
+  long deliveredEvent = -1;
+  int receiverStarts;
+  int savesBefore;
+  int replyTermBefore;
   int maxLogLengthBefore;
-
-  /** How many requests the receiver has had from leaders, including this one. */
-  public int leaderRpcCount;
-
-  /** For a RequestVote, the first one that the receiver got from this candidate in this term. */
-  public RaftExchange firstVoteRequest = this;
-
-  /** Why the receiver must reject the request, or null if no reason is known. */
-  public @Nullable String rejectionReason;
-
-  /** Whether the request has entries that the receiver certainly lacked. */
-  public boolean hasNewEntries;
+  int leaderRpcCount;
+  RaftExchange firstVoteRequest = this;
+  @Nullable String rejectionReason;
+  boolean hasNewEntries;
 
   /** Whether this is a snapshot that replaces the whole log (Figure 13). */
   boolean replacesLog;
@@ -76,17 +64,12 @@ public final class RaftExchange extends RaftMessage {
   /** Whether the request's entries end before the receiver's log did. */
   boolean endsEarly;
 
-  public boolean hasReply;
+  boolean hasReply;
+  boolean isReplyReceived;
+  int overwrittenIndex = -1;
+  int changedCommandIndex = -1;
 
-  public boolean isReplyReceived;
-
-  /** An index at which the leader previously sent an entry with a different term, or -1. */
-  public int overwrittenIndex = -1;
-
-  /** An index at which the leader previously sent the same term but another command, or -1. */
-  public int changedCommandIndex = -1;
-
-  public RaftExchange(Event.Sent sent, RaftMessage.Kind kind) {
+  RaftExchange(Event.Sent sent, RaftMessage.Kind kind) {
     super(kind, sent.request());
     this.from = sent.from().number();
     this.to = sent.to();
@@ -122,7 +105,7 @@ public final class RaftExchange extends RaftMessage {
 
   // ---- The reply
 
-  public void setReply(MessageJson json) {
+  void setReply(MessageJson json) {
     reply = RaftReply.of(this, json);
     hasReply = true;
   }
@@ -168,5 +151,56 @@ public final class RaftExchange extends RaftMessage {
   /** An upper bound on any log index that the reply reports, or -1 if it reports none. */
   int maxIndexInReply() {
     return reply.mostTold();
+  }
+
+  public long deliveredEvent() {
+    return deliveredEvent;
+  }
+
+  public int receiverStarts() {
+    return receiverStarts;
+  }
+
+  public int savesBefore() {
+    return savesBefore;
+  }
+
+  /** The highest term that the receiver had put in a reply before this request. */
+  public int replyTermBefore() {
+    return replyTermBefore;
+  }
+
+  /** How many requests the receiver has had from leaders, including this one. */
+  public int leaderRpcCount() {
+    return leaderRpcCount;
+  }
+
+  /** For a RequestVote, the first one that the receiver got from this candidate in this term. */
+  public RaftExchange firstVoteRequest() {
+    return firstVoteRequest;
+  }
+
+  /** Why the receiver must reject the request, or null if no reason is known. */
+  public @Nullable String rejectionReason() {
+    return rejectionReason;
+  }
+
+  /** Whether the request has entries that the receiver certainly lacked. */
+  public boolean hasNewEntries() {
+    return hasNewEntries;
+  }
+
+  public boolean isReplyReceived() {
+    return isReplyReceived;
+  }
+
+  /** An index at which the leader previously sent an entry with a different term, or -1. */
+  public int overwrittenIndex() {
+    return overwrittenIndex;
+  }
+
+  /** An index at which the leader previously sent the same term but another command, or -1. */
+  public int changedCommandIndex() {
+    return changedCommandIndex;
   }
 }

@@ -13,7 +13,6 @@ import labkit.timeline.MessageFields;
 public record SavedState(int term, int vote, int stateBytes, int snapshotBytes) {
 
   public static final int NOBODY = -1;
-
   public static final int UNKNOWN_VOTE = -2;
 
   /** How much the state can shrink when only the term and the vote change. */

@@ -24,7 +24,6 @@ import org.jspecify.annotations.Nullable;
 public final class AllThreads {
 
   private static final int MAX_PLACES = 8;
-
   private static final Optional<Internals> JDK = Internals.open();
 
   private AllThreads() {}

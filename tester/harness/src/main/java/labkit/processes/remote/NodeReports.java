@@ -26,7 +26,6 @@ final class NodeReports implements Reports {
   private final NodeProcess process;
   private final Consumer<Throwable> failures;
   private final Probe probe = Probe.installed().ofThisServer();
-
   final CompletableFuture<Long> readyNanos = new CompletableFuture<>();
 
   /** Whether the node is expected to exit, in which case faults are ignored. */

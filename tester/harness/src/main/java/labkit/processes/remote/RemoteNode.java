@@ -7,6 +7,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
@@ -32,6 +33,7 @@ import labkit.processes.Reports;
 import labrpc.NetworkClosedException;
 import labrpc.RemoteService;
 import org.jspecify.annotations.Nullable;
+import raft.RaftPeer;
 import rsm.SubmitResult;
 
 /**
@@ -144,7 +146,7 @@ final class RemoteNode extends Connection implements ProcessControl {
     if (method.getDeclaringClass() == RemoteService.class) {
       return callOrFallBack(services.computeIfAbsent(object, node::service), method, arguments);
     }
-    if (method.getName().equals("kill")) {
+    if (isKill(method)) {
       return callKill(object, method);
     }
     int submit = method.getReturnType() == SubmitResult.class ? 1 : 0;
@@ -169,17 +171,25 @@ final class RemoteNode extends Connection implements ProcessControl {
     } catch (ProcessGoneException _) {
       // Handled below.
     }
+    return resultAfterExit(method);
+  }
+
+  /** What a call returns once the node is gone, if the contract has a way to say so. */
+  private @Nullable Object resultAfterExit(Method method) {
+    Class<?> type = method.getReturnType();
     if (owner instanceof TestRun) { // client processes exit only when the test is over
       throw new NetworkClosedException();
     }
-    if (method.getReturnType() == SubmitResult.class) {
+    if (type == SubmitResult.class) {
       return new SubmitResult.WrongLeader(); // the caller must try another server
     }
-    return switch (method.getName()) {
-      case "kill", "snapshot", "handle" -> null;
-      case "whyNoHandler" -> "its process has exited";
-      default -> throw new ProcessGoneException();
-    };
+    if (method.getDeclaringClass() == RemoteService.class && type != SortedMap.class) {
+      return type == String.class ? "its process has exited" : null; // why no handler, or no reply
+    }
+    if (isKill(method) || (method.getDeclaringClass() == RaftPeer.class && type == void.class)) {
+      return null; // a dead server has nothing to stop or to snapshot
+    }
+    throw new ProcessGoneException();
   }
 
   /** Also checks that every blocked submit() returns after kill(). */

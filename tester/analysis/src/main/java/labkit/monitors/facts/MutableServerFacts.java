@@ -1,0 +1,210 @@
+package labkit.monitors.facts;
+
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import labkit.events.Event;
+import labkit.events.ServerId;
+import labkit.monitors.facts.Monitor.ServerTerm;
+import labkit.timeline.SavedSnapshot;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The state behind {@link ServerFacts}, and the updates that {@link FactsUpdater} applies to it.
+ */
+abstract class MutableServerFacts {
+
+  /** The {@link ServerId}. */
+  public final int id;
+
+  // ---- Starts and crashes
+
+  int starts;
+  boolean isUp;
+  long startEvent = -1;
+  long crashEvent = -1;
+  long startedNanos;
+  long firstAcceptEvent = -1;
+
+  // ---- Terms
+
+  int maxTerm;
+  int termBeforeStart;
+  int maxReplyTerm;
+  final Set<Integer> campaignTerms = new HashSet<>();
+
+  /** By term, the servers whose votes it has received. */
+  final Map<Integer, Set<Integer>> votes = new HashMap<>();
+
+  /** The first RequestVote that it got from each candidate in each term. Survives restarts. */
+  final Map<ServerTerm, RaftExchange> voteRequests = new HashMap<>();
+
+  ServerFacts.@Nullable LateVote lateVote;
+
+  // ---- Persistent state
+
+  int saves;
+  int savesBeforeStart;
+
+  /** How many saves certainly preceded its last message that carried a term. */
+  int savesAtLastMessage;
+
+  /** Whether it may have restarted with a term that it had persisted but not yet sent. */
+  boolean mayHaveUnseenTerm;
+
+  /** The save count when it last acknowledged entries without persisting them first. */
+  int savesAtUnpersistedAck = -1;
+
+  /** Whether its last crash may have lost entries that it had acknowledged. */
+  boolean mayHaveLostEntries;
+
+  int restoredStateBytes;
+  int restoredSnapshotBytes;
+  SavedState saved = SavedState.NONE;
+  SavedState savedBefore = SavedState.NONE;
+
+  /** By term, the save count when it first saw that term since its start. */
+  final Map<Integer, Integer> savesWhenTermSeen = new HashMap<>();
+
+  // ---- Log
+
+  public final KnownLog log = new KnownLog();
+
+  /** Requests from leaders that it has received but not yet answered. */
+  final Set<RaftExchange> pending = new LinkedHashSet<>();
+
+  @Nullable RaftExchange lastSnapshot;
+  int leaderRpcCount;
+  int maxLeaderTerm;
+
+  /** The newest entry that it received from the leader that created the entry. */
+  int newestEntryTerm;
+
+  int newestEntryIndex;
+  int maxLogLength;
+  boolean isLogLengthBounded = true;
+  int maxLogLengthTerm;
+  long shortAppendEvent = -1;
+  int shortAppendEnd;
+
+  // ---- Committed and applied entries
+
+  int legalCommitIndex;
+  public final AnnouncedCommits announcedCommits = new AnnouncedCommits();
+  int maxSnapshotReceived;
+  int lastApplied;
+  int maxApplied;
+
+  /** The last index that it has applied, or else the end of the snapshot that it started from. */
+  int serviceIndex;
+
+  final SavedSnapshot snapshot = new SavedSnapshot();
+
+  // ---- Leader state
+
+  Leadership leadership = new Leadership(-1);
+
+  /** By follower, the highest index sent since its start. */
+  final Map<Integer, Integer> lastSentTo = new HashMap<>();
+
+  MutableServerFacts(int id) {
+    this.id = id;
+  }
+
+  void onStarted(long event, long nanos) {
+    starts++;
+    startEvent = event;
+    startedNanos = nanos;
+    isUp = true;
+    termBeforeStart = maxTerm;
+    maxReplyTerm = 0;
+    campaignTerms.clear();
+    savesBeforeStart = saves;
+    mayHaveUnseenTerm = saves > savesAtLastMessage;
+    // It may have persisted the last snapshot that it received.
+    legalCommitIndex = Math.max(legalCommitIndex, maxSnapshotReceived);
+    savesWhenTermSeen.clear();
+    restoredStateBytes = 0;
+    restoredSnapshotBytes = 0;
+    pending.clear();
+    announcedCommits.clear();
+    lastApplied = 0;
+    serviceIndex = snapshot.index();
+    snapshot.started();
+    firstAcceptEvent = -1;
+    leadership = new Leadership(-1);
+    lastSentTo.clear();
+  }
+
+  void onCrashed(long event) {
+    legalCommitIndex = maxLegalCommitIndex(); // it may have persisted unanswered requests
+    mayHaveLostEntries = saves == savesAtUnpersistedAck;
+    isUp = false;
+    crashEvent = event;
+    log.forgetUnacknowledged();
+  }
+
+  /** Whether no request has delivered this entry, which the given term's leader created. */
+  boolean neverReceived(int term, int index) {
+    return index > maxSnapshotReceived
+        && (term > newestEntryTerm || (term == newestEntryTerm && index > newestEntryIndex));
+  }
+
+  void onStateRestored(Event.Found found) {
+    restoredStateBytes = found.stateBytes();
+    restoredSnapshotBytes = found.snapshotBytes();
+  }
+
+  /** Does nothing if it already leads this term or a later one. */
+  void becomeLeader(int term) {
+    if (term > leadership.term) {
+      leadership = new Leadership(term);
+    }
+  }
+
+  void onApplied(int index) {
+    if (lastApplied == 0) {
+      snapshot.isFollowedBy(index);
+    }
+    advanceTo(index);
+  }
+
+  void onSnapshotApplied(int end) {
+    snapshot.installed(end);
+    advanceTo(end);
+  }
+
+  void advanceTo(int index) {
+    lastApplied = index;
+    serviceIndex = index;
+    maxApplied = Math.max(maxApplied, index);
+    legalCommitIndex = Math.max(legalCommitIndex, index);
+  }
+
+  void onSaved(Event.Saved event, Map<Integer, Integer> snapshotIndexBySize) {
+    saves++;
+    savedBefore = saved;
+    saved = SavedState.of(event);
+    snapshot.saved(event, serviceIndex, snapshotIndexBySize);
+  }
+
+  void onAppendAccepted(RaftExchange append) {
+    legalCommitIndex = Math.max(legalCommitIndex, announcedCommits.accept(append));
+  }
+
+  /** The highest commit index that it may have, assuming that it accepts all pending requests. */
+  public int maxLegalCommitIndex() {
+    int max = legalCommitIndex;
+    for (RaftExchange rpc : pending) {
+      if (rpc.isSnapshot()) {
+        max = Math.max(max, rpc.last < 0 ? Integer.MAX_VALUE : rpc.last);
+      }
+    }
+    List<RaftExchange> appends =
+        pending.stream().filter(rpc -> rpc.isAppend() && !rpc.isStale()).toList();
+    return Math.max(max, announcedCommits.commitIndexWith(appends));
+  }
+}

@@ -1,0 +1,59 @@
+package labkit.monitors.facts;
+
+import java.util.List;
+import java.util.function.BiConsumer;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+
+/** Monitors grouped by {@link Listener}, so that each event reaches only those that want it. */
+public final class Subscribers {
+
+  private final BiConsumer<Monitor, Throwable> onFailure;
+  private List<Monitor> all;
+  List<Listener.RequestSent> requestSent;
+  List<Listener.UnknownMessage> unknownMessage;
+  List<Listener.RequestDelivered> requestDelivered;
+  List<Listener.ReplySent> replySent;
+  List<Listener.ReplyReceived> replyReceived;
+  List<Listener.Applied> applied;
+  List<Listener.AnyEvent> anyEvent;
+
+  /** A monitor that throws is passed to {@code onFailure}, and gets no further events. */
+  public Subscribers(
+      ClusterFacts facts, List<Monitor> monitors, BiConsumer<Monitor, Throwable> onFailure) {
+    this.onFailure = onFailure;
+    monitors.forEach(monitor -> monitor.facts = facts);
+    subscribe(monitors);
+  }
+
+  public void removeIf(Predicate<Monitor> filter) {
+    subscribe(all.stream().filter(filter.negate()).toList());
+  }
+
+  /** Replaces the lists instead of changing them, because one may be being iterated. */
+  private void subscribe(List<Monitor> monitors) {
+    all = monitors;
+    requestSent = select(monitors, Listener.RequestSent.class);
+    unknownMessage = select(monitors, Listener.UnknownMessage.class);
+    requestDelivered = select(monitors, Listener.RequestDelivered.class);
+    replySent = select(monitors, Listener.ReplySent.class);
+    replyReceived = select(monitors, Listener.ReplyReceived.class);
+    applied = select(monitors, Listener.Applied.class);
+    anyEvent = select(monitors, Listener.AnyEvent.class);
+  }
+
+  private static <L> List<L> select(List<Monitor> monitors, Class<L> listener) {
+    return monitors.stream().filter(listener::isInstance).map(listener::cast).toList();
+  }
+
+  <L> void publish(List<L> listeners, Consumer<L> callback) {
+    for (L listener : listeners) {
+      try {
+        callback.accept(listener);
+      } catch (RuntimeException | Error thrown) {
+        removeIf(listener::equals);
+        onFailure.accept((Monitor) listener, thrown);
+      }
+    }
+  }
+}
