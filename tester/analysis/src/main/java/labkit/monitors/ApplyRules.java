@@ -45,7 +45,7 @@ final class ApplyRules {
     private Evidence diagnoseEarlyCommit(ServerFacts leader, int index, Evidence headline) {
       int term = leader.leadership().termAt(index);
       int acks = leader.leadership().followersWith(index);
-      long recipients = leader.followersSent(index);
+      long recipients = leader.recipientsOf(index);
       RaftExchange staleAck = leader.leadership().staleAck();
       Evidence evidence = headline;
       if (acks + 1 >= facts.majority() && term > 0 && term < leader.leadership().term) {

@@ -26,7 +26,7 @@ final class CandidateSuspicions {
    * <p>Misses a candidate that asks sequentially but quickly.
    */
   static final class VotesInParallel extends Monitor
-      implements Listener.RequestSent, Listener.UnknownMessage, Listener.AnyEvent {
+      implements Listener.RequestSent, Listener.CustomRpc, Listener.AnyEvent {
 
     private static final int UNFINISHED_THRESHOLD = 2;
 
@@ -87,7 +87,7 @@ final class CandidateSuspicions {
 
     /** The message might be a RequestVote. */
     @Override
-    public void onUnknownMessage(ServerFacts from, ServerFacts to) {
+    public void onCustomRpc(ServerFacts from, ServerFacts to) {
       campaigns.remove(from.id);
     }
 
@@ -112,14 +112,14 @@ final class CandidateSuspicions {
    */
   static final class WonElections extends Monitor
       implements Listener.RequestSent,
-          Listener.UnknownMessage,
+          Listener.CustomRpc,
           Listener.RequestDelivered,
           Listener.ReplyReceived,
           Listener.AnyEvent {
 
     private static final int WIN_THRESHOLD = 2;
 
-    /** Longer than a candidate needs to count a vote. */
+    /** Longer than a candidate takes to count a vote. */
     private static final long GRACE_NANOS = 100_000_000;
 
     /** A server's latest win, and how many consecutive wins before it were wasted. */
@@ -170,7 +170,7 @@ final class CandidateSuspicions {
 
     /** The message might be a heartbeat. */
     @Override
-    public void onUnknownMessage(ServerFacts from, ServerFacts to) {
+    public void onCustomRpc(ServerFacts from, ServerFacts to) {
       elections.remove(from.id);
     }
 

@@ -97,7 +97,7 @@ public final class ClusterMonitors implements EventListener {
 
   private static int groupOf(Event event) {
     return switch (event) {
-      // Only in group 0 does the test name the server to which it submits an operation.
+      // The test submits operations directly only to servers in group 0.
       case Event.Called _, Event.Returned _ -> 0;
       case Event.Sent sent when sent.from().kind() == Caller.Kind.CLIENT ->
           ServerId.groupOf(sent.to());

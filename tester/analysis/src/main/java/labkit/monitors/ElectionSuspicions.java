@@ -25,7 +25,7 @@ final class ElectionSuspicions {
    */
   static final class EndlessElections extends Monitor
       implements Listener.RequestSent,
-          Listener.UnknownMessage,
+          Listener.CustomRpc,
           Listener.RequestDelivered,
           Listener.AnyEvent {
 
@@ -91,7 +91,7 @@ final class ElectionSuspicions {
 
     /** The message might come from a leader. */
     @Override
-    public void onUnknownMessage(ServerFacts from, ServerFacts to) {
+    public void onCustomRpc(ServerFacts from, ServerFacts to) {
       reset();
     }
 
@@ -193,14 +193,14 @@ final class ElectionSuspicions {
    * <p>Misses a server that resets its timer on messages from a stale leader.
    */
   static final class ElectionDue extends Monitor
-      implements Listener.UnknownMessage,
+      implements Listener.CustomRpc,
           Listener.RequestDelivered,
           Listener.ReplySent,
           Listener.AnyEvent {
 
     private static final long TIMEOUT_NANOS = 3_000_000_000L;
 
-    /** For each running server: when its election timeout was last restarted. */
+    /** For each running server, when its election timer was last reset. */
     private final Map<Integer, Long> quietSince = new HashMap<>();
 
     /** The latest term that each server has received or started. */
@@ -253,7 +253,7 @@ final class ElectionSuspicions {
 
     /** The message might come from a leader. */
     @Override
-    public void onUnknownMessage(ServerFacts from, ServerFacts to) {
+    public void onCustomRpc(ServerFacts from, ServerFacts to) {
       resetTimer(to.id);
     }
 

@@ -27,9 +27,7 @@ public final class GuardedMonitors implements EventListener {
   private final EventListener monitors;
   private volatile boolean isDisabled;
 
-  /**
-   * @param notes receives a line for the user whenever something is switched off
-   */
+  /** {@code notes} receives a line for the user whenever a monitor is disabled. */
   public GuardedMonitors(MonitorRunner.Pace pace, Consumer<String> notes) {
     this.notes = notes;
     monitors =

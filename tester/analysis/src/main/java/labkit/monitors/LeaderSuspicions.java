@@ -86,7 +86,7 @@ final class LeaderSuspicions {
    * (Figure 2). Only servers that {@code getState()} reports as leaders are checked.
    */
   static final class SilentLeader extends Monitor
-      implements Listener.RequestSent, Listener.UnknownMessage, Listener.AnyEvent {
+      implements Listener.RequestSent, Listener.CustomRpc, Listener.AnyEvent {
 
     private static final long MAX_SILENCE_NANOS = 1_000_000_000;
 
@@ -184,7 +184,7 @@ final class LeaderSuspicions {
 
     /** The message might be a heartbeat. */
     @Override
-    public void onUnknownMessage(ServerFacts from, ServerFacts to) {
+    public void onCustomRpc(ServerFacts from, ServerFacts to) {
       onLeaderSent(from.id);
       requests.remove(new Link(from.id, to.id));
     }

@@ -17,7 +17,6 @@ public final class MonitorRunner implements EventListener {
   private final Subscribers monitors;
   private final FactsUpdater updater;
 
-  /** Creates monitors whose exceptions reach the caller. */
   public MonitorRunner(Pace pace) {
     this(pace, FailureHandler.RETHROW);
   }

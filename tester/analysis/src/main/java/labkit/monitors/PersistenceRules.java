@@ -67,7 +67,7 @@ final class PersistenceRules {
 
     private void onSaved(ServerFacts server) {
       int now = server.saved().term();
-      int before = server.savedBefore().term();
+      int before = server.previousSaved().term();
       boolean isTerm = before == server.maxTerm(); // otherwise the field is not currentTerm
       if (isTerm && now >= 0 && now < before) {
         reportViolation(server, ViolationKind.TERM_DECREASED, before, now)
@@ -263,7 +263,7 @@ final class PersistenceRules {
     /** A persisted vote must stay until the term changes. */
     private void onSaved(ServerFacts server) {
       SavedState now = server.saved();
-      SavedState before = server.savedBefore();
+      SavedState before = server.previousSaved();
       if (isVoteFieldConfirmed
           && before.term() == now.term()
           && before.vote() >= 0

@@ -78,7 +78,7 @@ final class ServerSuspicions {
       }
     }
 
-    /** The solution writes the message, so the number can have any length. */
+    /** The exception's message comes from the solution, so the number may overflow an int. */
     private static int clamped(String digits) {
       return (int) Double.parseDouble(digits);
     }

@@ -31,13 +31,13 @@ final class SnapshotRules {
   static final class SnapshotsKept extends Monitor
       implements Listener.RequestSent, Listener.Applied, Listener.AnyEvent {
 
-    private final Map<Integer, State> lastStates = new HashMap<>();
+    private final Map<Integer, SavedLog> lastStates = new HashMap<>();
 
     /**
      * @param end the last index in the snapshot that was on disk at the time
      * @param lacksEntries whether the log probably shrank without a new snapshot
      */
-    private record State(int end, boolean lacksEntries) {}
+    private record SavedLog(int end, boolean lacksEntries) {}
 
     private final Map<Integer, Set<Integer>> snapshotEnds = new HashMap<>();
 
@@ -58,13 +58,13 @@ final class SnapshotRules {
     }
 
     private void onSaved(ServerFacts server, Event.Saved saved) {
-      int before = server.savedBefore().snapshotBytes();
+      int before = server.previousSaved().snapshotBytes();
       if (before > 0 && saved.snapshotBytes() == 0) {
         reportViolation(server, ViolationKind.SNAPSHOT_ERASED)
             .because("this erases the %d-byte snapshot it had persisted earlier", before);
       }
-      State last = lastStates.getOrDefault(server.id, new State(0, false));
-      int lostBytes = server.savedBefore().stateBytes() - saved.stateBytes();
+      SavedLog last = lastStates.getOrDefault(server.id, new SavedLog(0, false));
+      int lostBytes = server.previousSaved().stateBytes() - saved.stateBytes();
       if (saved.isNewSnapshot() && last.lacksEntries && lostBytes == 0) {
         reportSuspicion(server, ViolationKind.SNAPSHOT_NOT_ATOMIC)
             .because(
@@ -85,7 +85,7 @@ final class SnapshotRules {
           0 <= last.end && last.end < Math.max(server.lastApplied(), server.log.last());
       boolean lacksEntries =
           !saved.isNewSnapshot() && lostBytes > SavedState.TERM_AND_VOTE_BYTES && hadEntries;
-      lastStates.put(server.id, new State(server.snapshotIndex(), lacksEntries));
+      lastStates.put(server.id, new SavedLog(server.snapshotIndex(), lacksEntries));
     }
 
     @Override

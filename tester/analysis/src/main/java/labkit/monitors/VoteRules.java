@@ -225,7 +225,7 @@ final class VoteRules {
       if (receiver.isRestarted()
           && receiver.firstAcceptEvent() < 0
           && receiver.log.isKnownBefore(lastIndex, receiver.crashEvent())
-          && !receiver.hasKeptItsLog()) {
+          && !receiver.hasLogSurvivedRestart()) {
         return about(receiver, ViolationKind.VOTED_AFTER_LOSING_LOG, rpc.from, rpc.term);
       }
       if (!receiver.log.isKnownBefore(lastIndex, receiver.shortAppendEvent())) {

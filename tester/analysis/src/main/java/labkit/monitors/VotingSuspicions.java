@@ -24,7 +24,7 @@ final class VotingSuspicions {
    */
   static final class RefusedVotes extends Monitor
       implements Listener.RequestSent,
-          Listener.UnknownMessage,
+          Listener.CustomRpc,
           Listener.RequestDelivered,
           Listener.ReplySent {
 
@@ -36,7 +36,7 @@ final class VotingSuspicions {
     private final Map<Integer, Long> lastHeartbeatNanos = new HashMap<>();
     private final Map<Integer, Set<Integer>> refusedTerms = new HashMap<>();
 
-    /** A candidate has voted for itself, so its refusals in this term were correct. */
+    /** A candidate has voted for itself, so it was right to deny others in this term. */
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       if (rpc.isVote() && refusedTerms.containsKey(from.id)) {
@@ -55,7 +55,7 @@ final class VotingSuspicions {
 
     /** The message might come from a leader. */
     @Override
-    public void onUnknownMessage(ServerFacts from, ServerFacts to) {
+    public void onCustomRpc(ServerFacts from, ServerFacts to) {
       lastHeartbeatNanos.put(to.id, facts.nanos());
     }
 

@@ -11,7 +11,6 @@ import labkit.timeline.UnreadMessages;
 /** Formats what is printed below a failure: the state of the servers and the last events. */
 public final class FailureSummary {
 
-  /** A failure should fit on a screen. */
   private static final int SCREEN_LINES = 40;
 
   private static final int MAX_EVENTS = 8;

@@ -39,7 +39,6 @@ record FirstViolation(
     return timeline.findings().stream().findFirst().map(violation -> of(timeline, violation));
   }
 
-  /** Finds the servers and messages of a violation. */
   static FirstViolation of(Timeline timeline, Violation violation) {
     List<RecordedEvent> simultaneous =
         timeline.entries().stream()
@@ -92,7 +91,7 @@ record FirstViolation(
     }
   }
 
-  /** Whether it is a vote of that term that one of these servers granted or received. */
+  /** Whether this is a vote in the given term that one of these servers granted or received. */
   private static boolean isVote(RecordedRpc rpc, int term, List<Integer> servers) {
     return rpc.request().isVote()
         && rpc.request().term == term

@@ -32,7 +32,7 @@ final class PartitionEnds {
     }
   }
 
-  /** Whether the event says that one side of a partition is left because the others are down. */
+  /** Whether only one side of a partition remains because the other servers are down. */
   boolean isByCrash(RecordedEvent entry) {
     return entry.event() instanceof Event.Parted && byCrash.contains(entry);
   }

@@ -30,15 +30,15 @@ final class ResultText {
         summary.result(),
         sentence(timeline, summary),
         lines,
-        Stream.concat(counts(timeline), timeline.warnings().stream().map(ResultText::found))
+        Stream.concat(rpcCounts(timeline), timeline.warnings().stream().map(ResultText::found))
             .toList());
   }
 
-  private static Stream<PageData.Found> counts(Timeline timeline) {
+  private static Stream<PageData.Found> rpcCounts(Timeline timeline) {
     return RpcCounts.of(timeline).stream()
-        .map(counts ->
+        .map(rpcCounts ->
             new PageData.Found(
-                "RPCs before the failure, by type, sender and receiver", counts.lines()));
+                "RPCs before the failure, by type, sender and receiver", rpcCounts.lines()));
   }
 
   private static PageData.Found found(Event.Warned warned) {
@@ -78,7 +78,7 @@ final class ResultText {
 
   private static Optional<String> reason(Timeline timeline, RunSummary summary) {
     return firstLine(summary.reason())
-        .or(() -> failedWith(timeline))
+        .or(() -> recordedFailure(timeline))
         .map(reason -> withSuspicion(timeline, reason));
   }
 
@@ -95,7 +95,7 @@ final class ResultText {
     return timeline.findings().stream().findFirst().filter(Violation::isSure);
   }
 
-  private static Optional<String> failedWith(Timeline timeline) {
+  private static Optional<String> recordedFailure(Timeline timeline) {
     return timeline.entries().stream()
         .flatMap(entry ->
             entry.event() instanceof Event.Failed(String why) ? Stream.of(why) : Stream.empty())

@@ -52,14 +52,14 @@ final class ScriptNames {
     return groups.size();
   }
 
-  /** Such as {@code G1}. */
+  /** Returns a name such as {@code G1}. */
   Optional<String> group(int number) {
     return Optional.of(groups.indexOf(number))
         .filter(position -> position >= 0)
         .map(p -> "G" + (p + 1));
   }
 
-  /** Such as {@code S2}, or {@code S102} in group 1. */
+  /** Returns a name such as {@code S2}, or {@code S102} in group 1. */
   Optional<String> server(int id) {
     int group = ServerId.groupOf(id);
     if (groups.isEmpty()) {

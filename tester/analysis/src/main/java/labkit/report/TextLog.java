@@ -75,7 +75,7 @@ final class TextLog {
     }
   }
 
-  /** Whether getState() returned what is already known, which happens thousands of times. */
+  /** Whether getState() repeats the known state, which happens thousands of times. */
   private boolean isRedundant(Event event) {
     return event instanceof Event.Observed(int server, int term, boolean isLeader)
         && servers.of(server).term() == term

@@ -71,7 +71,6 @@ final class TraceEvents {
     this.out = out;
   }
 
-  /** Writes the trace, compressed with gzip. */
   static void write(Path file, Timeline timeline, RunSummary summary) throws IOException {
     try (OutputStream bytes = new GZIPOutputStream(Files.newOutputStream(file), BUFFER_BYTES);
         JsonWriter out =

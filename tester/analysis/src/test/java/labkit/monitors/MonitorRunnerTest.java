@@ -31,7 +31,7 @@ class MonitorRunnerTest {
         .add(new Event.Applied(1, 1, new ThrowingCommand(2)));
     Violation violation = firstViolationIn(script);
     assertThat(violation.kind()).isEqualTo(ViolationKind.STATE_MACHINE_SAFETY);
-    assertThat(violation.evidence()).contains("Touchy[id=1]", "Touchy[id=2]");
+    assertThat(violation.evidence()).contains("ThrowingCommand[id=1]", "ThrowingCommand[id=2]");
   }
 
   @SuppressWarnings("UnusedMethod") // they must never be called

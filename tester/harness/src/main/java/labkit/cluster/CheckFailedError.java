@@ -63,9 +63,7 @@ public sealed class CheckFailedError extends AssertionError permits DeadlockErro
     return isUnsafe;
   }
 
-  /**
-   * The failure for an interrupted test thread. Some solutions interrupt every thread they find.
-   */
+  /** Fails a test whose thread was interrupted. Some solutions interrupt every thread. */
   static CheckFailedError interrupted(InterruptedException e) {
     return new CheckFailedError(
         "one of the test's threads was interrupted; a solution may interrupt only its"

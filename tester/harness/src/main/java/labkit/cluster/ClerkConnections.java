@@ -15,9 +15,6 @@ public final class ClerkConnections {
   private final List<String> servers;
   private final List<ClientEnd> ends;
 
-  /**
-   * @param servers the servers' network names
-   */
   ClerkConnections(ClientConnections connections, EventLog events, List<String> servers) {
     this.connections = connections;
     this.events = events;

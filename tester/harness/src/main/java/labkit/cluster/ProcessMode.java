@@ -37,11 +37,11 @@ public record ProcessMode(Which which, int debugPort, int debugged) {
     return debugPort > 0 ? DEBUG_TIMEOUT : limit;
   }
 
-  String toText() {
+  String encode() {
     return which + " " + debugPort + " " + debugged;
   }
 
-  static ProcessMode ofText(String text) {
+  static ProcessMode decode(String text) {
     String[] parts = text.split(" ", -1);
     return new ProcessMode(
         Which.valueOf(parts[0]), Integer.parseInt(parts[1]), Integer.parseInt(parts[2]));

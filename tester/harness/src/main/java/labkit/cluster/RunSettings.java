@@ -111,7 +111,7 @@ public record RunSettings(
   /** Encodes these settings as JUnit configuration parameters. */
   public Map<String, String> asParameters() {
     return Map.of(
-        SEED, Long.toString(seed), TOPICS, String.join(",", topics), PROCESSES, processes.toText());
+        SEED, Long.toString(seed), TOPICS, String.join(",", topics), PROCESSES, processes.encode());
   }
 
   /** Decodes {@link #asParameters}. A test that is run from an IDE has no parameters. */
@@ -123,7 +123,7 @@ public record RunSettings(
             .orElseGet(RunSettings::withAnySeed);
     Set<String> topics = topics(parameters.apply(TOPICS).orElse(""));
     ProcessMode processes =
-        parameters.apply(PROCESSES).map(ProcessMode::ofText).orElse(ProcessMode.NONE);
+        parameters.apply(PROCESSES).map(ProcessMode::decode).orElse(ProcessMode.NONE);
     return new RunSettings(settings.seed, topics, Traces.KEPT, processes);
   }
 }

@@ -121,7 +121,7 @@ final class ServerProbe extends Probe {
               newBytes,
               snapshotBytes,
               isNewSnapshot,
-              mayBeNew ? snapshotCall(snapshotBytes == 0) : Event.Saved.NO_SNAPSHOT_CALL,
+              mayBeNew ? snapshotIndexInProgress(snapshotBytes == 0) : Event.Saved.NO_SNAPSHOT_CALL,
               prefix));
     }
     reportMoment(Moment.SAVED);
@@ -137,7 +137,7 @@ final class ServerProbe extends Probe {
    * Finding the index takes a stack walk, so it is skipped unless events are being kept or the
    * snapshot is empty, which the monitors check.
    */
-  private int snapshotCall(boolean isEmpty) {
+  private int snapshotIndexInProgress(boolean isEmpty) {
     return (isEmpty || events.isKept()) && owner() instanceof ServerInstance server
         ? server.service.snapshotIndexInProgress()
         : Event.Saved.NO_SNAPSHOT_CALL;

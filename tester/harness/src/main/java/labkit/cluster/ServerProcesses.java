@@ -3,10 +3,7 @@ package labkit.cluster;
 import java.util.ServiceLoader;
 import labkit.cluster.ProcessMode.Which;
 
-/**
- * Runs servers in separate processes. The implementation depends on this package, so it is loaded
- * as a service.
- */
+/** Runs servers in separate processes. It is loaded as a service to avoid a dependency cycle. */
 @FunctionalInterface
 public interface ServerProcesses {
 

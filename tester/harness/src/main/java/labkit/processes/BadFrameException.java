@@ -1,11 +1,8 @@
 package labkit.processes;
 
-/** Thrown when the other side has broken the protocol. */
+/** Thrown when the other end violates the protocol. The message completes "the node sent ...". */
 public final class BadFrameException extends RuntimeException {
 
-  /**
-   * @param what a noun phrase that completes "the node sent ..."
-   */
   public BadFrameException(String what) {
     super(what);
   }

@@ -9,10 +9,7 @@ import labrpc.json.Json;
 import raft.ApplyChannel;
 import raft.Persister;
 
-/**
- * Loads a node's classes while it is idle. Classes under test are not initialized, so none of their
- * code runs.
- */
+/** Loads a node's classes while it is idle, without running any of the code under test. */
 final class ClassPreloader {
 
   private ClassPreloader() {}

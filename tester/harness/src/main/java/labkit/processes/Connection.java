@@ -120,7 +120,6 @@ public abstract class Connection {
     return method.getName().equals("kill");
   }
 
-  /** Called by proxies. */
   protected @Nullable Object invoke(int object, Method method, @Nullable Object... arguments)
       throws Throwable {
     return call(object, method, arguments);

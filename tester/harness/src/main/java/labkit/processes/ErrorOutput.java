@@ -46,7 +46,6 @@ final class ErrorOutput {
         emitLine(line);
       }
     } catch (IOException _) {
-      // The process has ended.
     }
   }
 
@@ -62,7 +61,7 @@ final class ErrorOutput {
     receiver.accept(line);
   }
 
-  /** The last lines. Waits up to {@code waitMs} for the end of the output. */
+  /** Waits up to {@code waitMs} for the output to end, and returns the last lines. */
   List<String> lastLines(long waitMs) {
     try {
       reader.join(waitMs);

@@ -106,7 +106,6 @@ public final class NodeProcess {
     isOpen = true;
   }
 
-  /** Sends a frame to the node. */
   public void send(byte[] frame) {
     if (queuedBytes.addAndGet(frame.length) > MAX_QUEUED_BYTES) {
       onInputStalled.run();

@@ -49,7 +49,7 @@ final class Values {
     void take(ApplyMsg message) throws InterruptedException;
   }
 
-  /** No correct Raft state in a test is as large as this. */
+  /** No correct Raft state in any test is this large. */
   private static final int MAX_STATE_BYTES = 256 << 20;
 
   private final Connection connection;

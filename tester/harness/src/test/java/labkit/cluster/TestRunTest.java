@@ -258,7 +258,7 @@ class TestRunTest {
         .containsPattern("(?m)^  server-0-0: raft-0-ticker at Threads.java:\\d+");
     assertThat(outcome.failure().orElseThrow().getStackTrace())
         .extracting(StackTraceElement::getMethodName)
-        .contains("hangWhateverHappens");
+        .contains("hangUninterruptibly");
   }
 
   @Test

@@ -83,7 +83,6 @@ public final class AppliedOperations extends Monitor
     return result;
   }
 
-  /** Whether any server has applied a command. */
   public boolean hasLog() {
     return results.size() > 1;
   }
@@ -93,9 +92,7 @@ public final class AppliedOperations extends Monitor
     executedPuts.add(put.describe());
   }
 
-  /**
-   * The correct result at this index: an empty string if unknown, and absent if not yet applied.
-   */
+  /** The correct result at this index, or "" if unknown. Empty if nobody has applied it. */
   Optional<String> resultAt(int index) {
     return index < results.size()
         ? Optional.of(knowsAllPuts() ? results.get(index) : "")

@@ -59,7 +59,7 @@ final class ControllerRules {
 
     private void onRecovery(Move move) {
       if (!configs.hasReached(move.num)
-          && !customRequests.exist()) { // else the groups may know the change
+          && !customRequests.hasAny()) { // else the groups may know the change
         unstoredMove = null;
         reportSuspicion(Evidence.of(ViolationKind.MOVED_BEFORE_STORING_CONFIG, move.num))
             .because("that controller has stopped, so no other controller can complete the change")

@@ -44,11 +44,11 @@ final class CustomShardRequests extends Monitor implements Listener.AnyEvent {
   /** By group, the last event that sent a request that might move shards. */
   private final Map<Integer, Long> lastSent = new HashMap<>();
 
-  private boolean exist;
+  private boolean hasAny;
 
   /** Whether any were sent. If not, every migration step is known. */
-  boolean exist() {
-    return exist;
+  boolean hasAny() {
+    return hasAny;
   }
 
   /** Whether a request sent after this event might have moved shards to or from the group. */
@@ -71,7 +71,7 @@ final class CustomShardRequests extends Monitor implements Listener.AnyEvent {
     switch (event) {
       case Event.Called called -> keys.put(called.client(), called.key());
       case Event.Sent sent when ShardStep.isUnread(sent) && !isClerkOperation(sent) -> {
-        exist = true;
+        hasAny = true;
         int group = ServerId.groupOf(sent.to());
         MessageJson request = sent.request();
         int hash = Arrays.hashCode(request.bytes());

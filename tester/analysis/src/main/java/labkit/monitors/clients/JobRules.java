@@ -125,8 +125,8 @@ public final class JobRules extends Monitor implements Listener.AnyEvent {
   }
 
   /**
-   * Whether the coordinator can have known of a map at this event. Once the task has timed out,
-   * another worker may find the finished files and report them without calling map.
+   * Whether the coordinator could have known about this map by this event. After a timeout, another
+   * worker may find the finished files and report them without calling map.
    */
   private boolean mayBeReported(MapCall map, long event) {
     return map.arrivalEvent < event

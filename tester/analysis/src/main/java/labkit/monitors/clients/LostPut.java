@@ -31,11 +31,11 @@ record LostPut(
     int number = shard.number;
     int group = request.group();
     String key = newest.put().key();
-    if (!customRequests.exist()
+    if (!customRequests.hasAny()
         && shard.freezeBefore(group, request.deliveredEvent()).isPresent()) {
       return at.evidence(ViolationKind.FROZEN_SHARD_READ, group, number);
     }
-    Optional<StepRecord> install = shard.installOf(key, value, version, newest.event());
+    Optional<StepRecord> install = shard.installThatDelivered(key, value, version, newest.event());
     Optional<Evidence> installFault = install.flatMap(this::diagnoseInstall);
     if (installFault.isPresent()) {
       return installFault.get();
@@ -44,7 +44,7 @@ record LostPut(
     if (repeated.isPresent()) {
       return at.evidence(ViolationKind.SHARD_REVERTED_BY_DUPLICATE, group, number, repeated.get());
     }
-    if (newest.group() != group && customRequests.exist() && install.isEmpty()) {
+    if (newest.group() != group && customRequests.hasAny() && install.isEmpty()) {
       return at.evidence(ViolationKind.SHARD_SERVED_WITHOUT_PUT, group, number, newest.group())
           .because(
               "; check whether the Put ran after the data was copied, or whether group %d"

@@ -58,7 +58,7 @@ final class MovedData extends Monitor implements Listener.AnyEvent {
 
   @Override
   public void onEvent(Event event) {
-    if (customRequests.exist()) {
+    if (customRequests.hasAny()) {
       return; // a custom request might delete or add data
     }
     switch (event) {

@@ -198,10 +198,7 @@ public final class ServiceAnswers extends Monitor implements Listener.Applied, L
             .because("it replied to %s with %s", operation.describe(), actual));
   }
 
-  /**
-   * Whether the server rejected a Put that succeeds in the log, and that no earlier request could
-   * have executed.
-   */
+  /** Whether a Put was rejected although it succeeds in the log and is not a repeat. */
   private static boolean isWronglyRejected(
       Request request, String actual, List<String> expected, List<Applied> applications) {
     return actual.equals(KvModelState.ERR_VERSION)

@@ -38,7 +38,6 @@ final class ShardFacts {
 
   final int number;
 
-  /** The steps that groups have confirmed. */
   final List<StepRecord> steps = new ArrayList<>();
 
   /** Every install that arrived, including rejected ones. */
@@ -134,7 +133,6 @@ final class ShardFacts {
     return steps.reduce((last, next) -> next.step.num() < last.step.num() ? last : next);
   }
 
-  /** The newest step that a group has confirmed. */
   Optional<StepRecord> lastStep(int group) {
     return newest(steps.stream().filter(done -> done.step.group() == group));
   }
@@ -207,7 +205,7 @@ final class ShardFacts {
   }
 
   /** The install after the given event that delivered this value and version of the key. */
-  Optional<StepRecord> installOf(
+  Optional<StepRecord> installThatDelivered(
       String key, Optional<String> value, long version, long sinceEvent) {
     return installs.stream()
         .filter(install -> install.at.event > sinceEvent)

@@ -70,7 +70,7 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
   /** Explains a long outage of this key's shard, if there is one and the cause is known. */
   Optional<String> whyUnserved(String key) {
     return Optional.ofNullable(shards.get(ShardConfig.shardOf(key)))
-        .filter(_ -> !customRequests.exist())
+        .filter(_ -> !customRequests.hasAny())
         .filter(shard -> !key.isEmpty() && shard.refusedNanos != ShardFacts.NEVER)
         .filter(shard -> facts.nanos() - shard.refusedNanos > MAX_MOVE_NANOS)
         .map(shard -> UnservedShard.diagnose(shard, shard.refusedBy, configs).headline());
@@ -115,7 +115,7 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
   private void onSent(ClientExchange request, ShardFacts shard) {
     request.step.ifPresent(step -> shard.onStepRequested(step, request.client));
     if (request.operation.isPresent()
-        && !customRequests.exist()
+        && !customRequests.hasAny()
         && shard.isOwnedByOtherThan(request.group())) {
       onRefused(request, shard); // the request may never get a reply
     }
@@ -163,14 +163,14 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
 
   /** Step checks need to see every step, so they are skipped once there are custom RPCs. */
   private void reportStep(ShardFacts shard, Optional<Evidence> fault) {
-    fault.filter(_ -> !customRequests.exist()).ifPresent(evidence -> report(shard, evidence));
+    fault.filter(_ -> !customRequests.hasAny()).ifPresent(evidence -> report(shard, evidence));
   }
 
   /** A group must accept a step for the newest configuration that it has seen, even a retry. */
   private void checkOldReply(ShardFacts shard, StepRecord refused) {
     ShardStep step = refused.step();
     if (shard.newestRequested.getOrDefault(step.group(), 0) == step.num()
-        && !customRequests.exist()) {
+        && !customRequests.hasAny()) {
       ViolationKind kind =
           shard.isRepeated(refused)
               ? ViolationKind.RETRIED_STEP_REJECTED
@@ -223,7 +223,7 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
     } else if (facts.nanos() - shard.refusedNanos > REPORT_OUTAGE_NANOS
         && reported.add(shard.number)) {
       Evidence why =
-          customRequests.exist()
+          customRequests.hasAny()
               ? UnservedShard.explainWithoutSteps(shard.number, request.server)
               : UnservedShard.explain(shard, request.server, configs);
       reportSuspicion(why)
@@ -236,7 +236,7 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
   /** A group that has given a shard away executes no Put until it gets the shard back. */
   private void checkFrozen(ClientExchange request, ShardFacts shard, KvOperation put) {
     Optional<StepRecord> freeze = shard.freezeBefore(request.group(), request.deliveredEvent());
-    if (freeze.isPresent() && !customRequests.exist()) {
+    if (freeze.isPresent() && !customRequests.hasAny()) {
       report(
           shard,
           now(request.server)
@@ -255,12 +255,12 @@ final class ShardMoves extends Monitor implements Listener.AnyEvent {
       return;
     }
     boolean hasMoved =
-        customRequests.exist()
+        customRequests.hasAny()
             ? customRequests.mayHaveMoved(group, shard.servedRequestEvent)
             : shard.steps.stream().anyMatch(done -> done.is(ShardStep.Kind.FREEZE, before));
     if (!hasMoved) {
       String how =
-          customRequests.exist()
+          customRequests.hasAny()
               ? "group %d served %s, but no controller has contacted it since group %d served"
                   + " the shard"
               : "group %d served %s, but group %d never froze the shard";

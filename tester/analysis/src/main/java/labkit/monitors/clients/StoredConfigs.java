@@ -71,7 +71,6 @@ final class StoredConfigs extends Monitor implements Listener.AnyEvent {
         && valuesByKey.values().stream().anyMatch(value -> value.num < num);
   }
 
-  /** Whether the store has this configuration, or a newer one. */
   boolean hasReached(int num) {
     return valuesByKey.values().stream().anyMatch(value -> value.num >= num);
   }

@@ -26,7 +26,7 @@ public final class WaitingCalls {
   /** A call that takes longer is stuck, not merely slow. */
   private static final long BLOCKED_NANOS = 2 * NANOS_PER_SECOND;
 
-  /** A client that has sent nothing for so long has given up. */
+  /** A client that has sent nothing for this long has given up. */
   private static final long SILENCE_NANOS = 5 * NANOS_PER_SECOND;
 
   private static final int MAX_CALL_LENGTH = 50;
@@ -135,21 +135,21 @@ public final class WaitingCalls {
       return "it has not sent a request" + whoCouldReply(call);
     }
     if (recent.isEmpty()) {
-      return "it has sent no requests%s%s".formatted(since(all), whoCouldReply(call));
+      return "it has sent no requests%s%s".formatted(sinceLast(all), whoCouldReply(call));
     }
     boolean usesOnlyConfigStore = recent.stream().allMatch(request -> request.group() == 0);
     if (usesOnlyConfigStore && servers.hasSeveralGroups()) {
       List<ClientExchange> groupRequests =
           all.stream().filter(request -> request.group() != 0).toList();
       return "it keeps reading the configuration but has contacted no group%s%s"
-          .formatted(since(groupRequests), whoCouldReply(call));
+          .formatted(sinceLast(groupRequests), whoCouldReply(call));
     }
     return OperationText.isInitConfig(call.what) && !usesOnlyConfigStore
         ? "it contacts a group, although it only needs to store the configuration"
         : describeReplies(recent);
   }
 
-  private static String since(List<ClientExchange> requests) {
+  private static String sinceLast(List<ClientExchange> requests) {
     return requests.stream()
         .map(request -> request.sentNanos)
         .max(Long::compare)

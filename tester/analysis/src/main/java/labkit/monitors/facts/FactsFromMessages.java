@@ -111,8 +111,8 @@ final class FactsFromMessages {
     }
   }
 
-  /** An unrecognized message may have changed the receiver's log in any way. */
-  void onUnknownMessage(ServerFacts receiver) {
+  /** A custom RPC may have changed the receiver's log in any way. */
+  void onCustomRpc(ServerFacts receiver) {
     receiver.log.forgetFrom(1);
     receiver.isLogLengthBounded = false;
     receiver.maxSnapshotReceived = Integer.MAX_VALUE - 1;

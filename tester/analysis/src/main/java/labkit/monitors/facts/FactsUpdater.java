@@ -108,8 +108,7 @@ public final class FactsUpdater {
 
   private void publishCustomRpc(RaftExchange rpc) {
     monitors.publish(
-        monitors.unknownMessage,
-        it -> it.onUnknownMessage(facts.server(rpc.from), facts.server(rpc.to)));
+        monitors.customRpc, it -> it.onCustomRpc(facts.server(rpc.from), facts.server(rpc.to)));
   }
 
   /** The reply to a duplicate never reaches the sender. */
@@ -121,15 +120,15 @@ public final class FactsUpdater {
     onDelivered(copy.rpc());
   }
 
-  private void onDelivered(long number) {
-    RaftExchange customRpc = customRpcs.remove(number);
+  private void onDelivered(long rpcId) {
+    RaftExchange customRpc = customRpcs.remove(rpcId);
     if (customRpc != null) {
       publishCustomRpc(customRpc);
       if (customRpc.mayCarryEntries) {
-        messages.onUnknownMessage(facts.server(customRpc.to));
+        messages.onCustomRpc(facts.server(customRpc.to));
       }
     }
-    RaftExchange rpc = exchanges.get(number);
+    RaftExchange rpc = exchanges.get(rpcId);
     if (rpc == null || rpc.deliveredEvent >= 0) {
       return;
     }
@@ -139,15 +138,15 @@ public final class FactsUpdater {
     messages.onRequestDelivered(rpc, receiver);
   }
 
-  private void onAnswered(long number, MessageJson reply) {
-    RaftExchange rpc = exchanges.get(number);
+  private void onAnswered(long rpcId, MessageJson reply) {
+    RaftExchange rpc = exchanges.get(rpcId);
     if (rpc == null || rpc.hasReply) {
       return;
     }
     ServerFacts receiver = facts.server(rpc.to);
     receiver.pending.remove(rpc);
     if (rpc.senderStarts == RaftExchange.DUPLICATE) {
-      exchanges.remove(number);
+      exchanges.remove(rpcId);
     }
     if (!receiver.isUp || rpc.receiverStarts != receiver.starts) {
       return;
@@ -157,8 +156,8 @@ public final class FactsUpdater {
     messages.onReplySent(rpc, receiver);
   }
 
-  private void onArrived(long number) {
-    RaftExchange rpc = exchanges.remove(number);
+  private void onArrived(long rpcId) {
+    RaftExchange rpc = exchanges.remove(rpcId);
     if (rpc == null || !rpc.hasReply) {
       return;
     }
@@ -170,10 +169,10 @@ public final class FactsUpdater {
   }
 
   /** Keeps a request that was delivered, because the server may still answer it. */
-  private void onLost(long number, Event.Loss why) {
-    customRpcs.remove(number);
+  private void onLost(long rpcId, Event.Loss why) {
+    customRpcs.remove(rpcId);
     if (why == Event.Loss.UNREACHABLE || why == Event.Loss.REQUEST_LOST) {
-      exchanges.remove(number);
+      exchanges.remove(rpcId);
     }
   }
 
@@ -181,9 +180,9 @@ public final class FactsUpdater {
     if (server < 0 || !facts.server(server).isUp) {
       return;
     }
-    ServerFacts known = facts.server(server);
-    LogCommand read = commands.read(command);
-    monitors.publish(monitors.applied, it -> it.onApplied(known, index, read));
-    known.onApplied(index);
+    ServerFacts serverFacts = facts.server(server);
+    LogCommand parsed = commands.read(command);
+    monitors.publish(monitors.applied, it -> it.onApplied(serverFacts, index, parsed));
+    serverFacts.onApplied(index);
   }
 }

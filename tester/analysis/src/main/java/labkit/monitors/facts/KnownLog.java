@@ -29,7 +29,6 @@ public final class KnownLog {
 
   private final List<Entry> entries = new ArrayList<>();
 
-  /** Entries from this index on are unknown. */
   private int end = 1;
 
   /** Starts with only the sentinel entry at index 0, whose term is 0. */

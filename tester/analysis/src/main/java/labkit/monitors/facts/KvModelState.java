@@ -4,10 +4,7 @@ import java.util.HashMap;
 import java.util.Map;
 import labkit.events.OperationText;
 
-/**
- * A model of the key/value store. A Put takes effect only if its version matches, and version 0
- * creates the key.
- */
+/** A model of the key/value store. A Put needs a matching version, and version 0 creates a key. */
 public final class KvModelState {
 
   public static final String ERR_VERSION = "ErrVersion";

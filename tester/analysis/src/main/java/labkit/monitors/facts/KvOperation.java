@@ -38,9 +38,7 @@ public record KvOperation(boolean isPut, String key, String value, long version)
     return (31 * key.hashCode() + value.hashCode()) * 31 + (int) version;
   }
 
-  /**
-   * Formats the operation as the client history does, so that calls and requests can be matched.
-   */
+  /** Formats the operation as the client history does, so that the two can be matched. */
   public String describe() {
     return isPut ? OperationText.put(key, value, version) : OperationText.get(key);
   }

@@ -41,7 +41,6 @@ public final class Leadership {
     return majorityIndex > 0 && termAt(majorityIndex) == term;
   }
 
-  /** How many followers have acknowledged an entry. */
   public int followersWith(int index) {
     return (int) matchIndex.values().stream().filter(last -> last >= index).count();
   }

@@ -12,9 +12,9 @@ public interface Listener {
     void onRequestSent(RaftExchange rpc, ServerFacts from);
   }
 
-  /** A custom RPC is sent or delivered. It might be the message that a monitor is waiting for. */
-  interface UnknownMessage {
-    void onUnknownMessage(ServerFacts from, ServerFacts to);
+  /** An RPC that is not in the paper is sent or delivered. It could stand in for any message. */
+  interface CustomRpc {
+    void onCustomRpc(ServerFacts from, ServerFacts to);
   }
 
   interface RequestDelivered {

@@ -12,9 +12,7 @@ import labkit.monitors.facts.Monitor.ServerTerm;
 import labkit.timeline.SavedSnapshot;
 import org.jspecify.annotations.Nullable;
 
-/**
- * The state behind {@link ServerFacts}, and the updates that {@link FactsUpdater} applies to it.
- */
+/** The state behind {@link ServerFacts}, and the updates that {@link FactsUpdater} makes. */
 abstract class MutableServerFacts {
 
   /** The {@link ServerId}. */
@@ -64,7 +62,7 @@ abstract class MutableServerFacts {
   int restoredStateBytes;
   int restoredSnapshotBytes;
   SavedState saved = SavedState.NONE;
-  SavedState savedBefore = SavedState.NONE;
+  SavedState previousSaved = SavedState.NONE;
 
   /** By term, the save count when it first saw that term since its start. */
   final Map<Integer, Integer> savesWhenTermSeen = new HashMap<>();
@@ -186,7 +184,7 @@ abstract class MutableServerFacts {
 
   void onSaved(Event.Saved event, Map<Integer, Integer> snapshotIndexBySize) {
     saves++;
-    savedBefore = saved;
+    previousSaved = saved;
     saved = SavedState.of(event);
     snapshot.saved(event, serviceIndex, snapshotIndexBySize);
   }

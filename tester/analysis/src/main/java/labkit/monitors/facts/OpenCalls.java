@@ -35,9 +35,7 @@ public final class OpenCalls {
 
   private final Map<Integer, Calls> calls = new HashMap<>();
 
-  /**
-   * @param hasLongDelays whether calls to unreachable servers take seconds to fail
-   */
+  /** With long delays, calls to unreachable servers take seconds to fail. */
   public void onEvent(Event event, boolean hasLongDelays) {
     switch (event) {
       case Event.Crashed(int server) -> calls.remove(server);

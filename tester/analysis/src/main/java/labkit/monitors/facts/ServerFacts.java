@@ -72,8 +72,8 @@ public final class ServerFacts extends MutableServerFacts {
     return saved;
   }
 
-  public SavedState savedBefore() {
-    return savedBefore;
+  public SavedState previousSaved() {
+    return previousSaved;
   }
 
   /** The last InstallSnapshot that it received, if any. */
@@ -149,7 +149,7 @@ public final class ServerFacts extends MutableServerFacts {
    * Whether its log certainly survived its last restart: it had persisted everything that it
    * acknowledged, and has since persisted a state that is no smaller.
    */
-  public boolean hasKeptItsLog() {
+  public boolean hasLogSurvivedRestart() {
     int savedBytes = saves > savesBeforeStart ? saved.stateBytes() : 0;
     return !mayHaveLostEntries
         && restoredStateBytes > 0
@@ -196,7 +196,7 @@ public final class ServerFacts extends MutableServerFacts {
     return !mayHaveUnseenTerm && savesWhenTermSeen.getOrDefault(term, -1) == saves;
   }
 
-  public long followersSent(int index) {
+  public long recipientsOf(int index) {
     return lastSentTo.values().stream().filter(end -> end >= index).count();
   }
 

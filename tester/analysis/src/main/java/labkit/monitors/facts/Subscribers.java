@@ -11,7 +11,7 @@ public final class Subscribers {
   private final BiConsumer<Monitor, Throwable> onFailure;
   private List<Monitor> all;
   List<Listener.RequestSent> requestSent;
-  List<Listener.UnknownMessage> unknownMessage;
+  List<Listener.CustomRpc> customRpc;
   List<Listener.RequestDelivered> requestDelivered;
   List<Listener.ReplySent> replySent;
   List<Listener.ReplyReceived> replyReceived;
@@ -30,11 +30,11 @@ public final class Subscribers {
     subscribe(all.stream().filter(filter.negate()).toList());
   }
 
-  /** Replaces the lists instead of changing them, because one may be being iterated. */
+  /** Builds new lists, because {@link #publish} may be iterating over an old one. */
   private void subscribe(List<Monitor> monitors) {
     all = monitors;
     requestSent = select(monitors, Listener.RequestSent.class);
-    unknownMessage = select(monitors, Listener.UnknownMessage.class);
+    customRpc = select(monitors, Listener.CustomRpc.class);
     requestDelivered = select(monitors, Listener.RequestDelivered.class);
     replySent = select(monitors, Listener.ReplySent.class);
     replyReceived = select(monitors, Listener.ReplyReceived.class);

@@ -128,10 +128,7 @@ public class RecordedStore implements VersionedStore {
     }
   }
 
-  /**
-   * Fails the test because a call returned an error that it must not. {@code call} describes the
-   * call.
-   */
+  /** Fails the test because the described call returned an error that it must not. */
   public final CheckFailedError wrongError(Err err, String call) {
     throw CheckFailedError.fatal("Wrong error %s, returned by %s of client %d", err, call, client);
   }
@@ -148,9 +145,7 @@ public class RecordedStore implements VersionedStore {
         : String.valueOf(reply.err());
   }
 
-  /**
-   * Formats a value for display, in quotes so that spaces are visible. Long values are truncated.
-   */
+  /** Formats a value in quotes, so that spaces are visible. Long values are truncated. */
   public static String quoted(String value) {
     return value.length() <= MAX_VALUE_LENGTH
         ? "\"" + value + "\""

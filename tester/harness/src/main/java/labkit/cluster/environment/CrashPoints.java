@@ -25,9 +25,7 @@ public final class CrashPoints {
 
   /** What a server has just done. */
   public enum Moment {
-    /**
-     * It has persisted something. The thread that did so continues only after the test has acted.
-     */
+    /** It has persisted something. Its thread continues only after the test has acted. */
     SAVED,
     /** It has written part of a file. Its thread continues only after the test has acted. */
     WRITTEN,
@@ -58,9 +56,7 @@ public final class CrashPoints {
   private final AtomicInteger applied = new AtomicInteger();
   private volatile @Nullable Watch watch;
 
-  /**
-   * @param hostPause pauses the calling thread's server, and returns an action to resume it
-   */
+  /** {@code hostPause} pauses the caller's server, and returns an action to resume it. */
   public CrashPoints(Supplier<Runnable> hostPause) {
     this.hostPause = hostPause;
   }

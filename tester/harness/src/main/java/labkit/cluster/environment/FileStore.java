@@ -5,9 +5,7 @@ import java.util.List;
 /** The storage behind a folder. A missing file causes an {@link java.io.UncheckedIOException}. */
 public interface FileStore {
 
-  /**
-   * A file that is open for writing. It remains the same file even if it is renamed or replaced.
-   */
+  /** A file that is open for writing. It stays the same file even if renamed or replaced. */
   interface Output extends AutoCloseable {
 
     void append(String text);

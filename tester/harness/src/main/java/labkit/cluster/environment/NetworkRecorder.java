@@ -45,10 +45,7 @@ public final class NetworkRecorder implements NetworkObserver {
     return oldRequests;
   }
 
-  /**
-   * Shows every future request to the watcher before it is sent, so that the watcher can inject a
-   * fault.
-   */
+  /** Shows each future request to the watcher before it is sent, so it can inject a fault. */
   public void watchRequests(Consumer<Request> watcher) {
     requestWatcher = watcher;
   }

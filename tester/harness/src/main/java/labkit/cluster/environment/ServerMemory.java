@@ -8,10 +8,7 @@ public interface ServerMemory {
   /** The bytes in use in the server's whole process. Only differences are meaningful. */
   long bytes();
 
-  /**
-   * Measures a server, which is either an object in this process or a proxy that reports its own
-   * size.
-   */
+  /** Measures either an object in this process or a proxy that reports its own size. */
   static long of(Object server) {
     return server instanceof ServerMemory itself ? itself.bytes() : ObjectSize.ofAllBelow(server);
   }

@@ -34,9 +34,6 @@ final class NodeReports implements Reports {
   /** Used only by the thread that reads the frames. */
   private boolean hasUncaught;
 
-  /**
-   * @param owner the server instance or test that the node belongs to
-   */
   NodeReports(ThreadOwner owner, String name, NodeProcess process, Consumer<Throwable> failures) {
     this.owner = owner;
     this.name = name;
@@ -96,7 +93,6 @@ final class NodeReports implements Reports {
 
   // ---- Faults
 
-  /** Ignores all faults from now on. */
   void expectEnd() {
     isEnding = true;
   }

@@ -184,10 +184,12 @@ final class RemoteNode extends Connection implements ProcessControl {
       return new SubmitResult.WrongLeader(); // the caller must try another server
     }
     if (method.getDeclaringClass() == RemoteService.class && type != SortedMap.class) {
-      return type == String.class ? "its process has exited" : null; // why no handler, or no reply
+      return type == String.class
+          ? "its process has exited"
+          : null; // for whyNoHandler() and handle()
     }
     if (isKill(method) || (method.getDeclaringClass() == RaftPeer.class && type == void.class)) {
-      return null; // a dead server has nothing to stop or to snapshot
+      return null; // kill() and snapshot() have nothing left to do
     }
     throw new ProcessGoneException();
   }
