@@ -38,7 +38,7 @@ public final class MonitorRunner implements EventListener {
   /** Whether servers may be paused for long. If so, monitors with timeouts are not run. */
   public enum Pace {
     STEADY,
-    HELD_UP
+    MAY_PAUSE
   }
 
   /** Handles a monitor that has thrown. The monitor receives no further events. */

@@ -24,11 +24,11 @@ public final class NodeCommand {
    * The property with extra JVM flags for long-running nodes. They override the defaults below,
    * which suit small servers that live for seconds.
    */
-  public static final String FOR_LONG_WORK = "nodes.flags";
+  public static final String EXTRA_FLAGS_PROPERTY = "nodes.flags";
 
   private static final List<String> EXTRA_FLAGS =
       Pattern.compile(" ")
-          .splitAsStream(System.getProperty(FOR_LONG_WORK, ""))
+          .splitAsStream(System.getProperty(EXTRA_FLAGS_PROPERTY, ""))
           .filter(flag -> !flag.isEmpty())
           .toList();
 

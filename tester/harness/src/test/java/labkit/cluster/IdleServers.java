@@ -9,7 +9,7 @@ public final class IdleServers {
   private IdleServers() {}
 
   /** Returns a running instance in the calling thread's test. */
-  public static ThreadOwner going() {
+  public static ThreadOwner running() {
     return new RealTimeInstance("server", 0, TestRun.current(), new Persister(), List.of());
   }
 

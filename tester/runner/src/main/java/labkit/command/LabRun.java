@@ -161,7 +161,7 @@ record LabRun(
         "-worker",
         "-Dlab.folder=" + path,
         "-worker",
-        "-D%s=-XX:TieredStopAtLevel=4 -Xmx1g".formatted(NodeCommand.FOR_LONG_WORK));
+        "-D%s=-XX:TieredStopAtLevel=4 -Xmx1g".formatted(NodeCommand.EXTRA_FLAGS_PROPERTY));
   }
 
   private static UsageException realTimeOnly() {

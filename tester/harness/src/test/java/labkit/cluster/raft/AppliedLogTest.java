@@ -29,7 +29,7 @@ class AppliedLogTest {
   }
 
   private static ThreadOwner owner() {
-    return IdleServers.going();
+    return IdleServers.running();
   }
 
   @Test

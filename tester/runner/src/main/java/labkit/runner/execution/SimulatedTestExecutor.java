@@ -57,7 +57,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
   private MonitorRunner.Pace pace() {
     return Simulation.faults().isEmpty() && !doesScriptPause
         ? MonitorRunner.Pace.STEADY
-        : MonitorRunner.Pace.HELD_UP;
+        : MonitorRunner.Pace.MAY_PAUSE;
   }
 
   private static boolean doesPause(ScriptFile script) {
