@@ -3,7 +3,10 @@ package labkit.monitors.clients;
 import java.util.List;
 import labkit.events.RecordedEvent;
 import labkit.monitors.facts.ClusterFacts;
+import labkit.monitors.facts.FactsUpdater;
 import labkit.monitors.facts.Monitor;
+import labkit.monitors.facts.Subscribers;
+import org.apache.commons.lang3.exception.ExceptionUtils;
 
 /** The monitors that see the requests to all groups of Lab 5. */
 public final class ShardMonitors {
@@ -11,40 +14,39 @@ public final class ShardMonitors {
   private final ClusterFacts facts;
   private final ShardMoves moves;
   private final MoveEvents events = new MoveEvents();
-
-  /** If two can find the same fault, the one with the better explanation comes first. */
-  private final List<Monitor> all;
+  private final FactsUpdater updater;
 
   public ShardMonitors(ClusterFacts facts) {
     this.facts = facts;
     StoredConfigs configs = new StoredConfigs();
-    UnreadRequests unread = new UnreadRequests();
-    moves = new ShardMoves(configs, unread);
-    all =
+    CustomShardRequests customRequests = new CustomShardRequests();
+    moves = new ShardMoves(configs, customRequests);
+    // The two trackers come first, so that they are up to date when the others consult them.
+    List<Monitor> all =
         List.of(
-            configs, // before the monitors that use it
-            unread, // the same
+            configs,
+            customRequests,
             new ControllerRules.MovesAsStored(configs),
-            new ControllerRules.StoredBeforeMoves(configs, unread),
+            new ControllerRules.StoredBeforeMoves(configs, customRequests),
             new EarlyAnswers(),
             new ShardAnswers(),
             moves,
-            new MovedData(configs, unread));
-    all.forEach(monitor -> monitor.facts = facts);
+            new MovedData(configs, customRequests));
+    updater =
+        new FactsUpdater(facts, new Subscribers(facts, all, (_, e) -> ExceptionUtils.rethrow(e)));
   }
 
   public void take(RecordedEvent entry) {
-    facts.happens(entry);
-    all.forEach(monitor -> monitor.event(entry.event()));
-    events.take(entry, facts.request());
+    updater.takeAcrossGroups(entry);
+    events.record(entry, facts.request());
   }
 
-  /** The events of the moves, however old they are. */
+  /** The shard migration events, however old. */
   public List<RecordedEvent> moves() {
     return events.all();
   }
 
-  /** Who waits at the end of a test, which also needs to know about shards. */
+  /** Creates the tracker that explains timeouts, which needs to know where the shards are. */
   public WaitingCalls waitingCalls() {
     return new WaitingCalls(moves);
   }
