@@ -228,8 +228,8 @@ final class LogRules {
             && rpc.term > facts.committed.committedIn(i)) {
           reportViolation(diagnoseLoss(rpc, from, i))
               .because(
-                  "the current leader's entry at that index is from term %d, but the entry from"
-                      + " term %d was committed in term %d",
+                  "the current leader's entry at that index is from term %d, but the"
+                      + " committed entry is from term %d and was committed in term %d",
                   term, committed, facts.committed.committedIn(i));
           break;
         }

@@ -54,7 +54,7 @@ final class RequestSuspicions {
       switch (event) {
         case Event.Called called ->
             submittedTo(called)
-                .ifPresent(server -> onRequest(called.operation(), server, "a submit"));
+                .ifPresent(server -> onRequest(called.operation(), server, "a submit() call"));
         case Event.Returned returned -> waiting.remove((long) returned.operation());
         case Event.Sent sent when sent.from().kind() == Caller.Kind.CLIENT && sent.to() >= 0 ->
             onRequest(-sent.rpc(), sent.to(), "a client's request");
@@ -95,7 +95,7 @@ final class RequestSuspicions {
                 server.lastApplied() > request.applied
                     ? "it has applied %s, the last one %d s ago; check that it executes the"
                         + " operation and wakes the waiting handler"
-                    : "it finished applying its whole log (%s) %d s ago",
+                    : "it has applied its whole log (%s) and has been idle for %d s",
                 Counted.entries(server.lastApplied()),
                 TIMEOUT_NANOS / 1_000_000_000)
             .since(facts.nanosAt(request.sinceNanos))

@@ -78,8 +78,8 @@ final class VoteRules {
       if (facts.canReadVotes() && votes.size() < facts.majority()) {
         reportViolation(diagnose(from, rpc.term))
             .because(
-                "in this term it received only %s, out of %d servers",
-                describeVotes(votes), facts.size());
+                "in term %d it has only %s, and a majority is %d",
+                rpc.term, describeVotes(votes), facts.majority());
       }
     }
 
@@ -202,7 +202,7 @@ final class VoteRules {
       if (lastIndex > 0 && isBehind(rpc, lastIndex, lastTerm)) {
         reportViolation(diagnose(rpc, receiver, lastIndex))
             .because(
-                "S%d's log ends at index %d (term %d), but %s has index %d (term %d)",
+                "S%d's log ends at index %d (term %d), but %s's reaches index %d (term %d)",
                 rpc.from, rpc.last, rpc.lastTerm, receiver, lastIndex, lastTerm);
       }
     }

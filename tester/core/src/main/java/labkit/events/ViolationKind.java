@@ -23,7 +23,8 @@ public enum ViolationKind {
   ELECTED_WITHOUT_MAJORITY("%s becomes leader of term %d without a majority of votes"),
   CLAIMED_LEADERSHIP("%s claims to be leader of term %d without having been elected"),
   TWO_LEADERS("term %d has two leaders, which violates Election Safety"),
-  VOTED_AFTER_SNAPSHOT_TRUNCATION("%s votes for S%d in term %d as if its snapshot through index %d had erased the later entries too"),
+  VOTED_AFTER_SNAPSHOT_TRUNCATION(
+      "%s votes for S%d in term %d as if its snapshot through index %d had erased the later entries too"),
   VOTED_AFTER_LOSING_LOG(
       "%s votes for S%d in term %d as if a restart had lost entries that it had acknowledged"),
   VOTED_FOR_STALE_LOG("%s votes for S%d in term %d, although S%2$d's log is less up to date"),
@@ -151,7 +152,8 @@ public enum ViolationKind {
   // ---- Exceptions, restarts and blocked handlers
 
   READ_COMPACTED_ENTRY("%s looks up entries that its snapshot through index %d has replaced"),
-  READ_COMPACTED_ENTRY_UNPERSISTED("%s installs a snapshot through index %d without persisting it, then looks up entries that it replaced"),
+  READ_COMPACTED_ENTRY_UNPERSISTED(
+      "%s installs a snapshot through index %d without persisting it, then looks up entries that it replaced"),
   READ_COMPACTED_ENTRY_AFTER_INSTALL(
       "%s looks up entries covered by the snapshot through index %d, which it has just installed"),
   READ_COMPACTED_ENTRY_AFTER_RESTART(
@@ -173,8 +175,10 @@ public enum ViolationKind {
 
   // ---- MapReduce
 
-  COMPLETED_MAP_REASSIGNED("%s maps %s again, although %s already finished it and reported back with %s"),
-  REDUCE_BEFORE_MAPS_DONE("%s is assigned a reduce task while the map task for %s is still unfinished"),
+  COMPLETED_MAP_REASSIGNED(
+      "%s maps %s again, although %s already finished it and reported back with %s"),
+  REDUCE_BEFORE_MAPS_DONE(
+      "%s is assigned a reduce task while the map task for %s is still unfinished"),
 
   // ---- Locks
 
@@ -201,7 +205,7 @@ public enum ViolationKind {
       "%s does not reply to %s, although its service has received the whole log"),
   NO_REPLY_WITH_NOTHING_TO_APPLY(
       "%s does not reply to %s, although it has no entries left to apply"),
-  LEADER_DENIES_LEADING("%s is leader but tells %s that it is not"),
+  LEADER_DENIES_LEADING("%s is leader but rejects %s as if it were a follower"),
   UNEXECUTED_PUT_RETURNED_OK("a Put that was never executed returned OK"),
   ERR_MAYBE_WITHOUT_RETRY("a Put returned ErrMaybe, although it was sent only once"),
   EXECUTED_PUT_RETURNED_ERROR("a Put that was executed returned %s"),
@@ -219,9 +223,11 @@ public enum ViolationKind {
   SNAPSHOT_NOT_RESTORED("%s replies to a %s as if it had not restored its snapshot"),
   REPLIED_BEFORE_APPLYING("%s replies to a %s that it has not applied"),
   WRONG_REPLY("%s replies to a %s with %s"),
-  SNAPSHOT_LACKS_LAST_OPERATION("%s replies to a %s with %s, as if its snapshot omitted its last entry, index %d"),
+  SNAPSHOT_LACKS_LAST_OPERATION(
+      "%s replies to a %s with %s, as if its snapshot omitted its last entry, index %d"),
   WRONG_REPLY_AFTER_SNAPSHOT("%s replies to a %s with %s after restoring a snapshot"),
-  VERSION_NEVER_WRITTEN("%s replies to a Get with version %d, but that value was never written with that version"),
+  VERSION_NEVER_WRITTEN(
+      "%s replies to a Get with version %d, but that value was never written with that version"),
   VERSION_NOT_INCREMENTED(
       "%s executes a Put with version %d and leaves the key at version %d instead of %d"),
   CONCURRENT_PUTS_SAME_VERSION("%s executes two concurrent Puts with the same version"),
@@ -230,12 +236,14 @@ public enum ViolationKind {
   // ---- Shards
 
   MOVED_BEFORE_STORING_CONFIG("a controller moves shards before storing configuration %d"),
-  MOVED_FOR_UNSTORED_CONFIG("a controller moves shards to groups that the stored configuration %d does not specify"),
+  MOVED_FOR_UNSTORED_CONFIG(
+      "a controller moves shards to groups that the stored configuration %d does not specify"),
   CONFIG_ROLLED_BACK("a controller overwrites configuration %d with the older configuration %d"),
   FROZEN_SHARD_READ("group %d serves a Get after freezing shard %d"),
   SHARD_REVERTED_BY_DUPLICATE(
       "group %d reverts shard %d to an old version after a duplicate %s arrives"),
-  SHARD_SERVED_WITHOUT_PUT("group %d serves a copy of shard %d that is missing a Put executed by group %d"),
+  SHARD_SERVED_WITHOUT_PUT(
+      "group %d serves a copy of shard %d that is missing a Put executed by group %d"),
   SHARD_VERSIONS_RESET_BY_RESTART("group %d resets the key versions in shard %d after a restart"),
   SHARD_REVERTED_BY_RESTART("group %d reverts shard %d to an old version after a restart"),
   SHARD_VERSIONS_RESET("group %d resets the key versions in shard %d"),
@@ -268,7 +276,8 @@ public enum ViolationKind {
   PUBLISHED_BEFORE_MOVE("a controller publishes configuration %d before shard %d has moved"),
   UNMOVED_SHARD_REFUSED("group %d refuses to serve shard %d, which has never moved"),
   SHARD_STAYS_FROZEN("no group serves shard %d, which group %d has frozen"),
-  SHARD_REFUSED_OUTSIDE_LOG("after a restart, group %d rejects requests for shard %d before it has replayed its log"),
+  SHARD_REFUSED_OUTSIDE_LOG(
+      "after a restart, group %d rejects requests for shard %d before it has replayed its log"),
   INSTALLED_SHARD_REFUSED("group %d acknowledged installing shard %d but does not serve it"),
   CLERKS_ASK_WRONG_GROUP("clerks ask group %d for shard %d, which belongs to group %d"),
 

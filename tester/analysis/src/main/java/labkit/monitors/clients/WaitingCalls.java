@@ -123,7 +123,7 @@ public final class WaitingCalls {
                     && nanos - request.sentNanos > BLOCKED_NANOS)
             .findFirst();
     if (open.isPresent()) {
-      return "%s has not replied to the %s it sent at %s"
+      return "%s has not replied to the client's %s request, sent at %s"
           .formatted(
               nameWithRole(open.get().server),
               open.get().sent.method(),

@@ -188,7 +188,7 @@ final class PartScorer {
   private String whyExcused(List<PlannedTest> excused) {
     boolean isOne = excused.size() == 1;
     List<String> failed = failed(excused).stream().map(PlannedTest::name).toList();
-    return "%d %s left out of this part's score, pass or fail, because a bug in %s could also affect %s.%s"
+    return "%d %s excluded from this part's score, because a bug in %s could also make %s fail.%s"
         .formatted(
             excused.size(),
             isOne ? "test is" : "tests are",

@@ -38,19 +38,29 @@ public record TestResult(
           .thenComparing(FailureGroup::hash);
 
   public TestResult {
-    Validate.isTrue(0 <= passed && passed <= seeds, "passed is %s of %s", passed, seeds);
-    Validate.isTrue(0 <= low && low <= high && high <= 1, "low and high are %s and %s", low, high);
-    Validate.isTrue(0 <= credit && credit <= 1, "credit is %s", credit);
+    Validate.isTrue(
+        0 <= passed && passed <= seeds, "'passed' is %s, but the test has %s seeds", passed, seeds);
+    Validate.isTrue(
+        0 <= low && low <= high && high <= 1,
+        "'low' is %s and 'high' is %s; they must be in order and between 0 and 1",
+        low,
+        high);
+    Validate.isTrue(
+        0 <= credit && credit <= 1, "'credit' is %s; it must be between 0 and 1", credit);
     requireValidPoints(points, maxPoints);
     failures = failures.stream().sorted(BY_DESCENDING_COUNT).toList();
     long failed = failures.stream().mapToLong(FailureGroup::count).sum();
-    Validate.isTrue(failed <= seeds - passed, "%s failures of %s seeds", failed, seeds - passed);
+    Validate.isTrue(
+        failed <= seeds - passed,
+        "%s failures are listed, but only %s of the seeds failed",
+        failed,
+        seeds - passed);
   }
 
   static void requireValidPoints(double points, double maxPoints) {
     Validate.isTrue(
         0 <= points && points <= maxPoints && Double.isFinite(maxPoints),
-        "points are %s of %s",
+        "'points' is %s; it must be between 0 and %s",
         points,
         maxPoints);
   }

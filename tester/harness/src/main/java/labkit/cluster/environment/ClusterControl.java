@@ -16,7 +16,11 @@ public final class ClusterControl {
     private static final long serialVersionUID = 1;
 
     private LostError() {
-      super("targeted fault injection has taken over this test", null, false, false);
+      super(
+          "the test was stopped early, so that a fault could be injected where an invariant broke",
+          null,
+          false,
+          false);
     }
   }
 
