@@ -1,7 +1,7 @@
 # The benchmarks behind the figures in docs/performance.md. Their code is in tester/bench.
 
 BENCHMARKS := start-bench kit-bench sim-bench races-bench events-bench page-bench play-bench process-bench \
-  checker-bench words-bench
+  checker-bench words-bench parallel-bench
 .PHONY: bench bench-classes $(BENCHMARKS)
 bench: $(BENCHMARKS)
 $(BENCHMARKS): bench-classes
@@ -60,6 +60,16 @@ process-bench:
 	@$(foreach part,$(filter-out tests,$(PART)),$(call IN_LAB,kvraft1) kvraft.ProcessBenchmark $(part) &&) true
 	@$(if $(filter tests,$(PART)),for process in 0 1; do echo "PROCESS=$$process" && \
 	  $(AGAIN) $(REAL_TIME) PROCESS=$$process RUN='-v -run "$(IN_TURN)"' kvraft1 | grep -e Passed -e ok; done)
+
+# Real-time labs one test at a time, and then with J (default 8). RUN selects a subset.
+parallel-bench:
+	@mkdir -p target/$@ && sh lab record-caches
+	@echo '| labs | s, one at a time | s, J=$(or $(J),8) | ratio |' && echo '| --- | ---: | ---: | ---: |'
+	@for labs in raft1 'rsm1 kvraft1'; do seconds=; for j in 1 $(or $(J),8); do \
+	  log=target/$@/$${labs%% *}-$$j.log start=$$(date +%s); \
+	  $(AGAIN) $(REAL_TIME) J=$$j $$labs >$$log 2>&1 || { echo "$$labs failed; see $$log"; exit 1; }; \
+	  seconds="$$seconds $$(($$(date +%s) - start))"; done; \
+	  echo $$seconds | awk -v labs="$$labs" '{ printf "| %s | %d | %d | %.2f |\n", labs, $$1, $$2, $$2 / $$1 }'; done
 
 checker-bench:
 	@$(BENCH) -Xmx8g labkit.checker.CheckerBench 1000 10000 100000 1000000

@@ -9,6 +9,7 @@ import labkit.GoldenFile;
 import labkit.events.WorkDone;
 import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
+import labkit.runner.execution.TestMethod;
 import labkit.runner.workers.TaskResult;
 import org.apache.commons.lang3.ArrayUtils;
 import org.apache.commons.lang3.StringUtils;
@@ -105,10 +106,10 @@ class TestProgressTest {
     progress = progress("-json");
     Flags flags = progress.flags;
     List<String> command = List.of("sh", "-c", "echo no process");
-    RunList runs = new RunList(List.of(new RunList.Part("TestA", new SeedRange(1, 2))), 1);
+    List<TestMethod> tests = List.of(new TestMethod("raft", "TestA", null));
 
-    new WorkerPool(flags, command, runs, progress)
-        .runAll(new WorkerSlot(flags, command, flags.setup(), progress));
+    new WorkerPool(flags, command, progress)
+        .runAll(new Suite(flags.testClass, tests, tests, List.of()));
     progress.runEnded();
 
     assertThat(printed()).containsPattern("panic: .*: no process");

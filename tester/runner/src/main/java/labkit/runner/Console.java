@@ -99,6 +99,15 @@ final class Console {
   /** Prints the overall result; any test that is still running has ended. */
   synchronized void ended(Result result, double elapsedSeconds) {
     line(result.name());
+    summarize(result, elapsedSeconds);
+  }
+
+  /** Ends a list of tests. None has run, so there is no PASS. */
+  synchronized void listed(double elapsedSeconds) {
+    summarize(Result.PASS, elapsedSeconds);
+  }
+
+  private void summarize(Result result, double elapsedSeconds) {
     line(String.format(Locale.ROOT, "%s\t%s\t%.3fs", result.summary, packageName, elapsedSeconds));
     test = null;
     event(result.name().toLowerCase(Locale.ROOT), elapsedSeconds, null);

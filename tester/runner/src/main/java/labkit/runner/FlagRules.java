@@ -105,7 +105,9 @@ record FlagRules(Flags flags) {
     boolean isReal = !flags.sim;
     refuseIf(flags.count < 1, "-count must be at least 1, not " + flags.count);
     refuseIf(flags.timeout.isNegative(), "-timeout must not be negative");
-    refuseIf(flags.jobs < 1, "-j must be at least 1, not " + flags.jobs);
+    refuseIf(
+        flags.jobs != null && flags.jobs < 1,
+        (flags.parallel == null ? "-j" : "-parallel") + " must be at least 1, not " + flags.jobs);
     String here = Path.of("").toAbsolutePath().toString();
     refuseIf(
         flags.sim && here.contains(File.pathSeparator),

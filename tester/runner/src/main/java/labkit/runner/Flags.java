@@ -6,6 +6,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.concurrent.ThreadLocalRandom;
@@ -56,11 +57,17 @@ public final class Flags {
   // Small, so that it is easy to type again.
   private static final int LARGEST_DRAWN_SEED = 999_999;
 
+  private static final int TESTS_PER_CORE = 4;
+
   @Option(names = "-run", paramLabel = "REGEX")
   TestSelection run = new TestSelection("");
 
   @Option(names = "-skip", paramLabel = "REGEX")
   TestSelection skip = new TestSelection("(?!)");
+
+  /** Lists the matching tests instead of running them. */
+  @Option(names = "-list", paramLabel = "REGEX")
+  @Nullable TestSelection list;
 
   @Option(names = "-count", paramLabel = "N")
   int count = 1;
@@ -93,9 +100,13 @@ public final class Flags {
   @Option(names = "-seeds", paramLabel = "A-B", descriptionKey = "SEEDS")
   @Nullable SeedRange seeds;
 
-  /** How many seeds are run at once. */
+  /** How many seeds or real-time tests run at once; null: a seed per core, or a single test. */
   @Option(names = "-j", paramLabel = "N", descriptionKey = "J")
-  int jobs = Runtime.getRuntime().availableProcessors();
+  @Nullable Integer jobs;
+
+  /** Go's name for {@link #jobs}. */
+  @Option(names = "-parallel", paramLabel = "N")
+  @Nullable Integer parallel;
 
   /** Data races fail a test. */
   @Option(names = "-race", arity = "0..1", fallbackValue = "true", descriptionKey = "RACE")
@@ -280,6 +291,7 @@ public final class Flags {
       flags.readScripts(flags.scriptFile, isSeedGiven);
     }
     flags.sim |= flags.isSweep();
+    flags.jobs = flags.parallel == null ? flags.jobs : flags.parallel;
     new FlagRules(flags).check();
     if (flags.isSweep()) {
       new FlagRules(flags).checkSweep(isSeedGiven);
@@ -356,8 +368,11 @@ public final class Flags {
   }
 
   List<String> workerCommand() {
-    return isSweep()
-        ? WorkerCommand.ofSweep(races(), classPath)
+    if (isSweep()) {
+      return WorkerCommand.ofSweep(races(), classPath);
+    }
+    return isParallel()
+        ? WorkerCommand.parallel(setup(), classPath)
         : WorkerCommand.single(setup(), classPath, workerOptions);
   }
 
@@ -402,8 +417,37 @@ public final class Flags {
     return stale ? Races.SHOWN : Races.LOOKED_FOR;
   }
 
+  /** Whether real-time tests run concurrently. */
+  boolean isParallel() {
+    return wantsParallel() && whyNotParallel().isEmpty();
+  }
+
+  private boolean wantsParallel() {
+    return !sim && !realTimeOnly && jobs != null && jobs > 1;
+  }
+
+  /** The note for a command that has J, but also something that only one test at a time can use. */
+  Optional<String> whyNotParallel() {
+    boolean isDebugged = debugPort != 0 || !workerOptions.isEmpty();
+    return wantsParallel() && (isDebugged || visFile != null)
+        ? Optional.of(
+            "note: running one test at a time, because of " + (isDebugged ? "DEBUG" : "VIS_FILE"))
+        : Optional.empty();
+  }
+
+  /** How many real-time tests the cores sustain at once, if the tests mostly sleep. */
+  int capacity() {
+    int cores = Runtime.getRuntime().availableProcessors();
+    return processes == Which.NONE ? TESTS_PER_CORE * cores : cores;
+  }
+
+  /** The most workers that may run at once. */
   int workers() {
-    return isSweep() ? Math.min(jobs, WorkerCommand.mostAtOnce()) : 1;
+    int wanted = jobs == null ? Runtime.getRuntime().availableProcessors() : jobs;
+    if (isParallel()) {
+      return Math.min(Math.min(wanted, capacity()), WorkerCommand.maxParallelTests(processes));
+    }
+    return isSweep() ? Math.min(wanted, WorkerCommand.maxSweepWorkers()) : 1;
   }
 
   private static @Nullable String value(Map<String, String> variables, String name) {

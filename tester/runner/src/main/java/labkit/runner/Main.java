@@ -4,8 +4,8 @@ import java.io.FileDescriptor;
 import java.io.FileOutputStream;
 import java.util.List;
 import java.util.Locale;
+import labkit.runner.execution.TestMethod;
 import labkit.runner.workers.Worker;
-import labkit.runner.workers.WorkerCommand;
 import labkit.simulator.Simulation;
 
 /**
@@ -66,10 +66,12 @@ public final class Main {
             flags.json ? Console.Format.JSON : Console.Format.TEXT);
     Reporter reporter =
         flags.isSweep() ? new SweepReport(flags, console) : new TestProgress(flags, console);
-    List<String> command = flags.workerCommand();
-    WorkerSlot first = new WorkerSlot(flags, command, flags.setup(), reporter);
-    RunEnd end =
-        new RunEnd(reporter, flags.isSweep() ? (_, _) -> false : first::stop, steps::atEnd);
+    TestPool pool =
+        reporter instanceof TestProgress progress && flags.isParallel()
+            ? new ParallelPool(flags, progress)
+            : new WorkerPool(flags, flags.workerCommand(), reporter);
+    WorkerSlot first = pool.first();
+    RunEnd end = new RunEnd(reporter, pool, steps::atEnd);
     if (flags.sim && !flags.isSweep() && Simulation.isAvailable()) {
       // An editor has started this process for debugging, with the flags of a simulation.
       end.watch();
@@ -80,18 +82,14 @@ public final class Main {
       end.watch();
     }
     Suite suite = Suite.of(flags, first.ready().tests());
-    RunList runs = RunList.of(flags, suite);
+    if (flags.list != null) {
+      reporter.list(suite.asked().stream().map(TestMethod::name).filter(flags.list::match).toList());
+      Runtime.getRuntime().halt(0);
+    }
     reporter.runStarted(suite);
+    flags.whyNotParallel().ifPresent(reporter::line);
     end.limit(flags.timeout);
-    if (flags.isSweep() && runs.isLong(flags.workers())) {
-      first.end();
-      command = WorkerCommand.forLong(command);
-      first = new WorkerSlot(flags, command, flags.setup(), reporter);
-    }
-    new WorkerPool(flags, command, runs, reporter).runAll(first);
-    if (!flags.isSweep() && !flags.workerOptions.isEmpty()) {
-      first.end(); // its JVM may have to write a file when it ends
-    }
+    pool.runAll(suite);
     end.normal();
   }
 }

@@ -1,5 +1,6 @@
 package labkit.runner;
 
+import java.util.List;
 import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
 import labkit.runner.workers.TaskResult;
@@ -14,7 +15,7 @@ abstract sealed class Reporter implements Worker.Listener permits TestProgress, 
   final Flags flags;
   final Console console;
   final SuggestedCommands commands;
-  final SweepProgress progressLine;
+  final ProgressLine progressLine;
 
   // Guarded by this.
   long startNanos = System.nanoTime();
@@ -28,7 +29,7 @@ abstract sealed class Reporter implements Worker.Listener permits TestProgress, 
     this.flags = flags;
     this.console = console;
     this.commands = new SuggestedCommands(flags);
-    this.progressLine = SweepProgress.onErrorOutput(flags.terminal);
+    this.progressLine = ProgressLine.onErrorOutput(flags.terminal);
   }
 
   /** The tests begin. If there are none, the command has failed. */
@@ -40,6 +41,13 @@ abstract sealed class Reporter implements Worker.Listener permits TestProgress, 
       failed = true;
       line(suite.nothingToRun(flags));
     }
+  }
+
+  /** Prints the names of these tests instead of running them, as {@code go test -list} does. */
+  final synchronized void list(List<String> tests) {
+    console.started();
+    tests.forEach(console::line);
+    console.listed(secondsSince(startNanos));
   }
 
   abstract void started(Run run);
@@ -71,12 +79,13 @@ abstract sealed class Reporter implements Worker.Listener permits TestProgress, 
 
   /** Prints the overall result. If nothing applied, nothing has passed and nothing is wrong. */
   final synchronized void printResult(double seconds) {
+    progressLine.clear();
     console.ended(
         failed ? Console.Result.FAIL : hasPassed ? Console.Result.PASS : Console.Result.SKIP,
         seconds);
   }
 
-  void line(String line) {
+  synchronized void line(String line) {
     progressLine.clear();
     console.line(line);
   }

@@ -25,6 +25,10 @@ final class TestProgress extends Reporter {
   private static final int REMEMBERED_LINES = 1000;
 
   static final String REPLAY = "    replay: ";
+  private static final String HUNT = "    hunt: ";
+  private static final String OVERLOADED =
+      "    note: the machine was overloaded, which can make correct code fail this check; replay"
+          + " the test on its own, or use a smaller J";
   private static final String SLOW =
       "    note: the test was slowed by high CPU load, which simulations do not"
           + " model; press Ctrl-C during a replay to see where your code spends its time";
@@ -52,9 +56,15 @@ final class TestProgress extends Reporter {
   }
 
   @Override
-  synchronized void started(Run run) {
+  void started(Run run) {
+    started(run, System.nanoTime());
+  }
+
+  /** Begins the report of a run that started earlier. */
+  synchronized void started(Run run, long sinceNanos) {
+    progressLine.clear();
     running = run;
-    runningSinceNanos = System.nanoTime();
+    runningSinceNanos = sinceNanos;
     remembered.clear();
     console.testStarted(run.test());
     if (flags.verbose) {
@@ -87,6 +97,13 @@ final class TestProgress extends Reporter {
     }
   }
 
+  /** Shows how far parallel tests are, on a terminal only. */
+  synchronized void showProgress(String text) {
+    if (flags.terminal && !flags.json) {
+      progressLine.show(text);
+    }
+  }
+
   /** What is done with a test that has begun some seconds ago. */
   static String goesOn(String test, String doing, double seconds) {
     return String.format(
@@ -98,14 +115,31 @@ final class TestProgress extends Reporter {
   }
 
   @Override
-  synchronized void ended(Run run, TaskResult result) {
-    if (xml != null) {
-      xml.ended(run.test(), result);
-    }
-    print(run, result);
+  void ended(Run run, TaskResult result) {
+    ended(run, result, false);
   }
 
-  private void print(Run ended, TaskResult result) {
+  /** An inconclusive failure still fails the command, but is not blamed on the solution. */
+  synchronized void ended(Run run, TaskResult result, boolean isInconclusive) {
+    if (xml != null) {
+      xml.ended(run.test(), isInconclusive ? withOverloadNote(result) : result);
+    }
+    print(run, result, isInconclusive);
+  }
+
+  private static TaskResult withOverloadNote(TaskResult result) {
+    Failure failure = result.theFailure();
+    return result.failedWith(failure.with(overloadLines(failure)));
+  }
+
+  /** Leaves out the monitors' suspicions, which a starved but correct server raises, too. */
+  private static List<String> overloadLines(Failure failure) {
+    List<String> lines = new ArrayList<>(ShownFailures.reason(failure.kind(), failure.lines()));
+    lines.add(OVERLOADED);
+    return lines;
+  }
+
+  private void print(Run ended, TaskResult result, boolean isInconclusive) {
     progressLine.clear();
     boolean isWhole = result.kind() != TaskResult.Kind.ENDED;
     double seconds = isWhole ? result.time().toNanos() / 1e9 : secondsSince(runningSinceNanos);
@@ -132,7 +166,8 @@ final class TestProgress extends Reporter {
           case FAILED, ENDED -> {
             failed = true;
             remembered.forEach(console::line);
-            failureLines(ended, result).forEach(console::line);
+            (isInconclusive ? inconclusiveLines(ended, result) : failureLines(ended, result))
+                .forEach(console::line);
             yield "FAIL";
           }
         };
@@ -158,7 +193,7 @@ final class TestProgress extends Reporter {
     if (running == null) {
       failedOutsideTests(why);
     } else {
-      print(running, TaskResult.ended(0, why));
+      print(running, TaskResult.ended(0, why), false);
     }
   }
 
@@ -172,6 +207,16 @@ final class TestProgress extends Reporter {
       shown.note().forEach(console::line);
     }
     printResult(flags.sim ? simulatedSeconds : secondsSince(startNanos));
+  }
+
+  private List<String> inconclusiveLines(Run ended, TaskResult result) {
+    List<String> lines = overloadLines(result.theFailure());
+    lines.add(REPLAY + replay(ended, null));
+    if (!result.details().isSlow()) {
+      lines.add(HUNT + commands.hunt(ended.test()));
+    }
+    lines.addAll(result.details().files());
+    return lines;
   }
 
   /** Other programs get all lines of all failures. */
@@ -211,7 +256,7 @@ final class TestProgress extends Reporter {
     if (result.details().isSlow()) {
       return List.of(replay, SLOW);
     }
-    String hunt = "    hunt: " + commands.hunt(ended.test());
+    String hunt = HUNT + commands.hunt(ended.test());
     return result.theFailure().kind() == Failure.Kind.STANDSTILL
         ? List.of(hunt, replay)
         : List.of(replay, hunt);

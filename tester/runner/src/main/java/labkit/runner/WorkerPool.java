@@ -11,50 +11,70 @@ import labkit.runner.workers.WorkerCommand;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Lets workers do a list of runs, and passes the results to a reporter. A sweep has several
- * workers: the next test begins while the last seeds of the one before still run. Any other command
- * has one.
+ * Hands runs to workers in the order of the {@link RunList}, and reports each result as it comes. A
+ * sweep has several workers: the next test begins while the last seeds of the one before still run.
+ * Any other command has one.
  */
-final class WorkerPool {
+final class WorkerPool implements TestPool {
 
   private final Flags flags;
   private final List<String> command;
-  private final RunList runs;
   private final Reporter reporter;
+  private final WorkerSlot first;
 
   // Guarded by this.
   private final List<WorkerSlot> killedAtStop = new ArrayList<>();
   private long begun;
   private boolean isStopped;
 
-  WorkerPool(Flags flags, List<String> command, RunList runs, Reporter reporter) {
+  WorkerPool(Flags flags, List<String> command, Reporter reporter) {
     this.flags = flags;
     this.command = command;
-    this.runs = runs;
     this.reporter = reporter;
+    first = new WorkerSlot(flags, command, flags.setup(), reporter);
   }
 
-  /** Does all runs, unless one stops the others. The first slot may have its worker already. */
-  void runAll(WorkerSlot first) throws InterruptedException {
+  @Override
+  public WorkerSlot first() {
+    return first;
+  }
+
+  @Override
+  public boolean stop(Failure why, boolean wantsThreads) {
+    return !flags.isSweep() && first.stop(why, wantsThreads);
+  }
+
+  @Override
+  public void runAll(Suite suite) throws InterruptedException {
+    RunList runs = RunList.of(flags, suite);
+    boolean isLong = flags.isSweep() && runs.isLong(flags.workers());
+    if (isLong) {
+      first.end();
+    }
+    List<String> chosen = isLong ? WorkerCommand.forLong(command) : command;
     List<Thread> threads = new ArrayList<>();
     for (int i = 0; i < Math.clamp(runs.size(), 1, flags.workers()); i++) {
-      WorkerSlot slot = i == 0 ? first : new WorkerSlot(flags, command, flags.setup(), reporter);
+      WorkerSlot slot =
+          i == 0 && !isLong ? first : new WorkerSlot(flags, chosen, flags.setup(), reporter);
       if (flags.isSweep()) { // any other command's worker ends with this process
         killAtStop(slot);
       }
-      threads.add(Thread.ofPlatform().name("worker-" + i).start(() -> work(slot)));
+      threads.add(Thread.ofPlatform().name("worker-" + i).start(() -> work(slot, runs)));
     }
     for (Thread thread : threads) {
       thread.join();
     }
     stop();
+    if (!flags.isSweep() && !flags.workerOptions.isEmpty()) {
+      first.end(); // its JVM may have to write a file when it ends
+    }
   }
 
   // Any exception here stops all runs with a failure: otherwise it would look as if all had run.
-  private void work(WorkerSlot slot) {
+  private void work(WorkerSlot slot, RunList runs) {
     try {
       WorkerSlot other = flags.twice ? slotForComparison() : null;
-      for (Run run = begin(); run != null; run = begin()) {
+      for (Run run = begin(runs); run != null; run = begin(runs)) {
         TaskResult result = slot.run(run);
         if (flags.isSweep() && slot.mayHaveBeenDamaged()) {
           result = slot.run(run);
@@ -94,7 +114,7 @@ final class WorkerPool {
   }
 
   /** Begins the next run; null: there is none. */
-  private synchronized @Nullable Run begin() {
+  private synchronized @Nullable Run begin(RunList runs) {
     if (isStopped || begun == runs.size()) {
       return null;
     }

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.time.LocalDateTime;
 import java.time.format.DateTimeFormatter;
 import java.time.temporal.ChronoUnit;
+import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Locale;
@@ -47,7 +48,10 @@ final class XmlReport {
   private LocalDateTime begin;
 
   /** What would be true of each test if the run ended now. */
-  private final Map<String, TaskResult> results = new LinkedHashMap<>();
+  private Map<String, TaskResult> results = new LinkedHashMap<>();
+
+  /** By seed. When parallel tests are interrupted, the last result can be of an earlier one. */
+  private final Map<Long, Map<String, TaskResult>> repetitions = new HashMap<>();
 
   /** Each repetition has a report; that of the second goes to {@code report-2.xml}. */
   XmlReport(Path file, Suite suite, long seed) {
@@ -61,7 +65,8 @@ final class XmlReport {
   private void beginRepetition(long itsSeed) {
     seed = itsSeed;
     begin = LocalDateTime.now().truncatedTo(ChronoUnit.SECONDS);
-    suite.asked().forEach(test -> results.put(test.name(), NOT_RUN));
+    results = repetitions.computeIfAbsent(itsSeed, _ -> new LinkedHashMap<>());
+    suite.asked().forEach(test -> results.putIfAbsent(test.name(), NOT_RUN));
   }
 
   private static Path numbered(Path file, long number) {

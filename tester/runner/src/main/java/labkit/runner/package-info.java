@@ -3,7 +3,7 @@
  * tests of one class with the flags and the output of {@code go test -v}, as the course does.
  *
  * <p>Read first: {@link labkit.runner.Main}. From the {@link labkit.runner.Flags} it makes a {@link
- * labkit.runner.RunList} of tests and seeds. A {@link labkit.runner.WorkerPool} runs them, and a
+ * labkit.runner.RunList} of tests and seeds. A {@link labkit.runner.TestPool} runs them, and a
  * {@link labkit.runner.Reporter} prints the results. {@link labkit.runner.CheckHistoryCommand} is a
  * program of its own, behind {@code make check}. Called by {@code labkit.command}.
  */

@@ -116,6 +116,24 @@ class FlagsTest {
     assertThat(parse("-seeds=1-9 -j=1000000").workers()).isBetween(1, 100_000);
   }
 
+  @Test
+  void realTimeTestsRunInParallelOnlyOnRequest() {
+    assertThat(parse("-v").workers()).isEqualTo(1);
+    assertThat(parse("-parallel 1").isParallel()).isFalse();
+    assertThat(parse("-parallel 4 -sim").isParallel()).isFalse();
+    assertThat(parse("-parallel 4").isParallel()).isTrue();
+    assertThat(parse("-j 1000000").workers()).isBetween(1, parse("-v").capacity());
+  }
+
+  @Test
+  void saysWhyTestsCannotRunInParallel() {
+    Flags debugged = parse("-j 4 -debug-port 5005");
+    assertThat(debugged.isParallel()).isFalse();
+    assertThat(debugged.whyNotParallel().orElseThrow()).contains("DEBUG");
+    assertThat(parse("-j 4 -vis-file run.html").whyNotParallel().orElseThrow()).contains("VIS_FILE");
+    assertThat(parse("-vis-file run.html").whyNotParallel()).isEmpty();
+  }
+
   /** Invalid command lines, each with the flag or value that its error must name. */
   static Stream<Arguments> invalid() {
     return """

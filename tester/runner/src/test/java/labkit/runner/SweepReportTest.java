@@ -59,9 +59,9 @@ class SweepReportTest {
     begin("TestX");
     run("TestX", 1, PASSED);
     run("TestX", 2, PASSED);
-    RunList unknown = new RunList(List.of(new RunList.Part("TestZ", new SeedRange(1, 2))), 1);
-    new WorkerPool(flags, List.of(), unknown, report)
-        .runAll(new WorkerSlot(flags, List.of(), flags.setup(), report));
+    List<TestMethod> unknown = List.of(new TestMethod("", "TestZ", null));
+    new WorkerPool(flags, List.of(), report)
+        .runAll(new Suite("some.Tests", unknown, unknown, List.of()));
 
     assertThat(end()).contains("panic: java.lang.NullPointerException").contains("\nFAIL\n");
   }

@@ -7,8 +7,11 @@ import java.util.List;
 import labkit.cluster.CheckFailedError.Cause;
 import labkit.events.Event;
 import labkit.events.EventLog;
+import labkit.events.Harm;
 import labkit.events.RecordedEvent;
+import labkit.events.Violation;
 import labkit.runner.execution.Failure;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Tells whether a test in real time was too slow because processors were busy, with the code under
@@ -42,6 +45,20 @@ final class BusyProcessors {
             System.nanoTime() - startNanos,
             system.getProcessCpuTime() - startOwnNanos,
             system.getCpuLoad());
+  }
+
+  /**
+   * Whether overload could have caused this failure of a correct solution. It never excuses an
+   * exception, a deadlock, wrong data, wasted space, or a failure that a certain violation explains.
+   */
+  static boolean mayBeTiming(Failure failure, @Nullable EventLog log) {
+    boolean isCheck =
+        failure.kind() == Failure.Kind.FATAL || failure.kind() == Failure.Kind.ASSERTION;
+    return isCheck
+        && (log == null
+            || (!log.isShowing(Harm.DATA)
+                && !log.isShowing(Harm.SPACE)
+                && log.explanation().stream().noneMatch(Violation::isSure)));
   }
 
   static boolean wereBusy(long nanos, long ownNanos, double loadOfAll) {

@@ -120,7 +120,10 @@ final class TaskReport {
     List<String> files =
         setup.artifacts().write(summary(Result.FAILED, why.reason(), lines, replay), similarRun);
     boolean isSlow = setup.simulation() == null && processors.explain(why);
-    return new Details(explanation, choices, servers(lines), files, isSlow);
+    boolean mayBeTiming =
+        setup.simulation() == null
+            && BusyProcessors.mayBeTiming(why, LatestRun.log().orElse(null));
+    return new Details(explanation, choices, servers(lines), files, isSlow, mayBeTiming);
   }
 
   // ---- A task that is cut short

@@ -45,18 +45,29 @@ public record TaskResult(
    * @param summary the state of the servers and the last events, below the failure
    * @param files where the visualization is, at the end
    * @param isSlow whether it failed because processors were busy, which no simulation shows
+   * @param mayBeTiming whether a starved but correct solution could have failed in the same way
    */
   public record Details(
       List<String> explanation,
       @Nullable NeededChoices choices,
       List<String> summary,
       List<String> files,
-      boolean isSlow) {
+      boolean isSlow,
+      boolean mayBeTiming) {
 
     static final Details NONE = Details.of(List.of(), List.of());
 
     static Details of(List<String> summary, List<String> files) {
       return new Details(List.of(), null, summary, files, false);
+    }
+
+    public Details(
+        List<String> explanation,
+        @Nullable NeededChoices choices,
+        List<String> summary,
+        List<String> files,
+        boolean isSlow) {
+      this(explanation, choices, summary, files, isSlow, isSlow);
     }
 
     public Details {

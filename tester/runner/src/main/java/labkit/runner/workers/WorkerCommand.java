@@ -22,7 +22,7 @@ public final class WorkerCommand {
   /** What a JVM needs besides its heap. */
   private static final int OTHER_MB = 256;
 
-  /** The optimizing compiler would take the cores from servers that are new processes. */
+  /** The optimizing compiler would take the cores from other tests, or from new processes. */
   private static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
 
   private static final Path CACHE = Path.of("target", "run.aot");
@@ -47,6 +47,13 @@ public final class WorkerCommand {
     }
     flags.addAll(more);
     return command(flags, classPath);
+  }
+
+  /** The command of one of several workers that run tests in real time. */
+  public static List<String> parallel(WorkerSetup setup, String classPath) {
+    List<String> command = single(setup, classPath, List.of());
+    command.add(command.indexOf("-cp"), QUICK_COMPILER);
+    return command;
   }
 
   /** The command of one of several workers that simulate many seeds. */
@@ -90,9 +97,18 @@ public final class WorkerCommand {
   }
 
   /** How many workers of a sweep this computer has memory for. */
-  public static int mostAtOnce() {
+  public static int maxSweepWorkers() {
+    return fitInMemory(SWEEP_HEAP_MB);
+  }
+
+  /** How many real-time tests this computer has memory for. Servers as processes need more. */
+  public static int maxParallelTests(Which processes) {
+    return fitInMemory(processes == Which.NONE ? TEST_HEAP_MB : SWEEP_HEAP_MB);
+  }
+
+  private static int fitInMemory(int heapMb) {
     OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-    long workers = (system.getTotalMemorySize() >> 20) * 3 / 4 / (SWEEP_HEAP_MB + OTHER_MB);
+    long workers = (system.getTotalMemorySize() >> 20) * 3 / 4 / (heapMb + OTHER_MB);
     return (int) Math.clamp(workers, 1, Integer.MAX_VALUE);
   }
 

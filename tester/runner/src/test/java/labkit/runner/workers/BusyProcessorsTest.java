@@ -6,7 +6,10 @@ import java.time.Duration;
 import java.util.List;
 import labkit.cluster.CheckFailedError.Cause;
 import labkit.events.Event;
+import labkit.events.EventLog;
+import labkit.events.Harm;
 import labkit.events.RecordedEvent;
+import labkit.runner.execution.Failure;
 import org.junit.jupiter.api.Test;
 
 /** Code that computes for too long is told from code that waits, which a simulation shows. */
@@ -37,6 +40,18 @@ class BusyProcessorsTest {
   void onlyChecksOfSpeedAreAboutSpeed() {
     assertThat(BusyProcessors.isTooSlow(Cause.TOO_SLOW, List.of())).isTrue();
     assertThat(BusyProcessors.isTooSlow(Cause.OTHER, List.of())).isFalse();
+  }
+
+  @Test
+  void overloadMayExplainAMissedDeadlineButNoCrashDeadlockOrWrongData() {
+    EventLog log = new EventLog(() -> 0);
+    Failure check = Failure.of(Failure.Kind.FATAL, "a check failed");
+    assertThat(BusyProcessors.mayBeTiming(check, log)).isTrue();
+    assertThat(BusyProcessors.mayBeTiming(Failure.of(Failure.Kind.PANIC, ""), log)).isFalse();
+    assertThat(BusyProcessors.mayBeTiming(Failure.of(Failure.Kind.STANDSTILL, ""), log)).isFalse();
+
+    log.shows(Harm.DATA);
+    assertThat(BusyProcessors.mayBeTiming(check, log)).isFalse();
   }
 
   private static RecordedEvent at(long seconds, Event event) {

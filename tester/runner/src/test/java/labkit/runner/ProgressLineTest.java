@@ -8,7 +8,7 @@ import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
 /** How far a sweep is, told where no line can be rewritten. */
-class SweepProgressTest {
+class ProgressLineTest {
 
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
@@ -25,7 +25,7 @@ class SweepProgressTest {
   }
 
   private void show(Duration between) {
-    SweepProgress line = new SweepProgress(err, false, between);
+    ProgressLine line = new ProgressLine(err, false, between);
     line.show("1 of 9");
     line.clear();
     line.show("2 of 9");

@@ -9,11 +9,10 @@ import java.time.Duration;
 import org.apache.commons.lang3.StringUtils;
 
 /**
- * Shows the progress of a sweep on the error output. On a terminal it rewrites one line; elsewhere
- * it prints a line now and then, if nothing else has been printed meanwhile. Guarded by its {@link
- * SweepReport}.
+ * Shows progress on the error output. On a terminal it rewrites one line; elsewhere it prints a
+ * line now and then, if nothing else has been printed meanwhile. Guarded by its {@link Reporter}.
  */
-final class SweepProgress {
+final class ProgressLine {
 
   private static final Duration ON_A_TERMINAL = Duration.ofMillis(100);
   private static final Duration ELSEWHERE = Duration.ofSeconds(30);
@@ -25,18 +24,18 @@ final class SweepProgress {
   private long lastNanos = System.nanoTime();
 
   /** Rewrites one line or prints several, with at least this time between them. */
-  SweepProgress(OutputStream err, boolean isRewritten, Duration between) {
+  ProgressLine(OutputStream err, boolean isRewritten, Duration between) {
     this.err = err;
     this.isRewritten = isRewritten;
     this.between = between;
   }
 
-  static SweepProgress onErrorOutput(boolean isTerminal) {
+  static ProgressLine onErrorOutput(boolean isTerminal) {
     boolean isRewritten =
         isTerminal
             && !"dumb".equals(System.getenv("TERM"))
             && StringUtils.isEmpty(System.getenv("CI"));
-    return new SweepProgress(
+    return new ProgressLine(
         new FileOutputStream(FileDescriptor.err),
         isRewritten,
         isRewritten ? ON_A_TERMINAL : ELSEWHERE);
@@ -70,7 +69,7 @@ final class SweepProgress {
     try {
       err.write(text.getBytes(StandardCharsets.UTF_8));
     } catch (IOException _) {
-      // It is lost, and the sweep goes on.
+      // It is lost, and the run goes on.
     }
   }
 }

@@ -1,0 +1,85 @@
+package labkit.runner;
+
+import java.util.ArrayList;
+import java.util.List;
+import java.util.NavigableMap;
+import java.util.TreeMap;
+import labkit.runner.RunList.Run;
+import labkit.runner.workers.TaskResult;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Holds back the output of concurrent tests, and reports each test whole once all tests before it
+ * in the {@link RunList} have been reported. Not thread-safe.
+ */
+final class OrderedOutput {
+
+  /** A run that has started, and the lines that it has printed so far. */
+  static final class Pending {
+
+    final Run run;
+    final long startNanos = System.nanoTime();
+    private final long index;
+    private final List<String> lines = new ArrayList<>();
+
+    Pending(long index, Run run) {
+      this.index = index;
+      this.run = run;
+    }
+  }
+
+  private record Finished(Pending pending, TaskResult result, boolean isInconclusive) {}
+
+  private final TestProgress reporter;
+  private final NavigableMap<Long, Finished> finished = new TreeMap<>();
+  private long nextIndex;
+  private @Nullable Pending live;
+
+  OrderedOutput(TestProgress reporter) {
+    this.reporter = reporter;
+  }
+
+  void printed(Pending pending, String line) {
+    if (pending == live) {
+      reporter.printed(line);
+    } else {
+      pending.lines.add(line);
+    }
+  }
+
+  /** A run has ended. A failure is inconclusive if an overloaded machine may have caused it. */
+  void ended(Pending pending, TaskResult result, boolean isInconclusive) {
+    finished.put(pending.index, new Finished(pending, result, isInconclusive));
+    while (finished.containsKey(nextIndex)) {
+      print(finished.remove(nextIndex++));
+    }
+    if (pending == live) {
+      printFinished();
+    }
+  }
+
+  /** Reports all finished runs now, because the runs before them will never finish. */
+  void printFinished() {
+    while (!finished.isEmpty()) {
+      print(finished.pollFirstEntry().getValue());
+    }
+  }
+
+  /** Stops holding back the lines of this run, which must be the last one to be reported. */
+  void printLive(Pending pending) {
+    printStart(pending);
+    live = pending;
+  }
+
+  private void print(Finished done) {
+    printStart(done.pending);
+    reporter.ended(done.pending.run, done.result, done.isInconclusive);
+  }
+
+  private void printStart(Pending pending) {
+    if (pending != live) {
+      reporter.started(pending.run, pending.startNanos);
+      pending.lines.forEach(reporter::printed);
+    }
+  }
+}

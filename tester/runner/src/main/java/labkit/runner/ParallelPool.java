@@ -1,0 +1,212 @@
+package labkit.runner;
+
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Deque;
+import java.util.List;
+import java.util.Locale;
+import java.util.concurrent.TimeUnit;
+import labkit.runner.OrderedOutput.Pending;
+import labkit.runner.execution.Failure;
+import labkit.runner.execution.FailureText;
+import labkit.runner.workers.TaskResult;
+import labkit.runner.workers.Worker;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Runs real-time tests concurrently, for {@code J=N}. Each running test has a worker process to
+ * itself. Tests start in {@link StartOrder}, as fast as {@link MachineLoad} admits them, and are
+ * printed by {@link OrderedOutput}.
+ */
+final class ParallelPool implements TestPool {
+
+  private static final Duration TICK = Duration.ofMillis(200);
+
+  private final Flags flags;
+  private final TestProgress reporter;
+  private final List<String> command;
+  private final WorkerSlot first;
+
+  // Guarded by this, which is locked before the reporter.
+  private final OrderedOutput output;
+  private final MachineLoad load;
+  private final TestTimes times;
+  private final Deque<Lane> idle = new ArrayDeque<>();
+
+  /** In the order in which their tests started. */
+  private final List<Lane> busy = new ArrayList<>();
+
+  private boolean isStopped;
+  private long finished;
+  private long failures;
+
+  ParallelPool(Flags flags, TestProgress reporter) {
+    this.flags = flags;
+    this.reporter = reporter;
+    command = flags.workerCommand();
+    output = new OrderedOutput(reporter);
+    load = new MachineLoad(flags.workers(), flags.capacity());
+    times = TestTimes.read(TestTimes.MEASURED, flags.packageName());
+    idle.add(new Lane());
+    first = idle.getFirst().slot;
+  }
+
+  @Override
+  public WorkerSlot first() {
+    return first;
+  }
+
+  @Override
+  public synchronized void runAll(Suite suite) throws InterruptedException {
+    RunList runs = RunList.of(flags, suite);
+    StartOrder order = new StartOrder(runs, suite.asked(), times);
+    MachineLoad.Meter meter = new MachineLoad.Meter();
+    long startNanos = System.nanoTime();
+    long sampledNanos = startNanos;
+    while (!busy.isEmpty() || (!isStopped && order.hasNext())) {
+      while (!isStopped && order.hasNext() && tryAdmit(order.peek())) {
+        start(order.next(), runs.size());
+      }
+      TimeUnit.NANOSECONDS.timedWait(this, sampledNanos + TICK.toNanos() - System.nanoTime());
+      long now = System.nanoTime();
+      if (now - sampledNanos >= TICK.toNanos()) {
+        load.add(now, meter.read(), Duration.ofNanos(now - sampledNanos).minus(TICK));
+        sampledNanos = now;
+        showProgress(runs.size(), Reporter.secondsSince(startNanos));
+      }
+    }
+    idle.forEach(lane -> lane.slot.close());
+    times.save();
+  }
+
+  private boolean tryAdmit(StartOrder.Entry next) {
+    if (next.runsAlone() || busy.stream().anyMatch(lane -> lane.runsAlone)) {
+      return busy.isEmpty();
+    }
+    return load.tryAdmit(busy.size());
+  }
+
+  private void start(StartOrder.Entry entry, long total) {
+    Lane lane = idle.isEmpty() ? new Lane() : idle.removeLast();
+    Pending pending = new Pending(entry.index(), entry.run());
+    lane.pending = pending;
+    lane.runsAlone = entry.runsAlone();
+    busy.add(lane);
+    if (total == 1) { // as in a replay; there is nothing to keep its lines apart from
+      output.printLive(pending);
+    }
+    Thread.ofPlatform().name("worker-" + entry.index()).start(() -> work(lane, pending));
+  }
+
+  // Any exception fails the command, which would otherwise look as if everything had run.
+  private void work(Lane lane, Pending pending) {
+    TaskResult result;
+    try {
+      result = lane.slot.run(pending.run);
+    } catch (Worker.NotStartedException e) {
+      result = TaskResult.ended(0, Failure.of(Failure.Kind.PANIC, String.valueOf(e.getMessage())));
+    } catch (Throwable e) {
+      result = TaskResult.ended(0, FailureText.of(e));
+    }
+    ended(lane, pending, result);
+  }
+
+  private synchronized void ended(Lane lane, Pending pending, TaskResult result) {
+    if (!busy.remove(lane)) {
+      return; // it was abandoned
+    }
+    lane.pending = null;
+    idle.add(lane);
+    finished++;
+    failures += result.isFailure() ? 1 : 0;
+    if (result.kind() == TaskResult.Kind.PASSED) {
+      times.record(pending.run.test(), result.time());
+    }
+    notifyAll();
+    try {
+      boolean isInconclusive =
+          result.details().mayBeTiming() && load.wasOverloadedSince(pending.startNanos);
+      output.ended(pending, result, isInconclusive);
+      if (reporter.isLast(result) || (flags.failfast && result.isFailure())) {
+        abandonAllBut(null);
+      }
+    } catch (RuntimeException e) { // for example, the XML report cannot be written
+      isStopped = true;
+      reporter.failedOutsideTests(FailureText.of(e));
+    }
+  }
+
+  /**
+   * Asks only the test that has run longest for a report. It is the likeliest to be stuck, and
+   * thread dumps of all tests would not fit on a screen.
+   */
+  @Override
+  public synchronized boolean stop(Failure why, boolean wantsThreads) {
+    Lane oldest = busy.isEmpty() ? null : busy.getFirst();
+    abandonAllBut(oldest);
+    if (oldest == null || oldest.pending == null) {
+      return false;
+    }
+    output.printLive(oldest.pending);
+    return oldest.slot.stop(why, wantsThreads);
+  }
+
+  /** Starts no more tests, kills those that are running, and prints all finished ones. */
+  private void abandonAllBut(@Nullable Lane kept) {
+    isStopped = true;
+    List<Lane> abandoned = busy.stream().filter(lane -> lane != kept).toList();
+    abandoned.forEach(lane -> lane.slot.close());
+    busy.removeAll(abandoned);
+    output.printFinished();
+    if (!abandoned.isEmpty()) {
+      reporter.line(
+          abandoned.size() == 1
+              ? "note: stopped 1 other running test, which has no result"
+              : "note: stopped %d other running tests, which have no result"
+                  .formatted(abandoned.size()));
+    }
+    notifyAll();
+  }
+
+  private void showProgress(long total, double seconds) {
+    if (!isStopped && total > 1) {
+      reporter.showProgress(
+          String.format(
+              Locale.ROOT,
+              "%d of %d tests done%s, %d running%s (%.0f s)",
+              finished,
+              total,
+              failures == 0 ? "" : ", " + failures + " failed",
+              busy.size(),
+              load.isHoldingBack() ? ", limited by CPU load" : "",
+              seconds));
+    }
+  }
+
+  /** A worker and the test that it is running. Guarded by the pool. */
+  private final class Lane implements Worker.Listener {
+
+    final WorkerSlot slot = new WorkerSlot(flags, command, flags.setup(), this);
+    @Nullable Pending pending;
+    boolean runsAlone;
+
+    @Override
+    public void printed(String line) {
+      synchronized (ParallelPool.this) {
+        if (pending == null) {
+          reporter.printed(line);
+        } else {
+          output.printed(pending, line);
+        }
+      }
+    }
+
+    @Override
+    public void failedOutsideTests(Failure failure) {
+      synchronized (ParallelPool.this) {
+        reporter.failedOutsideTests(failure);
+      }
+    }
+  }
+}

@@ -1,0 +1,54 @@
+package labkit.runner;
+
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.IntStream;
+import labkit.runner.RunList.Run;
+import labkit.runner.execution.TestMethod;
+
+/**
+ * The order in which parallel runs start. Repetitions follow each other, so that output keeps
+ * coming. Each begins with the tests that run alone, and continues with the longest, so that no
+ * long test is left running by itself at the end.
+ */
+final class StartOrder {
+
+  /** A run and its index in the {@link RunList}. */
+  record Entry(long index, Run run, boolean runsAlone) {}
+
+  private final RunList runs;
+  private final List<TestMethod> tests;
+  private final List<Integer> order;
+  private long started;
+
+  /** Each repetition of {@code runs} must consist of exactly these tests. */
+  StartOrder(RunList runs, List<TestMethod> tests, TestTimes times) {
+    this.runs = runs;
+    this.tests = tests;
+    Comparator<TestMethod> priority =
+        Comparator.comparing(TestMethod::measuresSpeed)
+            .thenComparing(test -> times.expected(test.name()));
+    order =
+        IntStream.range(0, tests.size())
+            .boxed()
+            .sorted(Comparator.comparing(tests::get, priority.reversed()))
+            .toList();
+  }
+
+  boolean hasNext() {
+    return started < runs.size();
+  }
+
+  Entry peek() {
+    int position = (int) (started % tests.size());
+    int test = order.get(position);
+    long index = started - position + test;
+    return new Entry(index, runs.get(index), tests.get(test).measuresSpeed());
+  }
+
+  Entry next() {
+    Entry next = peek();
+    started++;
+    return next;
+  }
+}

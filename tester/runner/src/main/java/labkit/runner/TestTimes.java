@@ -1,0 +1,64 @@
+package labkit.runner;
+
+import java.io.IOException;
+import java.io.InputStream;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.Objects;
+import java.util.Properties;
+import labkit.AtomicFile;
+import org.apache.commons.lang3.math.NumberUtils;
+
+/**
+ * How long a lab's tests are expected to take in real time: as long as when they last passed in a
+ * parallel run, or else as long as with the reference solution. The times only decide the {@link
+ * StartOrder}, so a missing or damaged file is no error. Not thread-safe.
+ */
+final class TestTimes {
+
+  static final Path MEASURED = Path.of("target", "test-times.properties");
+
+  private final Path file;
+  private final String prefix;
+
+  /** Seconds, by package and test name. */
+  private final Properties seconds;
+
+  private TestTimes(Path file, String packageName, Properties seconds) {
+    this.file = file;
+    this.prefix = packageName + ".";
+    this.seconds = seconds;
+  }
+
+  static TestTimes read(Path file, String packageName) {
+    Properties typical = new Properties();
+    Properties measured = new Properties(typical);
+    try (InputStream resource = TestTimes.class.getResourceAsStream("long-tests.properties")) {
+      typical.load(Objects.requireNonNull(resource));
+      try (InputStream in = Files.newInputStream(file)) {
+        measured.load(in);
+      }
+    } catch (IOException | IllegalArgumentException _) {
+      measured.clear();
+    }
+    return new TestTimes(file, packageName, measured);
+  }
+
+  /** Zero for a test that is not known to be long. */
+  Duration expected(String test) {
+    return Duration.ofSeconds(NumberUtils.toLong(seconds.getProperty(prefix + test)));
+  }
+
+  void record(String test, Duration time) {
+    seconds.setProperty(prefix + test, Long.toString(time.toSeconds()));
+  }
+
+  void save() {
+    try {
+      AtomicFile.write(file, out -> seconds.store(out, "Seconds that each test last took"));
+    } catch (IOException _) {
+      // The next run starts its tests in a slightly worse order.
+    }
+  }
+}

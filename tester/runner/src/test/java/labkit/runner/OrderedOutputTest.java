@@ -1,0 +1,88 @@
+package labkit.runner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import labkit.runner.OrderedOutput.Pending;
+import labkit.runner.RunList.Run;
+import labkit.runner.execution.Failure;
+import labkit.runner.execution.TestMethod;
+import labkit.runner.workers.TaskResult;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class OrderedOutputTest {
+
+  private static final TaskResult PASSED = TaskResult.of(0, TaskResult.Kind.PASSED, null, null, 0);
+
+  private final ByteArrayOutputStream out = new ByteArrayOutputStream();
+  private final Pending a = new Pending(0, new Run("TestA", 1));
+  private final Pending b = new Pending(1, new Run("TestB", 1));
+  private TestProgress reporter = reporter("-v");
+  private OrderedOutput output = new OrderedOutput(reporter);
+
+  @Test
+  void printsEachTestWholeAndInOrder() {
+    output.printed(b, "b1");
+    output.printed(a, "a1");
+    output.printed(b, "b2");
+    output.ended(b, PASSED, false);
+    assertThat(lines()).isEmpty();
+
+    output.printed(a, "a2");
+    output.ended(a, PASSED, false);
+    assertThat(String.join("|", lines()))
+        .isEqualTo(
+            "=== RUN   TestA|a1|a2|--- PASS: TestA (0.00s)|"
+                + "=== RUN   TestB|b1|b2|--- PASS: TestB (0.00s)");
+  }
+
+  @Test
+  void anInconclusiveFailureFailsButBlamesTheMachine() {
+    Failure failure =
+        Failure.of(Failure.Kind.FATAL, "no leader")
+            .with(List.of("Fatal: no leader", "    suspicious: S1 sends no heartbeats"));
+    output.ended(a, TaskResult.of(0, TaskResult.Kind.FAILED, null, failure, 0), true);
+
+    assertThat(String.join("\n", lines()))
+        .containsSubsequence("Fatal: no leader", "note: ", "overloaded", "replay: ", "--- FAIL")
+        .doesNotContain("suspicious");
+    assertThat(reporter.failed()).isTrue();
+  }
+
+  @Test
+  void anInterruptedTestKeepsTheOtherResultsOfItsRepetition(@TempDir Path folder)
+      throws IOException {
+    reporter = reporter("-xml=" + folder.resolve("report.xml"));
+    output = new OrderedOutput(reporter);
+    List<TestMethod> tests =
+        List.of(new TestMethod("", "TestA", null), new TestMethod("", "TestB", null));
+    reporter.runStarted(Suite.of(reporter.flags, tests));
+    output.ended(b, PASSED, false);
+    output.ended(new Pending(2, new Run("TestA", 2)), PASSED, false);
+
+    output.printFinished();
+    output.printLive(a);
+    output.printed(a, "where the threads are now:");
+
+    assertThat(lines()).endsWith("=== RUN   TestA", "where the threads are now:");
+    assertThat(Files.readString(folder.resolve("report.xml")))
+        .contains("tests=\"2\" skipped=\"0\" failures=\"0\" errors=\"1\"");
+    assertThat(Files.readString(folder.resolve("report-2.xml")))
+        .contains("tests=\"2\" skipped=\"1\" failures=\"0\" errors=\"0\"");
+  }
+
+  private TestProgress reporter(String flag) {
+    return new TestProgress(
+        Flags.parse("some.Tests", "-seed=1", flag), new Console(out, "some", Console.Format.TEXT));
+  }
+
+  private List<String> lines() {
+    return out.toString(StandardCharsets.UTF_8).lines().toList();
+  }
+}

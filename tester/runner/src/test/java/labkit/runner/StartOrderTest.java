@@ -1,0 +1,78 @@
+package labkit.runner;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import labkit.runner.execution.TestMethod;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+class StartOrderTest {
+
+  private static final List<TestMethod> TESTS =
+      List.of(
+          new TestMethod("raft", "TestA", null),
+          new TestMethod("raft", "TestB", null),
+          new TestMethod("raft", "TestFigure83C", null),
+          new TestMethod("raft", "TestSpeed", null, true));
+
+  @TempDir private Path folder;
+
+  @Test
+  void eachRepetitionStartsWithSpeedTestsAndThenTheLongest() {
+    assertThat(order("-count=2"))
+        .containsExactly(
+            "3 TestSpeed 7 alone",
+            "2 TestFigure83C 7",
+            "0 TestA 7",
+            "1 TestB 7",
+            "7 TestSpeed 8 alone",
+            "6 TestFigure83C 8",
+            "4 TestA 8",
+            "5 TestB 8");
+  }
+
+  @Test
+  void measuredTimesOverrideTheTypicalOnes() {
+    TestTimes times = times();
+    times.record("TestB", Duration.ofSeconds(9));
+    times.record("TestFigure83C", Duration.ofSeconds(3));
+    times.save();
+
+    assertThat(order("-skip=Speed")).containsExactly("1 TestB 7", "2 TestFigure83C 7", "0 TestA 7");
+  }
+
+  @Test
+  void ignoresADamagedFileOfTimes() throws IOException {
+    Files.writeString(folder.resolve("times"), "raft.TestB=99\nraft.TestA=\\uZZ");
+
+    assertThat(order("-skip=Speed")).containsExactly("2 TestFigure83C 7", "0 TestA 7", "1 TestB 7");
+  }
+
+  private TestTimes times() {
+    return TestTimes.read(folder.resolve("times"), "raft");
+  }
+
+  private List<String> order(String flag) {
+    Flags flags = Flags.parse("raft.RaftTest", "-seed=7", flag);
+    Suite suite = Suite.of(flags, TESTS);
+    StartOrder order = new StartOrder(RunList.of(flags, suite), suite.asked(), times());
+    List<String> entries = new ArrayList<>();
+    while (order.hasNext()) {
+      StartOrder.Entry next = order.next();
+      entries.add(
+          "%d %s %d%s"
+              .formatted(
+                  next.index(),
+                  next.run().test(),
+                  next.run().seed(),
+                  next.runsAlone() ? " alone" : ""));
+    }
+    return entries;
+  }
+}
