@@ -29,8 +29,8 @@ kit-bench:
 
 # The simulator, as in a short sweep and as in a long one.
 sim-bench:
-	@$(call IN_EACH_LAB,SimulationBenchmark)
-	@$(call IN_EACH_LAB,SimulationBenchmark,-XX:TieredStopAtLevel=4 -Dbench.long=true)
+	@jit=$$($(BENCH) bench.JitOptions LIGHT) && $(call IN_EACH_LAB,SimulationBenchmark,$$jit)
+	@jit=$$($(BENCH) bench.JitOptions FULL) && $(call IN_EACH_LAB,SimulationBenchmark,$$jit -Dbench.long=true)
 
 # The cost of race detection, for each lab or for one: make RACES_IN=raft1 races-bench.
 RACES_IN ?= $(COURSE) torture4 torture

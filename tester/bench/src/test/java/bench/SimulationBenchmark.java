@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
  */
 public final class SimulationBenchmark {
 
-  /** Whether to measure as late in a long sweep, whose JVM also has the optimizing compiler. */
+  /** Whether to measure as late in a long sweep, whose JVM optimizes fully. */
   private static final boolean IS_LONG = Boolean.getBoolean("bench.long");
 
   private static final int WARM_UP_SEEDS = IS_LONG ? 25 : 3;

@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
 import labkit.Lab;
+import labkit.runner.workers.Jit;
 import labkit.runner.workers.ReplayLine;
 import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.WorkerCommand;
@@ -63,7 +64,7 @@ public record LabSweep(EditedSolution solution, int runs, List<Failed> failed, D
       Lab lab = LabRun.lab(target);
       try (TestProcess process =
           new TestProcess(
-              lastSeed >= MANY_SEEDS ? WorkerCommand.forLong(command) : command,
+              lastSeed >= MANY_SEEDS ? WorkerCommand.with(Jit.LIGHT, command) : command,
               lab.testClass(),
               TestProcess.simulation(Races.IGNORED, "", Search.NONE))) {
         for (String test : process.tests().stream().filter(tests).toList()) {

@@ -10,9 +10,6 @@ import labkit.runner.execution.TestMethod;
  */
 record RunList(List<Part> parts, int repetitions) {
 
-  /** For each worker. From here on the optimizing compiler pays; see docs/performance.md. */
-  private static final int RUNS_OF_A_LONG_SWEEP = 1000;
-
   record Part(String test, SeedRange seeds) {}
 
   record Run(String test, long seed) {}
@@ -60,10 +57,5 @@ record RunList(List<Part> parts, int repetitions) {
       size += Math.min(part.seeds.count(), Long.MAX_VALUE - size);
     }
     return size;
-  }
-
-  /** Whether each of the workers has a lot to do. */
-  boolean isLong(int workers) {
-    return size() / workers >= RUNS_OF_A_LONG_SWEEP;
   }
 }

@@ -5,6 +5,7 @@ import java.util.List;
 import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.FailureText;
+import labkit.runner.workers.Jit;
 import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.Worker;
 import labkit.runner.workers.WorkerCommand;
@@ -47,15 +48,16 @@ final class WorkerPool implements TestPool {
   @Override
   public void runAll(Suite suite) throws InterruptedException {
     RunList runs = RunList.of(flags, suite);
-    boolean isLong = flags.isSweep() && runs.isLong(flags.workers());
-    if (isLong) {
-      first.end();
+    Jit jit = flags.isSweep() ? Jit.forRuns(runs.size() / flags.workers()) : Jit.QUICK;
+    boolean isFirstReused = jit == Jit.QUICK; // it started before the number of runs was known
+    if (!isFirstReused) {
+      first.close();
     }
-    List<String> chosen = isLong ? WorkerCommand.forLong(command) : command;
+    List<String> chosen = WorkerCommand.with(jit, command);
     List<Thread> threads = new ArrayList<>();
     for (int i = 0; i < Math.clamp(runs.size(), 1, flags.workers()); i++) {
       WorkerSlot slot =
-          i == 0 && !isLong ? first : new WorkerSlot(flags, chosen, flags.setup(), reporter);
+          i == 0 && isFirstReused ? first : new WorkerSlot(flags, chosen, flags.setup(), reporter);
       if (flags.isSweep()) { // any other command's worker ends with this process
         killAtStop(slot);
       }

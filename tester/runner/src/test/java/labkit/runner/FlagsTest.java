@@ -9,6 +9,7 @@ import java.util.List;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.GoldenFile;
+import labkit.runner.workers.Jit;
 import labkit.runner.workers.WorkerCommand;
 import labkit.runner.workers.WorkerSetup.Monitors;
 import labkit.runner.workers.WorkerSetup.Races;
@@ -25,18 +26,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FlagsTest {
 
   @Test
-  void givesWorkersWithAThousandRunsTheCompilerThatPaysThen() {
-    assertThat(order(999).isLong(2)).isFalse();
-    assertThat(order(1000).isLong(2)).isTrue();
+  void workersWithMoreRunsInvestMoreInCompiling() {
+    assertThat(Stream.of(1, 199, 200, 1_000_000).map(Jit::forRuns))
+        .containsExactly(Jit.QUICK, Jit.QUICK, Jit.LIGHT, Jit.FULL);
 
-    assertThat(WorkerCommand.forLong(WorkerCommand.ofSweep(Races.IGNORED, "a.jar")))
+    assertThat(WorkerCommand.with(Jit.LIGHT, WorkerCommand.ofSweep(Races.IGNORED, "a.jar")))
         .containsSubsequence("@build/sim.args", "-XX:TieredStopAtLevel=4", "-cp");
-  }
-
-  private static RunList order(long lastSeed) {
-    SeedRange seeds = new SeedRange(1, lastSeed);
-    return new RunList(
-        List.of(new RunList.Part("TestA", seeds), new RunList.Part("TestB", seeds)), 1);
   }
 
   @ParameterizedTest

@@ -75,14 +75,11 @@ public final class WorkerCommand {
     return command(List.of(QUICK_COMPILER, "-Xmx" + TEST_HEAP_MB + "m", nodes), classPath);
   }
 
-  /**
-   * The same command for a worker that has a lot to do: the optimizing compiler costs seconds at
-   * the beginning, and makes up for them after some seeds of a lab.
-   */
-  public static List<String> forLong(List<String> command) {
-    List<String> longer = new ArrayList<>(command);
-    longer.add(command.indexOf("-cp"), "-XX:TieredStopAtLevel=4");
-    return longer;
+  /** The command of a simulating worker, with another setting of the JIT compiler. */
+  public static List<String> with(Jit jit, List<String> command) {
+    List<String> tuned = new ArrayList<>(command);
+    tuned.addAll(Math.max(0, command.indexOf("-cp")), jit.options());
+    return tuned;
   }
 
   private static List<String> flagsOf(Races races) {

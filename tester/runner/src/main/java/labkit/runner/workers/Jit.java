@@ -1,0 +1,62 @@
+package labkit.runner.workers;
+
+import java.util.List;
+import java.util.stream.Stream;
+
+/**
+ * How much CPU time a simulating JVM invests in compiling itself. Better code only pays off if
+ * there are enough runs left to use it; docs/performance.md has the figures.
+ */
+public enum Jit {
+
+  /** Only the quick compiler (C1), which is the default in build/sim.args. */
+  QUICK(0),
+
+  /**
+   * The optimizing compiler (C2) with little inlining and few loop optimizations. Simulation has no
+   * hot loops, so this yields most of C2's speed for a fraction of its compile time.
+   */
+  LIGHT(
+      200,
+      "-XX:FreqInlineSize=60",
+      "-XX:MaxInlineLevel=6",
+      "-XX:InlineSmallCode=600",
+      "-XX:-DoEscapeAnalysis",
+      "-XX:LoopOptsCount=5",
+      "-XX:LoopUnrollLimit=0",
+      "-XX:-UseSuperWord"),
+
+  /** C2 with the JVM's defaults. */
+  FULL(4000);
+
+  /**
+   * Enables C2 without changing how a failure is reported. By default, C2 drops the stack traces of
+   * frequent exceptions, and compiles loops that the watchdog cannot interrupt.
+   */
+  private static final List<String> C2 =
+      List.of(
+          "-XX:TieredStopAtLevel=4",
+          "-XX:-OmitStackTraceInFastThrow",
+          "-XX:+UseCountedLoopSafepoints",
+          "-XX:LoopStripMiningIter=1000");
+
+  private final long minRuns;
+
+  @SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
+  private final List<String> tuning;
+
+  Jit(long minRuns, String... tuning) {
+    this.minRuns = minRuns;
+    this.tuning = List.of(tuning);
+  }
+
+  /** The setting with which one worker finishes this many runs soonest. */
+  public static Jit forRuns(long runs) {
+    return runs >= FULL.minRuns ? FULL : runs >= LIGHT.minRuns ? LIGHT : QUICK;
+  }
+
+  /** The JVM options, which must follow build/sim.args. */
+  public List<String> options() {
+    return this == QUICK ? List.of() : Stream.concat(C2.stream(), tuning.stream()).toList();
+  }
+}
