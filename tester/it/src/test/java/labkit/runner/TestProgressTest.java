@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import labkit.GoldenFile;
 import labkit.events.WorkDone;
 import labkit.runner.RunList.Run;
@@ -30,7 +31,6 @@ class TestProgressTest {
     "the same after a signal,                STOPPED,    -v,              replay hunt",
     "a test would stand still again,         STANDSTILL, -v,              hunt replay",
     "a simulated failure is found already,   STANDSTILL, -sim,            replay",
-    "a test that cannot be simulated,        FATAL,      -real-time-only, replay",
   })
   void suggestsCommands(String why, Failure.Kind kind, String flag, String commands) {
     progress = progress(flag);
@@ -40,6 +40,16 @@ class TestProgressTest {
         .filteredOn(line -> line.matches(" +(replay|hunt): .*TestFails3A.*"))
         .map(line -> StringUtils.substringBefore(line.strip(), ":"))
         .containsExactly(commands.split(" "));
+  }
+
+  @Test
+  void noSimulationIsOfferedForATestThatCannotBeSimulated() {
+    Launch launch = new Launch("make", "", false, true, 0, List.of());
+    Flags flags = Flags.parse(Map.of(), List.of("raft.RaftTest"), launch);
+    progress = new TestProgress(flags, new Console(out, "raft", Console.Format.TEXT));
+    fail("TestFails3A", "the reason");
+
+    assertThat(printed()).contains("replay: ").doesNotContain("hunt: ");
   }
 
   @Test

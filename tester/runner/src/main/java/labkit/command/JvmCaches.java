@@ -15,6 +15,7 @@ import labkit.FileTree;
 import labkit.KitJar;
 import labkit.Lab;
 import labkit.runner.Flags;
+import labkit.runner.Launch;
 import labkit.runner.Main;
 import labkit.runner.WorkerAotTraining;
 import labkit.simulator.rewriting.RewrittenClasses;
@@ -159,13 +160,11 @@ final class JvmCaches {
       // Most of the compiler has been loaded all the same.
     }
     Locale.setDefault(Locale.US);
-    List<String> flags = new ArrayList<>(List.of("-class-path", OwnProcess.classPath()));
-    for (String option : recordingOptions(RECORDING.resolve("run"))) {
-      flags.addAll(List.of("-worker", option));
-    }
-    flags.add(WorkerAotTraining.class.getName());
     Main.run(
-        Flags.parse(Map.of("VIS_FILE", RECORDING.resolve("page.html").toString()), flags),
+        Flags.parse(
+            Map.of("VIS_FILE", RECORDING.resolve("page.html").toString()),
+            List.of(WorkerAotTraining.class.getName()),
+            Launch.of(OwnProcess.classPath(), recordingOptions(RECORDING.resolve("run")))),
         Main.Steps.NONE);
   }
 }

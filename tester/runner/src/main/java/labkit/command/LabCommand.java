@@ -162,7 +162,7 @@ public final class LabCommand {
     if (lab.isPresent()) {
       variables.notes().forEach(System.err::println);
       List<String> flags = new ArrayList<>(typed.flags());
-      boolean isWatched = flags.remove(WATCH) || isOn("WATCH");
+      boolean isWatched = flags.remove(WATCH) || variables.isOn("WATCH");
       LabRun run = new LabRun(withItsTest(lab.get()), variables, flags, program(), isExplained);
       if (isWatched) {
         new Watch(run).run();
@@ -195,10 +195,6 @@ public final class LabCommand {
                 lab.name()
                     + " does not support scripts"
                     + (others.isEmpty() ? "" : "; try one of these labs: " + others)));
-  }
-
-  private boolean isOn(String name) {
-    return variables.get(name).filter(value -> !value.equals("0")).isPresent();
   }
 
   private static boolean isSeveral(String target) {

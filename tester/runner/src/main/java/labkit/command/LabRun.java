@@ -19,10 +19,13 @@ import labkit.KitJar;
 import labkit.Lab;
 import labkit.processes.NodeCommand;
 import labkit.runner.Flags;
+import labkit.runner.Launch;
 import labkit.runner.Main;
 import labkit.runner.UsageException;
+import labkit.runner.Variable;
 import labkit.solution.SolutionBuild;
 import labkit.solution.SolutionRejectedException;
+import org.apache.commons.lang3.math.NumberUtils;
 
 /**
  * Compiles a solution for one lab and runs the lab's tests.
@@ -37,24 +40,35 @@ record LabRun(
   static final String FOLDER = "FOLDER";
 
   private static final int DEBUG_PORT = 5005;
-  private static final Set<String> ON = Set.of("1", "true", "yes");
-  private static final Set<String> OFF = Set.of("0", "false", "no");
+  private static final int MAX_PORT = 65_535;
 
   /** Runs the tests and ends the process. */
   void run() throws SolutionRejectedException, IOException, InterruptedException {
     SolutionBuild build = build();
-    List<String> arguments = arguments(build);
-    arguments.addAll(debugger());
-    arguments.addAll(folder());
-    if (isExplained) {
-      arguments.add("-why");
+    Map<String, String> values = new HashMap<>(variables.values());
+    List<String> workerOptions = new ArrayList<>();
+    int port = debugPort();
+    boolean isServerDebugged = variables.isOn("PROCESS");
+    if (port != 0 && !isServerDebugged) {
+      workerOptions.add(
+          "-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=localhost:" + port);
     }
-    if (isTerminal()) {
-      arguments.add("-terminal");
+    Optional<Path> folder = folder();
+    if (folder.isPresent()) { // the work needs more than one core, so servers are processes
+      values.putAll(Map.of("PROCESS", "1", "VIS_ENABLE", "always"));
+      workerOptions.add("-Dlab.folder=" + folder.get());
+      workerOptions.add("-D%s=-XX:TieredStopAtLevel=4 -Xmx1g".formatted(NodeCommand.FOR_LONG_WORK));
     }
-    arguments.addAll(flags);
+    Launch launch =
+        new Launch(
+            program,
+            classPath(build),
+            isTerminal(),
+            folder.isPresent(),
+            isServerDebugged ? port : 0,
+            workerOptions);
     Main.run(
-        Flags.parse(variables.values(), arguments),
+        parse(values, launch),
         new Main.Steps() {
           @Override
           public void build() {
@@ -69,16 +83,14 @@ record LabRun(
         });
   }
 
-  private List<String> arguments(SolutionBuild build) {
-    return new ArrayList<>(
-        List.of(
-            lab.testClass(),
-            "-program",
-            program,
-            "-target",
-            variables.chosen() + lab.name(),
-            "-class-path",
-            classPath(build)));
+  private Flags parse(Map<String, String> values, Launch launch) {
+    List<String> arguments =
+        new ArrayList<>(List.of(lab.testClass(), "-target", variables.chosen() + lab.name()));
+    if (isExplained) {
+      arguments.add("-why");
+    }
+    arguments.addAll(flags);
+    return Flags.parse(values, arguments, launch);
   }
 
   /** The flags of simulated runs, without a range of seeds. */
@@ -89,9 +101,7 @@ record LabRun(
     Map<String, String> own = new HashMap<>(variables.values());
     own.keySet().removeAll(Set.of("SEED", "SEEDS", "PROCESS"));
     own.put("SIM", "1");
-    List<String> arguments = arguments(build);
-    arguments.addAll(flags);
-    return Flags.parse(own, arguments);
+    return parse(own, new Launch(program, classPath(build), false, false, 0, List.of()));
   }
 
   SolutionBuild build() throws SolutionRejectedException, IOException {
@@ -131,15 +141,13 @@ record LabRun(
         : known.equals("1");
   }
 
-  /** Servers are processes then, as the work takes more than one processor. */
-  List<String> folder() {
+  /** The user's folder, if FOLDER names one. */
+  Optional<Path> folder() {
     Optional<String> folder = variables.get(FOLDER);
     if (folder.isEmpty()) {
-      return List.of();
+      return Optional.empty();
     }
-    if (variables.get("SIM").filter(sim -> !OFF.contains(sim)).isPresent()
-        || variables.get("SEEDS").isPresent()
-        || isExplained) {
+    if (variables.isOn("SIM") || variables.get("SEEDS").isPresent() || isExplained) {
       throw realTimeOnly();
     }
     Path path = TypedPaths.expandHome(folder.get());
@@ -152,32 +160,23 @@ record LabRun(
     if (!Files.isReadable(path)) {
       throw new UsageException("FOLDER: you do not have permission to read " + path);
     }
-    return List.of(
-        "-process",
-        "1",
-        "-vis",
-        "always",
-        "-real-time-only",
-        "-worker",
-        "-Dlab.folder=" + path,
-        "-worker",
-        "-D%s=-XX:TieredStopAtLevel=4 -Xmx1g".formatted(NodeCommand.FOR_LONG_WORK));
+    return Optional.of(path);
   }
 
   private static UsageException realTimeOnly() {
     return new UsageException("FOLDER works only in real time: remove SIM, SEEDS, WATCH and why");
   }
 
-  private List<String> debugger() {
+  /** 0 without DEBUG. */
+  private int debugPort() {
     String typed = variables.get("DEBUG").orElse("0");
-    if (OFF.contains(typed)) {
-      return List.of();
+    if (Variable.isOff(typed)) {
+      return 0;
     }
-    String port = ON.contains(typed) ? Integer.toString(DEBUG_PORT) : typed;
-    return variables.get("PROCESS").filter(process -> !process.equals("0")).isPresent()
-        ? List.of("-debug-port", port)
-        : List.of(
-            "-worker",
-            "-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=localhost:" + port);
+    int port = Variable.isOn(typed) ? DEBUG_PORT : NumberUtils.toInt(typed);
+    if (port <= 0 || port > MAX_PORT) {
+      throw new UsageException("DEBUG must be 1 or a port number, not " + typed);
+    }
+    return port;
   }
 }

@@ -8,8 +8,9 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
+import java.util.Optional;
 import java.util.stream.Collectors;
+import labkit.runner.Variable;
 
 /**
  * Relative paths refer to the folder in which the user typed the command: {@code labs/lab
@@ -22,21 +23,17 @@ record TypedPaths(Path from) {
   /** The variable in which the script passes the user's folder, if it is another one. */
   static final String FROM = "LAB_FROM";
 
-  private static final Set<String> VARIABLES =
-      Set.of("HISTORY", "LIBS", "RAFT", "SCRIPT", "SOLUTION", "VIS_FILE");
-
-  private static final Set<String> FLAGS = Set.of("-script", "-vis-file", "-xml");
-
   TypedWords resolve(TypedWords typed) {
     Map<String, String> variables = new LinkedHashMap<>(typed.variables());
-    variables.replaceAll((name, value) -> VARIABLES.contains(name) ? resolve(value) : value);
+    variables.replaceAll((name, value) -> holdsPaths(Variable.named(name)) ? resolve(value) : value);
     // Unlike the others, FOLDER is never a list, so a colon in it is part of a name.
     variables.computeIfPresent(
         LabRun.FOLDER, (_, folder) -> resolveOne(expandHome(folder).toString()));
     List<String> flags = new ArrayList<>(typed.flags());
     for (int i = 0; i < flags.size(); i++) {
       String[] parts = flags.get(i).split("=", 2);
-      if (FLAGS.contains(parts[0].replaceFirst("^--", "-"))) {
+      String flag = parts[0].replaceFirst("^--", "-");
+      if (flag.equals("-xml") || holdsPaths(Variable.forFlag(flag))) {
         if (parts.length > 1) {
           flags.set(i, parts[0] + "=" + resolve(parts[1]));
         } else if (i + 1 < flags.size()) {
@@ -45,6 +42,10 @@ record TypedPaths(Path from) {
       }
     }
     return new TypedWords(variables, typed.targets(), flags);
+  }
+
+  private static boolean holdsPaths(Optional<Variable> variable) {
+    return variable.filter(it -> it.has(Variable.Trait.PATHS)).isPresent();
   }
 
   /** Some shells, such as zsh, pass the tilde in {@code FOLDER=~/books} on as it is. */

@@ -11,8 +11,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import labkit.runner.Flags;
 import labkit.runner.UsageException;
+import labkit.runner.Variable;
+import labkit.runner.Variable.Trait;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.text.similarity.LevenshteinDistance;
 
@@ -31,36 +35,15 @@ public record Variables(Map<String, String> values, List<String> notes) {
   /** What LIBS is if it is meant for the kit: other programs have flags of a linker in it. */
   private static final Pattern JARS = Pattern.compile("(?s:.*)\\.jar");
 
-  /** So many programs use these that a note would be a nuisance. */
-  private static final Set<String> COMMON = Set.of("PROCESS", "LIBS", "J");
-
-  /** Other programs use these names so often that only typed ones count. */
-  private static final Set<String> ONLY_TYPED = Set.of("DEBUG", "FOLDER", "SCRIPT", "WATCH");
-
-  private static final Set<String> OTHERS =
-      Set.of(
-          "AOT",
-          "DEBUG",
-          "FOLDER",
-          "HISTORY",
-          "JAVA_HOME",
-          "LIBS",
-          "LIBS_OF_POM",
-          "RAFT",
-          "SOLUTION",
-          "SOME_SEEDS",
-          "WATCH");
-
   /** Variables of other programs, which may be typed, too. */
   private static final Pattern OF_PROGRAMS =
       Pattern.compile(
           "(JAVA|JDK|MAVEN|MVN|MAKE|LC|XDG)(_.*)?|CDPATH|CI|HOME|LANG|LANGUAGE|NO_COLOR|PATH|SHELL"
               + "|TERM|TMPDIR|TZ|V");
 
-  /** Part of a replay line. In the environment it counts for simulated runs only. */
-  private static final String ONLY = "ONLY";
-
   private static final List<String> SIMULATE = List.of("SIM", "SEEDS");
+
+  private static final Set<String> FLAG_VARIABLES = Flags.variables();
 
   private static final LevenshteinDistance DISTANCE = LevenshteinDistance.getDefaultInstance();
   private static final int SIMILAR = 2;
@@ -81,16 +64,17 @@ public record Variables(Map<String, String> values, List<String> notes) {
       if (all.containsKey(name)) {
         continue;
       }
-      if (!known().contains(name)) {
+      Variable known = Variable.named(name).orElse(null);
+      if (known == null) {
         mistyped(name)
             .map(
                 ("note: ignoring unknown environment variable " + name + "; did you mean %s?")
                     ::formatted)
             .ifPresent(notes::add);
-      } else if (isMeantForKit(name, variable.getValue())
-          && (!name.equals(ONLY) || isSimulated(all, environment))) {
+      } else if (isMeantForKit(known, variable.getValue())
+          && (known != Variable.ONLY || isSimulated(all, environment))) {
         all.put(name, variable.getValue());
-      } else if (!ONLY_TYPED.contains(name) && !COMMON.contains(name)) {
+      } else if (deservesNote(known)) {
         notes.add(
             ("note: ignoring environment variable %s=%s: the value is not in a format the"
                     + " kit accepts")
@@ -102,23 +86,28 @@ public record Variables(Map<String, String> values, List<String> notes) {
 
   /** The names of all variables that this program reads. */
   public static Set<String> known() {
-    Set<String> known = new TreeSet<>(Flags.variables());
-    known.addAll(OTHERS);
-    return known;
+    return Stream.of(Variable.values())
+        .map(Variable::name)
+        .collect(Collectors.toCollection(TreeSet::new));
   }
 
-  private static boolean isMeantForKit(String name, String value) {
-    return !ONLY_TYPED.contains(name)
+  private static boolean isMeantForKit(Variable variable, String value) {
+    return !variable.has(Trait.TYPED_ONLY)
         && (value.isBlank()
-            || (name.equals("LIBS")
+            || (variable == Variable.LIBS
                 ? JARS.matcher(value.strip()).matches()
-                : Flags.canBe(name, value.strip())));
+                : Flags.canBe(variable, value.strip())));
   }
 
+  private static boolean deservesNote(Variable variable) {
+    return !variable.has(Trait.TYPED_ONLY) && !variable.has(Trait.COMMON);
+  }
+
+  /** In the environment, ONLY counts only if this is true. */
   private static boolean isSimulated(Map<String, String> all, Map<String, String> environment) {
     return SIMULATE.stream()
         .map(name -> all.getOrDefault(name, environment.getOrDefault(name, "")))
-        .anyMatch(value -> !value.isBlank() && !value.equals("0"));
+        .anyMatch(value -> !value.isBlank() && !Variable.isOff(value));
   }
 
   private static void requireKnown(String name) {
@@ -142,8 +131,8 @@ public record Variables(Map<String, String> values, List<String> notes) {
    * too.
    */
   private static Optional<String> mistyped(String name) {
-    return Flags.variables().stream()
-        .filter(known -> !COMMON.contains(known) && !ONLY_TYPED.contains(known))
+    return FLAG_VARIABLES.stream()
+        .filter(known -> deservesNote(Variable.valueOf(known)))
         .filter(known ->
             known.equalsIgnoreCase(name) || name.equals(known + "S") || known.equals(name + "S"))
         .min(String::compareTo);
@@ -152,6 +141,11 @@ public record Variables(Map<String, String> values, List<String> notes) {
   /** The value of a variable; empty if it is not set, or blank. */
   Optional<String> get(String name) {
     return Optional.ofNullable(StringUtils.trimToNull(values.get(name)));
+  }
+
+  /** Whether a variable is set to anything but a form of "off". */
+  boolean isOn(String name) {
+    return get(name).filter(value -> !Variable.isOff(value)).isPresent();
   }
 
   private static String quoted(String value) {
@@ -165,11 +159,11 @@ public record Variables(Map<String, String> values, List<String> notes) {
   /** What was typed to choose the solution, as a replay line must repeat it. */
   String chosen() {
     StringBuilder chosen = new StringBuilder();
-    for (String name : List.of("SOLUTION", "RAFT", "LIBS", "SCRIPT", "FOLDER")) {
-      String value = values.get(name);
-      boolean isDefault = name.equals("SOLUTION") && "src/main/java".equals(value);
-      if (value != null && !isDefault) {
-        chosen.append(name).append('=').append(quoted(value)).append(' ');
+    for (Variable variable : Variable.values()) {
+      String value = values.get(variable.name());
+      boolean isDefault = variable == Variable.SOLUTION && "src/main/java".equals(value);
+      if (variable.has(Trait.REPLAYED) && value != null && !isDefault) {
+        chosen.append(variable).append('=').append(quoted(value)).append(' ');
       }
     }
     return chosen.toString();

@@ -102,7 +102,6 @@ record FlagRules(Flags flags) {
 
   /** Checks the rules for all runs; throws a {@link UsageException} for the first broken one. */
   void check() {
-    boolean isReal = !flags.sim;
     refuseIf(flags.count < 1, "-count must be at least 1, not " + flags.count);
     refuseIf(flags.timeout.isNegative(), "-timeout must not be negative");
     refuseIf(
@@ -114,21 +113,17 @@ record FlagRules(Flags flags) {
         "cannot simulate in a folder whose path contains '%s'; rename or move %s"
             .formatted(File.pathSeparator, here));
     refuseIf(
-        flags.realTimeOnly && (flags.sim || flags.race || !flags.faults.isEmpty()),
+        flags.launch.isRealTimeOnly()
+            && (flags.sim || flags.simulation.race || !flags.simulation.faults.isEmpty()),
         "FOLDER works only in real time: remove -sim, -seeds, RACE and FAULTS");
     refuseIf(
         flags.sim && flags.processes != Which.NONE,
         "-process works only in real time, because a simulation runs all servers in"
             + " one process");
-    refuseIf(isReal && flags.twice, "-twice requires simulation: add -sim or -seeds");
-    refuseIf(isReal && flags.race, "-race requires simulation: add -sim or -seeds");
-    refuseIf(isReal && !flags.faults.isEmpty(), "-faults requires simulation: add -sim or -seeds");
-    refuseIf(flags.stale && !flags.race, "-stale requires race detection: add -race");
+    flags.simulation.check(flags.sim);
     refuseIf(
         !flags.scripts.isEmpty() && !flags.testClass.endsWith(Lab.SCRIPT_TEST),
         "-script cannot be used directly: put SCRIPT=FILE before the lab's name instead");
-    refuseIf(isReal && flags.why, "-why requires simulation: add -sim");
-    refuseIf(isReal && !flags.only.isEmpty(), "-only requires simulation: add -sim");
     if (flags.xml != null) {
       Path file = flags.xml.toAbsolutePath().normalize();
       Path folder = file.getParent();

@@ -34,6 +34,7 @@ import org.apache.commons.text.StringTokenizer;
 import org.apache.commons.text.matcher.StringMatcherFactory;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Model.ArgSpec;
 import picocli.CommandLine.Model.OptionSpec;
 import picocli.CommandLine.Option;
@@ -41,15 +42,10 @@ import picocli.CommandLine.Parameters;
 
 /**
  * The flags of {@code go test} that the labs need, and those of simulated runs; with one dash or
- * two. Some can be set by variables of make; a flag overrides its variable.
+ * two. Some can be set by a {@link Variable}; a flag overrides its variable. Nothing changes them
+ * after {@link #parse}.
  */
 public final class Flags {
-
-  private static final Set<String> OFF = Set.of("0", "false", "no", "off");
-  private static final Set<String> ON = Set.of("1", "true", "yes", "on");
-
-  /** The variable with more flags, separated by blanks. */
-  private static final String MORE_FLAGS = "RUN";
 
   /** The topic that asks for messages in full. */
   private static final String WHOLE_MESSAGES = "messages";
@@ -86,116 +82,63 @@ public final class Flags {
   Duration timeout = Duration.ZERO;
 
   /** The seed of the first repetition; each further one has the next seed. */
-  @Option(names = "-seed", paramLabel = "N", descriptionKey = "SEED")
+  @Option(names = "-seed", paramLabel = "N")
   long seed = ThreadLocalRandom.current().nextInt(1, LARGEST_DRAWN_SEED + 1);
 
   @Option(names = "-xml", paramLabel = "FILE")
   @Nullable Path xml;
 
   /** Simulate: in virtual time, with all random choices drawn from the seed. */
-  @Option(names = "-sim", arity = "0..1", fallbackValue = "true", descriptionKey = "SIM")
+  @Option(names = "-sim", arity = "0..1", fallbackValue = "true")
   boolean sim;
 
   /** Each test is simulated with each of these; null: with {@link #seed} only. */
-  @Option(names = "-seeds", paramLabel = "A-B", descriptionKey = "SEEDS")
+  @Option(names = "-seeds", paramLabel = "A-B")
   @Nullable SeedRange seeds;
 
   /** How many seeds or real-time tests run at once; null: a seed per core, or a single test. */
-  @Option(names = "-j", paramLabel = "N", descriptionKey = "J")
+  @Option(names = "-j", paramLabel = "N")
   @Nullable Integer jobs;
 
   /** Go's name for {@link #jobs}. */
   @Option(names = "-parallel", paramLabel = "N")
   @Nullable Integer parallel;
 
-  /** Data races fail a test. */
-  @Option(names = "-race", arity = "0..1", fallbackValue = "true", descriptionKey = "RACE")
-  boolean race;
+  @Mixin final SimulationFlags simulation = new SimulationFlags();
 
-  /** Reads that race may find old values, as Java allows. */
-  @Option(names = "-stale")
-  boolean stale;
-
-  /** Each seed is run twice, and the runs must be the same. */
-  @Option(names = "-twice")
-  boolean twice;
-
-  /** Faults that the simulator adds to those of the tests. */
-  @Option(names = "-faults", paramLabel = "NAME,...", split = ",", descriptionKey = "FAULTS")
-  List<Fault> faults = List.of();
-
-  /** Which choices of a simulation may be adverse, as {@link ChoiceList} reads it. */
-  @Option(
-      names = "-only",
-      paramLabel = "none|KIND,...|CHOICE,...",
-      descriptionKey = "ONLY",
-      converter = FlagRules.Choices.class)
-  String only = "";
-
-  @Option(names = "-script", paramLabel = "FILE", descriptionKey = "SCRIPT")
+  @Option(names = "-script", paramLabel = "FILE")
   @Nullable Path scriptFile;
 
   /** Those in {@link #scriptFile}; each is a test. None: the tests have plans of their own. */
   List<ScriptFile> scripts = List.of();
-
-  /** Search longer for the few choices that a failure needs. */
-  @Option(names = "-why")
-  boolean why;
 
   /** What the monitors are for; null: the default of the test class. */
   @Option(names = "-monitors", paramLabel = "attack|strict|explain")
   @Nullable Monitors monitors;
 
   /** The topics of the solution's own log that are printed, with commas between them. */
-  @Option(names = "-trace", paramLabel = "TOPIC,...", descriptionKey = "TRACE")
+  @Option(names = "-trace", paramLabel = "TOPIC,...")
   String trace = "";
 
   /** The tests that are visualized. */
-  @Option(names = "-vis", paramLabel = "always|never", descriptionKey = "VIS_ENABLE")
+  @Option(names = "-vis", paramLabel = "always|never")
   Drawn drawn = Drawn.FAILED;
 
   /** The file of the visualization, instead of one for each test. */
-  @Option(names = "-vis-file", paramLabel = "FILE", descriptionKey = "VIS_FILE")
+  @Option(names = "-vis-file", paramLabel = "FILE")
   @Nullable Path visFile;
 
   /** What runs in processes of its own. */
-  @Option(names = "-process", paramLabel = "1|all", descriptionKey = "PROCESS")
+  @Option(names = "-process", paramLabel = "1|all")
   Which processes = Which.NONE;
 
-  @Option(names = "-debug-port", hidden = true)
-  int debugPort;
-
   /** The number of the server that is debugged. */
-  @Option(names = "-debug-server", descriptionKey = "DEBUG_SERVER", hidden = true)
+  @Option(names = "-debug-server", hidden = true)
   int debugServer;
-
-  /** After so long in real time without a step a simulated run counts as hanging. */
-  @Option(names = "-patience", hidden = true)
-  Duration patience = Duration.ofSeconds(20);
-
-  /** Whether the error output is a terminal, where one line shows the progress of a sweep. */
-  @Option(names = "-terminal", hidden = true)
-  boolean terminal;
 
   /** The lab, and before it what else chooses the tested code, for the replay command. */
   @Option(names = "-target", hidden = true)
   @Nullable String target;
-
-  /** What the user typed before the target. */
-  @Option(names = "-program", hidden = true)
-  String program = "make";
-
-  /** The class path of the JVM that runs the tests. */
-  @Option(names = "-class-path", hidden = true)
-  String classPath = System.getProperty("java.class.path");
-
-  /** The tests cannot be simulated. */
-  @Option(names = "-real-time-only", hidden = true)
-  boolean realTimeOnly;
-
-  /** Flags for the JVM that runs the tests, of a debugger for instance. */
-  @Option(names = "-worker", hidden = true)
-  List<String> workerOptions = List.of();
 
   @Parameters(paramLabel = "CLASS")
   String testClass = "";
@@ -203,21 +146,20 @@ public final class Flags {
   /** The variables from which flags that were not typed have their values. */
   final Map<String, String> variables;
 
-  private Flags(Map<String, String> variables) {
+  final Launch launch;
+  final String classPath;
+
+  private Flags(Map<String, String> variables, Launch launch) {
     this.variables = Map.copyOf(variables);
+    this.launch = launch;
+    this.classPath = launch.classPath();
   }
 
   /** All flags by their names, with one dash. */
   private static final class Known {
 
     static final Map<String, OptionSpec> ALL =
-        reader(new Flags(Map.of())).getCommandSpec().optionsMap();
-
-    /** Those that a variable can set, by its name. */
-    static final Map<String, OptionSpec> BY_VARIABLE =
-        ALL.values().stream()
-            .filter(option -> !option.descriptionKey().isEmpty())
-            .collect(Collectors.toMap(OptionSpec::descriptionKey, option -> option));
+        reader(new Flags(Map.of(), Launch.DIRECT)).getCommandSpec().optionsMap();
   }
 
   private static CommandLine reader(Flags flags) {
@@ -232,24 +174,25 @@ public final class Flags {
     return !flag.contains("=") && (option == null || option.arity().min() > 0);
   }
 
-  /** The names of all variables that are read. */
+  /** The names of the variables that set flags. */
   public static Set<String> variables() {
-    Set<String> names = new HashSet<>(Known.BY_VARIABLE.keySet());
-    names.add(MORE_FLAGS);
-    return names;
+    return Stream.of(Variable.values())
+        .filter(variable -> variable.flag != null || variable == Variable.RUN)
+        .map(Variable::name)
+        .collect(Collectors.toSet());
   }
 
   /** Whether a variable can have this value. Other programs use some of the names, too. */
-  public static boolean canBe(String variable, String value) {
-    OptionSpec option = Known.BY_VARIABLE.get(variable);
+  public static boolean canBe(Variable variable, String value) {
+    OptionSpec option = variable.flag == null ? null : Known.ALL.get(variable.flag);
     if (option == null) {
-      return !variable.equals(MORE_FLAGS) || value.startsWith("-");
+      return variable != Variable.RUN || value.startsWith("-");
     }
     if (isSwitch(option)) {
-      return ON.contains(value) || OFF.contains(value);
+      return Variable.isOn(value) || Variable.isOff(value);
     }
     try {
-      reader(new Flags(Map.of())).parseArgs(option.longestName(), value, "a.Test");
+      reader(new Flags(Map.of(), Launch.DIRECT)).parseArgs(option.longestName(), value, "a.Test");
       return true;
     } catch (CommandLine.ParameterException _) {
       return false;
@@ -265,9 +208,14 @@ public final class Flags {
     return parse(Map.of(), List.of(arguments));
   }
 
-  /** Reads the command line; throws a {@link UsageException} if it is wrong. */
+  /** Reads the command line of a runner that was started directly. */
   public static Flags parse(Map<String, String> variables, List<String> arguments) {
-    Flags flags = new Flags(variables);
+    return parse(variables, arguments, Launch.DIRECT);
+  }
+
+  /** Reads the command line; throws a {@link UsageException} if it is wrong. */
+  public static Flags parse(Map<String, String> variables, List<String> arguments, Launch launch) {
+    Flags flags = new Flags(variables, launch);
     CommandLine commandLine =
         reader(flags).setDefaultValueProvider(argument -> fromVariable(argument, variables));
     try {
@@ -283,7 +231,7 @@ public final class Flags {
       throw new UsageException(String.valueOf(e.getMessage()));
     }
     boolean isSeedGiven =
-        commandLine.getParseResult().hasMatchedOption("-seed") || value(variables, "SEED") != null;
+        commandLine.getParseResult().hasMatchedOption("-seed") || value(variables, Variable.SEED) != null;
     if (flags.seeds == null) {
       flags.takeNamedSeed(isSeedGiven);
     }
@@ -310,7 +258,7 @@ public final class Flags {
     sim = true;
     if (!isSeedGiven && seeds == null && run.seeds().isEmpty()) {
       seed = 1;
-      only = only.isEmpty() ? ChoiceList.NONE : only;
+      simulation.only = simulation.only.isEmpty() ? ChoiceList.NONE : simulation.only;
     }
   }
 
@@ -338,7 +286,7 @@ public final class Flags {
   // With quotes around words that contain blanks.
   private static String[] moreFlags(Map<String, String> variables) {
     return new StringTokenizer(
-            variables.getOrDefault(MORE_FLAGS, ""), StringMatcherFactory.INSTANCE.spaceMatcher())
+            variables.getOrDefault(Variable.RUN.name(), ""), StringMatcherFactory.INSTANCE.spaceMatcher())
         .setQuoteMatcher(StringMatcherFactory.INSTANCE.quoteMatcher())
         .getTokenArray();
   }
@@ -351,12 +299,14 @@ public final class Flags {
   }
 
   private static @Nullable String fromVariable(ArgSpec argument, Map<String, String> variables) {
-    String variable = argument.descriptionKey();
-    String value = variable.isEmpty() ? null : value(variables, variable);
+    String value =
+        argument instanceof OptionSpec option
+            ? Variable.forFlag(option.longestName()).map(it -> value(variables, it)).orElse(null)
+            : null;
     if (value == null || !isSwitch(argument)) {
       return value;
     }
-    return OFF.contains(value.toLowerCase(Locale.ROOT)) ? "false" : "true";
+    return Variable.isOff(value) ? "false" : "true";
   }
 
   String packageName() {
@@ -369,11 +319,11 @@ public final class Flags {
 
   List<String> workerCommand() {
     if (isSweep()) {
-      return WorkerCommand.ofSweep(races(), classPath);
+      return WorkerCommand.ofSweep(simulation.races(), classPath);
     }
     return isParallel()
         ? WorkerCommand.parallel(setup(), classPath)
-        : WorkerCommand.single(setup(), classPath, workerOptions);
+        : WorkerCommand.single(setup(), classPath, launch.workerOptions());
   }
 
   WorkerSetup setup() {
@@ -387,34 +337,9 @@ public final class Flags {
             isSweep() ? Drawn.NONE : drawn,
             visFile == null ? null : visFile.toString(),
             RunSettings.topics(trace).contains(WHOLE_MESSAGES) ? Messages.WHOLE : Messages.SHORT),
-        new ProcessMode(processes, debugPort, debugServer),
-        sim
-            ? new WorkerSetup.SimulationSetup(
-                Set.copyOf(faults),
-                races(),
-                twice ? Runs.TWICE : Runs.ONCE,
-                patience.toMillis(),
-                only,
-                search())
-            : null,
+        new ProcessMode(processes, launch.debugPort(), debugServer),
+        sim ? simulation.setup(this) : null,
         scripts);
-  }
-
-  private Search search() {
-    if (why && !scripts.isEmpty()) {
-      return Search.ASKED;
-    }
-    if (isSweep() || twice || !only.isEmpty()) {
-      return Search.NONE;
-    }
-    return why ? Search.ASKED : Search.IF_CHEAP;
-  }
-
-  Races races() {
-    if (!race) {
-      return Races.IGNORED;
-    }
-    return stale ? Races.SHOWN : Races.LOOKED_FOR;
   }
 
   /** Whether real-time tests run concurrently. */
@@ -423,12 +348,12 @@ public final class Flags {
   }
 
   private boolean wantsParallel() {
-    return !sim && !realTimeOnly && jobs != null && jobs > 1;
+    return !sim && !launch.isRealTimeOnly() && jobs != null && jobs > 1;
   }
 
   /** The note for a command that has J, but also something that only one test at a time can use. */
   Optional<String> whyNotParallel() {
-    boolean isDebugged = debugPort != 0 || !workerOptions.isEmpty();
+    boolean isDebugged = launch.debugPort() != 0 || !launch.workerOptions().isEmpty();
     return wantsParallel() && (isDebugged || visFile != null)
         ? Optional.of(
             "note: running one test at a time, because of " + (isDebugged ? "DEBUG" : "VIS_FILE"))
@@ -450,7 +375,7 @@ public final class Flags {
     return isSweep() ? Math.min(wanted, WorkerCommand.maxSweepWorkers()) : 1;
   }
 
-  private static @Nullable String value(Map<String, String> variables, String name) {
-    return StringUtils.trimToNull(variables.get(name));
+  private static @Nullable String value(Map<String, String> variables, Variable variable) {
+    return StringUtils.trimToNull(variables.get(variable.name()));
   }
 }

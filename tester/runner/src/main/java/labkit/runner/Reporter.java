@@ -29,7 +29,7 @@ abstract sealed class Reporter implements Worker.Listener permits TestProgress, 
     this.flags = flags;
     this.console = console;
     this.commands = new SuggestedCommands(flags);
-    this.progressLine = ProgressLine.onErrorOutput(flags.terminal);
+    this.progressLine = ProgressLine.onErrorOutput(flags.launch.isTerminal());
   }
 
   /** The tests begin. If there are none, the command has failed. */

@@ -22,10 +22,10 @@ record SuggestedCommands(Flags flags) {
         switch (flags.processes) {
           case SERVERS -> List.of("PROCESS=1");
           case ALL -> List.of("PROCESS=all");
-          case NONE -> ofSimulation();
+          case NONE -> flags.simulation.replayVariables(flags.sim && flags.scripts.isEmpty());
         };
     return new ReplayLine(
-        flags.program, flags.target, scripts(), flags.testClass, variables, run(test));
+        flags.launch.program(), flags.target, scripts(), flags.testClass, variables, run(test));
   }
 
   /** Torture tests and scripts are for the same solution, but scripts have a lab's name. */
@@ -39,7 +39,7 @@ record SuggestedCommands(Flags flags) {
           .filter(lab -> lab.testPackage().equals(flags.packageName()) && !lab.isTorture())
           .filter(lab -> lab.forScripts().isPresent())
           .findFirst()
-          .map(lab -> new ScriptCommand(flags.program, races() + solution, lab.name()))
+          .map(lab -> new ScriptCommand(flags.launch.program(), races() + solution, lab.name()))
           .orElse(null);
     } catch (IOException _) {
       return null; // this folder has no list of labs
@@ -47,33 +47,18 @@ record SuggestedCommands(Flags flags) {
   }
 
   private String races() {
-    return flags.race ? "RACE=1 " : "";
-  }
-
-  private List<String> ofSimulation() {
-    List<String> variables = new ArrayList<>();
-    if (flags.race) {
-      variables.add("RACE=1");
-    }
-    if (flags.sim && flags.scripts.isEmpty()) { // scripts are always simulated
-      variables.add("SIM=1");
-    }
-    if (!flags.faults.isEmpty()) {
-      variables.add(
-          "FAULTS=" + flags.faults.stream().map(Fault::label).collect(Collectors.joining(",")));
-    }
-    return variables;
+    return flags.simulation.race ? "RACE=1 " : "";
   }
 
   /** The same with a seed, and with the adverse choices that the flags allow. */
   String replay(String test, long seed) {
-    return replay(test).with(seed, flags.only);
+    return replay(test).with(seed, flags.simulation.only);
   }
 
   /** Simulates the test with many seeds, of which one may fail as it has failed in real time. */
   String hunt(String test) {
     String run = "-failfast " + run(test); // one failing seed is enough
-    return new ReplayLine(flags.program, flags.target, null, flags.testClass, List.of(), run)
+    return new ReplayLine(flags.launch.program(), flags.target, null, flags.testClass, List.of(), run)
         .with(List.of("SEEDS=" + HUNTED_SEEDS));
   }
 
@@ -83,8 +68,7 @@ record SuggestedCommands(Flags flags) {
             ? ""
             : "-monitors " + flags.monitors.name().toLowerCase(Locale.ROOT) + " ";
     String run =
-        (flags.twice ? "-twice " : "")
-            + (flags.stale ? "-stale " : "")
+        flags.simulation.replayFlags()
             + monitors
             + (flags.scripts.size() == 1 ? "" : "-run '^" + test + "$'");
     return run.strip();

@@ -99,7 +99,7 @@ final class TestProgress extends Reporter {
 
   /** Shows how far parallel tests are, on a terminal only. */
   synchronized void showProgress(String text) {
-    if (flags.terminal && !flags.json) {
+    if (flags.launch.isTerminal() && !flags.json) {
       progressLine.show(text);
     }
   }
@@ -250,7 +250,7 @@ final class TestProgress extends Reporter {
       String whole = commands.replay(ended.test(), ended.seed());
       return List.of(replay, "    original run: " + whole);
     }
-    if (flags.sim || flags.realTimeOnly) {
+    if (flags.sim || flags.launch.isRealTimeOnly()) {
       return List.of(replay);
     }
     if (result.details().isSlow()) {

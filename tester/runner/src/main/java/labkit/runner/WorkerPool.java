@@ -67,7 +67,7 @@ final class WorkerPool implements TestPool {
       thread.join();
     }
     stop();
-    if (!flags.isSweep() && !flags.workerOptions.isEmpty()) {
+    if (!flags.isSweep() && !flags.launch.workerOptions().isEmpty()) {
       first.end(); // its JVM may have to write a file when it ends
     }
   }
@@ -75,7 +75,7 @@ final class WorkerPool implements TestPool {
   // Any exception here stops all runs with a failure: otherwise it would look as if all had run.
   private void work(WorkerSlot slot, RunList runs) {
     try {
-      WorkerSlot other = flags.twice ? slotForComparison() : null;
+      WorkerSlot other = flags.simulation.twice ? slotForComparison() : null;
       for (Run run = begin(runs); run != null; run = begin(runs)) {
         TaskResult result = slot.run(run);
         if (flags.isSweep() && slot.mayHaveBeenDamaged()) {
@@ -91,7 +91,7 @@ final class WorkerPool implements TestPool {
   }
 
   private WorkerSlot slotForComparison() {
-    List<String> ofSweep = WorkerCommand.ofSweep(flags.races(), flags.classPath);
+    List<String> ofSweep = WorkerCommand.ofSweep(flags.simulation.races(), flags.classPath);
     WorkerSlot slot =
         new WorkerSlot(flags, ofSweep, flags.setup().forComparison(), new Worker.Listener() {});
     killAtStop(slot);

@@ -7,6 +7,7 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import labkit.GoldenFile;
 import labkit.Lab;
 import labkit.runner.UsageException;
@@ -16,7 +17,7 @@ import org.junit.jupiter.api.Test;
 /** How the command reads FOLDER=. */
 class FolderVariableTest {
 
-  private static List<String> flags(String folder, String sim) throws IOException {
+  private static Optional<Path> folder(String folder, String sim) throws IOException {
     Lab lab = Lab.all().stream().filter(it -> it.name().equals("mr")).findFirst().orElseThrow();
     Variables variables = new Variables(Map.of("FOLDER", folder, "SIM", sim), List.of());
     return new LabRun(lab, variables, List.of(), "make", false).folder();
@@ -28,7 +29,7 @@ class FolderVariableTest {
 
   @Test
   void simZeroMeansRealTime() throws IOException {
-    assertThat(flags("docs", "0")).contains("-Dlab.folder=docs");
+    assertThat(folder("docs", "0")).contains(Path.of("docs"));
   }
 
   @Tag("golden")
@@ -40,7 +41,7 @@ class FolderVariableTest {
   }
 
   private static String error(String folder, String sim) {
-    return assertThatThrownBy(() -> flags(folder, sim))
+    return assertThatThrownBy(() -> folder(folder, sim))
         .isInstanceOf(UsageException.class)
         .message()
         .actual();

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.GoldenFile;
@@ -101,7 +102,7 @@ class FlagsTest {
 
   @Test
   void readsAListOfFaults() {
-    assertThat(parse("-sim -faults pause,slow-disk").faults)
+    assertThat(parse("-sim -faults pause,slow-disk").simulation.faults)
         .containsExactly(Fault.PAUSE, Fault.SLOW_DISK);
   }
 
@@ -122,11 +123,27 @@ class FlagsTest {
 
   @Test
   void saysWhyTestsCannotRunInParallel() {
-    Flags debugged = parse("-j 4 -debug-port 5005");
+    Flags debugged = parse(new Launch("make", "", false, false, 5005, List.of()), "-j=4");
     assertThat(debugged.isParallel()).isFalse();
     assertThat(debugged.whyNotParallel().orElseThrow()).contains("DEBUG");
     assertThat(parse("-j 4 -vis-file run.html").whyNotParallel().orElseThrow()).contains("VIS_FILE");
     assertThat(parse("-vis-file run.html").whyNotParallel()).isEmpty();
+  }
+
+  @Test
+  void refusesToSimulateTestsThatRunOnlyInRealTime() {
+    assertThatThrownBy(() -> parse(new Launch("make", "", false, true, 0, List.of()), "-sim"))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContaining("FOLDER");
+  }
+
+  @Test
+  void everyVariableWithAFlagNamesOneThatExists() {
+    assertThat(Variable.values())
+        .filteredOn(variable -> variable.flag != null)
+        .allSatisfy(variable ->
+            assertThat(catchThrowable(() -> parse(variable.flag + "=1 -count=0")))
+                .hasMessageNotContaining("unknown flag"));
   }
 
   /** Invalid command lines, each with the flag or value that its error must name. */
@@ -173,7 +190,6 @@ class FlagsTest {
     -sim -only=ZZZZZZZZZZZZZ   ; ZZZZZZZZZZZZZ
     -process=two               ; two
     -sim -process=1            ; -process
-    -sim -real-time-only       ; FOLDER
     -run=X/seed=2|Y/seed=7     ; -seeds=2-7
     """
         .lines()
@@ -202,6 +218,10 @@ class FlagsTest {
             .map(typed -> typed + "\n    " + catchThrowable(() -> parse(typed)).getMessage())
             .collect(Collectors.joining("\n"));
     GoldenFile.assertMatches("flag-errors", errors.replace(Path.of("").toAbsolutePath() + "/", ""));
+  }
+
+  private static Flags parse(Launch launch, String flag) {
+    return Flags.parse(Map.of(), List.of("some.Class", flag), launch);
   }
 
   private static Flags parse(String typed) {

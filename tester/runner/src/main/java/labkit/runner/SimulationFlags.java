@@ -1,0 +1,107 @@
+package labkit.runner;
+
+import static labkit.runner.FlagRules.refuseIf;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
+import labkit.runner.execution.SimulatedTestExecutor.Runs;
+import labkit.runner.workers.ChoiceList;
+import labkit.runner.workers.WorkerSetup.Races;
+import labkit.runner.workers.WorkerSetup.Search;
+import labkit.runner.workers.WorkerSetup.SimulationSetup;
+import labkit.simulator.Fault;
+import picocli.CommandLine.Option;
+
+/**
+ * The {@link Flags} that only simulated runs have: their rules, how a replay command repeats them,
+ * and how they reach the worker.
+ */
+final class SimulationFlags {
+
+  /** Data races fail a test. */
+  @Option(names = "-race", arity = "0..1", fallbackValue = "true")
+  boolean race;
+
+  /** Reads that race may find old values, as Java allows. */
+  @Option(names = "-stale")
+  boolean stale;
+
+  /** Each seed is run twice, and the runs must be the same. */
+  @Option(names = "-twice")
+  boolean twice;
+
+  /** Faults that the simulator adds to those of the tests. */
+  @Option(names = "-faults", paramLabel = "NAME,...", split = ",")
+  List<Fault> faults = List.of();
+
+  /** Which of the seed's faults and delays are injected, as {@link ChoiceList} reads it. */
+  @Option(
+      names = "-only",
+      paramLabel = "none|KIND,...|CHOICE,...",
+      converter = FlagRules.Choices.class)
+  String only = "";
+
+  /** Spends longer on minimizing a failure. */
+  @Option(names = "-why")
+  boolean why;
+
+  /** A run that makes no step for this much real time counts as hung. */
+  @Option(names = "-patience", hidden = true)
+  Duration patience = Duration.ofSeconds(20);
+
+  void check(boolean isSimulated) {
+    boolean isReal = !isSimulated;
+    refuseIf(isReal && twice, "-twice requires simulation: add -sim or -seeds");
+    refuseIf(isReal && race, "-race requires simulation: add -sim or -seeds");
+    refuseIf(isReal && !faults.isEmpty(), "-faults requires simulation: add -sim or -seeds");
+    refuseIf(stale && !race, "-stale requires race detection: add -race");
+    refuseIf(isReal && why, "-why requires simulation: add -sim");
+    refuseIf(isReal && !only.isEmpty(), "-only requires simulation: add -sim");
+  }
+
+  /** The variables of a replay command. Scripts are always simulated, so they need no SIM. */
+  List<String> replayVariables(boolean needsSim) {
+    List<String> variables = new ArrayList<>();
+    if (race) {
+      variables.add("RACE=1");
+    }
+    if (needsSim) {
+      variables.add("SIM=1");
+    }
+    if (!faults.isEmpty()) {
+      variables.add("FAULTS=" + faults.stream().map(Fault::label).collect(Collectors.joining(",")));
+    }
+    return variables;
+  }
+
+  /** The flags of a replay command, each followed by a space. */
+  String replayFlags() {
+    return (twice ? "-twice " : "") + (stale ? "-stale " : "");
+  }
+
+  SimulationSetup setup(Flags flags) {
+    Runs runs = twice ? Runs.TWICE : Runs.ONCE;
+    return new SimulationSetup(
+        Set.copyOf(faults), races(), runs, patience.toMillis(), only, search(flags));
+  }
+
+  private Search search(Flags flags) {
+    if (why && !flags.scripts.isEmpty()) {
+      return Search.ASKED;
+    }
+    if (flags.isSweep() || twice || !only.isEmpty()) {
+      return Search.NONE;
+    }
+    return why ? Search.ASKED : Search.IF_CHEAP;
+  }
+
+  Races races() {
+    if (!race) {
+      return Races.IGNORED;
+    }
+    return stale ? Races.SHOWN : Races.LOOKED_FOR;
+  }
+}

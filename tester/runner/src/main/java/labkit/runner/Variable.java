@@ -1,0 +1,82 @@
+package labkit.runner;
+
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** The table of all variables, such as {@code SEEDS=1-20}, and the flags for which they stand. */
+@SuppressWarnings("ImmutableEnumChecker") // List.of is immutable
+public enum Variable {
+  SOLUTION(null, Trait.PATHS, Trait.REPLAYED),
+  RAFT(null, Trait.PATHS, Trait.REPLAYED),
+  LIBS(null, Trait.PATHS, Trait.REPLAYED, Trait.COMMON),
+  SCRIPT("-script", Trait.PATHS, Trait.REPLAYED, Trait.TYPED_ONLY),
+  FOLDER(null, Trait.REPLAYED, Trait.TYPED_ONLY),
+  RUN(null),
+  SIM("-sim"),
+  SEED("-seed"),
+  SEEDS("-seeds"),
+  SOME_SEEDS(null),
+  J("-j", Trait.COMMON),
+  RACE("-race"),
+  FAULTS("-faults"),
+  ONLY("-only"),
+  PROCESS("-process", Trait.COMMON),
+  TRACE("-trace"),
+  VIS_ENABLE("-vis"),
+  VIS_FILE("-vis-file", Trait.PATHS),
+  DEBUG(null, Trait.TYPED_ONLY),
+  DEBUG_SERVER("-debug-server"),
+  WATCH(null, Trait.TYPED_ONLY),
+  HISTORY(null, Trait.PATHS),
+  AOT(null),
+  JAVA_HOME(null),
+  LIBS_OF_POM(null);
+
+  /** How a variable differs from most. */
+  public enum Trait {
+    /** It holds one or more paths, which may be relative to the user's folder. */
+    PATHS,
+    /** It selects what is tested, so replay commands repeat it, in the order of this table. */
+    REPLAYED,
+    /** Other programs export it so often that a note about an invalid value would be a nuisance. */
+    COMMON,
+    /** Other programs export it even with valid values, so it counts only on the command line. */
+    TYPED_ONLY
+  }
+
+  private static final Set<String> OFF = Set.of("0", "false", "no", "off");
+  private static final Set<String> ON = Set.of("1", "true", "yes", "on");
+
+  final @Nullable String flag;
+  private final List<Trait> traits;
+
+  Variable(@Nullable String flag, Trait... traits) {
+    this.flag = flag;
+    this.traits = List.of(traits);
+  }
+
+  public static Optional<Variable> named(String name) {
+    return Stream.of(values()).filter(it -> it.name().equals(name)).findFirst();
+  }
+
+  /** The variable that supplies this flag's default. */
+  public static Optional<Variable> forFlag(String flag) {
+    return Stream.of(values()).filter(it -> flag.equals(it.flag)).findFirst();
+  }
+
+  public boolean has(Trait trait) {
+    return traits.contains(trait);
+  }
+
+  public static boolean isOff(String value) {
+    return OFF.contains(value.toLowerCase(Locale.ROOT));
+  }
+
+  public static boolean isOn(String value) {
+    return ON.contains(value.toLowerCase(Locale.ROOT));
+  }
+}
