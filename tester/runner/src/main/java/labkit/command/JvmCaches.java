@@ -147,7 +147,7 @@ final class JvmCaches {
   }
 
   /** Does once what a run does: compiles, and runs a test that passes and one that fails. */
-  static void train() throws IOException, InterruptedException {
+  static int train() throws IOException, InterruptedException {
     Lab lab = Lab.all().getFirst();
     try {
       SolutionBuild.of(
@@ -160,7 +160,7 @@ final class JvmCaches {
       // Most of the compiler has been loaded all the same.
     }
     Locale.setDefault(Locale.US);
-    Main.run(
+    return Main.run(
         Flags.parse(
             Map.of("VIS_FILE", RECORDING.resolve("page.html").toString()),
             List.of(WorkerAotTraining.class.getName()),

@@ -68,18 +68,21 @@ public final class LabCommand {
       System.out.println("Raft lab kit " + KitVersion.number() + ", Java " + Runtime.version());
       return;
     }
+    Runtime.getRuntime().halt(status(arguments));
+  }
+
+  private static int status(String... arguments) throws InterruptedException {
     try {
       requireProject();
-      int status = new LabCommand(typed(arguments)).run();
-      Runtime.getRuntime().halt(status);
+      return new LabCommand(typed(arguments)).run();
     } catch (UsageException e) {
       System.err.println(e.getMessage());
-      Runtime.getRuntime().halt(USAGE);
+      return USAGE;
     } catch (SolutionRejectedException e) {
-      end(e);
+      return report(e);
     } catch (IOException e) {
       System.err.println("Cannot read or write a file: " + e);
-      Runtime.getRuntime().halt(USAGE);
+      return USAGE;
     }
   }
 
@@ -89,12 +92,12 @@ public final class LabCommand {
     return from == null ? typed : new TypedPaths(Path.of(from)).resolve(typed);
   }
 
-  /** Ends the process because of a solution, whose problems are printed. */
-  static void end(SolutionRejectedException refusal) {
+  /** Prints why a solution was rejected, and returns the exit status. */
+  static int report(SolutionRejectedException refusal) {
     if (!String.valueOf(refusal.getMessage()).isEmpty()) {
       System.err.println(refusal.getMessage());
     }
-    Runtime.getRuntime().halt(refusal.status());
+    return refusal.status();
   }
 
   private static void requireProject() throws IOException {
@@ -167,7 +170,7 @@ public final class LabCommand {
       if (isWatched) {
         new Watch(run).run();
       }
-      run.run();
+      return run.run();
     }
     return other(target);
   }
@@ -246,10 +249,14 @@ public final class LabCommand {
       case "check-submission" -> {
         return checkSubmission() ? 0 : FAILED;
       }
-      case "check" -> CheckHistoryCommand.main(variables.get("HISTORY").orElse(""));
+      case "check" -> {
+        return CheckHistoryCommand.run(variables.get("HISTORY").orElse(""));
+      }
       case "clean" -> FileTree.delete(Path.of("target"));
       case "record-caches" -> JvmCaches.record();
-      case "train" -> JvmCaches.train();
+      case "train" -> {
+        return JvmCaches.train();
+      }
       default -> {
         if (KitJar.isInHandout()) {
           throw new UsageException(

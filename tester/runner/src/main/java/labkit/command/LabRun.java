@@ -3,7 +3,6 @@ package labkit.command;
 import java.io.Console;
 import java.io.File;
 import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -42,8 +41,8 @@ record LabRun(
   private static final int DEBUG_PORT = 5005;
   private static final int MAX_PORT = 65_535;
 
-  /** Runs the tests and ends the process. */
-  void run() throws SolutionRejectedException, IOException, InterruptedException {
+  /** Runs the tests and returns the exit status. */
+  int run() throws SolutionRejectedException, IOException, InterruptedException {
     SolutionBuild build = build();
     Map<String, String> values = new HashMap<>(variables.values());
     List<String> workerOptions = new ArrayList<>();
@@ -67,13 +66,18 @@ record LabRun(
             folder.isPresent(),
             isServerDebugged ? port : 0,
             workerOptions);
-    Main.run(
+    return Main.run(
         parse(values, launch),
         new Main.Steps() {
           @Override
-          public void build() {
-            compile(build);
+          public int build() throws IOException {
+            try {
+              build.compile();
+            } catch (SolutionRejectedException e) {
+              return LabCommand.report(e);
+            }
             Locale.setDefault(Locale.US); // some locales have other digits, which no seed has
+            return 0;
           }
 
           @Override
@@ -119,16 +123,6 @@ record LabRun(
     return Stream.concat(KitJar.classPath().stream(), build.classPath().stream())
         .map(Path::toString)
         .collect(Collectors.joining(File.pathSeparator));
-  }
-
-  private static void compile(SolutionBuild build) {
-    try {
-      build.compile();
-    } catch (SolutionRejectedException e) {
-      LabCommand.end(e);
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
-    }
   }
 
   /**

@@ -37,8 +37,13 @@ public final class CheckHistoryCommand {
   }
 
   public static void main(String... arguments) {
+    Runtime.getRuntime().halt(run(arguments));
+  }
+
+  /** Returns the exit status. */
+  public static int run(String... arguments) {
     Locale.setDefault(Locale.US);
-    Runtime.getRuntime().halt(new CheckHistoryCommand(System.out, System.err).status(arguments));
+    return new CheckHistoryCommand(System.out, System.err).status(arguments);
   }
 
   /** Checks the history in a file, prints the result, and returns the exit status. */

@@ -2,6 +2,7 @@ package labkit.runner;
 
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
 import labkit.runner.execution.TestMethod;
@@ -27,8 +28,14 @@ public final class Main {
 
     Steps NONE = new Steps() {};
 
-    /** Makes the classes that the tests need. The JVM that will load them starts meanwhile. */
-    default void build() {}
+    /**
+     * Compiles the classes that the tests need, while the JVM that will load them starts.
+     *
+     * @return 0, or the exit status if the tests cannot run
+     */
+    default int build() throws IOException {
+      return 0;
+    }
 
     /** The result has been printed, and the process is about to end. */
     default void atEnd() {}
@@ -36,29 +43,31 @@ public final class Main {
 
   public static void main(String[] arguments) throws InterruptedException {
     Locale.setDefault(Locale.US);
+    int status;
     try {
-      run(Flags.parse(System.getenv(), List.of(arguments)), Steps.NONE);
-    } catch (UsageException e) {
+      status = run(Flags.parse(System.getenv(), List.of(arguments)), Steps.NONE);
+    } catch (UsageException | IOException e) {
       System.err.println(e.getMessage());
-      Runtime.getRuntime().halt(USAGE);
+      status = USAGE;
     }
+    Runtime.getRuntime().halt(status);
   }
 
-  /** Runs the tests and ends the process. */
-  public static void run(Flags flags, Steps steps) throws InterruptedException {
+  /**
+   * Runs the tests and returns the exit status. The caller must halt with it: {@link RunEnd} takes
+   * any other exit for a failure.
+   */
+  public static int run(Flags flags, Steps steps) throws IOException, InterruptedException {
     try {
-      runTests(flags, steps);
-    } catch (Worker.RefusedException e) {
-      System.err.println(e.getMessage());
-      Runtime.getRuntime().halt(USAGE);
+      return runTests(flags, steps);
     } catch (Worker.NotStartedException e) {
       System.err.println(e.getMessage());
-      Runtime.getRuntime().halt(FAILED);
+      return e instanceof Worker.RefusedException ? USAGE : FAILED;
     }
   }
 
-  private static void runTests(Flags flags, Steps steps)
-      throws Worker.NotStartedException, InterruptedException {
+  private static int runTests(Flags flags, Steps steps)
+      throws Worker.NotStartedException, IOException, InterruptedException {
     Console console =
         new Console(
             new FileOutputStream(FileDescriptor.out),
@@ -78,18 +87,21 @@ public final class Main {
       first.startInThisProcess();
     } else {
       first.startEarly();
-      steps.build();
+      int status = steps.build();
+      if (status != 0) {
+        return status;
+      }
       end.watch();
     }
     Suite suite = Suite.of(flags, first.ready().tests());
     if (flags.list != null) {
       reporter.list(suite.asked().stream().map(TestMethod::name).filter(flags.list::match).toList());
-      Runtime.getRuntime().halt(0);
+      return 0;
     }
     reporter.runStarted(suite);
     flags.whyNotParallel().ifPresent(reporter::line);
     end.limit(flags.timeout);
     pool.runAll(suite);
-    end.normal();
+    return end.normal();
   }
 }

@@ -11,8 +11,8 @@ import org.apache.commons.lang3.ThreadUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends the process when all tests have run, at a signal, or when the time is up, whichever comes
- * first. The process is halted, not exited, so that nothing can delay its end.
+ * Ends the run when all tests have run, at a signal, or when the time is up, whichever comes first.
+ * In the last two cases the main thread may be stuck, so this class halts the process itself.
  */
 final class RunEnd implements ExitWatch.Listener {
 
@@ -66,14 +66,14 @@ final class RunEnd implements ExitWatch.Listener {
     }
   }
 
-  /** All tests are reported: prints the result and ends the process. Does not return. */
-  void normal() {
+  /** All tests are reported: prints the result and returns the exit status. */
+  int normal() {
     begin();
     Stop stopped = stop.get();
     if (stopped != null && !report.failed()) { // the stop came after the last test
       report.cutShort(stopped.why);
     }
-    finish(stopped == null ? 0 : stopped.status);
+    return finish(stopped == null ? 0 : stopped.status);
   }
 
   // Only one thread gets past this; the others wait here until it ends the process.
@@ -84,12 +84,12 @@ final class RunEnd implements ExitWatch.Listener {
     report.console.silenceOthers();
   }
 
-  private void finish(int status) {
+  private int finish(int status) {
     report.runEnded();
     if (status <= OUT_OF_TIME) {
       atEnd.run();
     }
-    Runtime.getRuntime().halt(status != 0 ? status : report.failed() ? FAILED : 0);
+    return status != 0 ? status : report.failed() ? FAILED : 0;
   }
 
   /** Gives the running test a moment to end by itself, after which {@link #normal} is called. */
@@ -102,7 +102,7 @@ final class RunEnd implements ExitWatch.Listener {
     }
     begin();
     report.cutShort(next.why);
-    finish(next.status);
+    Runtime.getRuntime().halt(finish(next.status));
   }
 
   /** Does not wait any longer for the report on the running test. Does not return. */
