@@ -11,13 +11,17 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.stream.Stream;
 import labkit.FileTree;
 import labkit.KitJar;
 import labkit.Lab;
+import labkit.processes.NodeCommand;
 import labkit.runner.Flags;
 import labkit.runner.Launch;
 import labkit.runner.Main;
 import labkit.runner.WorkerAotTraining;
+import labkit.runner.workers.Jvm;
+import labkit.runner.workers.Jvm.Cache;
 import labkit.simulator.rewriting.RewrittenClasses;
 import labkit.solution.SolutionBuild;
 import labkit.solution.SolutionRejectedException;
@@ -29,9 +33,6 @@ import labkit.solution.SolutionRejectedException;
  */
 final class JvmCaches {
 
-  /** The caches of this program, of the process that runs tests, and of servers as processes. */
-  private static final List<String> NAMES = List.of("lab", "run", "node");
-
   private static final Path TARGET = Path.of("target");
 
   /** While it is there, somebody records; after some minutes something has gone wrong. */
@@ -41,8 +42,40 @@ final class JvmCaches {
 
   private JvmCaches() {}
 
-  private static Path cache(String name) {
-    return TARGET.resolve(name + ".aot");
+  /** The command that runs this program again, with its cache if there is one. */
+  static List<String> labCommand(List<String> words) {
+    return labCommand(Cache.LAB.options(), words);
+  }
+
+  private static List<String> labCommand(List<String> options, List<String> words) {
+    List<String> program =
+        new ArrayList<>(
+            KitJar.isInHandout()
+                ? List.of("-jar", KitJar.path().toString())
+                : List.of("-cp", kitClassPath(), LabCommand.class.getName()));
+    program.addAll(words);
+    return Jvm.command(withScriptOptions(options), program);
+  }
+
+  /** Adds those of the script {@code lab}: a cache fits only the options it was recorded with. */
+  private static List<String> withScriptOptions(List<String> options) {
+    return Stream.concat(
+            Stream.of(
+                "-Dstdout.encoding=" + System.getProperty("stdout.encoding"),
+                "-Dstderr.encoding=" + System.getProperty("stderr.encoding"),
+                "-XX:+UseSerialGC",
+                "-XX:TieredStopAtLevel=1",
+                "-Xmx512m"),
+            options.stream())
+        .toList();
+  }
+
+  private static String kitClassPath() {
+    return Jvm.classPath(KitJar.classPath());
+  }
+
+  private static Path recording(Cache cache) {
+    return RECORDING.resolve(cache.file().getFileName());
   }
 
   /** Records missing caches in a process of low priority that goes on after this one. */
@@ -50,7 +83,7 @@ final class JvmCaches {
     if (variables.values().getOrDefault("AOT", "yes").isBlank() || areUpToDate()) {
       return;
     }
-    List<String> command = OwnProcess.command(List.of(), List.of("record-caches"));
+    List<String> command = labCommand(List.of(), List.of("record-caches"));
     List<String> patient = new ArrayList<>(List.of("nice"));
     patient.addAll(command);
     if (!start(patient)) {
@@ -73,16 +106,7 @@ final class JvmCaches {
   }
 
   private static boolean areUpToDate() {
-    return NAMES.stream().allMatch(JvmCaches::isUpToDate) && RewrittenClasses.areKept();
-  }
-
-  private static boolean isUpToDate(String name) {
-    return KitJar.isOlderThan(cache(name));
-  }
-
-  /** The options with which this program starts sooner: none if its cache is not there. */
-  static List<String> options() {
-    return isUpToDate("lab") ? List.of("-XX:AOTCache=" + cache("lab")) : List.of();
+    return Stream.of(Cache.values()).allMatch(Cache::isUpToDate) && RewrittenClasses.areKept();
   }
 
   /**
@@ -105,17 +129,15 @@ final class JvmCaches {
       return;
     }
     try {
-      run(OwnProcess.command(recordingOptions(RECORDING.resolve("lab")), List.of("train")));
-      List<String> node = OwnProcess.jvm();
-      node.addAll(List.of("-cp", OwnProcess.classPath(), "labkit.processes.NodeCommand"));
-      node.addAll(recordingOptions(RECORDING.resolve("node")));
-      run(node);
-      for (String name : NAMES) {
-        Path recorded = RECORDING.resolve(name);
+      run(labCommand(recordingOptions(recording(Cache.LAB)), List.of("train")));
+      List<String> node = withScriptOptions(recordingOptions(recording(Cache.NODE)));
+      run(Jvm.command(node, kitClassPath(), NodeCommand.class));
+      for (Cache cache : Cache.values()) {
+        Path recorded = recording(cache);
         if (!Files.exists(recorded)) {
           Files.createFile(recorded); // this JVM cannot: do not try again after each run
         }
-        Files.move(recorded, cache(name), StandardCopyOption.REPLACE_EXISTING);
+        Files.move(recorded, cache.file(), StandardCopyOption.REPLACE_EXISTING);
       }
       RewrittenClasses.keep();
     } finally {
@@ -164,7 +186,7 @@ final class JvmCaches {
         Flags.parse(
             Map.of("VIS_FILE", RECORDING.resolve("page.html").toString()),
             List.of(WorkerAotTraining.class.getName()),
-            Launch.of(OwnProcess.classPath(), recordingOptions(RECORDING.resolve("run")))),
+            Launch.of(kitClassPath(), recordingOptions(recording(Cache.RUN)))),
         Main.Steps.NONE);
   }
 }

@@ -1,7 +1,6 @@
 package labkit.command;
 
 import java.io.Console;
-import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -12,7 +11,6 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.KitJar;
 import labkit.Lab;
@@ -22,6 +20,7 @@ import labkit.runner.Launch;
 import labkit.runner.Main;
 import labkit.runner.UsageException;
 import labkit.runner.Variable;
+import labkit.runner.workers.Jvm;
 import labkit.solution.SolutionBuild;
 import labkit.solution.SolutionRejectedException;
 import org.apache.commons.lang3.math.NumberUtils;
@@ -120,9 +119,7 @@ record LabRun(
   }
 
   private static String classPath(SolutionBuild build) {
-    return Stream.concat(KitJar.classPath().stream(), build.classPath().stream())
-        .map(Path::toString)
-        .collect(Collectors.joining(File.pathSeparator));
+    return Jvm.classPath(Stream.concat(KitJar.classPath().stream(), build.classPath().stream()).toList());
   }
 
   /**

@@ -83,7 +83,7 @@ final class SeveralCommands {
     all.addAll(List.of(words)); // of two values, the last counts
     all.addAll(typed.flags());
     Process process =
-        new ProcessBuilder(OwnProcess.command(JvmCaches.options(), all)).inheritIO().start();
+        new ProcessBuilder(JvmCaches.labCommand(all)).inheritIO().start();
     Thread ending = new Thread(() -> waitForEnd(process));
     Runtime.getRuntime().addShutdownHook(ending);
     worst = Math.max(worst, process.waitFor());

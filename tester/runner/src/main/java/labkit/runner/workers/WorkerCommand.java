@@ -2,10 +2,9 @@ package labkit.runner.workers;
 
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import labkit.KitJar;
+import java.util.stream.Stream;
 import labkit.cluster.ProcessMode.Which;
 import labkit.runner.workers.WorkerSetup.Races;
 import labkit.simulator.Simulation;
@@ -25,8 +24,6 @@ public final class WorkerCommand {
   /** The optimizing compiler would take the cores from other tests, or from new processes. */
   private static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
 
-  private static final Path CACHE = Path.of("target", "run.aot");
-
   private WorkerCommand() {}
 
   /** The command of a worker that runs tests while a user waits, with more flags of its JVM. */
@@ -41,8 +38,8 @@ public final class WorkerCommand {
       if (setup.processes().which() != Which.NONE) {
         flags.add(QUICK_COMPILER);
       }
-      if (more.isEmpty() && KitJar.isOlderThan(CACHE)) { // an older cache may have other classes
-        flags.add("-XX:AOTCache=" + CACHE);
+      if (more.isEmpty()) {
+        flags.addAll(Jvm.Cache.RUN.options());
       }
     }
     flags.addAll(more);
@@ -110,11 +107,7 @@ public final class WorkerCommand {
   }
 
   private static List<String> command(List<String> flags, String classPath) {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xlog:aot=off", "-Xlog:cds=off", "@build/jvm.args"));
-    command.addAll(flags);
-    command.addAll(List.of("-cp", classPath, WorkerMain.class.getName()));
-    return command;
+    List<String> options = Stream.concat(Stream.of("@build/jvm.args"), flags.stream()).toList();
+    return Jvm.command(options, classPath, WorkerMain.class);
   }
 }

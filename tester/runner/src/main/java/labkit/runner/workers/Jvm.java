@@ -1,0 +1,57 @@
+package labkit.runner.workers;
+
+import java.io.File;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.stream.Collectors;
+import labkit.KitJar;
+
+/** Builds the command line of every JVM that the runner starts, on the JDK that it runs on. */
+public final class Jvm {
+
+  /** The AOT caches (JEP 483), with which a JVM need not load and link its classes again. */
+  public enum Cache {
+    /** For the lab command. The script {@code lab} uses it, too. */
+    LAB,
+    /** For workers in real time. */
+    RUN,
+    /** For servers as processes. */
+    NODE;
+
+    public Path file() {
+      return Path.of("target", name().toLowerCase(Locale.ROOT) + ".aot");
+    }
+
+    /** A cache that is older than the kit may hold other classes. */
+    public boolean isUpToDate() {
+      return KitJar.isOlderThan(file());
+    }
+
+    /** The options that make a JVM use it; none if it is missing or outdated. */
+    public List<String> options() {
+      return isUpToDate() ? List.of("-XX:AOTCache=" + file()) : List.of();
+    }
+  }
+
+  private Jvm() {}
+
+  public static List<String> command(List<String> options, String classPath, Class<?> main) {
+    return command(options, List.of("-cp", classPath, main.getName()));
+  }
+
+  /** A command whose {@code program} is a jar or a main class, followed by its arguments. */
+  public static List<String> command(List<String> options, List<String> program) {
+    List<String> command = new ArrayList<>();
+    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.addAll(List.of("-Xlog:aot=off", "-Xlog:cds=off")); // an unusable cache is no error
+    command.addAll(options);
+    command.addAll(program);
+    return command;
+  }
+
+  public static String classPath(List<Path> entries) {
+    return entries.stream().map(Path::toString).collect(Collectors.joining(File.pathSeparator));
+  }
+}
