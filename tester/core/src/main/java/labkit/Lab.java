@@ -122,7 +122,17 @@ public record Lab(
 
   /** Whether its tests are made to find rare mistakes, with many seeds. */
   public boolean isTorture() {
+    return isTortureClass(testClass);
+  }
+
+  /** Custom labs rely on this naming convention, so it cannot be replaced by an annotation. */
+  public static boolean isTortureClass(String testClass) {
     return testClass.contains(".Torture");
+  }
+
+  /** Whether a test class runs its lab's scripts, by the same kind of convention. */
+  public static boolean isScriptClass(String testClass) {
+    return testClass.endsWith(SCRIPT_TEST);
   }
 
   /**

@@ -122,7 +122,7 @@ record FlagRules(Flags flags) {
             + " one process");
     flags.simulation.check(flags.sim);
     refuseIf(
-        !flags.scripts.isEmpty() && !flags.testClass.endsWith(Lab.SCRIPT_TEST),
+        !flags.scripts.isEmpty() && !Lab.isScriptClass(flags.testClass),
         "-script cannot be used directly: put SCRIPT=FILE before the lab's name instead");
     if (flags.xml != null) {
       Path file = flags.xml.toAbsolutePath().normalize();

@@ -56,7 +56,7 @@ public record WorkerSetup(
      * and break a rule far more often: there a violation shows when to attack.
      */
     public static Monitors of(String testClass) {
-      boolean attacks = testClass.contains(".Torture") || testClass.endsWith(Lab.SCRIPT_TEST);
+      boolean attacks = Lab.isTortureClass(testClass) || Lab.isScriptClass(testClass);
       return attacks ? ATTACK : EXPLAIN;
     }
 
