@@ -91,8 +91,8 @@ class ParallelRunTest {
         .isNotEmpty()
         .allSatisfy(name ->
             assertThat(Path.of("src/test/java", StringUtils.substringBefore(name, ".")))
-                .isDirectoryContaining(file ->
-                    declares(file, StringUtils.substringAfter(name, "."))));
+                .isDirectoryContaining(
+                    file -> declares(file, StringUtils.substringAfter(name, "."))));
   }
 
   private static boolean declares(Path file, String test) {

@@ -119,7 +119,8 @@ record LabRun(
   }
 
   private static String classPath(SolutionBuild build) {
-    return Jvm.classPath(Stream.concat(KitJar.classPath().stream(), build.classPath().stream()).toList());
+    return Jvm.classPath(
+        Stream.concat(KitJar.classPath().stream(), build.classPath().stream()).toList());
   }
 
   /**

@@ -82,8 +82,7 @@ final class SeveralCommands {
             typed.variables().entrySet().stream().map(each -> each.toString()).toList());
     all.addAll(List.of(words)); // of two values, the last counts
     all.addAll(typed.flags());
-    Process process =
-        new ProcessBuilder(JvmCaches.labCommand(all)).inheritIO().start();
+    Process process = new ProcessBuilder(JvmCaches.labCommand(all)).inheritIO().start();
     Thread ending = new Thread(() -> waitForEnd(process));
     Runtime.getRuntime().addShutdownHook(ending);
     worst = Math.max(worst, process.waitFor());

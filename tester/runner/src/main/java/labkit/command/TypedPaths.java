@@ -25,7 +25,8 @@ record TypedPaths(Path from) {
 
   TypedWords resolve(TypedWords typed) {
     Map<String, String> variables = new LinkedHashMap<>(typed.variables());
-    variables.replaceAll((name, value) -> holdsPaths(Variable.named(name)) ? resolve(value) : value);
+    variables.replaceAll(
+        (name, value) -> holdsPaths(Variable.named(name)) ? resolve(value) : value);
     // Unlike the others, FOLDER is never a list, so a colon in it is part of a name.
     variables.computeIfPresent(
         LabRun.FOLDER, (_, folder) -> resolveOne(expandHome(folder).toString()));

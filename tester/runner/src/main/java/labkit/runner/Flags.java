@@ -2,9 +2,7 @@ package labkit.runner;
 
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -18,16 +16,12 @@ import labkit.cluster.RunSettings;
 import labkit.events.Traces;
 import labkit.runner.execution.FailureArtifacts;
 import labkit.runner.execution.FailureArtifacts.Drawn;
-import labkit.runner.execution.SimulatedTestExecutor.Runs;
 import labkit.runner.workers.ChoiceList;
 import labkit.runner.workers.WorkerCommand;
 import labkit.runner.workers.WorkerSetup;
 import labkit.runner.workers.WorkerSetup.Monitors;
-import labkit.runner.workers.WorkerSetup.Races;
-import labkit.runner.workers.WorkerSetup.Search;
 import labkit.script.ScriptException;
 import labkit.script.ScriptFile;
-import labkit.simulator.Fault;
 import labkit.timeline.EventFormatter.Messages;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.text.StringTokenizer;
@@ -231,7 +225,8 @@ public final class Flags {
       throw new UsageException(String.valueOf(e.getMessage()));
     }
     boolean isSeedGiven =
-        commandLine.getParseResult().hasMatchedOption("-seed") || value(variables, Variable.SEED) != null;
+        commandLine.getParseResult().hasMatchedOption("-seed")
+            || value(variables, Variable.SEED) != null;
     if (flags.seeds == null) {
       flags.takeNamedSeed(isSeedGiven);
     }
@@ -286,7 +281,8 @@ public final class Flags {
   // With quotes around words that contain blanks.
   private static String[] moreFlags(Map<String, String> variables) {
     return new StringTokenizer(
-            variables.getOrDefault(Variable.RUN.name(), ""), StringMatcherFactory.INSTANCE.spaceMatcher())
+            variables.getOrDefault(Variable.RUN.name(), ""),
+            StringMatcherFactory.INSTANCE.spaceMatcher())
         .setQuoteMatcher(StringMatcherFactory.INSTANCE.quoteMatcher())
         .getTokenArray();
   }

@@ -28,7 +28,9 @@ final class MachineLoad {
   /** A thread that wakes up this late can miss a heartbeat. */
   private static final Duration STALL = Duration.ofMillis(100);
 
-  /** The tests' deadlines are about 10 s, and writing the timeline of a failure takes a few more. */
+  /**
+   * The tests' deadlines are about 10 s, and writing the timeline of a failure takes a few more.
+   */
   private static final Duration HISTORY = Duration.ofSeconds(15);
 
   /** Reads the load of the whole machine, or of the container that this process runs in. */

@@ -95,7 +95,8 @@ public final class Main {
     }
     Suite suite = Suite.of(flags, first.ready().tests());
     if (flags.list != null) {
-      reporter.list(suite.asked().stream().map(TestMethod::name).filter(flags.list::match).toList());
+      reporter.list(
+          suite.asked().stream().map(TestMethod::name).filter(flags.list::match).toList());
       return 0;
     }
     reporter.runStarted(suite);

@@ -1,13 +1,10 @@
 package labkit.runner;
 
 import java.io.IOException;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
-import java.util.stream.Collectors;
 import labkit.Lab;
 import labkit.runner.workers.ReplayLine;
-import labkit.simulator.Fault;
 import labkit.timeline.ScriptCommand;
 import org.jspecify.annotations.Nullable;
 
@@ -58,7 +55,8 @@ record SuggestedCommands(Flags flags) {
   /** Simulates the test with many seeds, of which one may fail as it has failed in real time. */
   String hunt(String test) {
     String run = "-failfast " + run(test); // one failing seed is enough
-    return new ReplayLine(flags.launch.program(), flags.target, null, flags.testClass, List.of(), run)
+    return new ReplayLine(
+            flags.launch.program(), flags.target, null, flags.testClass, List.of(), run)
         .with(List.of("SEEDS=" + HUNTED_SEEDS));
   }
 

@@ -126,7 +126,8 @@ class FlagsTest {
     Flags debugged = parse(new Launch("make", "", false, false, 5005, List.of()), "-j=4");
     assertThat(debugged.isParallel()).isFalse();
     assertThat(debugged.whyNotParallel().orElseThrow()).contains("DEBUG");
-    assertThat(parse("-j 4 -vis-file run.html").whyNotParallel().orElseThrow()).contains("VIS_FILE");
+    assertThat(parse("-j 4 -vis-file run.html").whyNotParallel().orElseThrow())
+        .contains("VIS_FILE");
     assertThat(parse("-vis-file run.html").whyNotParallel()).isEmpty();
   }
 

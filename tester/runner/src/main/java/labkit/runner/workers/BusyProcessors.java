@@ -49,7 +49,8 @@ final class BusyProcessors {
 
   /**
    * Whether overload could have caused this failure of a correct solution. It never excuses an
-   * exception, a deadlock, wrong data, wasted space, or a failure that a certain violation explains.
+   * exception, a deadlock, wrong data, wasted space, or a failure that a certain violation
+   * explains.
    */
   static boolean mayBeTiming(Failure failure, @Nullable EventLog log) {
     boolean isCheck =

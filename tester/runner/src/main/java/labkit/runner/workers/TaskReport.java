@@ -121,8 +121,7 @@ final class TaskReport {
         setup.artifacts().write(summary(Result.FAILED, why.reason(), lines, replay), similarRun);
     boolean isSlow = setup.simulation() == null && processors.explain(why);
     boolean mayBeTiming =
-        setup.simulation() == null
-            && BusyProcessors.mayBeTiming(why, LatestRun.log().orElse(null));
+        setup.simulation() == null && BusyProcessors.mayBeTiming(why, LatestRun.log().orElse(null));
     return new Details(explanation, choices, servers(lines), files, isSlow, mayBeTiming);
   }
 
