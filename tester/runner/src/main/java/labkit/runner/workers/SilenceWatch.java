@@ -19,8 +19,9 @@ final class SilenceWatch {
   volatile boolean isOver;
 
   private volatile boolean isEnded;
+  private volatile boolean isPaused = true;
 
-  /** Watches until {@link #end} is called or the silence was too long. */
+  /** Watches from {@link #resume} until {@link #end} is called or the silence was too long. */
   SilenceWatch(Duration patience, Runnable whenOver) {
     this.patience = patience;
     this.whenOver = whenOver;
@@ -29,6 +30,15 @@ final class SilenceWatch {
 
   void sign() {
     lastNanos = System.nanoTime();
+  }
+
+  /** Nobody reads an idle worker's messages, so its silence means nothing. */
+  void pause() {
+    isPaused = true;
+  }
+
+  void resume() {
+    isPaused = false;
   }
 
   void end() {
@@ -44,7 +54,7 @@ final class SilenceWatch {
     long lookNanos = System.nanoTime();
     while (!isEnded && silentNanos <= patience.toNanos()) {
       ThreadUtils.sleepQuietly(Duration.ofNanos(stepNanos));
-      boolean isSilent = lastNanos < lookNanos;
+      boolean isSilent = !isPaused && lastNanos < lookNanos;
       long passedNanos = Math.min(System.nanoTime() - lookNanos, 2 * stepNanos);
       OperatingSystemMXBean system = ManagementFactory.getOperatingSystemMXBean();
       double share = share(system.getAvailableProcessors(), system.getSystemLoadAverage());

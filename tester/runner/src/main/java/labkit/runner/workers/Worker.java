@@ -126,9 +126,11 @@ public final class Worker implements AutoCloseable {
     printed = new PrintedLines(listener::printed);
     lines = new BoundedLines(process.getInputStream(), LONGEST_LINE);
     silence = new SilenceWatch(patience, process::destroyForcibly);
+    silence.resume();
     say(token);
     say(GSON.toJson(setup));
     tests = awaitReady();
+    silence.pause();
   }
 
   public static Worker start(
@@ -203,9 +205,11 @@ public final class Worker implements AutoCloseable {
     remembered.clear();
     doing = "";
     printed.begin();
+    silence.resume();
     say(GSON.toJson(new Request(task, null)));
     for (WorkerMessage message = next(); message != null; message = next()) {
       if (message.result() != null) {
+        silence.pause();
         return Optional.of(checked(task, message.result()));
       }
     }

@@ -120,6 +120,16 @@ class WorkerTest {
     }
   }
 
+  @Tag("long")
+  @Test
+  void anIdleWorkerIsNotSilent() throws Exception {
+    try (Worker worker = worker(READY + passed(1) + passed(2))) {
+      assertThat(worker.run(task(1))).isPresent();
+      Thread.sleep(Duration.ofSeconds(3));
+      assertThat(worker.run(task(2))).isPresent();
+    }
+  }
+
   @Test
   void onABusyMachineSilenceCountsForLess() {
     assertThat(SilenceWatch.share(2, 8)).isEqualTo(0.25);
