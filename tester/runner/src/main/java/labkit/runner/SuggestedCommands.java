@@ -9,9 +9,19 @@ import labkit.timeline.ScriptCommand;
 import org.jspecify.annotations.Nullable;
 
 /** The commands that a failed test suggests, as they are to be typed. */
-record SuggestedCommands(Flags flags) {
+final class SuggestedCommands {
 
   private static final String HUNTED_SEEDS = "1-200";
+
+  private final Flags flags;
+
+  /** Found once, because that reads files, and every run of a sweep carries a replay line. */
+  private final @Nullable ScriptCommand scripts;
+
+  SuggestedCommands(Flags flags) {
+    this.flags = flags;
+    this.scripts = findScripts(flags);
+  }
 
   /** Runs the test once more with some seed, in the way in which it has failed. */
   ReplayLine replay(String test) {
@@ -22,29 +32,26 @@ record SuggestedCommands(Flags flags) {
           case NONE -> flags.simulation.replayVariables(flags.sim && flags.scripts.isEmpty());
         };
     return new ReplayLine(
-        flags.launch.program(), flags.target, scripts(), flags.testClass, variables, run(test));
+        flags.launch.program(), flags.target, scripts, flags.testClass, variables, run(test));
   }
 
   /** Torture tests and scripts are for the same solution, but scripts have a lab's name. */
-  private @Nullable ScriptCommand scripts() {
+  private static @Nullable ScriptCommand findScripts(Flags flags) {
     if (flags.target == null) {
       return null;
     }
     String solution = flags.target.substring(0, flags.target.lastIndexOf(' ') + 1);
+    String races = flags.simulation.race ? "RACE=1 " : "";
     try {
       return Lab.all().stream()
           .filter(lab -> lab.testPackage().equals(flags.packageName()) && !lab.isTorture())
           .filter(lab -> lab.forScripts().isPresent())
           .findFirst()
-          .map(lab -> new ScriptCommand(flags.launch.program(), races() + solution, lab.name()))
+          .map(lab -> new ScriptCommand(flags.launch.program(), races + solution, lab.name()))
           .orElse(null);
     } catch (IOException _) {
       return null; // this folder has no list of labs
     }
-  }
-
-  private String races() {
-    return flags.simulation.race ? "RACE=1 " : "";
   }
 
   /** The same with a seed, and with the adverse choices that the flags allow. */

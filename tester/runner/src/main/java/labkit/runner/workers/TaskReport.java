@@ -39,7 +39,7 @@ final class TaskReport {
   private final WorkerSetup setup;
   private final Task task;
   private final long startNanos = System.nanoTime();
-  private final BusyProcessors processors = new BusyProcessors();
+  private final @Nullable BusyProcessors processors;
   private final List<String> warnings = new ArrayList<>();
   private WorkDone work = WorkDone.NONE;
   private @Nullable Failure failure;
@@ -53,6 +53,7 @@ final class TaskReport {
   TaskReport(WorkerSetup setup, Task task) {
     this.setup = setup;
     this.task = task;
+    processors = setup.simulation() == null ? new BusyProcessors() : null;
   }
 
   /** Takes the warnings and the work of the latest run. */
@@ -119,7 +120,7 @@ final class TaskReport {
     List<String> explanation = TestOutput.explanation();
     List<String> files =
         setup.artifacts().write(summary(Result.FAILED, why.reason(), lines, replay), similarRun);
-    boolean isSlow = setup.simulation() == null && processors.explain(why);
+    boolean isSlow = processors != null && processors.explain(why);
     boolean mayBeTiming =
         setup.simulation() == null && BusyProcessors.mayBeTiming(why, LatestRun.log().orElse(null));
     return new Details(explanation, choices, servers(lines), files, isSlow, mayBeTiming);
