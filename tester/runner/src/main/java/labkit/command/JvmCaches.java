@@ -130,8 +130,10 @@ final class JvmCaches {
     }
     try {
       run(labCommand(recordingOptions(recording(Cache.LAB)), List.of("train")));
-      List<String> node = withScriptOptions(recordingOptions(recording(Cache.NODE)));
-      run(Jvm.command(node, kitClassPath(), NodeCommand.class));
+      List<String> node =
+          Jvm.command(withScriptOptions(List.of()), kitClassPath(), NodeCommand.class);
+      node.addAll(recordingOptions(recording(Cache.NODE))); // for the server that it starts
+      run(node);
       for (Cache cache : Cache.values()) {
         Path recorded = recording(cache);
         if (!Files.exists(recorded)) {
