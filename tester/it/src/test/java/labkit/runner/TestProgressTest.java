@@ -5,10 +5,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.ByteArrayOutputStream;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.Map;
 import labkit.GoldenFile;
 import labkit.events.WorkDone;
 import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
+import labkit.runner.execution.TestMethod;
 import labkit.runner.workers.TaskResult;
 import org.apache.commons.lang3.ArrayUtils;
 import org.apache.commons.lang3.StringUtils;
@@ -29,7 +31,6 @@ class TestProgressTest {
     "the same after a signal,                STOPPED,    -v,              replay hunt",
     "a test would stand still again,         STANDSTILL, -v,              hunt replay",
     "a simulated failure is found already,   STANDSTILL, -sim,            replay",
-    "a test that cannot be simulated,        FATAL,      -real-time-only, replay",
   })
   void suggestsCommands(String why, Failure.Kind kind, String flag, String commands) {
     progress = progress(flag);
@@ -39,6 +40,16 @@ class TestProgressTest {
         .filteredOn(line -> line.matches(" +(replay|hunt): .*TestFails3A.*"))
         .map(line -> StringUtils.substringBefore(line.strip(), ":"))
         .containsExactly(commands.split(" "));
+  }
+
+  @Test
+  void noSimulationIsOfferedForATestThatCannotBeSimulated() {
+    Launch launch = new Launch("make", "", false, true, 0, List.of());
+    Flags flags = Flags.parse(Map.of(), List.of("raft.RaftTest"), launch);
+    progress = new TestProgress(flags, new Console(out, "raft", Console.Format.TEXT));
+    fail("TestFails3A", "the reason");
+
+    assertThat(printed()).contains("replay: ").doesNotContain("hunt: ");
   }
 
   @Test
@@ -105,10 +116,10 @@ class TestProgressTest {
     progress = progress("-json");
     Flags flags = progress.flags;
     List<String> command = List.of("sh", "-c", "echo no process");
-    RunList runs = new RunList(List.of(new RunList.Part("TestA", new SeedRange(1, 2))), 1);
+    List<TestMethod> tests = List.of(new TestMethod("raft", "TestA", null));
 
-    new WorkerPool(flags, command, runs, progress)
-        .runAll(new WorkerSlot(flags, command, flags.setup(), progress));
+    new WorkerPool(flags, command, progress)
+        .runAll(new Suite(flags.testClass, tests, tests, List.of()));
     progress.runEnded();
 
     assertThat(printed()).containsPattern("panic: .*: no process");

@@ -2,10 +2,11 @@ package labkit.runner;
 
 import java.io.FileDescriptor;
 import java.io.FileOutputStream;
+import java.io.IOException;
 import java.util.List;
 import java.util.Locale;
+import labkit.runner.execution.TestMethod;
 import labkit.runner.workers.Worker;
-import labkit.runner.workers.WorkerCommand;
 import labkit.simulator.Simulation;
 
 /**
@@ -27,8 +28,14 @@ public final class Main {
 
     Steps NONE = new Steps() {};
 
-    /** Makes the classes that the tests need. The JVM that will load them starts meanwhile. */
-    default void build() {}
+    /**
+     * Compiles the classes that the tests need, while the JVM that will load them starts.
+     *
+     * @return 0, or the exit status if the tests cannot run
+     */
+    default int build() throws IOException {
+      return 0;
+    }
 
     /** The result has been printed, and the process is about to end. */
     default void atEnd() {}
@@ -36,29 +43,31 @@ public final class Main {
 
   public static void main(String[] arguments) throws InterruptedException {
     Locale.setDefault(Locale.US);
+    int status;
     try {
-      run(Flags.parse(System.getenv(), List.of(arguments)), Steps.NONE);
-    } catch (UsageException e) {
+      status = run(Flags.parse(System.getenv(), List.of(arguments)), Steps.NONE);
+    } catch (UsageException | IOException e) {
       System.err.println(e.getMessage());
-      Runtime.getRuntime().halt(USAGE);
+      status = USAGE;
     }
+    Runtime.getRuntime().halt(status);
   }
 
-  /** Runs the tests and ends the process. */
-  public static void run(Flags flags, Steps steps) throws InterruptedException {
+  /**
+   * Runs the tests and returns the exit status. The caller must halt with it: {@link RunEnd} takes
+   * any other exit for a failure.
+   */
+  public static int run(Flags flags, Steps steps) throws IOException, InterruptedException {
     try {
-      runTests(flags, steps);
-    } catch (Worker.RefusedException e) {
-      System.err.println(e.getMessage());
-      Runtime.getRuntime().halt(USAGE);
+      return runTests(flags, steps);
     } catch (Worker.NotStartedException e) {
       System.err.println(e.getMessage());
-      Runtime.getRuntime().halt(FAILED);
+      return e instanceof Worker.RefusedException ? USAGE : FAILED;
     }
   }
 
-  private static void runTests(Flags flags, Steps steps)
-      throws Worker.NotStartedException, InterruptedException {
+  private static int runTests(Flags flags, Steps steps)
+      throws Worker.NotStartedException, IOException, InterruptedException {
     Console console =
         new Console(
             new FileOutputStream(FileDescriptor.out),
@@ -66,32 +75,34 @@ public final class Main {
             flags.json ? Console.Format.JSON : Console.Format.TEXT);
     Reporter reporter =
         flags.isSweep() ? new SweepReport(flags, console) : new TestProgress(flags, console);
-    List<String> command = flags.workerCommand();
-    WorkerSlot first = new WorkerSlot(flags, command, flags.setup(), reporter);
-    RunEnd end =
-        new RunEnd(reporter, flags.isSweep() ? (_, _) -> false : first::stop, steps::atEnd);
+    TestPool pool =
+        reporter instanceof TestProgress progress && flags.isParallel()
+            ? new ParallelPool(flags, progress)
+            : new WorkerPool(flags, flags.workerCommand(), reporter);
+    WorkerSlot first = pool.first();
+    RunEnd end = new RunEnd(reporter, pool, steps::atEnd);
     if (flags.sim && !flags.isSweep() && Simulation.isAvailable()) {
       // An editor has started this process for debugging, with the flags of a simulation.
       end.watch();
       first.startInThisProcess();
     } else {
       first.startEarly();
-      steps.build();
+      int status = steps.build();
+      if (status != 0) {
+        return status;
+      }
       end.watch();
     }
     Suite suite = Suite.of(flags, first.ready().tests());
-    RunList runs = RunList.of(flags, suite);
+    if (flags.list != null) {
+      reporter.list(
+          suite.asked().stream().map(TestMethod::name).filter(flags.list::match).toList());
+      return 0;
+    }
     reporter.runStarted(suite);
+    flags.whyNotParallel().ifPresent(reporter::line);
     end.limit(flags.timeout);
-    if (flags.isSweep() && runs.isLong(flags.workers())) {
-      first.end();
-      command = WorkerCommand.forLong(command);
-      first = new WorkerSlot(flags, command, flags.setup(), reporter);
-    }
-    new WorkerPool(flags, command, runs, reporter).runAll(first);
-    if (!flags.isSweep() && !flags.workerOptions.isEmpty()) {
-      first.end(); // its JVM may have to write a file when it ends
-    }
-    end.normal();
+    pool.runAll(suite);
+    return end.normal();
   }
 }

@@ -55,7 +55,7 @@ final class ShownFailures {
     return shortened == 0
         ? List.of()
         : List.of(
-            ("note: shortened %d of %d failures; run a failure's replay: command to see it"
+            ("note: %d of %d failures are shown in brief; replay one to see it"
                     + " in full")
                 .formatted(shortened, failures));
   }

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 
 import java.nio.file.Path;
 import java.util.List;
+import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.GoldenFile;
+import labkit.runner.workers.Jit;
 import labkit.runner.workers.WorkerCommand;
 import labkit.runner.workers.WorkerSetup.Monitors;
 import labkit.runner.workers.WorkerSetup.Races;
@@ -25,18 +27,12 @@ import org.junit.jupiter.params.provider.MethodSource;
 class FlagsTest {
 
   @Test
-  void givesWorkersWithAThousandRunsTheCompilerThatPaysThen() {
-    assertThat(order(999).isLong(2)).isFalse();
-    assertThat(order(1000).isLong(2)).isTrue();
+  void workersWithMoreRunsInvestMoreInCompiling() {
+    assertThat(Stream.of(1, 199, 200, 1_000_000).map(Jit::forRuns))
+        .containsExactly(Jit.QUICK, Jit.QUICK, Jit.LIGHT, Jit.FULL);
 
-    assertThat(WorkerCommand.forLong(WorkerCommand.ofSweep(Races.IGNORED, "a.jar")))
+    assertThat(WorkerCommand.with(Jit.LIGHT, WorkerCommand.ofSweep(Races.IGNORED, "a.jar")))
         .containsSubsequence("@build/sim.args", "-XX:TieredStopAtLevel=4", "-cp");
-  }
-
-  private static RunList order(long lastSeed) {
-    SeedRange seeds = new SeedRange(1, lastSeed);
-    return new RunList(
-        List.of(new RunList.Part("TestA", seeds), new RunList.Part("TestB", seeds)), 1);
   }
 
   @ParameterizedTest
@@ -106,7 +102,7 @@ class FlagsTest {
 
   @Test
   void readsAListOfFaults() {
-    assertThat(parse("-sim -faults pause,slow-disk").faults)
+    assertThat(parse("-sim -faults pause,slow-disk").simulation.faults)
         .containsExactly(Fault.PAUSE, Fault.SLOW_DISK);
   }
 
@@ -114,6 +110,41 @@ class FlagsTest {
   void startsNoMoreWorkersThanTheMemoryHolds() {
     assertThat(WorkerCommand.ofSweep(Races.IGNORED, "a.jar")).contains("-Xmx1024m");
     assertThat(parse("-seeds=1-9 -j=1000000").workers()).isBetween(1, 100_000);
+  }
+
+  @Test
+  void realTimeTestsRunInParallelOnlyOnRequest() {
+    assertThat(parse("-v").workers()).isEqualTo(1);
+    assertThat(parse("-parallel 1").isParallel()).isFalse();
+    assertThat(parse("-parallel 4 -sim").isParallel()).isFalse();
+    assertThat(parse("-parallel 4").isParallel()).isTrue();
+    assertThat(parse("-j 1000000").workers()).isBetween(1, parse("-v").capacity());
+  }
+
+  @Test
+  void saysWhyTestsCannotRunInParallel() {
+    Flags debugged = parse(new Launch("make", "", false, false, 5005, List.of()), "-j=4");
+    assertThat(debugged.isParallel()).isFalse();
+    assertThat(debugged.whyNotParallel().orElseThrow()).contains("DEBUG");
+    assertThat(parse("-j 4 -vis-file run.html").whyNotParallel().orElseThrow())
+        .contains("VIS_FILE");
+    assertThat(parse("-vis-file run.html").whyNotParallel()).isEmpty();
+  }
+
+  @Test
+  void refusesToSimulateTestsThatRunOnlyInRealTime() {
+    assertThatThrownBy(() -> parse(new Launch("make", "", false, true, 0, List.of()), "-sim"))
+        .isInstanceOf(UsageException.class)
+        .hasMessageContaining("FOLDER");
+  }
+
+  @Test
+  void everyVariableWithAFlagNamesOneThatExists() {
+    assertThat(Variable.values())
+        .filteredOn(variable -> variable.flag != null)
+        .allSatisfy(variable ->
+            assertThat(catchThrowable(() -> parse(variable.flag + "=1 -count=0")))
+                .hasMessageNotContaining("unknown flag"));
   }
 
   /** Invalid command lines, each with the flag or value that its error must name. */
@@ -160,7 +191,6 @@ class FlagsTest {
     -sim -only=ZZZZZZZZZZZZZ   ; ZZZZZZZZZZZZZ
     -process=two               ; two
     -sim -process=1            ; -process
-    -sim -real-time-only       ; FOLDER
     -run=X/seed=2|Y/seed=7     ; -seeds=2-7
     """
         .lines()
@@ -189,6 +219,10 @@ class FlagsTest {
             .map(typed -> typed + "\n    " + catchThrowable(() -> parse(typed)).getMessage())
             .collect(Collectors.joining("\n"));
     GoldenFile.assertMatches("flag-errors", errors.replace(Path.of("").toAbsolutePath() + "/", ""));
+  }
+
+  private static Flags parse(Launch launch, String flag) {
+    return Flags.parse(Map.of(), List.of("some.Class", flag), launch);
   }
 
   private static Flags parse(String typed) {

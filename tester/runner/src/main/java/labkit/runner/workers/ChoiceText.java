@@ -19,7 +19,7 @@ record ChoiceText(boolean isOfMessage, String what, String plural) {
   static ChoiceText of(ChoiceKind kind) {
     return switch (kind) {
       case ORDER -> ofThread("is scheduled ahead of other runnable threads", "thread reorderings");
-      case PRIORITY -> ofThread("gets a higher or lower priority from here on", "priority changes");
+      case PRIORITY -> ofThread("has its scheduling priority changed", "priority changes");
       case YIELD -> ofThread("is preempted", "preemptions");
       case ABSENCE -> ofThread("is preempted for {ns}", "long preemptions");
       case WAKE ->

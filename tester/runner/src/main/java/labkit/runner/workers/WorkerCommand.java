@@ -2,10 +2,9 @@ package labkit.runner.workers;
 
 import com.sun.management.OperatingSystemMXBean;
 import java.lang.management.ManagementFactory;
-import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
-import labkit.KitJar;
+import java.util.stream.Stream;
 import labkit.cluster.ProcessMode.Which;
 import labkit.runner.workers.WorkerSetup.Races;
 import labkit.simulator.Simulation;
@@ -22,10 +21,8 @@ public final class WorkerCommand {
   /** What a JVM needs besides its heap. */
   private static final int OTHER_MB = 256;
 
-  /** The optimizing compiler would take the cores from servers that are new processes. */
+  /** The optimizing compiler would take the cores from other tests, or from new processes. */
   private static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
-
-  private static final Path CACHE = Path.of("target", "run.aot");
 
   private WorkerCommand() {}
 
@@ -41,12 +38,19 @@ public final class WorkerCommand {
       if (setup.processes().which() != Which.NONE) {
         flags.add(QUICK_COMPILER);
       }
-      if (more.isEmpty() && KitJar.isOlderThan(CACHE)) { // an older cache may have other classes
-        flags.add("-XX:AOTCache=" + CACHE);
+      if (more.isEmpty()) {
+        flags.addAll(Jvm.Cache.RUN.options());
       }
     }
     flags.addAll(more);
     return command(flags, classPath);
+  }
+
+  /** The command of one of several workers that run tests in real time. */
+  public static List<String> parallel(WorkerSetup setup, String classPath) {
+    List<String> command = single(setup, classPath, List.of());
+    command.add(command.indexOf("-cp"), QUICK_COMPILER);
+    return command;
   }
 
   /** The command of one of several workers that simulate many seeds. */
@@ -68,14 +72,11 @@ public final class WorkerCommand {
     return command(List.of(QUICK_COMPILER, "-Xmx" + TEST_HEAP_MB + "m", nodes), classPath);
   }
 
-  /**
-   * The same command for a worker that has a lot to do: the optimizing compiler costs seconds at
-   * the beginning, and makes up for them after some seeds of a lab.
-   */
-  public static List<String> forLong(List<String> command) {
-    List<String> longer = new ArrayList<>(command);
-    longer.add(command.indexOf("-cp"), "-XX:TieredStopAtLevel=4");
-    return longer;
+  /** The command of a simulating worker, with another setting of the JIT compiler. */
+  public static List<String> with(Jit jit, List<String> command) {
+    List<String> tuned = new ArrayList<>(command);
+    tuned.addAll(Math.max(0, command.indexOf("-cp")), jit.options());
+    return tuned;
   }
 
   private static List<String> flagsOf(Races races) {
@@ -90,18 +91,23 @@ public final class WorkerCommand {
   }
 
   /** How many workers of a sweep this computer has memory for. */
-  public static int mostAtOnce() {
+  public static int maxSweepWorkers() {
+    return fitInMemory(SWEEP_HEAP_MB);
+  }
+
+  /** How many real-time tests this computer has memory for. Servers as processes need more. */
+  public static int maxParallelTests(Which processes) {
+    return fitInMemory(processes == Which.NONE ? TEST_HEAP_MB : SWEEP_HEAP_MB);
+  }
+
+  private static int fitInMemory(int heapMb) {
     OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-    long workers = (system.getTotalMemorySize() >> 20) * 3 / 4 / (SWEEP_HEAP_MB + OTHER_MB);
+    long workers = (system.getTotalMemorySize() >> 20) * 3 / 4 / (heapMb + OTHER_MB);
     return (int) Math.clamp(workers, 1, Integer.MAX_VALUE);
   }
 
   private static List<String> command(List<String> flags, String classPath) {
-    List<String> command = new ArrayList<>();
-    command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xlog:aot=off", "-Xlog:cds=off", "@build/jvm.args"));
-    command.addAll(flags);
-    command.addAll(List.of("-cp", classPath, WorkerMain.class.getName()));
-    return command;
+    List<String> options = Stream.concat(Stream.of("@build/jvm.args"), flags.stream()).toList();
+    return Jvm.command(options, classPath, WorkerMain.class);
   }
 }
