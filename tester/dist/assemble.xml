@@ -22,7 +22,7 @@
         basedir="${output}/labkit-simulator/classes" includes="labkit/simulator/hooks/" />
     <jar destfile="${project.build.directory}/kit.jar" compress="false" modificationtime="2025-01-01T00:00:00"
         manifest="${root}/build/manifest">
-      <multirootfileset basedirs="${classes}" type="file" />
+      <multirootfileset basedirs="${classes}" type="file" excludes="labkit/junit/engine/" />
     </jar>
     <publish file="hooks.jar" />
     <publish file="kit.jar" />
@@ -34,7 +34,7 @@
         <path refid="maven.test.classpath" />
         <name regex="\.jar$" />
         <not>
-          <name regex="/labkit-[^/]*$" />
+          <name regex="/(labkit|simulated-test)-[^/]*$" />
         </not>
         <not>
           <compare when="equal" against="any">

@@ -65,6 +65,22 @@ public enum CodeOrigin {
           "picocli.",
           "tools.jackson.");
 
+  /** In {@link Standalone} mode, these test tools are the only libraries left unsimulated. */
+  private static final List<String> TEST_TOOLS =
+      List.of(
+          "net.bytebuddy.",
+          "org.assertj.",
+          "org.easymock.",
+          "org.hamcrest.",
+          "org.junit.",
+          "org.mockito.",
+          "org.objenesis.",
+          "org.opentest4j.");
+
+  /** A standalone project that uses the harness leaves the harness's libraries unsimulated too. */
+  private static final List<String> HARNESS_LIBRARIES =
+      List.of("com.google.gson.", "org.apache.commons.lang3.", "org.apache.commons.text.");
+
   /**
    * Libraries that write logs. They only observe, also if they come with a solution: one that is
    * half the kit's and half the solution's would not work if it were simulated.
@@ -101,8 +117,11 @@ public enum CodeOrigin {
     if (isBelow(OF_JDK, className)) {
       return JDK;
     }
-    if (isBelow(LIBRARIES, className)) {
+    if (isLibrary(className)) {
       return LIBRARY;
+    }
+    if (!Standalone.hasHarness()) {
+      return className.startsWith(TESTER) ? KIT : USER;
     }
     if (isBelow(OBSERVERS, className)) {
       return KIT;
@@ -114,6 +133,13 @@ public enum CodeOrigin {
       return SIMULATED_KIT;
     }
     return className.startsWith(TESTER) ? KIT : USER;
+  }
+
+  private static boolean isLibrary(String className) {
+    return Standalone.isOn()
+        ? isBelow(TEST_TOOLS, className)
+            || (Standalone.hasHarness() && isBelow(HARNESS_LIBRARIES, className))
+        : isBelow(LIBRARIES, className);
   }
 
   /** Whether code that comes with a solution is not simulated, because it only writes logs. */

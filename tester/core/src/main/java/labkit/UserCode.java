@@ -30,9 +30,20 @@ public final class UserCode {
 
   private UserCode() {}
 
-  /** File and line of the innermost call that is neither in the JDK nor in the kit. */
+  /**
+   * File and line of the innermost call that is neither in the JDK nor in the kit. A standalone
+   * test may well be testing a library, so the library's line is named as well.
+   */
   public static Optional<String> innermostIn(StackTraceElement[] frames) {
-    return innermostIn(frames, 1).stream().findFirst();
+    Optional<String> own = innermostIn(frames, 1).stream().findFirst();
+    if (!Standalone.isOn() || own.isEmpty()) {
+      return own;
+    }
+    return Arrays.stream(frames)
+        .filter(UserCode::isUsers)
+        .findFirst()
+        .map(UserCode::place)
+        .map(place -> place.equals(own.get()) ? place : place + " via " + own.get());
   }
 
   /** The method of the user's Raft that the service or a test has called, in these frames. */

@@ -13,9 +13,11 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
+import labkit.Standalone;
 import labkit.simulator.hooks.HappensBeforeHooks;
 import labkit.simulator.hooks.IdentityHashes;
 import labkit.simulator.hooks.RaceDetector;
+import labkit.simulator.hooks.ReferenceHooks;
 import labkit.simulator.rewriting.ClassRewriter;
 import labkit.simulator.rewriting.CodeUnderTest;
 import labkit.simulator.rewriting.ConcurrencyRewriter;
@@ -39,7 +41,7 @@ public final class Agent {
 
   /** Those of the JDK and the kit, if somebody has kept them. */
   private static final Map<String, byte[]> KEPT =
-      LOOKS_FOR == RewritingGoal.NOTHING ? RewrittenClasses.read() : Map.of();
+      LOOKS_FOR == RewritingGoal.NOTHING && !Standalone.isOn() ? RewrittenClasses.read() : Map.of();
 
   private static volatile boolean isPresent;
 
@@ -69,6 +71,7 @@ public final class Agent {
   private static void warmUp() {
     Stream.of(ConcurrentHashMap.class, SimulatedLocks.class).forEach(Agent::loadNested);
     HappensBeforeHooks.acquire(new Object()); // called by each monitor that is entered
+    ReferenceHooks.retainReferent(null); // called by each weak reference that is created
     if (LOOKS_FOR != RewritingGoal.NOTHING) {
       RaceDetector.load(Agent.class.getClassLoader());
     }
@@ -129,7 +132,7 @@ public final class Agent {
       }
       try {
         if (loader == null ? !JdkRewriter.rewrites(name) : !CodeUnderTest.contains(name, domain)) {
-          return null;
+          return CodeUnderTest.needsVirtualClock(name, bytes) ? JdkRewriter.rewrite(bytes) : null;
         }
         byte[] kept = loader == null || CodeUnderTest.isInKit(domain) ? KEPT.get(name) : null;
         return kept != null

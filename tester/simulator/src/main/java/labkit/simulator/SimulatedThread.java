@@ -11,6 +11,7 @@ import labkit.events.Caller;
 import labkit.events.ThreadSentence.ServerThread;
 import labkit.simulator.hooks.Actor;
 import labkit.simulator.hooks.HeldLocks;
+import labkit.simulator.hooks.InitializerHooks;
 import labkit.simulator.hooks.JdkInternals;
 import labkit.simulator.hooks.RaceDetector;
 import labkit.simulator.hooks.ThreadState;
@@ -200,6 +201,9 @@ final class SimulatedThread extends RunQueue.Queued implements Executor, Actor, 
    * @return whether it has lost its turn
    */
   boolean mayBePreempted() {
+    if (InitializerHooks.initializerDepth() > 0) {
+      return false;
+    }
     long nanos = scheduler.queue.preemptionNanos(this);
     if (nanos == RunQueue.NOT_PREEMPTED) {
       return false;

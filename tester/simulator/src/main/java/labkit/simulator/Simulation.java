@@ -12,13 +12,16 @@ import java.util.function.Supplier;
 import java.util.function.ToIntFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import labkit.Standalone;
 import labkit.events.Event;
 import labkit.simulator.ScheduleParameters.SchedulingPolicy;
 import labkit.simulator.hooks.DataRace;
 import labkit.simulator.hooks.Hooks;
 import labkit.simulator.hooks.IdentityHashes;
+import labkit.simulator.hooks.InitializerHooks;
 import labkit.simulator.hooks.JdkInternals;
 import labkit.simulator.hooks.RaceDetector;
+import labkit.simulator.hooks.ReferenceHooks;
 import labkit.simulator.rewriting.ClassRewriter;
 import labkit.simulator.rewriting.StaticState;
 import org.jspecify.annotations.Nullable;
@@ -98,7 +101,7 @@ public final class Simulation {
    * other code.
    *
    * @param rootClasses where each run begins; the code under test is what they refer to, directly
-   *     or not
+   *     or not. {@link Standalone} mode needs none, because it initializes classes on first use.
    */
   public static void prepare(String... rootClasses) {
     if (isRunning()) {
@@ -110,7 +113,9 @@ public final class Simulation {
               + " with @build/sim.args");
     }
     ClassLoader loader = ClassLoader.getSystemClassLoader();
-    ClassRewriter.checkKitMethods(loader);
+    if (Standalone.hasHarness()) {
+      ClassRewriter.checkKitMethods(loader);
+    }
     StaticState state = new StaticState(loader, List.of(rootClasses));
     Outcome outcome =
         simulate(
@@ -169,6 +174,8 @@ public final class Simulation {
     Scheduler scheduler = new Scheduler(seed, options, log);
     current = scheduler;
     IdentityHashes.begin(seed);
+    InitializerHooks.beginRun();
+    ReferenceHooks.releaseReferents();
     Hooks.handler = new SimulationHookHandler(scheduler, state, options.turns());
     HALT.begin();
     try {

@@ -6,7 +6,9 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import java.util.concurrent.locks.LockSupport;
 import java.util.concurrent.locks.ReentrantLock;
+import labkit.Standalone;
 import labkit.simulator.hooks.HookHandler;
+import labkit.simulator.hooks.InitializerHooks;
 import labkit.simulator.hooks.JdkInternals;
 import labkit.simulator.hooks.KitMethod;
 import labkit.simulator.hooks.ThreadState;
@@ -22,6 +24,11 @@ final class SimulationHookHandler extends HookHandler {
   /** So many steps at once, if the options ask for preemptions where a thread holds no lock. */
   private static final int STEPS_BEFORE_SHARED_ACCESS = 8;
 
+  /** A test tool that reads the clock this often in one millisecond is spinning until a deadline. */
+  private static final int MAX_TOOL_READS = 20;
+
+  private static final long NANOS_PER_MS = 1_000_000;
+
   private final Scheduler scheduler;
   private final SimulatedLocks monitors;
   private final SimulatedThreads threads;
@@ -29,6 +36,8 @@ final class SimulationHookHandler extends HookHandler {
   private final SimulationOptions.Turns turns;
   private long lastThreadId = FIRST_THREAD_ID;
   private @Nullable Thread platformOfNext;
+  private long lastToolReadMs;
+  private int toolReads;
 
   SimulationHookHandler(Scheduler scheduler, StaticState statics, SimulationOptions.Turns turns) {
     this.scheduler = scheduler;
@@ -52,6 +61,15 @@ final class SimulationHookHandler extends HookHandler {
   }
 
   @Override
+  public void beforeToolReadsClock() {
+    toolReads = scheduler.timers.nowNanos() / NANOS_PER_MS == lastToolReadMs ? toolReads + 1 : 0;
+    if (toolReads >= MAX_TOOL_READS) {
+      scheduler.running().pause(NANOS_PER_MS);
+    }
+    lastToolReadMs = scheduler.timers.nowNanos() / NANOS_PER_MS;
+  }
+
+  @Override
   public long randomLong() {
     return scheduler.choices.number(scheduler.chooser());
   }
@@ -60,6 +78,9 @@ final class SimulationHookHandler extends HookHandler {
 
   @Override
   public void backEdge() {
+    if (InitializerHooks.initializerDepth() > 0) {
+      return;
+    }
     scheduler.timers.advance(OperationCosts.BACK_EDGE_NANOS);
     if (scheduler.running().polling.hasLooped()) {
       SimulatedThread.yieldNow();
@@ -265,7 +286,9 @@ final class SimulationHookHandler extends HookHandler {
 
   @Override
   public void initialized(Class<?> type) {
-    statics.initialized(type);
+    if (!Standalone.isOn()) {
+      statics.initialized(type);
+    }
   }
 
   @Override

@@ -22,7 +22,7 @@ import labkit.simulator.ChoiceRecorder;
  * seed or one of the next; then ever fewer of the seed's own choices. This order was the cheapest
  * on known mistakes.
  */
-final class FailureMinimizer {
+public final class FailureMinimizer {
 
   /**
    * Limits the cost of a search. It counts runs and thread switches, not seconds, so that the same
@@ -37,10 +37,13 @@ final class FailureMinimizer {
 
     /** For a user who has not asked: about 5 s of processor time. */
     static final Budget SHORT = new Budget(60, 750_000);
+
+    /** For a {@code @SimulatedTest}, whose runs are usually much shorter than a lab test's. */
+    static final Budget STANDALONE = new Budget(300, 750_000);
   }
 
   /** Repeats the test that has failed, with fewer adverse choices. */
-  interface TestRerun {
+  public interface TestRerun {
 
     /** Runs the test until it ends, or until a limit in virtual time: then it counts as passed. */
     Result run(long seed, AllowedChoices allowed, ChoiceRecorder recorder, Duration limit);
@@ -53,7 +56,7 @@ final class FailureMinimizer {
    * @param switches the number of thread switches, which measures the work; more if these have
    *     taken much longer than usual
    */
-  record Result(
+  public record Result(
       Optional<String> failure, Duration time, long switches, List<AdverseChoice> adverse) {
 
     Set<ChoiceKind> kinds() {
@@ -95,6 +98,11 @@ final class FailureMinimizer {
     this.seed = seed;
     this.budget = budget;
     this.first = first;
+  }
+
+  /** Minimizes a failure of a {@code @SimulatedTest}, and returns the lines that explain it. */
+  public static List<String> explainStandalone(TestRerun test, long seed) {
+    return of(test, seed, Budget.STANDALONE).lines(message -> message);
   }
 
   static FailureExplanation of(TestRerun test, long seed, Budget budget) {
@@ -218,7 +226,7 @@ final class FailureMinimizer {
         budget.equals(Budget.PATIENT) ? compared(itsSeed, described.get().kinds()) : List.of();
     String count =
         String.format(Locale.ROOT, "%,d of %,d events", choices.size(), first.adverse().size());
-    if (choices.size() > MOST_LISTED) {
+    if (choices.size() > (budget.equals(Budget.STANDALONE) ? 2 * MOST_LISTED : MOST_LISTED)) {
       String verdict = "the failure depends on precise timing (it needs " + count + ")";
       return new FailureExplanation(Kind.PRECISE_TIMING, verdict, List.of(), needs, seed, "");
     }

@@ -133,6 +133,14 @@ public final class HappensBeforeHooks {
     }
   }
 
+  /** Covers initializers that end with an exception, or whose class reports no accesses. */
+  static void syncInitializerDepth() {
+    ThreadState thread = RaceDetector.running;
+    if (thread != null) {
+      thread.initializing = InitializerHooks.initializerDepth();
+    }
+  }
+
   // ---- exceptions, interrupts and ends of threads
 
   /** An exception has been caught: it has left all calls without edges and static initializers. */
@@ -140,7 +148,7 @@ public final class HappensBeforeHooks {
     ThreadState thread = RaceDetector.running;
     if (thread != null) {
       thread.ignoringEdges = 0;
-      thread.initializing = 0;
+      thread.initializing = InitializerHooks.initializerDepth();
       thread.map = null;
       if (thrown instanceof InterruptedException) {
         thread.seesInterrupt();

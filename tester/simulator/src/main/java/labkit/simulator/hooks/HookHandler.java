@@ -16,6 +16,9 @@ public abstract class HookHandler {
   /** The code under test looks at a clock. The next look must show a later time. */
   public void looksAtClock() {}
 
+  /** An unsimulated test tool is about to read the clock. Its loops take no virtual time. */
+  public void beforeToolReadsClock() {}
+
   /** A random number in a simulation; elsewhere zero. */
   public long randomLong() {
     return 0;

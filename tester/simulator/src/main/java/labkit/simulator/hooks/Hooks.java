@@ -6,6 +6,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Objects;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.ScheduledFuture;
 import java.util.stream.BaseStream;
 import java.util.stream.DoubleStream;
@@ -66,6 +67,10 @@ public final class Hooks {
    */
   public static long nanoTimeInJdk() {
     return active().nanoTime();
+  }
+
+  public static void beforeToolReadsClock() {
+    active().beforeToolReadsClock();
   }
 
   public static long currentTimeMillis() {
@@ -206,6 +211,11 @@ public final class Hooks {
 
   public static boolean runsAsync(Runnable task) {
     return active().runsAsync(task);
+  }
+
+  /** Runs the task on a simulated thread of its own. Returns null outside a simulation. */
+  public static @Nullable ForkJoinTask<?> fork(ForkJoinTask<?> task) {
+    return runsAsync(task::quietlyInvoke) ? task : null;
   }
 
   public static @Nullable ScheduledFuture<?> runsDelayed(ScheduledFuture<?> task) {

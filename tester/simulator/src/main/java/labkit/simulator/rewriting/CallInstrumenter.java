@@ -84,7 +84,7 @@ final class CallInstrumenter {
         reportTextArguments(code, call.typeSymbol(), site, free);
       }
       new CollectionInstrumenter(code, call, collection.get(), site.register(""), free).emit();
-    } else if (owner.equals("java/lang/invoke/VarHandle")) {
+    } else if (owner.equals("java/lang/invoke/VarHandle") || owner.equals("sun/misc/Unsafe")) {
       ofVarHandle();
     } else {
       ofObject();
@@ -212,11 +212,11 @@ final class CallInstrumenter {
     arguments.loadAll().with(call);
   }
 
-  /** The name of a VarHandle's method tells the memory order; a plain access needs no hook. */
+  /** The name of a VarHandle or Unsafe method gives the memory order. Plain access needs no hook. */
   private void ofVarHandle() {
     FieldHooks.handlesAreUsed();
-    boolean reads = method.equals("getVolatile") || method.equals("getAcquire");
-    boolean writes = method.equals("setVolatile") || method.equals("setRelease");
+    boolean reads = method.matches("get.*Volatile|getAcquire");
+    boolean writes = method.matches("(set|put).*Volatile|setRelease|putOrdered.*");
     boolean doesBoth =
         method.startsWith("compareAnd")
             || method.startsWith("getAnd")

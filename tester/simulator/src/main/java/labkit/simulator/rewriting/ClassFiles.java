@@ -4,17 +4,22 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassHierarchyResolver.ClassHierarchyInfo;
 import java.lang.classfile.ClassHierarchyResolver;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.FieldModel;
+import java.lang.classfile.constantpool.ClassEntry;
 import java.lang.classfile.instruction.FieldInstruction;
 import java.lang.constant.ClassDesc;
+import java.lang.constant.ConstantDescs;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.OptionalInt;
+import java.util.stream.Stream;
+import labkit.Standalone;
 import org.jspecify.annotations.Nullable;
 
 /** Superclasses and fields of classes, read from class files: no class is loaded. */
@@ -23,12 +28,15 @@ final class ClassFiles {
   /**
    * What is known of a class.
    *
-   * @param isUsers whether the class is the user's, whose fields can race
    * @param fields the flags of its fields, by name and type
    */
-  private record Facts(boolean isUsers, @Nullable String superclass, Map<String, Integer> fields) {}
+  private record Facts(
+      boolean isSimulated,
+      @Nullable String superclass,
+      List<String> interfaces,
+      Map<String, Integer> fields) {}
 
-  private static final Facts UNKNOWN = new Facts(false, null, Map.of());
+  private static final Facts UNKNOWN = new Facts(false, null, List.of(), Map.of());
 
   /** By internal name. */
   private static final Map<String, Facts> KNOWN = new HashMap<>();
@@ -62,8 +70,9 @@ final class ClassFiles {
       fields.put(key, field.flags().flagsMask());
     }
     return new Facts(
-        CodeUnderTest.contains(loader, name) && !CodeUnderTest.isKit(name),
+        CodeUnderTest.contains(loader, name),
         model.superclass().map(above -> above.asInternalName()).orElse(null),
+        model.interfaces().stream().map(ClassEntry::asInternalName).toList(),
         fields);
   }
 
@@ -78,10 +87,42 @@ final class ClassFiles {
 
   /** Finds superclasses without loading them: the class to rewrite is about to be loaded. */
   static ClassFile withHierarchyOf(ClassLoader loader) {
-    return ClassFile.of(
-        ClassFile.ClassHierarchyResolverOption.of(
-            ClassHierarchyResolver.ofResourceParsing(loader)
-                .orElse(ClassHierarchyResolver.defaultResolver())));
+    ClassHierarchyResolver resolver =
+        ClassHierarchyResolver.ofResourceParsing(loader)
+            .orElse(ClassHierarchyResolver.defaultResolver());
+    if (Standalone.isOn()) { // libraries refer to optional dependencies that may be absent
+      resolver = resolver.orElse(_ -> ClassHierarchyInfo.ofClass(ConstantDescs.CD_Object));
+    }
+    return ClassFile.of(ClassFile.ClassHierarchyResolverOption.of(resolver));
+  }
+
+  /**
+   * Whether these classes are reinitialized on first use in each run. Those of a custom class
+   * loader need no reset, because the loader itself is created during a run.
+   */
+  boolean areResetLazily() {
+    return Standalone.isOn() && loader == ClassLoader.getSystemClassLoader();
+  }
+
+  /** The class or interface that declares a field, if it is simulated. */
+  Optional<String> simulatedOwnerOf(FieldInstruction field) {
+    return simulatedSupertypes(field.owner().asInternalName())
+        .filter(name -> facts(name).fields.containsKey(keyOf(field)))
+        .findFirst();
+  }
+
+  /** In the order in which the JVM searches them for a field. */
+  private Stream<String> simulatedSupertypes(String name) {
+    Facts facts = facts(name);
+    Stream<String> direct =
+        Stream.concat(facts.interfaces.stream(), Stream.ofNullable(facts.superclass));
+    return facts.isSimulated
+        ? Stream.concat(Stream.of(name), direct.flatMap(this::simulatedSupertypes))
+        : Stream.empty();
+  }
+
+  private static String keyOf(FieldInstruction field) {
+    return field.name().stringValue() + field.type().stringValue();
   }
 
   /** The class itself and those that it extends, by internal name; the nearest first. */
@@ -102,9 +143,13 @@ final class ClassFiles {
     return descriptor.substring(1, descriptor.length() - 1);
   }
 
-  /** Whether a class is the user's. */
+  boolean isSimulated(String internalName) {
+    return facts(internalName).isSimulated;
+  }
+
+  /** Whether a class is the user's, so that its fields can race. */
   boolean isUsers(String internalName) {
-    return facts(internalName).isUsers;
+    return isSimulated(internalName) && !CodeUnderTest.isExemptFromRaces(internalName);
   }
 
   boolean isVolatile(FieldInstruction field) {
@@ -124,7 +169,7 @@ final class ClassFiles {
 
   /** The flags of a field, which the named class may have inherited; empty if it is unknown. */
   private OptionalInt flags(FieldInstruction field, boolean ofUsersOnly) {
-    String key = field.name().stringValue() + field.type().stringValue();
+    String key = keyOf(field);
     String name = field.owner().asInternalName();
     while (name != null && (!ofUsersOnly || isUsers(name))) {
       Integer flags = facts(name).fields.get(key);

@@ -44,7 +44,7 @@ public final class ClassRewriter implements ClassTransform {
 
   private ClassRewriter(RewrittenClass type) {
     this.type = type;
-    initializer = new StaticInitializerCopy(type.model());
+    initializer = new StaticInitializerCopy(type);
     races = new RaceInstrumenter(type);
     references = new MethodReferences(type.model(), "$simulator$call$");
   }
@@ -164,8 +164,11 @@ public final class ClassRewriter implements ClassTransform {
   }
 
   private void body(CodeBuilder code, CodeModel original, MethodModel method) {
+    if (type.classes().areResetLazily()) {
+      guards(method).guardEntry(code);
+    }
     for (KitMethod known : KitMethod.values()) {
-      if (known.owner.equals(type.name()) && is(known, method) && !known.isEncoder()) {
+      if (type.isKit() && known.owner.equals(type.name()) && is(known, method) && !known.isEncoder()) {
         code.getstatic(KIT_METHOD, known.name(), KIT_METHOD);
         code.aload(known.descriptor.startsWith("([B") ? 1 : 0);
         HookEmitter.call(code, "entersKitMethod");
@@ -216,7 +219,12 @@ public final class ClassRewriter implements ClassTransform {
   }
 
   private CodeTransform instructions(MethodModel method) {
+    CodeTransform usual = CodeTransform.ofStateful(() -> new InstructionRewriter(type, references));
     return races.withHooks(
-        CodeTransform.ofStateful(() -> new InstructionRewriter(type, references)), method);
+        type.classes().areResetLazily() ? guards(method).andThen(usual) : usual, method);
+  }
+
+  private InitializerGuards guards(MethodModel method) {
+    return new InitializerGuards(type, initializer.hasStaticState, method);
   }
 }

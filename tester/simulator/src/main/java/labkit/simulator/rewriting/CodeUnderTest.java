@@ -3,11 +3,13 @@ package labkit.simulator.rewriting;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.net.URL;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.security.CodeSource;
 import java.security.ProtectionDomain;
 import labkit.CodeOrigin;
 import labkit.KitJar;
+import labkit.Standalone;
 import org.jspecify.annotations.Nullable;
 
 /** Distinguishes the classes that are simulated from those that only observe. */
@@ -28,7 +30,13 @@ public final class CodeUnderTest {
    * that only observes.
    */
   public static boolean contains(String internalName, @Nullable ProtectionDomain domain) {
-    return !isObserver(internalName) && isOurs(place(domain));
+    return !isObserver(internalName) && isOurs(place(domain)) && !isGenerated(internalName, domain);
+  }
+
+  /** Mocks and proxies borrow another class's location, but have no class file there. */
+  private static boolean isGenerated(String internalName, @Nullable ProtectionDomain domain) {
+    ClassLoader loader = Standalone.isOn() && domain != null ? domain.getClassLoader() : null;
+    return loader != null && loader.getResource(internalName + ".class") == null;
   }
 
   /** Whether a class is in the kit's jar, and not in a folder or another jar. */
@@ -51,13 +59,32 @@ public final class CodeUnderTest {
   }
 
   private static boolean isObserver(String internalName) {
-    return CodeOrigin.ofInternal(internalName) == CodeOrigin.KIT
-        || CodeOrigin.isLogging(internalName.replace('/', '.'));
+    CodeOrigin origin = CodeOrigin.ofInternal(internalName);
+    return origin == CodeOrigin.KIT
+        || (Standalone.isOn() ? origin == CodeOrigin.LIBRARY : isLogging(internalName));
+  }
+
+  private static boolean isLogging(String internalName) {
+    return CodeOrigin.isLogging(internalName.replace('/', '.'));
+  }
+
+  /** Whether the race detector ignores a simulated class. A log call must not hide a race. */
+  static boolean isExemptFromRaces(String internalName) {
+    return isKit(internalName) || isLogging(internalName);
+  }
+
+  /** Whether an unsimulated test tool reads the clock, as Mockito's {@code timeout} does. */
+  public static boolean needsVirtualClock(String internalName, byte[] classFile) {
+    if (!Standalone.isOn() || CodeOrigin.ofInternal(internalName) != CodeOrigin.LIBRARY) {
+      return false;
+    }
+    String constants = new String(classFile, StandardCharsets.ISO_8859_1);
+    return constants.contains("nanoTime") || constants.contains("currentTimeMillis");
   }
 
   /** Whether a place is a folder, the kit, or a jar of the solution's; the JDK's are no files. */
   private static boolean isOurs(String place) {
-    if (!place.startsWith("file:") || !place.endsWith(".jar")) {
+    if (Standalone.isOn() || !place.startsWith("file:") || !place.endsWith(".jar")) {
       return place.startsWith("file:");
     }
     return place.endsWith("/" + SolutionJars.KIT_JAR)

@@ -28,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Stream;
+import labkit.Standalone;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -161,7 +162,7 @@ public final class ConcurrencyRewriter {
         && !owner.startsWith(AQS)
         && !owner.equals(JUC + "ThreadPerTaskExecutor")
         && !owner.startsWith(JUC + "ConcurrentHashMap")
-        && !owner.startsWith(JUC + "ForkJoin")
+        && !owner.startsWith(JUC + (Standalone.isOn() ? "ForkJoinPool" : "ForkJoin"))
         && !owner.startsWith(JUC + "locks/LockSupport")
         && !owner.startsWith(JUC + "ThreadLocalRandom");
   }

@@ -28,9 +28,11 @@ import labkit.simulator.hooks.FieldHooks;
 import labkit.simulator.hooks.HappensBeforeHooks;
 import labkit.simulator.hooks.Hooks;
 import labkit.simulator.hooks.IdentityHashes;
+import labkit.simulator.hooks.InitializerHooks;
 import labkit.simulator.hooks.MapHooks;
 import labkit.simulator.hooks.MessageHooks;
 import labkit.simulator.hooks.RandomHooks;
+import labkit.simulator.hooks.ReferenceHooks;
 
 /** Emits calls of hooks, which it finds by their names. */
 final class HookEmitter {
@@ -45,9 +47,11 @@ final class HookEmitter {
           HappensBeforeHooks.class,
           Hooks.class,
           IdentityHashes.class,
+          InitializerHooks.class,
           MapHooks.class,
           MessageHooks.class,
-          RandomHooks.class);
+          RandomHooks.class,
+          ReferenceHooks.class);
 
   /** A static method that rewritten code calls. */
   record Hook(ClassDesc owner, String name, MethodTypeDesc type) {

@@ -18,6 +18,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import labkit.Standalone;
 import labkit.simulator.rewriting.HookEmitter.Hook;
 
 /** Which calls of the code under test go to a hook instead. */
@@ -38,6 +39,10 @@ final class HookedCalls {
           .map(name -> "java/util/" + name)
           .collect(Collectors.toUnmodifiableSet());
 
+  /** Standalone tests see the real system properties and environment variables. */
+  private static final Set<String> ENVIRONMENT =
+      Set.of("getBoolean", "getInteger", "getLong", "getProperty", "getenv");
+
   /** The hook for each static method that has one, by class, method and descriptor. */
   private static final Map<String, Hook> STATIC = new HashMap<>();
 
@@ -54,7 +59,9 @@ final class HookedCalls {
             Thread.class,
             UUID.class)) {
       for (Method method : type.getMethods()) {
-        if (Modifier.isStatic(method.getModifiers()) && HookEmitter.hasHook(method.getName())) {
+        if (Modifier.isStatic(method.getModifiers())
+            && HookEmitter.hasHook(method.getName())
+            && !(Standalone.isOn() && ENVIRONMENT.contains(method.getName()))) {
           Hook original = Hook.of(method);
           String key = original.name() + original.type().descriptorString();
           HookEmitter.find(original.name(), original.type())
@@ -84,6 +91,7 @@ final class HookedCalls {
     String owner = call.owner().asInternalName();
     return owner.startsWith(CONCURRENT)
         || owner.equals("java/lang/invoke/VarHandle")
+        || owner.equals("sun/misc/Unsafe")
         || (owner.equals("java/lang/invoke/MethodHandle")
             && call.name().stringValue().startsWith("invoke"))
         || (call.opcode() == Opcode.INVOKEVIRTUAL && extendsSynchronizer(classes, call));

@@ -14,6 +14,7 @@ import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.MonitorInstruction;
 import java.lang.constant.MethodTypeDesc;
 import java.util.Set;
+import labkit.Standalone;
 
 /**
  * Rewrites the few classes of the JDK that read a clock, start a thread, draw a random number or
@@ -22,6 +23,10 @@ import java.util.Set;
  */
 public final class JdkRewriter {
 
+  private static final String ONLY_STANDALONE =
+      " java/lang/ApplicationShutdownHooks java/lang/ref/PhantomReference"
+          + " java/lang/ref/ReferenceQueue java/lang/ref/SoftReference java/lang/ref/WeakReference";
+
   private static final Set<String> OTHERS =
       CollectionMethods.words(
           "java/io/PrintStream java/io/PrintWriter java/lang/Thread"
@@ -29,7 +34,8 @@ public final class JdkRewriter {
               + " java/security/SecureRandom java/util/Calendar java/util/Date"
               + " java/util/GregorianCalendar java/util/Random java/util/SplittableRandom"
               + " java/util/Timer java/util/TimerTask java/util/TimerThread sun/nio/ch/Net"
-              + " sun/util/locale/provider/CalendarProviderImpl");
+              + " sun/util/locale/provider/CalendarProviderImpl"
+              + (Standalone.isOn() ? ONLY_STANDALONE : ""));
 
   /** Classes that ask their arguments or elements for hash codes. */
   private static final Set<String> HASHING =
@@ -47,6 +53,9 @@ public final class JdkRewriter {
       Set.of(
           "java/util/concurrent/atomic/AtomicLong.getAndAdd",
           "java/util/concurrent/atomic/AtomicInteger.addAndGet");
+
+  private static final Set<String> CLOCKS =
+      Set.of("java/lang/System.currentTimeMillis", "java/lang/System.nanoTime");
 
   private static RewritingGoal looksFor = RewritingGoal.NOTHING;
 
@@ -117,6 +126,9 @@ public final class JdkRewriter {
 
   private static void call(CodeBuilder code, String owner, InvokeInstruction call) {
     String called = call.owner().asInternalName() + "." + call.name().stringValue();
+    if (CLOCKS.contains(called) && !rewrites(owner)) { // see CodeUnderTest.needsVirtualClock
+      HookEmitter.call(code, "beforeToolReadsClock");
+    }
     if (called.equals("java/lang/System.identityHashCode")) {
       HookEmitter.call(code, owner.equals("java/lang/Enum") ? "hashOfEnum" : "identityHashCode");
     } else if (called.equals("java/lang/Object.hashCode")

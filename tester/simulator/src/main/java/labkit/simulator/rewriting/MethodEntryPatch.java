@@ -7,6 +7,7 @@ import java.lang.classfile.TypeKind;
 import java.lang.constant.ClassDesc;
 import java.lang.constant.MethodTypeDesc;
 import java.util.Set;
+import labkit.Standalone;
 import labkit.simulator.rewriting.HookEmitter.Hook;
 
 /** Adds the code that some methods of the JDK get at their beginning. */
@@ -61,15 +62,29 @@ final class MethodEntryPatch {
       case "java/security/SecureRandom.getSeed" -> hook("randomBytes", 0);
       // The garbage collector would run the action at a moment that no seed controls.
       case "java/lang/ref/Cleaner.register" -> hook("cleanable", 2);
+      case "java/lang/ref/PhantomReference.<init>",
+          "java/lang/ref/SoftReference.<init>",
+          "java/lang/ref/WeakReference.<init>" ->
+          hook("retainReferent", 1);
+      // A run never reaches JVM shutdown, so its shutdown hooks are dropped.
+      case "java/lang/ApplicationShutdownHooks.add" -> hook("isActive", 0);
       // The common pool outlives a run.
-      case JUC + "ForkJoinPool.poolSubmit" -> HookEmitter.call(code, "refuse", "ForkJoinPool");
-      case JUC + "ForkJoinTask.fork" -> HookEmitter.call(code, "refuse", "ForkJoinTask.fork");
+      case JUC + "ForkJoinPool.poolSubmit" -> forkOrRefuse("ForkJoinPool", 2);
+      case JUC + "ForkJoinTask.fork" -> forkOrRefuse("ForkJoinTask.fork", 0);
       case JUC + "ForkJoinPool.execute(Ljava/lang/Runnable;)V" -> hook("runsAsync", 1);
       case JUC + "ForkJoinPool.scheduleDelayedTask" -> hook("runsDelayed", 1);
       case "sun/nio/ch/Net.socket", "sun/nio/ch/Net.serverSocket" ->
           HookEmitter.call(code, "refuse", "a socket");
       case JUC + "locks/AbstractOwnableSynchronizer.setExclusiveOwnerThread" -> hook("owns", 0);
       default -> {}
+    }
+  }
+
+  private void forkOrRefuse(String what, int taskSlot) {
+    if (Standalone.isOn()) {
+      hook("fork", taskSlot);
+    } else {
+      HookEmitter.call(code, "refuse", what);
     }
   }
 

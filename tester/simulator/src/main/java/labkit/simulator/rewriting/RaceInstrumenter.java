@@ -49,8 +49,8 @@ final class RaceInstrumenter {
     this.type = type;
     boolean isChannel = type.name().equals(CHANNEL) || type.name().startsWith(CHANNEL + "$");
     boolean isChanged = type.goal() != RewritingGoal.NOTHING && !isChannel;
-    ignoresEdges = isChanged && type.isKit();
-    hasVariables = isChanged && !type.isKit();
+    ignoresEdges = isChanged && CodeUnderTest.isExemptFromRaces(type.name());
+    hasVariables = isChanged && !ignoresEdges;
     hasReports = hasVariables && type.detail() != RewrittenClass.Detail.NO_REPORTS;
     references = new MethodReferences(type.model(), "$race$call$");
   }

@@ -9,6 +9,7 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import labkit.Standalone;
 
 /**
  * The calls of the JDK that are refused in a simulation: they start real threads, wait for the
@@ -94,18 +95,39 @@ final class RefusedCalls {
       java/util/zip/ZipFile
       """;
 
+  /**
+   * Standalone mode permits these classes, which ordinary libraries need, and reading files. It
+   * still refuses sockets that they open, inside the JDK.
+   */
+  private static final Set<String> PERMITTED_STANDALONE =
+      CollectionMethods.words(
+          "java/lang/ProcessHandle java/lang/ref/Cleaner java/lang/ref/PhantomReference"
+              + " java/lang/ref/ReferenceQueue java/lang/ref/SoftReference"
+              + " java/lang/ref/WeakReference java/net/NetworkInterface java/net/URL"
+              + " java/net/URLConnection java/util/WeakHashMap java/util/concurrent/ForkJoinTask"
+              + " java/util/concurrent/SubmissionPublisher sun/misc/Unsafe");
+
+  /** In standalone mode, these lines replace the ones above for the same classes. */
+  private static final String REFUSED_STANDALONE =
+      """
+      java/lang/Runtime exec exit halt load loadLibrary
+      java/lang/System exit load loadLibrary
+      java/net/InetAddress getByName getAllByName
+      java/util/concurrent/ForkJoinPool <init>
+      """;
+
   /** The refused methods by class; {@code <init>} for its constructors; empty: all. */
   private static final Map<String, Set<String>> CALLS =
       Stream.of(
               THREADS_THAT_WOULD_BE_REAL,
               WAITING_FOR_OTHER_PROCESSES,
               DIFFERENT_IN_EACH_RUN,
-              READING_FILES)
+              Standalone.isOn() ? REFUSED_STANDALONE : READING_FILES)
           .flatMap(String::lines)
           .map(line -> List.of(line.split(" +")))
           .collect(
               Collectors.toMap(
-                  List::getFirst, words -> Set.copyOf(words.subList(1, words.size()))));
+                  List::getFirst, words -> Set.copyOf(words.subList(1, words.size())), (_, later) -> later));
 
   /** Packages whose classes are all refused. */
   private static final List<String> PACKAGES =
@@ -140,12 +162,17 @@ final class RefusedCalls {
 
   /** Whether a constructor opens a file. Only some of Scanner's do. */
   static boolean readsFile(ClassDesc owner, MethodTypeDesc constructor) {
-    return owner.equals(SCANNER)
+    return !Standalone.isOn()
+        && owner.equals(SCANNER)
         && (constructor.parameterType(0).equals(ClassDesc.of("java.io.File"))
             || constructor.parameterType(0).equals(ClassDesc.of("java.nio.file.Path")));
   }
 
   private static boolean isRefused(String owner, String method) {
+    if (Standalone.isOn()
+        && (PERMITTED_STANDALONE.contains(owner) || owner.contains("/management/"))) {
+      return false;
+    }
     Set<String> methods = CALLS.get(owner);
     return methods != null
         ? methods.isEmpty() || methods.contains(method)

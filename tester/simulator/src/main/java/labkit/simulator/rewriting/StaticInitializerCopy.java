@@ -17,38 +17,54 @@ import java.lang.constant.ClassDesc;
 import java.lang.constant.ConstantDescs;
 import java.lang.constant.MethodTypeDesc;
 import java.lang.reflect.AccessFlag;
+import java.util.OptionalInt;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import labkit.simulator.hooks.InitializerHooks;
 
 /**
- * Adds to a class a copy of its static initializer, which {@link StaticState} can call again. The
- * copy first sets all static fields to zero, as the JVM does.
+ * Adds to a class a copy of its static initializer, which {@link StaticState} or {@link
+ * InitializerHooks} can call again. The copy first sets all static fields to zero, as the JVM does.
  */
 final class StaticInitializerCopy {
-
-  /** The name of the copy. */
-  static final String RESET = "$simulator$reset";
 
   private static final ClassDesc STATE = StaticState.class.describeConstable().orElseThrow();
   private static final MethodTypeDesc RENEW =
       MethodTypeDesc.of(ConstantDescs.CD_void, ConstantDescs.CD_Object, ConstantDescs.CD_Object);
 
+  final boolean hasStaticState;
+
+  private final RewrittenClass type;
   private final ClassModel model;
   private final ClassDesc self;
 
   /** The static fields that cannot be assigned again. */
   private final Set<String> constants;
 
-  StaticInitializerCopy(ClassModel model) {
-    this.model = model;
+  /** The class's ID in {@link InitializerHooks}; empty if {@link StaticState} resets it. */
+  private final OptionalInt lazyId;
+
+  StaticInitializerCopy(RewrittenClass type) {
+    this.type = type;
+    model = type.model();
+    lazyId =
+        type.classes().areResetLazily()
+            ? OptionalInt.of(InitializerGuards.idOf(type.name()))
+            : OptionalInt.empty();
     self = model.thisClass().asSymbol();
     constants =
         model.fields().stream()
             .filter(this::isConstant)
             .map(field -> field.fieldName().stringValue())
             .collect(Collectors.toSet());
+    hasStaticState = hasInitializer() || model.fields().stream().anyMatch(this::isVariable);
+  }
+
+  private boolean hasInitializer() {
+    return model.methods().stream()
+        .anyMatch(method -> method.methodName().equalsString(ConstantDescs.CLASS_INIT_NAME));
   }
 
   /** The constants of an enum are known to the JVM, and an interface's fields must be final. */
@@ -68,10 +84,7 @@ final class StaticInitializerCopy {
 
   /** A class whose static fields have no initial values has no initializer yet. */
   void addIfMissing(ClassBuilder builder) {
-    boolean isThere =
-        model.methods().stream()
-            .anyMatch(method -> method.methodName().equalsString(ConstantDescs.CLASS_INIT_NAME));
-    if (!isThere && model.fields().stream().anyMatch(this::isVariable)) {
+    if (hasStaticState && !hasInitializer()) {
       Consumer<CodeBuilder> empty = CodeBuilder::return_;
       add(builder, empty, code -> code.transforming(registering(), empty));
     }
@@ -80,15 +93,37 @@ final class StaticInitializerCopy {
   private void add(
       ClassBuilder builder, Consumer<CodeBuilder> copy, Consumer<CodeBuilder> initializer) {
     builder.withMethodBody(
-        RESET,
+        InitializerHooks.RESET,
         ConstantDescs.MTD_void,
         ClassFile.ACC_PRIVATE | ClassFile.ACC_STATIC | ClassFile.ACC_SYNTHETIC,
         code -> {
           setToZero(code);
+          initializeSuperclasses(code);
           copy.accept(code);
         });
     builder.withMethodBody(
-        ConstantDescs.CLASS_INIT_NAME, ConstantDescs.MTD_void, ClassFile.ACC_STATIC, initializer);
+        ConstantDescs.CLASS_INIT_NAME,
+        ConstantDescs.MTD_void,
+        ClassFile.ACC_STATIC,
+        code -> {
+          if (lazyId.isEmpty()) {
+            initializer.accept(code);
+          } else if (constants.isEmpty()) {
+            HookEmitter.call(code, "onFirstUse", lazyId.getAsInt());
+            code.return_();
+          } else { // only the real initializer can assign the constants
+            HookEmitter.call(code, "enterInitializer", lazyId.getAsInt());
+            initializer.accept(code);
+          }
+        });
+  }
+
+  private void initializeSuperclasses(CodeBuilder code) {
+    if (lazyId.isPresent()) {
+      type.classes().ancestors(self).reversed().stream()
+          .filter(name -> !name.equals(type.name()) && type.classes().isSimulated(name))
+          .forEach(name -> HookEmitter.call(code, "useClass", InitializerGuards.idOf(name)));
+    }
   }
 
   private boolean isVariable(FieldModel field) {
@@ -113,7 +148,10 @@ final class StaticInitializerCopy {
   }
 
   private CodeTransform registering() {
-    return HookEmitter.beforeReturn(code -> HookEmitter.call(code, "initialized", self));
+    return HookEmitter.beforeReturn(code ->
+        lazyId.ifPresentOrElse(
+            id -> HookEmitter.call(code, "exitInitializer", id),
+            () -> HookEmitter.call(code, "initialized", self)));
   }
 
   /** Where the initializer assigns a constant, the copy resets the object that is there. */

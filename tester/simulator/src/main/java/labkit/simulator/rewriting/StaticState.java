@@ -16,7 +16,9 @@ import java.util.Deque;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Set;
+import labkit.Standalone;
 import labkit.simulator.hooks.Hooks;
+import labkit.simulator.hooks.InitializerHooks;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -97,7 +99,7 @@ public final class StaticState {
 
   private void resetInEachRun(Class<?> type) {
     try {
-      Method initializer = type.getDeclaredMethod(StaticInitializerCopy.RESET);
+      Method initializer = type.getDeclaredMethod(InitializerHooks.RESET);
       initializer.setAccessible(true);
       initializers.add(MethodHandles.lookup().unreflect(initializer));
     } catch (ReflectiveOperationException e) {
@@ -139,7 +141,9 @@ public final class StaticState {
         && type != Enum.class
         && !type.isRecord()
         && !type.isHidden()
-        && (type.getModule() != Object.class.getModule()
+        && ((Standalone.isOn()
+                ? !type.getModule().isNamed()
+                : type.getModule() != Object.class.getModule())
             || (OPENED.contains(type.getPackageName())
                 && !type.getName().startsWith("java.util.ImmutableCollections")));
   }

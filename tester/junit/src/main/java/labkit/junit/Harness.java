@@ -1,0 +1,25 @@
+package labkit.junit;
+
+import java.time.Duration;
+import java.util.List;
+import labkit.simulator.Simulation.Body;
+import labkit.simulator.SimulationOptions;
+
+/** Supervises one run of a test inside the simulation, and describes how it failed. */
+interface Harness {
+
+  SimulationOptions options();
+
+  /**
+   * Wraps a test so that it also fails on an uncaught exception, a data race or a timeout.
+   *
+   * @param isReported whether {@link #describe} may follow, so that details are worth recording
+   */
+  Body supervise(Body test, long seed, Duration limit, boolean isReported);
+
+  /** Equal for failures that are most likely the same bug. */
+  String groupingKey(Throwable failure);
+
+  /** The report on the latest run, which failed. Its first line states the failure. */
+  List<String> describe(Throwable failure, String replayCommand);
+}

@@ -1,0 +1,140 @@
+package labkit.junit;
+
+import java.io.File;
+import java.io.IOException;
+import java.io.InputStream;
+import java.lang.management.ManagementFactory;
+import java.net.URI;
+import java.net.URL;
+import java.net.URLClassLoader;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.regex.Pattern;
+import labkit.Standalone;
+import labkit.simulator.Simulation;
+import org.jspecify.annotations.Nullable;
+
+/** The command line of the simulator's JVM, which spares the user's build an agent and flags. */
+record JvmCommand(List<String> options, String classPath) {
+
+  private static final Path FOLDER = Path.of("target", "simulated-test");
+
+  /** The artifact embeds these in a handout's layout, which keeps them off the class path. */
+  private static final List<String> ENGINE_FILES =
+      List.of("build/jvm.args", "build/sim.args", "lib/hooks.jar", "lib/kit.jar");
+
+  /** The options of JUnit's JVM that a test may depend on. Agents and GC tuning are dropped. */
+  private static final Pattern INHERITED_OPTION =
+      Pattern.compile(
+          "-D.*|-[de]a(:.*)?|-X(mx|ss).*|--enable-preview|--add-(opens|exports)=java\\..*"
+              + "|--add-modules=jdk\\..*|-XX:\\+EnableDynamicAgentLoading");
+
+  private static final String DEBUG_AGENT =
+      "-agentlib:jdwp=transport=dt_socket,server=y,timeout=600000,address=127.0.0.1:";
+
+  private static @Nullable Path kitJar;
+
+  static JvmCommand of(Job job, Class<?> testClass, Optional<Long> debugPort) throws IOException {
+    Path kit = kitJar();
+    List<String> options = new ArrayList<>(List.of("-javaagent:" + kit));
+    for (String file : List.of("jvm.args", "sim.args")) {
+      Files.readAllLines(kit.resolveSibling("../build/" + file)).stream()
+          .filter(line -> line.startsWith("-") && !line.startsWith("-javaagent"))
+          .forEach(options::add);
+    }
+    options.addAll(List.of("--sun-misc-unsafe-memory-access=allow", "-XX:-PrintWarnings"));
+    jvmArguments().stream().filter(INHERITED_OPTION.asMatchPredicate()).forEach(options::add);
+    options.add("-D" + Standalone.PROPERTY + "=true");
+    options.add("-D" + Simulation.RACES + "=" + job.races());
+    debugPort.ifPresent(port -> options.add(DEBUG_AGENT + port));
+    Set<String> classPath = classPath(testClass);
+    // Mockito would otherwise attach this agent from inside a simulation, by starting a process.
+    classPath.stream()
+        .filter(entry -> new File(entry).getName().matches("byte-buddy-agent.*\\.jar"))
+        .limit(1)
+        .forEach(jar -> options.add("-javaagent:" + jar));
+    return new JvmCommand(options, String.join(File.pathSeparator, classPath));
+  }
+
+  /** The class path goes in the environment, which has more room than a Windows command line. */
+  Process start() throws IOException {
+    List<String> command = new ArrayList<>(options);
+    command.addFirst(Path.of(System.getProperty("java.home"), "bin", "java").toString());
+    command.add("labkit.junit.SimulatorMain"); // by name: this JVM cannot load the simulator
+    ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
+    builder.environment().put("CLASSPATH", classPath);
+    builder.environment().keySet().removeAll(List.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS"));
+    return builder.start();
+  }
+
+  boolean waitsForDebugger() {
+    return options.stream().anyMatch(option -> option.startsWith(DEBUG_AGENT));
+  }
+
+  static boolean isDebugged() {
+    return jvmArguments().stream().anyMatch(it -> it.matches("-(agentlib:|Xrun)jdwp.*"));
+  }
+
+  private static List<String> jvmArguments() {
+    return ManagementFactory.getRuntimeMXBean().getInputArguments();
+  }
+
+  /** Everything that the test class can see. Modules run on the class path. */
+  private static Set<String> classPath(Class<?> testClass) {
+    Set<String> entries = new LinkedHashSet<>(List.of(locationOf(testClass).toString()));
+    for (ClassLoader loader = testClass.getClassLoader(); loader != null; loader = loader.getParent()) {
+      if (loader instanceof URLClassLoader urls) {
+        Arrays.stream(urls.getURLs()).forEach(url -> entries.add(pathOf(url).toString()));
+      }
+    }
+    for (String property : List.of("jdk.module.path", "java.class.path")) {
+      entries.addAll(List.of(System.getProperty(property, "").split(File.pathSeparator)));
+    }
+    jvmArguments().stream()
+        .filter(argument -> argument.startsWith("--patch-module="))
+        .forEach(argument -> entries.add(argument.split("=", 3)[2]));
+    entries.remove("");
+    return entries;
+  }
+
+  private static Path locationOf(Class<?> type) {
+    return pathOf(type.getProtectionDomain().getCodeSource().getLocation());
+  }
+
+  private static Path pathOf(URL url) {
+    return Path.of(URI.create(url.toString().replace(" ", "%20")));
+  }
+
+  /** In a handout, this class is in the kit's jar already. */
+  private static synchronized Path kitJar() throws IOException {
+    if (kitJar == null) {
+      Path own = locationOf(JvmCommand.class);
+      kitJar = own.endsWith("kit.jar") ? own : unpackEngine().resolve("lib/kit.jar");
+    }
+    return kitJar;
+  }
+
+  /** Leaves unchanged files alone, because another of Surefire's forks may be using them. */
+  private static Path unpackEngine() throws IOException {
+    for (String name : ENGINE_FILES) {
+      Path file = FOLDER.resolve(name);
+      try (InputStream in = JvmCommand.class.getResourceAsStream("engine/" + name)) {
+        byte[] bytes = Objects.requireNonNull(in, "build the kit with Maven first").readAllBytes();
+        if (!Files.exists(file) || !Arrays.equals(bytes, Files.readAllBytes(file))) {
+          Path folder = Files.createDirectories(file.getParent());
+          Path written = Files.write(folder.resolve(ProcessHandle.current().pid() + ".tmp"), bytes);
+          Files.move(written, file, StandardCopyOption.ATOMIC_MOVE);
+        }
+      }
+    }
+    return FOLDER.toAbsolutePath();
+  }
+}

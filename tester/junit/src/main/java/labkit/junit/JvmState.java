@@ -1,0 +1,75 @@
+package labkit.junit;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.FileDescriptor;
+import java.io.FileOutputStream;
+import java.io.IOException;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.util.Locale;
+import java.util.TimeZone;
+import javax.management.JMException;
+import javax.management.MBeanServer;
+import javax.management.MBeanServerFactory;
+import javax.management.ObjectName;
+
+/** The JDK's global state that tests and libraries commonly change, and must not carry over. */
+final class JvmState {
+
+  private static final Locale LOCALE = Locale.getDefault();
+  private static final TimeZone TIME_ZONE = TimeZone.getDefault();
+  private static final String JDK_DOMAINS = "JMImplementation|(java|jdk|com\\.sun)\\..*";
+  private static final OutputStream STDOUT = new FileOutputStream(FileDescriptor.out);
+
+  private static volatile boolean showsOutput;
+
+  /** Outlives the runs, because the JDK's loggers hold on to the first stream they see. */
+  private static final OutputStream TEST_OUTPUT =
+      new OutputStream() {
+        @Override
+        public void write(int value) throws IOException {
+          write(new byte[] {(byte) value}, 0, 1);
+        }
+
+        @Override
+        public void write(byte[] bytes, int offset, int length) throws IOException {
+          if (showsOutput) {
+            STDOUT.write(bytes, offset, length);
+          }
+        }
+      };
+
+  private JvmState() {}
+
+  static void showOutput(boolean shows) {
+    showsOutput = shows;
+  }
+
+  /** Prints a line that is shown even while the test's own output is discarded. */
+  static void println(String line) {
+    new PrintStream(STDOUT, true, UTF_8).println(line);
+  }
+
+  /** Prepares for a run. */
+  static void reset() {
+    // A new stream, since a thread abandoned by the previous run may still hold the old one's lock.
+    System.setOut(new PrintStream(TEST_OUTPUT, true, UTF_8));
+    System.setErr(System.out);
+    Locale.setDefault(LOCALE);
+    TimeZone.setDefault(TIME_ZONE);
+    MBeanServerFactory.findMBeanServer(null).forEach(JvmState::unregisterBeans);
+  }
+
+  private static void unregisterBeans(MBeanServer server) {
+    for (ObjectName name : server.queryNames(null, null)) {
+      try {
+        if (!name.getDomain().matches(JDK_DOMAINS)) {
+          server.unregisterMBean(name);
+        }
+      } catch (JMException _) {
+        // Another bean has unregistered this one, or it vetoes being unregistered.
+      }
+    }
+  }
+}

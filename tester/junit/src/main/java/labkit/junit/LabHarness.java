@@ -1,0 +1,71 @@
+package labkit.junit;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import labkit.cluster.LabTest;
+import labkit.cluster.ProcessMode;
+import labkit.cluster.RunSettings;
+import labkit.cluster.TestRun;
+import labkit.events.EventLog;
+import labkit.events.RecordedRun;
+import labkit.events.Traces;
+import labkit.monitors.GuardedMonitors;
+import labkit.monitors.MonitorRunner.Pace;
+import labkit.runner.execution.Failure;
+import labkit.runner.execution.FailureArtifacts;
+import labkit.runner.execution.FailureText;
+import labkit.simulator.ScheduleParameters.FaultProfile;
+import labkit.simulator.Simulation;
+import labkit.simulator.Simulation.Body;
+import labkit.simulator.SimulationOptions;
+import labkit.timeline.RunSummary;
+
+/** For a project with the lab harness: the test can open a cluster, and a failure has a timeline. */
+final class LabHarness implements Harness {
+
+  private final Class<?> testClass;
+  private final String method;
+
+  LabHarness(Class<?> testClass, String method) {
+    this.testClass = testClass;
+    this.method = method;
+    EventLog.watchWith(() ->
+        new GuardedMonitors(Simulation.faults().isEmpty() ? Pace.STEADY : Pace.HELD_UP, _ -> {}));
+  }
+
+  @Override
+  public SimulationOptions options() {
+    LabTest lab = testClass.getAnnotation(LabTest.class);
+    return lab != null && lab.faultProfile() == LabTest.FaultProfile.TORTURE
+        ? SimulationOptions.DEFAULT.in(FaultProfile.TORTURE)
+        : SimulationOptions.DEFAULT;
+  }
+
+  @Override
+  public Body supervise(Body test, long seed, Duration limit, boolean isReported) {
+    Traces traces = isReported ? Traces.KEPT : Traces.NONE;
+    RunSettings settings = new RunSettings(seed, Set.of(), traces, ProcessMode.NONE, limit);
+    return () -> TestRun.execute(method, settings, test::run);
+  }
+
+  @Override
+  public String groupingKey(Throwable failure) {
+    return FailureText.of(failure).likeness();
+  }
+
+  @Override
+  public List<String> describe(Throwable thrown, String replayCommand) {
+    Failure failure =
+        FailureText.of(thrown)
+            .because(RecordedRun.latest().map(run -> run.log().explanation()).orElse(List.of()));
+    RunSummary summary =
+        new RunSummary(
+            RunSummary.Result.FAILED, failure.reason(), failure.lines(), replayCommand, true);
+    List<String> lines = new ArrayList<>(failure.lines());
+    lines.addAll(FailureArtifacts.USUAL.write(summary, Optional.empty()));
+    return lines;
+  }
+}

@@ -1,0 +1,111 @@
+package labkit.junit;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.TimeoutException;
+import labkit.UserCode;
+import labkit.simulator.RaceReport;
+import labkit.simulator.Simulation;
+import labkit.simulator.Simulation.Body;
+import labkit.simulator.SimulationOptions;
+
+/** For a project without the lab harness. It uses no library, so none can clash with the user's. */
+final class PlainHarness implements Harness {
+
+  private static final int MAX_THREADS_SHOWN = 8;
+  private static final int MAX_RACES_SHOWN = 3;
+
+  @Override
+  public SimulationOptions options() {
+    return SimulationOptions.DEFAULT;
+  }
+
+  @Override
+  public Body supervise(Body test, long seed, Duration limit, boolean isReported) {
+    return () -> {
+      CompletableFuture<Optional<Throwable>> result = new CompletableFuture<>();
+      Thread.setDefaultUncaughtExceptionHandler((_, thrown) -> result.complete(Optional.of(thrown)));
+      // A platform thread, as under JUnit: some libraries treat virtual threads differently.
+      Thread thread =
+          Thread.ofPlatform().daemon(false).name("test").start(() -> result.complete(run(test)));
+      Optional<Throwable> failure;
+      try {
+        failure = result.get(limit.toNanos(), TimeUnit.NANOSECONDS);
+      } catch (TimeoutException _) {
+        failure = Optional.of(timeout(thread, limit));
+      }
+      Optional<Throwable> races = dataRaces();
+      if (races.isPresent()) { // the likely cause of any other failure
+        failure.ifPresent(races.get()::addSuppressed);
+        throw races.get();
+      }
+      if (failure.isPresent()) {
+        throw failure.get();
+      }
+    };
+  }
+
+  private static Optional<Throwable> run(Body test) {
+    try {
+      test.run();
+      return Optional.empty();
+    } catch (Throwable thrown) {
+      return Optional.of(thrown);
+    }
+  }
+
+  private static Throwable timeout(Thread test, Duration limit) {
+    List<String> lines = new ArrayList<>();
+    lines.add(
+        "the test did not finish in %d s of virtual time (limitSeconds)%s"
+            .formatted(
+                limit.toSeconds(),
+                Simulation.standstill().map(why -> "; " + why.what().text()).orElse("")));
+    Simulation.threads()
+        .flatMap(thread ->
+            UserCode.innermostIn(thread.getStackTrace())
+                .map(place -> "  %s is at %s".formatted(nameOf(thread), place))
+                .stream())
+        .limit(MAX_THREADS_SHOWN)
+        .forEach(lines::add);
+    return failure(lines, test.getStackTrace());
+  }
+
+  private static String nameOf(Thread thread) {
+    return thread.getName().isEmpty() ? "an unnamed thread" : thread.getName();
+  }
+
+  private static Optional<Throwable> dataRaces() {
+    List<String> lines =
+        Simulation.races().stream()
+            .limit(MAX_RACES_SHOWN)
+            .map(RaceReport::lines)
+            .flatMap(List::stream)
+            .toList();
+    return lines.isEmpty() ? Optional.empty() : Optional.of(failure(lines, new StackTraceElement[0]));
+  }
+
+  private static Throwable failure(List<String> lines, StackTraceElement[] stack) {
+    AssertionError failure = new AssertionError(String.join("\n", lines));
+    failure.setStackTrace(stack);
+    return failure;
+  }
+
+  @Override
+  public String groupingKey(Throwable failure) {
+    return failure.getClass().getName() + UserCode.innermostIn(failure.getStackTrace());
+  }
+
+  @Override
+  public List<String> describe(Throwable failure, String replayCommand) {
+    String place = UserCode.innermostIn(failure.getStackTrace()).map(it -> it + ": ").orElse("");
+    String message = failure instanceof AssertionError ? failure.getMessage() : null;
+    return (place + (message == null || message.isBlank() ? failure : message.strip()))
+        .lines()
+        .toList();
+  }
+}

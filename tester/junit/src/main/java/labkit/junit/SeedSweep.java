@@ -1,0 +1,166 @@
+package labkit.junit;
+
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import labkit.RemoteThrowable;
+import labkit.Standalone;
+import labkit.runner.workers.FailureMinimizer;
+import labkit.simulator.AllowedChoices;
+import labkit.simulator.ChoiceRecorder;
+import labkit.simulator.Simulation;
+import labkit.simulator.Simulation.Body;
+import labkit.simulator.Simulation.Outcome;
+import org.jspecify.annotations.Nullable;
+import org.opentest4j.TestAbortedException;
+
+/** Runs a job's seeds until one fails, then explains that failure. */
+final class SeedSweep {
+
+  private final Job job;
+  private final Duration limit;
+  private final TestLifecycle test;
+  private final Harness harness;
+
+  /** Calls that the simulator refused. The code under test may have swallowed the exception. */
+  private final Set<String> refusals = new LinkedHashSet<>();
+
+  private volatile long currentSeed;
+  private int passed;
+  private long combinedHash;
+  private @Nullable Throwable failedAssumption;
+
+  SeedSweep(Job job) throws ClassNotFoundException {
+    this.job = job;
+    limit = Duration.ofSeconds(job.limitSeconds());
+    List<Class<?>> classes = new ArrayList<>();
+    for (String name : job.classes()) {
+      classes.add(Class.forName(name, false, ClassLoader.getSystemClassLoader()));
+    }
+    test = new TestLifecycle(classes, job.method());
+    harness =
+        Standalone.hasHarness()
+            ? new LabHarness(classes.getFirst(), job.method())
+            : new PlainHarness();
+  }
+
+  Verdict run() {
+    if (job.races() && Simulation.whyNoRaces().isPresent()) {
+      throw new IllegalStateException("cannot detect races: " + Simulation.whyNoRaces().get());
+    }
+    // The JDK and the test tools do some work only once per JVM. A warm-up run gets that out of
+    // the way, so that a seed behaves the same alone as it does in the middle of a sweep.
+    Outcome warmUp = runQuietly(job.firstSeed());
+    if (job.seeds() == 1 || failureOf(warmUp).isPresent()) {
+      return replay(warmUp);
+    }
+    for (int i = 0; i < job.seeds(); i++) {
+      Outcome outcome = runQuietly(job.firstSeed() + i);
+      if (failureOf(outcome).isPresent()) {
+        return replay(outcome);
+      }
+      count(outcome);
+    }
+    return summarize();
+  }
+
+  Verdict hangVerdict(Throwable where) {
+    return failed(List.of(String.valueOf(where.getMessage())), where, false);
+  }
+
+  private Outcome runQuietly(long seed) {
+    return Simulation.run(seed, harness.options(), prepare(seed, limit, false));
+  }
+
+  private Body prepare(long seed, Duration timeLimit, boolean isReported) {
+    currentSeed = seed;
+    JvmState.reset();
+    JvmState.showOutput(isReported);
+    Body supervised = harness.supervise(test::run, seed, timeLimit, isReported);
+    return () -> {
+      try {
+        supervised.run();
+      } finally {
+        refusals.addAll(Simulation.refusals());
+      }
+    };
+  }
+
+  private static Optional<Throwable> failureOf(Outcome outcome) {
+    return Optional.ofNullable(outcome.failure())
+        .filter(thrown -> !(thrown instanceof TestAbortedException))
+        .map(RemoteThrowable::tame);
+  }
+
+  private void count(Outcome outcome) {
+    combinedHash = 31 * combinedHash + outcome.hash();
+    if (outcome.failure() == null) {
+      passed++;
+    } else {
+      failedAssumption = outcome.failure();
+    }
+  }
+
+  private Verdict summarize() {
+    refusals.forEach(refusal -> JvmState.println("note: " + refusal));
+    if (passed == 0 && failedAssumption != null) {
+      return new Verdict(new TestAbortedException(failedAssumption.getMessage()), true);
+    }
+    JvmState.println(
+        "%s: %s passed%s (run hash %016x)"
+            .formatted(
+                job.name(),
+                job.seeds() == 1 ? "seed " + currentSeed : passed + " of " + job.seeds() + " seeds",
+                passed < job.seeds() ? ", and the others failed an assumption" : "",
+                combinedHash));
+    return Verdict.PASSED;
+  }
+
+  /** Repeats the latest seed with its output shown and all details recorded. */
+  private Verdict replay(Outcome earlier) {
+    long seed = currentSeed;
+    Outcome again =
+        Simulation.runAgain(seed, harness.options(), earlier, prepare(seed, limit, true));
+    Throwable failure = failureOf(again).or(() -> failureOf(earlier)).orElse(null);
+    if (failure == null) {
+      count(again);
+      return summarize();
+    }
+    List<String> lines = new ArrayList<>(harness.describe(failure, job.replayCommand(seed)));
+    String report = String.join("\n", lines);
+    refusals.stream().filter(it -> !report.contains(it)).forEach(it -> lines.add("note: " + it));
+    if (failureOf(again).isEmpty()) {
+      lines.add("note: the seed passed when rerun; look for state outside the simulation");
+    } else if (again.races().isEmpty() && !JvmCommand.isDebugged()) {
+      lines.addAll(FailureMinimizer.explainStandalone(this::rerun, seed));
+    }
+    lines.add("run hash: %016x".formatted(again.hash()));
+    return failed(lines, failure, !(failure instanceof VirtualMachineError));
+  }
+
+  private FailureMinimizer.Result rerun(
+      long seed, AllowedChoices allowed, ChoiceRecorder recorder, Duration cutoff) {
+    // A run that hits the minimizer's cutoff counts as passed, not as the test's own timeout.
+    boolean isCut = cutoff.compareTo(limit) < 0;
+    Body body = prepare(seed, isCut ? cutoff : limit, false);
+    Outcome run = Simulation.run(seed, harness.options().with(allowed, recorder), body);
+    return new FailureMinimizer.Result(
+        failureOf(run)
+            .filter(_ -> !isCut || run.virtualTime().compareTo(cutoff) < 0)
+            .map(harness::groupingKey),
+        run.virtualTime(),
+        run.switches(),
+        run.choices());
+  }
+
+  private Verdict failed(List<String> lines, Throwable failure, boolean isJvmReusable) {
+    String message =
+        "seed %d: %s\nreplay: %s"
+            .formatted(
+                currentSeed, String.join("\n", lines).strip(), job.replayCommand(currentSeed));
+    return Verdict.failed(message, failure, isJvmReusable);
+  }
+}

@@ -1,0 +1,37 @@
+package labkit.junit;
+
+import java.lang.annotation.Documented;
+import java.lang.annotation.ElementType;
+import java.lang.annotation.Retention;
+import java.lang.annotation.RetentionPolicy;
+import java.lang.annotation.Target;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.extension.ExtendWith;
+
+/**
+ * Use in place of {@code @Test} to run a method in virtual time, under a different thread schedule
+ * for each seed. The test fails at the first seed that fails, and that seed replays exactly.
+ *
+ * <p>Each seed gets fresh static state and a new test instance, and runs all lifecycle methods.
+ */
+@Target({ElementType.METHOD, ElementType.ANNOTATION_TYPE})
+@Retention(RetentionPolicy.RUNTIME)
+@Documented
+@Test
+@Tag("simulated-test")
+@ExtendWith(SimulationExtension.class)
+public @interface SimulatedTest {
+
+  /** How many seeds to try, starting at 1. The property {@code sim.seeds} overrides this. */
+  int seeds() default 100;
+
+  /** If set, runs only this seed and shows its output. {@code sim.seed} overrides this. */
+  long seed() default 0;
+
+  /** Whether a data race fails the test. The property {@code sim.races} overrides this. */
+  boolean races() default false;
+
+  /** The virtual time after which a seed fails. */
+  int limitSeconds() default 120;
+}

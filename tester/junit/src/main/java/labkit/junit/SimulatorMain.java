@@ -1,0 +1,80 @@
+package labkit.junit;
+
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.ObjectInputStream;
+import java.io.ObjectOutputStream;
+import java.io.UncheckedIOException;
+import java.time.Duration;
+import java.util.Base64;
+import java.util.Properties;
+import java.util.concurrent.BlockingQueue;
+import java.util.concurrent.LinkedBlockingQueue;
+import labkit.simulator.Simulation;
+import labkit.simulator.Watchdog;
+import org.jspecify.annotations.Nullable;
+
+/** The simulator's JVM: reads jobs from standard input, and prints a verdict for each. */
+final class SimulatorMain {
+
+  private static final Duration HANG_TIMEOUT = Duration.ofSeconds(20);
+
+  private static volatile @Nullable SeedSweep sweep;
+
+  private SimulatorMain() {}
+
+  public static void main(String[] arguments) throws InterruptedException {
+    BlockingQueue<Job> jobs = new LinkedBlockingQueue<>();
+    InputStream in = System.in;
+    System.setIn(InputStream.nullInputStream());
+    Thread.ofPlatform().daemon().name("job-reader").start(() -> readJobs(in, jobs));
+    Properties startup = (Properties) System.getProperties().clone();
+    Watchdog.start(HANG_TIMEOUT, SimulatorMain::onHang);
+    Simulation.prepare();
+    while (true) {
+      Job job = jobs.take();
+      Properties properties = new Properties();
+      properties.putAll(job.properties());
+      properties.putAll(startup);
+      System.setProperties(properties);
+      send(run(job));
+    }
+  }
+
+  private static Verdict run(Job job) {
+    try {
+      SeedSweep started = new SeedSweep(job);
+      sweep = started;
+      return started.run();
+    } catch (Throwable e) {
+      return Verdict.failed("cannot simulate " + job.name() + ": " + e, e, false);
+    }
+  }
+
+  /** Keeps reading during a sweep, to notice at once when JUnit's JVM is gone. */
+  private static void readJobs(InputStream in, BlockingQueue<Job> jobs) {
+    try (ObjectInputStream objects = new ObjectInputStream(in)) {
+      while (true) {
+        jobs.add((Job) objects.readObject());
+      }
+    } catch (IOException | ClassNotFoundException _) {
+      System.exit(0);
+    }
+  }
+
+  private static void onHang(Throwable where) {
+    SeedSweep hung = sweep;
+    send(hung == null ? Verdict.failed(where.toString(), where, false) : hung.hangVerdict(where));
+  }
+
+  private static void send(Verdict verdict) {
+    ByteArrayOutputStream bytes = new ByteArrayOutputStream();
+    try (ObjectOutputStream out = new ObjectOutputStream(bytes)) {
+      out.writeObject(verdict);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+    JvmState.println(Verdict.MARKER + Base64.getEncoder().encodeToString(bytes.toByteArray()));
+  }
+}

@@ -1,0 +1,145 @@
+package labkit.junit;
+
+import static org.junit.platform.commons.support.AnnotationSupport.findAnnotatedMethods;
+import static org.junit.platform.commons.support.HierarchyTraversalMode.BOTTOM_UP;
+import static org.junit.platform.commons.support.HierarchyTraversalMode.TOP_DOWN;
+
+import java.lang.reflect.Constructor;
+import java.lang.reflect.InvocationTargetException;
+import java.lang.reflect.Method;
+import java.lang.reflect.Modifier;
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.List;
+import java.util.stream.Stream;
+import labkit.simulator.Simulation.Body;
+import labkit.simulator.hooks.InitializerHooks;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.platform.commons.support.ReflectionSupport;
+import org.opentest4j.TestAbortedException;
+
+/** Runs a test method and its lifecycle methods in the order JUnit would for that test alone. */
+final class TestLifecycle {
+
+  /** One class in a chain of {@code @Nested} classes. */
+  private record Level(
+      Class<?> type,
+      List<Method> beforeAll,
+      List<Method> beforeEach,
+      List<Method> afterEach,
+      List<Method> afterAll) {
+
+    static Level of(Class<?> type) {
+      return new Level(
+          type,
+          findAnnotatedMethods(type, BeforeAll.class, TOP_DOWN),
+          findAnnotatedMethods(type, BeforeEach.class, TOP_DOWN),
+          findAnnotatedMethods(type, AfterEach.class, BOTTOM_UP),
+          findAnnotatedMethods(type, AfterAll.class, BOTTOM_UP));
+    }
+  }
+
+  private final List<Level> levels;
+  private final Method test;
+
+  /** The classes are ordered from outermost to innermost. */
+  TestLifecycle(List<Class<?>> classes, String method) {
+    levels = classes.stream().map(Level::of).toList();
+    test = ReflectionSupport.findMethod(classes.getLast(), method).orElseThrow();
+  }
+
+  void run() throws Throwable {
+    new Execution().run();
+  }
+
+  /** The test instances and failures of one run. */
+  private final class Execution {
+    private final List<Object> instances = new ArrayList<>();
+    private final List<Throwable> failures = new ArrayList<>();
+
+    void run() throws Throwable {
+      enter(0);
+      // As in JUnit, a failure during cleanup takes precedence over a failed assumption.
+      failures.sort(Comparator.comparing(TestAbortedException.class::isInstance));
+      if (!failures.isEmpty()) {
+        Throwable first = failures.getFirst();
+        failures.stream().filter(other -> !other.equals(first)).forEach(first::addSuppressed);
+        throw first;
+      }
+    }
+
+    private void enter(int depth) {
+      Level level = levels.get(depth);
+      attempt(() -> InitializerHooks.forName(level.type.getName()));
+      setUp(level.beforeAll, depth);
+      if (failures.isEmpty() && depth + 1 < levels.size()) {
+        enter(depth + 1);
+      } else if (failures.isEmpty()) {
+        runTest(depth);
+      }
+      tearDown(level.afterAll, depth);
+    }
+
+    private void runTest(int innermost) {
+      attempt(() -> instance(innermost));
+      if (failures.isEmpty()) {
+        for (int depth = 0; depth <= innermost; depth++) {
+          setUp(levels.get(depth).beforeEach, depth);
+        }
+        setUp(List.of(test), innermost);
+        for (int depth = innermost; depth >= 0; depth--) {
+          tearDown(levels.get(depth).afterEach, depth);
+        }
+      }
+    }
+
+    /** Stops at the first failure. */
+    private void setUp(List<Method> methods, int depth) {
+      methods.stream().takeWhile(_ -> failures.isEmpty()).forEach(it -> invoke(it, depth));
+    }
+
+    /** Runs every method, whatever has failed. */
+    private void tearDown(List<Method> methods, int depth) {
+      methods.forEach(method -> invoke(method, depth));
+    }
+
+    private void invoke(Method method, int depth) {
+      boolean isStatic = Modifier.isStatic(method.getModifiers());
+      attempt(() -> ReflectionSupport.invokeMethod(method, isStatic ? null : instance(depth)));
+    }
+
+    private Object instance(int depth) throws Throwable {
+      if (instances.size() <= depth) {
+        Object[] enclosing = depth == 0 ? new Object[0] : new Object[] {instance(depth - 1)};
+        instances.add(construct(levels.get(depth).type, enclosing));
+      }
+      return instances.get(depth);
+    }
+
+    private void attempt(Body step) {
+      try {
+        step.run();
+      } catch (Throwable thrown) {
+        failures.add(thrown);
+      }
+    }
+  }
+
+  /** Not {@code ReflectionSupport.newInstance}, which misses an inherited nested class. */
+  private static Object construct(Class<?> type, Object[] enclosing) throws Throwable {
+    Constructor<?> constructor =
+        Stream.of(type.getDeclaredConstructors())
+            .filter(candidate -> !candidate.isSynthetic())
+            .findFirst()
+            .orElseThrow();
+    constructor.setAccessible(true);
+    try {
+      return constructor.newInstance(enclosing);
+    } catch (InvocationTargetException e) {
+      throw e.getCause();
+    }
+  }
+}

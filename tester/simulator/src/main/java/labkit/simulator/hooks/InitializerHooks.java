@@ -1,0 +1,176 @@
+package labkit.simulator.hooks;
+
+import java.lang.StackWalker.StackFrame;
+import java.lang.invoke.MethodHandle;
+import java.lang.invoke.MethodHandles;
+import java.lang.invoke.MethodType;
+import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Resets static state in standalone mode. Each run initializes a class when it first uses that
+ * class, as a fresh JVM would (JLS 12.4.2), so a run does not depend on the runs before it.
+ *
+ * <p>The JVM runs some initializers itself the first time, where a thread cannot be suspended. To
+ * make later runs match, no initializer is preempted or takes virtual time.
+ */
+public final class InitializerHooks {
+
+  /** The name of the method that reruns a class's static initializer. */
+  public static final String RESET = "$simulator$reset";
+
+  /** A class, and the runs in which its initializer last started and last completed. */
+  private static final class Entry {
+    final String name;
+    final int id;
+    int startedIn;
+    int completedIn;
+    @Nullable MethodHandle initializer;
+    @Nullable Throwable failure;
+
+    Entry(String name, int id) {
+      this.name = name;
+      this.id = id;
+    }
+  }
+
+  private static final Map<String, Entry> BY_NAME = new HashMap<>();
+
+  /** Contains a thread once for each initializer on its stack. */
+  private static final List<Thread> INITIALIZING = new ArrayList<>();
+
+  private static volatile Entry[] byId = new Entry[1024];
+  private static int run = 1;
+
+  private InitializerHooks() {}
+
+  /** Marks every class as uninitialized. */
+  public static void beginRun() {
+    run++;
+    INITIALIZING.clear();
+  }
+
+  /** The number by which rewritten code refers to a simulated class. */
+  public static synchronized int idOf(String className) {
+    Entry entry = BY_NAME.get(className);
+    if (entry == null) {
+      entry = new Entry(className, BY_NAME.size());
+      BY_NAME.put(className, entry);
+      Entry[] entries = entry.id < byId.length ? byId : Arrays.copyOf(byId, 2 * entry.id);
+      entries[entry.id] = entry;
+      byId = entries;
+    }
+    return entry.id;
+  }
+
+  /** How many static initializers the calling thread is inside. */
+  public static int initializerDepth() {
+    return INITIALIZING.isEmpty() ? 0 : Collections.frequency(INITIALIZING, Thread.currentThread());
+  }
+
+  // ---- hooks
+
+  /** Precedes a use of a class's static fields, static methods or constructors. */
+  public static void useClass(int id) {
+    Entry entry = byId[id];
+    if (entry.completedIn != run && (entry.startedIn == 0 || Hooks.isActive())) {
+      initialize(entry);
+    }
+  }
+
+  public static Class<?> forName(String name) throws ClassNotFoundException {
+    return forName(name, true, ClassLoader.getSystemClassLoader());
+  }
+
+  public static Class<?> forName(String name, boolean initialize, @Nullable ClassLoader loader)
+      throws ClassNotFoundException {
+    Class<?> type = Class.forName(name, initialize, loader);
+    Entry entry = type.getClassLoader() == ClassLoader.getSystemClassLoader() ? find(name) : null;
+    if (initialize && entry != null) {
+      useClass(entry.id);
+    }
+    return type;
+  }
+
+  /**
+   * Replaces a class's static initializer. Rewritten code is about to call {@link #useClass}, where
+   * the initializer is free to block. Other callers, such as reflection, need it to run right now.
+   */
+  public static void onFirstUse(int id) {
+    if (!StackWalker.getInstance()
+        .walk(frames ->
+            frames
+                .skip(2) // this hook and the static initializer
+                .map(StackFrame::getClassName)
+                .dropWhile(Class.class.getName()::equals)
+                .limit(1)
+                .anyMatch(it -> it.equals(InitializerHooks.class.getName()) || find(it) != null))) {
+      useClass(id);
+    }
+  }
+
+  /** An initializer starts. Enums and interfaces, which keep their own, call this directly. */
+  public static void enterInitializer(int id) {
+    byId[id].startedIn = run;
+    byId[id].failure = null;
+    INITIALIZING.add(Thread.currentThread());
+    HappensBeforeHooks.syncInitializerDepth();
+  }
+
+  public static void exitInitializer(int id) {
+    byId[id].completedIn = byId[id].failure == null ? run : 0;
+    INITIALIZING.remove(Thread.currentThread());
+    HappensBeforeHooks.syncInitializerDepth();
+  }
+
+  // ---- helpers
+
+  private static synchronized @Nullable Entry find(String className) {
+    return BY_NAME.get(className);
+  }
+
+  private static void initialize(Entry entry) {
+    Hooks.monitorEnter(entry);
+    try {
+      MethodHandle initializer = entry.initializer == null ? load(entry) : entry.initializer;
+      entry.initializer = initializer;
+      if (entry.startedIn != run) {
+        rerun(entry, initializer);
+      } else if (entry.failure != null) {
+        Error error = new NoClassDefFoundError("Could not initialize class " + entry.name);
+        error.initCause(entry.failure);
+        throw error;
+      }
+    } finally {
+      Hooks.monitorExit(entry);
+    }
+  }
+
+  private static void rerun(Entry entry, MethodHandle initializer) {
+    enterInitializer(entry.id);
+    try {
+      initializer.invokeExact();
+    } catch (Throwable thrown) {
+      entry.failure = thrown;
+      throw thrown instanceof Error error ? error : new ExceptionInInitializerError(thrown);
+    } finally {
+      exitInitializer(entry.id);
+    }
+  }
+
+  private static MethodHandle load(Entry entry) {
+    MethodType noArguments = MethodType.methodType(void.class);
+    try {
+      Class<?> type = Class.forName(entry.name, true, ClassLoader.getSystemClassLoader());
+      return MethodHandles.privateLookupIn(type, MethodHandles.lookup())
+          .findStatic(type, RESET, noArguments);
+    } catch (ReflectiveOperationException _) { // the class has no static state
+      return MethodHandles.empty(noArguments);
+    }
+  }
+}
