@@ -42,6 +42,10 @@ public @interface LabTest {
         ReflectiveInvocationContext<Method> method,
         ExtensionContext context)
         throws Throwable {
+      if (context.getTags().contains("simulated-test")) {
+        invocation.proceed(); // @SimulatedTest starts its own TestRun, in the simulator's JVM
+        return;
+      }
       RunSettings settings = RunSettings.ofParameters(context::getConfigurationParameter);
       Class<?> testClass = context.getRequiredTestClass();
       TestRun.execute(
