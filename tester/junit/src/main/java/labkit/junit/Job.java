@@ -22,11 +22,18 @@ record Job(
 
   /** The test's name as Surefire's {@code -Dtest} takes it. */
   String name() {
-    return classes.getLast().substring(classes.getLast().lastIndexOf('.') + 1) + "#" + method;
+    return withoutPackage(classes.getLast()) + "#" + method;
   }
 
   String replayCommand(long seed) {
+    // Surefire can select an inherited nested class only through the class that inherits it.
+    boolean isInherited = !classes.getLast().startsWith(classes.getFirst());
+    String selector = isInherited ? withoutPackage(classes.getFirst()) : name();
     return "mvn test -Dtest='%s' -Dsim.seed=%d%s"
-        .formatted(name(), seed, races ? " -Dsim.races=true" : "");
+        .formatted(selector, seed, races ? " -Dsim.races=true" : "");
+  }
+
+  private static String withoutPackage(String className) {
+    return className.substring(className.lastIndexOf('.') + 1);
   }
 }

@@ -31,6 +31,13 @@ record JvmCommand(List<String> options, String classPath) {
   private static final List<String> ENGINE_FILES =
       List.of("build/jvm.args", "build/sim.args", "lib/hooks.jar", "lib/kit.jar");
 
+  /** The JDK sizes its pools by the number of processors, which must not depend on the machine. */
+  private static final List<String> STANDALONE_OPTIONS =
+      List.of(
+          "-XX:ActiveProcessorCount=4",
+          "-XX:-PrintWarnings",
+          "--sun-misc-unsafe-memory-access=allow");
+
   /** The options of JUnit's JVM that a test may depend on. Agents and GC tuning are dropped. */
   private static final Pattern INHERITED_OPTION =
       Pattern.compile(
@@ -50,7 +57,7 @@ record JvmCommand(List<String> options, String classPath) {
           .filter(line -> line.startsWith("-") && !line.startsWith("-javaagent"))
           .forEach(options::add);
     }
-    options.addAll(List.of("--sun-misc-unsafe-memory-access=allow", "-XX:-PrintWarnings"));
+    options.addAll(STANDALONE_OPTIONS);
     jvmArguments().stream().filter(INHERITED_OPTION.asMatchPredicate()).forEach(options::add);
     options.add("-D" + Standalone.PROPERTY + "=true");
     options.add("-D" + Simulation.RACES + "=" + job.races());

@@ -7,6 +7,7 @@ import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeModel;
 import java.lang.classfile.CodeTransform;
+import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.ExceptionCatch;
 import java.lang.classfile.instruction.FieldInstruction;
@@ -22,6 +23,8 @@ import labkit.Standalone;
  * simulated they do what they always do.
  */
 public final class JdkRewriter {
+
+  private static final String REFERENCE_QUEUE = "java/lang/ref/ReferenceQueue";
 
   private static final String ONLY_STANDALONE =
       " java/lang/ApplicationShutdownHooks java/lang/ref/PhantomReference"
@@ -100,17 +103,21 @@ public final class JdkRewriter {
   }
 
   private static void body(CodeBuilder code, String owner, CodeModel original) {
-    new MethodEntryPatch(code, original.parent().orElseThrow()).emit(owner);
-    CodeTransform usual = (to, element) -> instruction(to, owner, element);
+    MethodModel method = original.parent().orElseThrow();
+    new MethodEntryPatch(code, method).emit(owner);
+    boolean waits =
+        owner.startsWith("java/util/Timer")
+            || (owner.equals(REFERENCE_QUEUE) && method.methodName().equalsString("remove"));
+    CodeTransform usual = (to, element) -> instruction(to, owner, waits, element);
     boolean hasEdges = looksFor != RewritingGoal.NOTHING;
     code.transform(
         original, hasEdges ? ConcurrencyRewriter.withEdges(usual, owner, original) : usual);
   }
 
-  private static void instruction(CodeBuilder code, String owner, CodeElement element) {
-    boolean isOfLang = owner.startsWith("java/lang/");
+  private static void instruction(CodeBuilder code, String owner, boolean waits, CodeElement element) {
+    boolean isOfLang = owner.startsWith("java/lang/") && !owner.equals(REFERENCE_QUEUE);
     switch (element) {
-      case MonitorInstruction monitor when !isOfLang -> monitor(code, owner, monitor);
+      case MonitorInstruction monitor when !isOfLang -> monitor(code, waits, monitor);
       case ExceptionCatch caught when caught.handler().equals(caught.tryStart()) -> {
         // As in InstructionRewriter.
       }
@@ -162,10 +169,10 @@ public final class JdkRewriter {
    * Enters the simulated monitor before the JVM's, so that a simulated thread never waits for the
    * latter. The JVM's is needed for threads that are not simulated.
    */
-  private static void monitor(CodeBuilder code, String owner, MonitorInstruction monitor) {
+  private static void monitor(CodeBuilder code, boolean waits, MonitorInstruction monitor) {
     boolean enters = monitor.opcode() == Opcode.MONITORENTER;
-    if (owner.startsWith("java/util/Timer")) {
-      // Threads call wait() in its monitors: the JVM must not hold those meanwhile.
+    if (waits) {
+      // The thread calls wait() in this monitor, and must not hold the JVM's meanwhile.
       HookEmitter.call(code, enters ? "enterInstead" : "exitInstead");
     } else {
       HookEmitter.call(code.dup(), enters ? "monitorEnter" : "monitorExit");

@@ -1,0 +1,46 @@
+<?xml version="1.0" encoding="UTF-8"?>
+<!-- A lab in a project of its own; see docs/own-lab.md. -->
+<project xmlns="http://maven.apache.org/POM/4.0.0">
+  <modelVersion>4.0.0</modelVersion>
+  <groupId>example</groupId>
+  <artifactId>counter-lab</artifactId>
+  <version>1</version>
+
+  <properties>
+    <maven.compiler.release>25</maven.compiler.release>
+    <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
+    <kit.version>1.1.0</kit.version>
+  </properties>
+
+  <dependencies>
+    <dependency>
+      <groupId>raftlab</groupId>
+      <artifactId>labkit-harness</artifactId>
+      <version>${kit.version}</version>
+    </dependency>
+    <dependency>
+      <groupId>raftlab</groupId>
+      <artifactId>simulated-test</artifactId>
+      <version>${kit.version}</version>
+      <scope>test</scope>
+    </dependency>
+  </dependencies>
+
+  <!-- Nothing here is for the simulator. Maven 3.8's default plugins predate JUnit 5 and Java 25. -->
+  <build>
+    <plugins>
+      <plugin>
+        <artifactId>maven-resources-plugin</artifactId>
+        <version>3.5.0</version>
+      </plugin>
+      <plugin>
+        <artifactId>maven-compiler-plugin</artifactId>
+        <version>3.16.0</version>
+      </plugin>
+      <plugin>
+        <artifactId>maven-surefire-plugin</artifactId>
+        <version>3.6.1</version>
+      </plugin>
+    </plugins>
+  </build>
+</project>
