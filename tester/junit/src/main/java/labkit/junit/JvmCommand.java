@@ -97,7 +97,9 @@ record JvmCommand(List<String> options, String classPath) {
   /** Everything that the test class can see. Modules run on the class path. */
   private static Set<String> classPath(Class<?> testClass) {
     Set<String> entries = new LinkedHashSet<>(List.of(locationOf(testClass).toString()));
-    for (ClassLoader loader = testClass.getClassLoader(); loader != null; loader = loader.getParent()) {
+    for (ClassLoader loader = testClass.getClassLoader();
+        loader != null;
+        loader = loader.getParent()) {
       if (loader instanceof URLClassLoader urls) {
         Arrays.stream(urls.getURLs()).forEach(url -> entries.add(pathOf(url).toString()));
       }

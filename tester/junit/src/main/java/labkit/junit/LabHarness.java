@@ -23,7 +23,9 @@ import labkit.simulator.Simulation.Body;
 import labkit.simulator.SimulationOptions;
 import labkit.timeline.RunSummary;
 
-/** For a project with the lab harness: the test can open a cluster, and a failure has a timeline. */
+/**
+ * For a project with the lab harness: the test can open a cluster, and a failure has a timeline.
+ */
 final class LabHarness implements Harness {
 
   private final Class<?> testClass;

@@ -28,7 +28,8 @@ final class PlainHarness implements Harness {
   public Body supervise(Body test, long seed, Duration limit, boolean isReported) {
     return () -> {
       CompletableFuture<Optional<Throwable>> result = new CompletableFuture<>();
-      Thread.setDefaultUncaughtExceptionHandler((_, thrown) -> result.complete(Optional.of(thrown)));
+      Thread.setDefaultUncaughtExceptionHandler(
+          (_, thrown) -> result.complete(Optional.of(thrown)));
       // A platform thread, as under JUnit: some libraries treat virtual threads differently.
       Thread thread =
           Thread.ofPlatform().daemon(false).name("test").start(() -> result.complete(run(test)));
@@ -86,7 +87,9 @@ final class PlainHarness implements Harness {
             .map(RaceReport::lines)
             .flatMap(List::stream)
             .toList();
-    return lines.isEmpty() ? Optional.empty() : Optional.of(failure(lines, new StackTraceElement[0]));
+    return lines.isEmpty()
+        ? Optional.empty()
+        : Optional.of(failure(lines, new StackTraceElement[0]));
   }
 
   private static Throwable failure(List<String> lines, StackTraceElement[] stack) {

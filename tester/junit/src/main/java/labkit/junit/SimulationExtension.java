@@ -12,10 +12,13 @@ import org.junit.jupiter.api.extension.ReflectiveInvocationContext;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /** Runs a test in the simulator's JVM instead of this one. */
-@SuppressWarnings("NullAway") // Invocation<Void> is annotated differently in each JUnit release
 final class SimulationExtension implements InvocationInterceptor {
 
   private static final int MAX_PORT = 65_535;
+
+  /** The simulator's JVM has its own values for these. */
+  private static final String FIXED_PROPERTIES =
+      "java\\.class\\.path|user\\.(country|language|timezone)";
 
   @Override
   public void interceptTestMethod(
@@ -37,19 +40,25 @@ final class SimulationExtension implements InvocationInterceptor {
 
   @Override
   public void interceptBeforeEachMethod(
-      Invocation<Void> invocation, ReflectiveInvocationContext<Method> call, ExtensionContext test) {
+      Invocation<Void> invocation,
+      ReflectiveInvocationContext<Method> call,
+      ExtensionContext test) {
     invocation.skip();
   }
 
   @Override
   public void interceptAfterEachMethod(
-      Invocation<Void> invocation, ReflectiveInvocationContext<Method> call, ExtensionContext test) {
+      Invocation<Void> invocation,
+      ReflectiveInvocationContext<Method> call,
+      ExtensionContext test) {
     invocation.skip();
   }
 
   @Override
   public void interceptTestTemplateMethod(
-      Invocation<Void> invocation, ReflectiveInvocationContext<Method> call, ExtensionContext test) {
+      Invocation<Void> invocation,
+      ReflectiveInvocationContext<Method> call,
+      ExtensionContext test) {
     throw new ExtensionConfigurationException(
         "@SimulatedTest cannot be combined with @ParameterizedTest or @RepeatedTest");
   }
@@ -67,6 +76,7 @@ final class SimulationExtension implements InvocationInterceptor {
         number(test, "sim.seed", Long.MAX_VALUE).orElse(seeds.isPresent() ? 0 : settings.seed());
     Map<String, String> properties = new HashMap<>();
     System.getProperties().forEach((key, value) -> properties.put("" + key, "" + value));
+    properties.keySet().removeIf(key -> key.matches(FIXED_PROPERTIES));
     return new Job(
         classes.stream().map(Class::getName).toList(),
         method.getName(),

@@ -28,7 +28,9 @@ final class SimulatorJvm {
   private final Process process;
   private final ObjectOutputStream jobs;
 
-  /** Its output, then an empty element. Unlike the pipe, a queue lets {@code @Timeout} interrupt. */
+  /**
+   * Its output, then an empty element. Unlike the pipe, a queue lets {@code @Timeout} interrupt.
+   */
   private final BlockingQueue<Optional<String>> lines = new LinkedBlockingQueue<>();
 
   private SimulatorJvm(JvmCommand command) throws IOException {

@@ -34,9 +34,8 @@ final class SimulatorMain {
     Simulation.prepare();
     while (true) {
       Job job = jobs.take();
-      Properties properties = new Properties();
+      Properties properties = (Properties) startup.clone();
       properties.putAll(job.properties());
-      properties.putAll(startup);
       System.setProperties(properties);
       send(run(job));
     }

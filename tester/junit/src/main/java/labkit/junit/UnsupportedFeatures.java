@@ -72,7 +72,8 @@ final class UnsupportedFeatures {
         Stream.of(BeforeAll.class, BeforeEach.class, AfterEach.class, AfterAll.class)
             .flatMap(kind -> AnnotationSupport.findAnnotatedMethods(type, kind, TOP_DOWN).stream())
             .flatMap(method -> parameters(method, 0));
-    return Stream.of(extensions(type), fields, constructors, lifecycleMethods).flatMap(stream -> stream);
+    return Stream.of(extensions(type), fields, constructors, lifecycleMethods)
+        .flatMap(stream -> stream);
   }
 
   private static Stream<String> parameters(Executable executable, int implicit) {
@@ -100,7 +101,7 @@ final class UnsupportedFeatures {
   }
 
   private static boolean takesPartInTest(Class<?> type) {
-    return type.getPackage() == Extension.class.getPackage()
+    return type.getPackageName().equals(Extension.class.getPackageName())
         ? !HARMLESS_CALLBACKS.contains(type.getSimpleName())
         : Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
             .anyMatch(UnsupportedFeatures::takesPartInTest);

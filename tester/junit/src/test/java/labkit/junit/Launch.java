@@ -17,13 +17,13 @@ import org.junit.platform.launcher.core.LauncherFactory;
 /** Runs samples through JUnit, as an editor or Surefire does. */
 record Launch(List<TestExecutionResult> results, String output) {
 
-  /** Runs a class or {@code Class#method} of the package {@code samples}. */
+  /** Runs a class or {@code Class#method} of the package {@code simulated.junit}. */
   static Launch of(String sample) {
     return of(sample, Map.of());
   }
 
   static Launch of(String sample, Map<String, String> properties) {
-    String name = "samples." + sample;
+    String name = "simulated.junit." + sample;
     List<TestExecutionResult> results = new ArrayList<>();
     TestExecutionListener listener =
         new TestExecutionListener() {

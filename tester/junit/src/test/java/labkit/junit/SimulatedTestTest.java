@@ -105,7 +105,8 @@ class SimulatedTestTest {
 
   @Test
   void propertiesOverrideTheAnnotation() {
-    assertThat(Launch.of("Failing#dataRace", Map.of("sim.races", "false", "sim.seeds", "3")).output())
+    assertThat(
+            Launch.of("Failing#dataRace", Map.of("sim.races", "false", "sim.seeds", "3")).output())
         .contains("3 of 3 seeds passed");
     assertThat(Launch.of("Lifecycle$Derived", Map.of("sim.seeds", "2")).output())
         .contains("2 of 2 seeds passed");

@@ -24,7 +24,9 @@ final class SimulationHookHandler extends HookHandler {
   /** So many steps at once, if the options ask for preemptions where a thread holds no lock. */
   private static final int STEPS_BEFORE_SHARED_ACCESS = 8;
 
-  /** A test tool that reads the clock this often in one millisecond is spinning until a deadline. */
+  /**
+   * A test tool that reads the clock this often in one millisecond is spinning until a deadline.
+   */
   private static final int MAX_TOOL_READS = 20;
 
   private static final long NANOS_PER_MS = 1_000_000;

@@ -90,7 +90,8 @@ public final class InitializerHooks {
   public static Class<?> forName(String name, boolean initialize, @Nullable ClassLoader loader)
       throws ClassNotFoundException {
     Class<?> type = Class.forName(name, initialize, loader);
-    Entry entry = type.getClassLoader() == ClassLoader.getSystemClassLoader() ? find(name) : null;
+    Entry entry =
+        ClassLoader.getSystemClassLoader().equals(type.getClassLoader()) ? find(name) : null;
     if (initialize && entry != null) {
       useClass(entry.id);
     }

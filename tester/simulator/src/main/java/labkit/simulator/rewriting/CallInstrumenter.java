@@ -212,7 +212,9 @@ final class CallInstrumenter {
     arguments.loadAll().with(call);
   }
 
-  /** The name of a VarHandle or Unsafe method gives the memory order. Plain access needs no hook. */
+  /**
+   * The name of a VarHandle or Unsafe method gives the memory order. Plain access needs no hook.
+   */
   private void ofVarHandle() {
     FieldHooks.handlesAreUsed();
     boolean reads = method.matches("get.*Volatile|getAcquire");

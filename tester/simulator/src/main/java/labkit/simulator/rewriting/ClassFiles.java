@@ -4,8 +4,8 @@ import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.lang.classfile.ClassFile;
-import java.lang.classfile.ClassHierarchyResolver.ClassHierarchyInfo;
 import java.lang.classfile.ClassHierarchyResolver;
+import java.lang.classfile.ClassHierarchyResolver.ClassHierarchyInfo;
 import java.lang.classfile.ClassModel;
 import java.lang.classfile.FieldModel;
 import java.lang.classfile.constantpool.ClassEntry;
@@ -101,7 +101,7 @@ final class ClassFiles {
    * loader need no reset, because the loader itself is created during a run.
    */
   boolean areResetLazily() {
-    return Standalone.isOn() && loader == ClassLoader.getSystemClassLoader();
+    return Standalone.isOn() && loader.equals(ClassLoader.getSystemClassLoader());
   }
 
   /** The class or interface that declares a field, if it is simulated. */

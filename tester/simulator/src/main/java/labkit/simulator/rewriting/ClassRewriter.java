@@ -168,7 +168,10 @@ public final class ClassRewriter implements ClassTransform {
       guards(method).guardEntry(code);
     }
     for (KitMethod known : KitMethod.values()) {
-      if (type.isKit() && known.owner.equals(type.name()) && is(known, method) && !known.isEncoder()) {
+      if (type.isKit()
+          && known.owner.equals(type.name())
+          && is(known, method)
+          && !known.isEncoder()) {
         code.getstatic(KIT_METHOD, known.name(), KIT_METHOD);
         code.aload(known.descriptor.startsWith("([B") ? 1 : 0);
         HookEmitter.call(code, "entersKitMethod");

@@ -114,7 +114,8 @@ public final class JdkRewriter {
         original, hasEdges ? ConcurrencyRewriter.withEdges(usual, owner, original) : usual);
   }
 
-  private static void instruction(CodeBuilder code, String owner, boolean waits, CodeElement element) {
+  private static void instruction(
+      CodeBuilder code, String owner, boolean waits, CodeElement element) {
     boolean isOfLang = owner.startsWith("java/lang/") && !owner.equals(REFERENCE_QUEUE);
     switch (element) {
       case MonitorInstruction monitor when !isOfLang -> monitor(code, waits, monitor);

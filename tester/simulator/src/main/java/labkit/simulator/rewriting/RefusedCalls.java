@@ -127,7 +127,9 @@ final class RefusedCalls {
           .map(line -> List.of(line.split(" +")))
           .collect(
               Collectors.toMap(
-                  List::getFirst, words -> Set.copyOf(words.subList(1, words.size())), (_, later) -> later));
+                  List::getFirst,
+                  words -> Set.copyOf(words.subList(1, words.size())),
+                  (_, later) -> later));
 
   /** Packages whose classes are all refused. */
   private static final List<String> PACKAGES =

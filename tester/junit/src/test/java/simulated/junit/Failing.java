@@ -1,4 +1,4 @@
-package samples;
+package simulated.junit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertTimeout;

@@ -1,11 +1,11 @@
-package samples;
+package simulated.junit;
 
 import static org.junit.jupiter.api.Assertions.assertEquals;
 import static org.junit.jupiter.api.Assertions.assertFalse;
 import static org.junit.jupiter.api.Assertions.assertNotNull;
 import static org.junit.jupiter.api.Assertions.assertNull;
 import static org.junit.jupiter.api.Assertions.assertThrows;
-import static samples.Failing.both;
+import static simulated.junit.Failing.both;
 
 import java.lang.management.ManagementFactory;
 import java.lang.ref.ReferenceQueue;

@@ -1,4 +1,4 @@
-package samples;
+package simulated.junit;
 
 import java.nio.file.Path;
 import labkit.junit.SimulatedTest;
