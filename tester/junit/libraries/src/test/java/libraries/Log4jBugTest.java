@@ -26,7 +26,8 @@ class Log4jBugTest {
     Logger.getRootLogger().addAppender(buffer);
     for (int line = 0; line < 6; line++) {
       Logger.getRootLogger().warn(line);
-      Thread.sleep(1);
+      // Even the fixed version strands a caller that is already blocked when the dispatcher dies.
+      Thread.sleep(1000);
     }
   }
 }
