@@ -65,7 +65,7 @@ class SimulatedTestTest {
   void runsWhatLibrariesDoAndRepeatsItExactly() {
     Launch first = Launch.of("LibraryStyles");
     assertThat(first.thrown()).isEmpty();
-    assertThat(first.results()).hasSize(9);
+    assertThat(first.results()).hasSize(10);
     List<ProcessHandle> jvms = simulators();
 
     assertThat(Launch.of("LibraryStyles").output()).isEqualTo(first.output());

@@ -10,6 +10,7 @@ import static simulated.junit.Failing.both;
 import java.lang.management.ManagementFactory;
 import java.lang.ref.ReferenceQueue;
 import java.lang.ref.WeakReference;
+import java.lang.reflect.Method;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -17,6 +18,7 @@ import java.util.WeakHashMap;
 import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.ForkJoinTask;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 import javax.management.ObjectName;
 import javax.management.StandardMBean;
 import labkit.junit.SimulatedTest;
@@ -133,6 +135,12 @@ public class LibraryStyles {
         };
     lookup.start();
     assertEquals("done", lookup.get());
+  }
+
+  @SimulatedTest(seeds = 1)
+  void reflectionListsMethodsInAFixedOrder() {
+    List<String> names = Stream.of(String.class.getMethods()).map(Method::getName).toList();
+    assertEquals(names.stream().sorted().toList(), names);
   }
 
   @SimulatedTest(seeds = 1)

@@ -1,5 +1,8 @@
 package labkit.simulator.hooks;
 
+import java.lang.reflect.Executable;
+import java.util.Arrays;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -117,6 +120,12 @@ public final class EnvironmentHooks {
 
   public static Map<String, String> getenv() {
     return Hooks.isActive() ? Map.of() : System.getenv();
+  }
+
+  /** Reflection lists methods in an order that depends on what else the JVM has loaded. */
+  public static void sortMembers(Executable[] members) {
+    Arrays.sort(
+        members, Comparator.comparing(Executable::getName).thenComparing(Executable::toString));
   }
 
   /** Nothing in a simulation depends on what the collector does, or when. */

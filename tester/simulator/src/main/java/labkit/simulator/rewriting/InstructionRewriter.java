@@ -23,6 +23,7 @@ import java.util.HashSet;
 import java.util.Optional;
 import java.util.Set;
 import labkit.MethodReferences;
+import labkit.Standalone;
 import labkit.simulator.hooks.RandomHooks;
 import labkit.simulator.rewriting.HookEmitter.Hook;
 
@@ -130,6 +131,11 @@ final class InstructionRewriter implements CodeTransform {
         HookEmitter.call(code.dup(), call.opcode() == Opcode.INVOKESPECIAL ? "number" : "mayHash");
       }
       withYields(code, call);
+      if (Standalone.isOn()
+          && owner.equals(ConstantDescs.CD_Class)
+          && name.matches("get(Declared)?(Methods|Constructors)")) {
+        HookEmitter.call(code.dup(), "sortMembers");
+      }
     }
   }
 
