@@ -7,6 +7,7 @@ import java.lang.classfile.CodeBuilder;
 import java.lang.classfile.CodeElement;
 import java.lang.classfile.CodeModel;
 import java.lang.classfile.CodeTransform;
+import java.lang.classfile.MethodModel;
 import java.lang.classfile.Opcode;
 import java.lang.classfile.instruction.ExceptionCatch;
 import java.lang.classfile.instruction.FieldInstruction;
@@ -14,6 +15,7 @@ import java.lang.classfile.instruction.InvokeInstruction;
 import java.lang.classfile.instruction.MonitorInstruction;
 import java.lang.constant.MethodTypeDesc;
 import java.util.Set;
+import labkit.Standalone;
 
 /**
  * Rewrites the few classes of the JDK that read a clock, start a thread, draw a random number or
@@ -22,6 +24,12 @@ import java.util.Set;
  */
 public final class JdkRewriter {
 
+  private static final String REFERENCE_QUEUE = "java/lang/ref/ReferenceQueue";
+
+  private static final String ONLY_STANDALONE =
+      " java/lang/ApplicationShutdownHooks java/lang/ref/PhantomReference"
+          + " java/lang/ref/ReferenceQueue java/lang/ref/SoftReference java/lang/ref/WeakReference";
+
   private static final Set<String> OTHERS =
       CollectionMethods.words(
           "java/io/PrintStream java/io/PrintWriter java/lang/Thread"
@@ -29,7 +37,8 @@ public final class JdkRewriter {
               + " java/security/SecureRandom java/util/Calendar java/util/Date"
               + " java/util/GregorianCalendar java/util/Random java/util/SplittableRandom"
               + " java/util/Timer java/util/TimerTask java/util/TimerThread sun/nio/ch/Net"
-              + " sun/util/locale/provider/CalendarProviderImpl");
+              + " sun/util/locale/provider/CalendarProviderImpl"
+              + (Standalone.isOn() ? ONLY_STANDALONE : ""));
 
   /** Classes that ask their arguments or elements for hash codes. */
   private static final Set<String> HASHING =
@@ -47,6 +56,9 @@ public final class JdkRewriter {
       Set.of(
           "java/util/concurrent/atomic/AtomicLong.getAndAdd",
           "java/util/concurrent/atomic/AtomicInteger.addAndGet");
+
+  private static final Set<String> CLOCKS =
+      Set.of("java/lang/System.currentTimeMillis", "java/lang/System.nanoTime");
 
   private static RewritingGoal looksFor = RewritingGoal.NOTHING;
 
@@ -91,17 +103,22 @@ public final class JdkRewriter {
   }
 
   private static void body(CodeBuilder code, String owner, CodeModel original) {
-    new MethodEntryPatch(code, original.parent().orElseThrow()).emit(owner);
-    CodeTransform usual = (to, element) -> instruction(to, owner, element);
+    MethodModel method = original.parent().orElseThrow();
+    new MethodEntryPatch(code, method).emit(owner);
+    boolean waits =
+        owner.startsWith("java/util/Timer")
+            || (owner.equals(REFERENCE_QUEUE) && method.methodName().equalsString("remove"));
+    CodeTransform usual = (to, element) -> instruction(to, owner, waits, element);
     boolean hasEdges = looksFor != RewritingGoal.NOTHING;
     code.transform(
         original, hasEdges ? ConcurrencyRewriter.withEdges(usual, owner, original) : usual);
   }
 
-  private static void instruction(CodeBuilder code, String owner, CodeElement element) {
-    boolean isOfLang = owner.startsWith("java/lang/");
+  private static void instruction(
+      CodeBuilder code, String owner, boolean waits, CodeElement element) {
+    boolean isOfLang = owner.startsWith("java/lang/") && !owner.equals(REFERENCE_QUEUE);
     switch (element) {
-      case MonitorInstruction monitor when !isOfLang -> monitor(code, owner, monitor);
+      case MonitorInstruction monitor when !isOfLang -> monitor(code, waits, monitor);
       case ExceptionCatch caught when caught.handler().equals(caught.tryStart()) -> {
         // As in InstructionRewriter.
       }
@@ -117,6 +134,9 @@ public final class JdkRewriter {
 
   private static void call(CodeBuilder code, String owner, InvokeInstruction call) {
     String called = call.owner().asInternalName() + "." + call.name().stringValue();
+    if (CLOCKS.contains(called) && !rewrites(owner)) { // see CodeUnderTest.needsVirtualClock
+      HookEmitter.call(code, "beforeToolReadsClock");
+    }
     if (called.equals("java/lang/System.identityHashCode")) {
       HookEmitter.call(code, owner.equals("java/lang/Enum") ? "hashOfEnum" : "identityHashCode");
     } else if (called.equals("java/lang/Object.hashCode")
@@ -150,10 +170,10 @@ public final class JdkRewriter {
    * Enters the simulated monitor before the JVM's, so that a simulated thread never waits for the
    * latter. The JVM's is needed for threads that are not simulated.
    */
-  private static void monitor(CodeBuilder code, String owner, MonitorInstruction monitor) {
+  private static void monitor(CodeBuilder code, boolean waits, MonitorInstruction monitor) {
     boolean enters = monitor.opcode() == Opcode.MONITORENTER;
-    if (owner.startsWith("java/util/Timer")) {
-      // Threads call wait() in its monitors: the JVM must not hold those meanwhile.
+    if (waits) {
+      // The thread calls wait() in this monitor, and must not hold the JVM's meanwhile.
       HookEmitter.call(code, enters ? "enterInstead" : "exitInstead");
     } else {
       HookEmitter.call(code.dup(), enters ? "monitorEnter" : "monitorExit");
