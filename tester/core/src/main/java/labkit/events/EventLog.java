@@ -39,6 +39,7 @@ public final class EventLog {
   private final List<String> warnings = new CopyOnWriteArrayList<>();
   private final AtomicReference<WorkDone> work = new AtomicReference<>(WorkDone.NONE);
   private volatile @Nullable String whyUnsuited;
+  private volatile String script = "";
   private volatile @Nullable Alarm alarm;
   private volatile boolean isOn;
   private volatile boolean holdsCommands = true;
@@ -173,6 +174,16 @@ public final class EventLog {
 
   public Optional<String> whyItDoesNotApply() {
     return Optional.ofNullable(whyUnsuited);
+  }
+
+  /** Records the source of the script that the run plays, whose comments become captions. */
+  public void setScript(String source) {
+    script = source;
+  }
+
+  /** The source of the run's script; empty if it has none. */
+  public String script() {
+    return script;
   }
 
   /** Adds the work of a part of the test that has passed. */
