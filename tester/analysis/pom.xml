@@ -32,5 +32,11 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>axe-core</artifactId>
+      <version>4.10.3</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 </project>

@@ -93,6 +93,12 @@
       <type>test-jar</type>
       <scope>test</scope>
     </dependency>
+    <dependency>
+      <groupId>org.webjars.npm</groupId>
+      <artifactId>axe-core</artifactId>
+      <version>4.10.3</version>
+      <scope>test</scope>
+    </dependency>
   </dependencies>
 
   <build>

@@ -67,6 +67,7 @@ final class PageBuilder {
     List<PageData.Server> lanes = thinning.lanes(servers.lanes());
     List<PageData.Shard> shards = shards();
     List<RecordedRpc> rpcs = thinning.kept(timeline.rpcs().all());
+    PageData.Focus opening = focus.toData(rpcs);
     return new PageData(
         new PageData.Run(
             recording.test(),
@@ -75,7 +76,7 @@ final class PageBuilder {
             summary.replay(),
             asScript.orElse(null)),
         ResultText.of(timeline, summary),
-        focus.toData(rpcs),
+        opening,
         timeline.endMicros(),
         lanes,
         groups(),
@@ -87,7 +88,7 @@ final class PageBuilder {
         new PageMessages(rpcs, requests, timeline).columns(),
         PageBands.of(timeline),
         checks,
-        script(),
+        servers.history().toData(thinning, ClusterProblem.of(timeline, opening)),
         thinning.notes(),
         similar.flatMap(other -> beside(other, summary)).orElse(null));
   }
@@ -182,16 +183,6 @@ final class PageBuilder {
     }
     checks.sort(Comparator.comparingLong(Check::atMicros));
     return checks;
-  }
-
-  private List<PageData.ScriptLine> script() {
-    List<PageData.ScriptLine> lines = new ArrayList<>();
-    for (RecordedEvent entry : timeline.entries()) {
-      if (entry.event() instanceof Event.ScriptLine(int line, String _)) {
-        lines.add(new PageData.ScriptLine(line, entry.micros()));
-      }
-    }
-    return lines;
   }
 
   /** A step that has failed. All that is known of it is shown only if it is more than the text. */

@@ -34,14 +34,11 @@ public record PageData(
     Messages messages,
     List<Band> bands,
     List<Check> checks,
-    List<ScriptLine> script,
+    ClusterData cluster,
     List<String> notes,
     @Nullable Beside beside) {
 
   private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
-
-  /** When a line of a script began. */
-  public record ScriptLine(int line, long atMicros) {}
 
   /**
    * A passing run that is almost the same.
@@ -115,25 +112,12 @@ public record PageData(
    * @param roles the server's roles, without gaps; a role lasts until the next one
    * @param commit when its known commit index changed
    * @param applied when its applied index changed
-   * @param known when other knowledge about it changed
    */
   public record Server(
       int number,
       List<Phase> roles,
       List<Progress> commit,
-      List<Progress> applied,
-      List<Known> known) {}
-
-  /**
-   * Other knowledge about a server from some time on.
-   *
-   * @param vote the server that it voted for in its term; empty if unknown
-   * @param snapshot the last entry that its saved snapshot covers; null if unknown or none
-   * @param log its log as runs of equal terms: {@code 1-5 t1, 6-12 t4}
-   * @param match for a leader, the last index that each follower has confirmed
-   */
-  public record Known(
-      long atMicros, String vote, @Nullable Integer snapshot, String log, String match) {}
+      List<Progress> applied) {}
 
   /** The role of a server from some time on; term 0 if unknown. */
   public record Phase(long atMicros, ServerRole role, int term, boolean isCutOff) {}

@@ -10,14 +10,12 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
-import java.util.stream.Collectors;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.LogLine;
 import labkit.events.MessageJson;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
-import labkit.report.PageData.Known;
 import labkit.report.PageData.Mark;
 import labkit.report.PageData.MarkKind;
 import labkit.report.PageData.Phase;
@@ -30,17 +28,14 @@ import labkit.timeline.ServerRole;
 import labkit.timeline.ServerState;
 import labkit.timeline.ServerStates;
 import labkit.timeline.Timeline;
-import org.jspecify.annotations.Nullable;
 
 /** Builds the lanes of the servers and their marks. */
 final class PageServers {
 
   private static final String STARTED = "started";
 
-  /** How many runs of a log are shown, counted from its end. */
-  private static final int MOST_RUNS = 6;
-
   private final ServerStates servers;
+  private final ClusterHistory history;
   private final RecordedRpcs rpcs;
   private final Optional<CommandConflict> conflict;
   private final IdentityHashMap<RecordedEvent, Restart> restarts;
@@ -55,6 +50,7 @@ final class PageServers {
 
   PageServers(Timeline timeline) {
     servers = new ServerStates(timeline);
+    history = new ClusterHistory(timeline, servers);
     rpcs = timeline.rpcs();
     conflict = CommandConflict.of(timeline);
     restarts = Restart.of(timeline);
@@ -63,13 +59,17 @@ final class PageServers {
       lanes.put(
           server,
           new PageData.Server(
-              server, new ArrayList<>(), new ArrayList<>(), new ArrayList<>(), new ArrayList<>()));
+              server, new ArrayList<>(), new ArrayList<>(), new ArrayList<>()));
     }
     timeline.entries().forEach(this::take);
   }
 
   List<PageData.Server> lanes() {
     return List.copyOf(lanes.values());
+  }
+
+  ClusterHistory history() {
+    return history;
   }
 
   List<Mark> marks() {
@@ -96,6 +96,7 @@ final class PageServers {
 
   private void take(RecordedEvent entry) {
     servers.take(entry);
+    history.take(entry);
     hasFailed |= Timeline.isFailure(entry.event());
     if (isProgress(entry.event())) {
       goesOn(entry);
@@ -161,24 +162,6 @@ final class PageServers {
     if (servers.haveLog(number)) {
       step(lane.commit(), atMicros, state.commit());
       step(lane.applied(), atMicros, state.applied());
-    }
-    know(lane.known(), number, atMicros, state);
-  }
-
-  private void know(List<Known> known, int number, long atMicros, ServerState state) {
-    String vote = state.votedFor() < 0 ? "" : "S" + state.votedFor();
-    String match =
-        state.isLeader()
-            ? servers.matches(number).entrySet().stream()
-                .map(other -> "S" + other.getKey() + " " + other.getValue())
-                .collect(Collectors.joining(", "))
-            : "";
-    String log = servers.log(number, MOST_RUNS);
-    @Nullable Integer snapshot = state.snapshot() > 0 ? state.snapshot() : null;
-    long sinceMicros = known.isEmpty() ? -1 : known.getLast().atMicros();
-    if (known.isEmpty()
-        || !known.getLast().equals(new Known(sinceMicros, vote, snapshot, log, match))) {
-      known.add(new Known(atMicros, vote, snapshot, log, match));
     }
   }
 

@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BiPredicate;
 import java.util.function.ToLongFunction;
 import labkit.events.DroppedEvents;
 import labkit.report.PageData.Mark;
@@ -30,6 +31,9 @@ final class PageThinning {
 
   /** The most steps in a server's line of progress, besides those where the page opens. */
   private static final int MOST_STEPS = 4000;
+
+  private static final String STATES_THINNED =
+      "away from where this page opens, logs may lag the cursor by a few entries to keep the file small";
 
   /** The kinds of items, by rank; the lowest rank is left out first. */
   private enum Kind {
@@ -98,8 +102,7 @@ final class PageThinning {
     for (PageData.Server lane : all) {
       List<Progress> commit = thinned(lane.commit(), Progress::atMicros);
       List<Progress> applied = thinned(lane.applied(), Progress::atMicros);
-      List<PageData.Known> known = thinned(lane.known(), PageData.Known::atMicros);
-      lanes.add(new PageData.Server(lane.number(), lane.roles(), commit, applied, known));
+      lanes.add(new PageData.Server(lane.number(), lane.roles(), commit, applied));
       missing += lane.commit().size() - commit.size() + lane.applied().size() - applied.size();
     }
     if (missing > 0) {
@@ -108,13 +111,28 @@ final class PageThinning {
     return lanes;
   }
 
-  // Keeps every n-th step and the last one, which is enough to draw a long line.
+  /** A server's states, fewer of them if there are many. Every change of role or term is kept. */
+  List<ClusterData.State> states(List<ClusterData.State> all) {
+    List<ClusterData.State> kept =
+        thinned(all, ClusterData.State::atMicros, (a, b) -> !ClusterHistory.hasSameRole(a, b));
+    if (kept.size() < all.size() && !notes.contains(STATES_THINNED)) {
+      notes.add(STATES_THINNED);
+    }
+    return kept;
+  }
+
   private <T> List<T> thinned(List<T> steps, ToLongFunction<T> microsOf) {
+    return thinned(steps, microsOf, (_, _) -> false);
+  }
+
+  // Keeps every n-th step and the last one, which is enough to draw a long line.
+  private <T> List<T> thinned(
+      List<T> steps, ToLongFunction<T> microsOf, BiPredicate<T, T> isMajorChange) {
     int stride = Math.ceilDiv(steps.size(), MOST_STEPS);
     List<T> kept = new ArrayList<>();
     for (int i = 0; i < steps.size(); i++) {
       boolean isNear = focus.distanceMicros(microsOf.applyAsLong(steps.get(i))) == 0;
-      if (i % stride == 0 || i == steps.size() - 1 || isNear) {
+      if (i % stride == 0 || i == steps.size() - 1 || isNear || isMajorChange.test(steps.get(i - 1), steps.get(i))) {
         kept.add(steps.get(i));
       }
     }

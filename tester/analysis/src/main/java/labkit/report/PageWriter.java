@@ -9,6 +9,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.util.Base64;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.regex.Matcher;
@@ -24,10 +25,13 @@ import labkit.Sha256;
  */
 final class PageWriter {
 
-  private static final String FOLDER = "page/";
+  private static final String FOLDER = "/labkit/report/";
+
+  private static final List<String> STYLES =
+      List.of("theme.css", "page/page.css", "page/cluster.css", "page/timeline.css");
 
   /** The file with the names of all scripts in their order. */
-  private static final String SCRIPTS = "scripts.txt";
+  private static final String SCRIPTS = "page/scripts.txt";
 
   private static final Pattern SLOT = Pattern.compile("\\{\\{([a-z-]+)}}");
 
@@ -52,16 +56,32 @@ final class PageWriter {
 
   /** The page with its data as JSON. */
   static String html(String data) throws IOException {
-    String style = resource("page.css");
+    return html(packed(data), "", "");
+  }
+
+  /** The page without a run, extended by HTML that may load scripts and styles from its server. */
+  static String playground(String extension) throws IOException {
+    return html("", "'self'", extension);
+  }
+
+  private static String html(String data, String server, String extension) throws IOException {
+    StringBuilder styles = new StringBuilder();
+    for (String name : STYLES) {
+      styles.append(resource(name));
+    }
+    String style = styles.toString();
     String script = script();
+    String policy =
+        "default-src 'none'; base-uri 'none'; form-action 'none'; script-src '%s' %s; style-src '%s' %s; connect-src %s"
+            .formatted(hash(script), server, hash(style), server, server.isEmpty() ? "'none'" : server);
     Map<String, String> parts =
         Map.of(
+            "policy", policy,
             "style", style,
-            "style-hash", hash(style),
             "script", script,
-            "script-hash", hash(script),
-            "data", packed(data));
-    return SLOT.matcher(resource("page.html"))
+            "data", data,
+            "extension", extension);
+    return SLOT.matcher(resource("page/page.html"))
         .replaceAll(
             slot -> Matcher.quoteReplacement(Objects.requireNonNull(parts.get(slot.group(1)))));
   }
@@ -70,7 +90,7 @@ final class PageWriter {
   private static String script() throws IOException {
     StringBuilder script = new StringBuilder("(() => {\n'use strict';\n\n");
     for (String name : resource(SCRIPTS).lines().toList()) {
-      script.append("// ---------- ").append(name).append('\n').append(resource(name)).append('\n');
+      script.append("// ---------- ").append(name).append('\n').append(resource("page/" + name)).append('\n');
     }
     return script.append("})();\n").toString();
   }

@@ -7,7 +7,7 @@ import labkit.events.RecordedRun;
 import labkit.timeline.RunSummary;
 import labkit.timeline.Timeline;
 
-/** The page of a run for a program that shows one run after another on it. */
+/** The viewer as the playground uses it, to show one run after another. */
 public final class RunPage {
 
   private RunPage() {}
@@ -18,8 +18,8 @@ public final class RunPage {
     Files.writeString(file, PageBuilder.build(Timeline.of(recording), summary).toJson());
   }
 
-  /** The page with the data of a run. */
-  public static String html(String data) throws IOException {
-    return PageWriter.html(data);
+  /** The viewer without a run, followed by the playground's own HTML. */
+  public static String html(String extension) throws IOException {
+    return PageWriter.playground(extension);
   }
 }

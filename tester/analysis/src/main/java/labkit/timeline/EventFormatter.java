@@ -176,7 +176,7 @@ public final class EventFormatter {
   }
 
   /** Calls the student's toString(), which may throw. */
-  private static String textOf(Object command) {
+  static String textOf(Object command) {
     try {
       return String.valueOf(command);
     } catch (RuntimeException e) {

@@ -63,16 +63,28 @@ final class KnownLogTerms {
     return runs.floorEntry(index).getValue();
   }
 
-  /** The last runs of equal terms in a part of the log: {@code 1-5 t1, 6-12 t?}. */
-  String runs(int first, int end, int most) {
-    List<String> shown = new ArrayList<>();
-    int last = end;
-    while (last >= first && shown.size() < most) {
-      int begin = Math.max(runs.floorKey(last), first);
-      String term = of(last) == NOT_KNOWN ? "?" : String.valueOf(of(last));
-      shown.addFirst((begin == last ? "" : begin + "-") + last + " t" + term);
-      last = begin - 1;
+  /** The entries from {@code first} through {@code last}, as runs of equal terms. */
+  List<LogRun> runs(int first, int last) {
+    List<LogRun> found = new ArrayList<>();
+    int end = last;
+    while (end >= first) {
+      Map.Entry<Integer, Integer> run = runs.floorEntry(end);
+      int begin = Math.max(run.getKey(), first);
+      int term = run.getValue();
+      // Terms never decrease along a log, so a gap between equal terms has that term, too.
+      if (term == NOT_KNOWN && run.getKey() > 0 && of(run.getKey() - 1) == termAfter(end)) {
+        term = termAfter(end);
+      }
+      boolean continues = !found.isEmpty() && found.getLast().term() == term;
+      found.add(new LogRun(begin, continues ? found.removeLast().last() : end, term));
+      end = begin - 1;
     }
-    return (last >= first ? "… " : "") + String.join(", ", shown);
+    return found.reversed();
+  }
+
+  /** The term of the run that follows the run with this index. */
+  private int termAfter(int index) {
+    Map.Entry<Integer, Integer> next = runs.higherEntry(index);
+    return next == null ? NOT_KNOWN : next.getValue();
   }
 }

@@ -2,11 +2,13 @@ package labkit.timeline;
 
 import static labkit.timeline.MessageFields.UNKNOWN;
 
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.RecordedEvent;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one server, updated event by event. It is derived from what the server itself sends
@@ -54,6 +56,10 @@ final class ServerStateBuilder {
 
   private final KnownLogTerms log = new KnownLogTerms();
   private int last = UNKNOWN;
+
+  /** The last command that it accepted as leader, which no message may have shown yet. */
+  private Event.@Nullable Accepted accepted;
+
   private int commit = UNKNOWN;
 
   /** The commit index that leaders have told it. The server may have ignored it. */
@@ -98,13 +104,15 @@ final class ServerStateBuilder {
   }
 
   /** See {@link ServerStates#log}. */
-  String log(int mostRuns) {
-    if (!isLogVisible || last < 0 || snapshot.mostCovered() < 0) {
-      return "";
-    }
-    String runs = log.runs(snapshot.mostCovered() + 1, last, mostRuns);
-    boolean isPart = snapshot.index() < 0 && !runs.isEmpty() && !runs.startsWith("…");
-    return isPart ? "… " + runs : runs;
+  List<LogRun> log() {
+    int first = Math.max(0, snapshot.mostCovered()) + 1;
+    int end =
+        accepted != null && log.has(accepted.index(), accepted.term())
+            ? Math.max(last, accepted.index())
+            : last;
+    return snapshot.mostCovered() < 0
+        ? List.of()
+        : log.runs(first, end);
   }
 
   /**
@@ -137,7 +145,10 @@ final class ServerStateBuilder {
       case Event.Answered event ->
           rpcs.get(event.rpc()).ifPresent(rpc -> answered(rpc, rpc.reply(event)));
       case Event.Arrived(long rpc, Caller _) -> rpcs.get(rpc).ifPresent(this::arrived);
-      case Event.Accepted(int _, int index, int itsTerm) -> log.put(index, itsTerm);
+      case Event.Accepted event -> {
+        log.put(event.index(), event.term());
+        accepted = event;
+      }
       case Event.Observed event when role != ServerRole.DOWN -> observed(event);
       case Event.SnapshotMade(int _, int index, int bytes) -> made.put(bytes, index);
       case Event.Saved event -> saved(event, entry.number());
@@ -176,6 +187,7 @@ final class ServerStateBuilder {
       votedFor = UNKNOWN;
       entriesTerm = UNKNOWN;
       snapshot = new SavedSnapshot();
+      accepted = null;
       last = Math.min(last, 0);
     } else {
       last = Math.min(last, firstUnsaved - 1);
@@ -204,6 +216,7 @@ final class ServerStateBuilder {
       role = ServerRole.CANDIDATE;
       votedFor = me;
       last = message.last < 0 ? last : message.last;
+      accepted = message.last < 0 ? accepted : null;
     }
     if (message.isAppend()) {
       last = Math.max(last, message.end());
@@ -327,6 +340,7 @@ final class ServerStateBuilder {
     last = isReplaced ? upTo : Math.max(last, upTo);
     if (!message.isHeartbeat()) {
       entriesTerm = message.term;
+      accepted = isReplaced ? null : accepted;
     }
     told = Math.max(told, Math.min(message.commit, upTo));
   }

@@ -19,6 +19,7 @@ public final class ServerStates {
 
   private final Set<Integer> withoutLog;
   private final boolean areLogsVisible;
+  private final boolean areLogsReadable;
   private final Map<Integer, ServerStateBuilder> servers = new HashMap<>();
 
   /** By server: the end of the time whose events the log has dropped. */
@@ -35,6 +36,7 @@ public final class ServerStates {
     all = timeline.servers();
     withoutLog = timeline.groupsWithoutLog();
     areLogsVisible = !UnreadMessages.hideLogs(rpcs);
+    areLogsReadable = areLogsVisible && UnreadMessages.areEntriesReadable(rpcs);
     all.forEach(server -> servers.put(server, newServer(server)));
     timeline
         .recording()
@@ -71,11 +73,16 @@ public final class ServerStates {
   }
 
   /**
-   * The last runs of equal terms in a server's log: {@code 1-5 t1, 6-12 t4}; empty if unknown. Of a
-   * log whose beginning is unknown, only what is certainly there.
+   * The entries of a server's log that follow its snapshot, as runs of equal terms. If the end of
+   * the snapshot is unknown, this includes only the entries that are certainly in the log.
    */
-  public String log(int server, int mostRuns) {
-    return server(server).log(mostRuns);
+  public List<LogRun> log(int server) {
+    return areLogsReadable ? server(server).log() : List.of();
+  }
+
+  /** Whether the solution's RPCs reveal what is in its logs. */
+  public boolean areLogsReadable() {
+    return areLogsReadable;
   }
 
   /** The last index that each follower has confirmed to this leader, by follower (matchIndex). */

@@ -35,6 +35,16 @@ public final class UnreadMessages {
                 it -> it.kind == RaftMessage.Kind.OTHER || (it.isAppend() && it.entries() > 0));
   }
 
+  /** Whether the kit can tell which entries were sent, and whether followers accepted them. */
+  static boolean areEntriesReadable(RecordedRpcs rpcs) {
+    List<RecordedRpc> appends = rpcs.all().stream().filter(it -> it.request().isAppend()).toList();
+    List<RaftReply> replies = appends.stream().flatMap(it -> it.reply().stream()).toList();
+    return appends.stream()
+            .map(RecordedRpc::request)
+            .allMatch(it -> it.entries() == 0 || (it.tellsTerm() && it.before >= 0))
+        && (replies.isEmpty() || replies.stream().anyMatch(RaftReply::tellsResult));
+  }
+
   /** The same about the requests that move shards in Lab 5. */
   static Optional<String> ofMoves(Timeline timeline) {
     String methods =

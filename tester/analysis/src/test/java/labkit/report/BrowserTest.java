@@ -3,7 +3,9 @@ package labkit.report;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import com.google.gson.JsonElement;
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
@@ -48,8 +50,9 @@ abstract class BrowserTest {
     return page;
   }
 
+  /** Opens the timeline of a run. */
   void open(PageData data, int width, int height) throws IOException {
-    browser().open(write(data), width, height);
+    browser().open(URI.create(write(data).toUri() + "#view=timeline"), width, height);
     assertThat(browser().problems()).isEmpty();
   }
 
@@ -79,6 +82,30 @@ abstract class BrowserTest {
     return text(element(id) + ".textContent");
   }
 
+  /** The text of each element that matches a CSS selector. */
+  static List<String> texts(String selector) {
+    return browser()
+        .evaluate("[...document.querySelectorAll(`" + selector + "`)].map((it) => it.textContent)")
+        .getAsJsonArray()
+        .asList()
+        .stream()
+        .map(JsonElement::getAsString)
+        .toList();
+  }
+
+  static int count(String selector) {
+    return texts(selector).size();
+  }
+
+  /** The cells in a row of the log grid, counted from 0. */
+  static List<String> logRow(int row) {
+    return texts("#log-grid tbody tr:nth-child(" + (row + 1) + ") td");
+  }
+
+  static void assertAccessible() {
+    assertThat(Accessibility.seriousFindings(browser())).isEmpty();
+  }
+
   static boolean isHidden(String id) {
     return browser().evaluate(element(id) + ".hidden").getAsBoolean();
   }
@@ -98,6 +125,10 @@ abstract class BrowserTest {
   static Place placeOf(String type, int index) {
     String place = "page.placeOf('" + type + "', " + index + ")";
     return new Place(number(place + ".x"), number(place + ".y") + canvasTop());
+  }
+
+  static double canvasWidth() {
+    return number(element("lanes") + ".clientWidth");
   }
 
   static double canvasTop() {

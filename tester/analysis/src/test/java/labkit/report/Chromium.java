@@ -58,6 +58,11 @@ final class Chromium implements AutoCloseable {
           "--disable-extensions",
           "--remote-debugging-port=0");
 
+  /** Modifier keys, as the protocol's bit mask has them. */
+  static final int CTRL = 2;
+
+  static final int SHIFT = 8;
+
   private static final String LISTENING = "DevTools listening on ";
   private static final long PATIENCE_S = 60;
 
@@ -211,7 +216,7 @@ final class Chromium implements AutoCloseable {
       if (System.nanoTime() > end) {
         throw new IllegalStateException("waited in vain for " + condition);
       }
-      Thread.onSpinWait();
+      frame();
     }
   }
 
@@ -225,9 +230,36 @@ final class Chromium implements AutoCloseable {
 
   /** Presses a key: a character, or a name such as ArrowLeft. */
   void press(String key) {
+    press(key, 0);
+  }
+
+  void press(String key, int modifiers) {
     String text = key.length() == 1 ? key : key.equals("Enter") ? "\r" : "";
-    send("Input.dispatchKeyEvent", Map.of("type", "keyDown", "key", key, "text", text));
+    send(
+        "Input.dispatchKeyEvent",
+        Map.of("type", "keyDown", "key", key, "text", text, "modifiers", modifiers));
     send("Input.dispatchKeyEvent", Map.of("type", "keyUp", "key", key));
+    frame();
+  }
+
+  /** Clicks the center of the first element that matches, or whatever covers it. */
+  void clickOn(String selector) {
+    clickOn(selector, 0);
+  }
+
+  void clickOn(String selector, int modifiers) {
+    String element = "document.querySelector(" + new Gson().toJson(selector) + ")";
+    JsonObject bounds =
+        evaluate(element + ".getBoundingClientRect().toJSON()").getAsJsonObject();
+    double x = bounds.get("x").getAsDouble() + bounds.get("width").getAsDouble() / 2;
+    double y = bounds.get("y").getAsDouble() + bounds.get("height").getAsDouble() / 2;
+    for (String type : List.of("mousePressed", "mouseReleased")) {
+      send(
+          "Input.dispatchMouseEvent",
+          Map.of(
+              "type", type, "x", x, "y", y, "button", "left", "clickCount", 1, "modifiers",
+              modifiers));
+    }
     frame();
   }
 

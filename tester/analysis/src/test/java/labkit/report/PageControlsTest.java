@@ -70,7 +70,7 @@ class PageControlsTest extends BrowserTest {
   @Test
   void movesWithThePointer() {
     double from = from();
-    browser().drag(700, 745, 900, 745);
+    browser().drag(600, 680, 800, 680);
     assertThat(from()).isLessThan(from);
     assertThat(browser().evaluate("page.selected").isJsonNull()).isTrue();
   }
@@ -81,7 +81,7 @@ class PageControlsTest extends BrowserTest {
     double y = canvasTop() + 10;
     browser().drag(400, y, 600, y);
     assertThat(span() / before)
-        .isCloseTo(200.0 / (WIDTH - 46 - number("page.side()")), within(0.01));
+        .isCloseTo(200.0 / (canvasWidth() - 46), within(0.01));
   }
 
   @Test

@@ -28,11 +28,11 @@ class PageCursorTest extends BrowserTest {
   @Test
   void theCursorStandsWhereSomethingWasWrongAndTellsTheStateOfAllServers() throws IOException {
     open(run().fail("wrong"));
-    assertThat(number("page.cursorMicros")).isEqualTo(440_000);
+    assertThat(number("page.cursor.micros")).isEqualTo(440_000);
     assertThat(states())
-        .contains("S0: leader t2, voted S0, log 1-5 t1, 6 t2, committed 6, applied 0, match S1 6")
-        .contains("S1: follower t2, voted S0, log 1-5 t1, 6 t2, committed 0, applied 0");
-    assertThat(number("page.drawn.states.length")).isEqualTo(3);
+        .contains("S0: leader, term 2, voted for S0, log 1–5 t1, 6 t2, committed 6, applied 0, matchIndex S1 6")
+        .contains("S1: follower, term 2, voted for S0, log 1–5 t1, 6 t2, committed 0, applied 0");
+    assertThat(count("#log-grid tbody tr")).isEqualTo(3);
   }
 
   @Test
@@ -41,30 +41,30 @@ class PageCursorTest extends BrowserTest {
     Script run = run().at(0.2).send(0, 2, "Raft.installSnapshot", snapshot);
     run.answer(2, "{'term':2}").add(new Event.SnapshotApplied(2, 120));
     open(run.fail("wrong"));
-    assertThat(states()).contains("S2: follower t2, snapshot through 120, committed 120");
+    assertThat(states()).contains("S2: follower, term 2, snapshot through 120, log empty, committed 120");
   }
 
   @Test
   void keysStepFromEventToEvent() throws IOException {
     open(run().fail("wrong"));
     press("]");
-    assertThat(number("page.cursorMicros")).isEqualTo(450_000);
-    assertThat(states()).contains("log 1-5 t1, 6 t2, committed 6, applied 6");
+    assertThat(number("page.cursor.micros")).isEqualTo(450_000);
+    assertThat(states()).contains("log 1–5 t1, 6 t2, committed 6, applied 6");
     press("[", "[");
-    assertThat(number("page.cursorMicros")).isLessThan(440_000);
-    assertThat(states()).contains("S0: leader t2").contains("S1: follower t2, voted S0");
+    assertThat(number("page.cursor.micros")).isLessThan(440_000);
+    assertThat(states()).contains("S0: leader, term 2").contains("S1: follower, term 2, voted for S0");
   }
 
   @Test
   void aClickSetsTheCursorAndTheAddressTellsIt() throws IOException {
     open(run().fail("wrong"));
-    browser().click(300, 700);
-    double shown = WIDTH - 46 - number("page.side()");
+    browser().click(300, 680);
+    double shown = canvasWidth() - 46;
     double expected =
         number("page.view.fromMicros")
             + (300 - 46) * number("page.view.toMicros - page.view.fromMicros") / shown;
-    assertThat(number("page.cursorMicros")).isCloseTo(expected, within(2000.0));
-    assertThat(text("location.hash")).startsWith("#t=0.2");
+    assertThat(number("page.cursor.micros")).isCloseTo(expected, within(2000.0));
+    browser().await("location.hash.startsWith('#view=timeline&t=0.2')");
   }
 
   @Test
@@ -74,7 +74,7 @@ class PageCursorTest extends BrowserTest {
     String label = "page.drawn.taken[0]";
     double x = number("(%1$s.x1 + %1$s.x2) / 2".formatted(label));
     browser().click(x, number("(%1$s.y1 + %1$s.y2) / 2".formatted(label)) + canvasTop());
-    assertThat(number("page.cursorMicros")).isEqualTo(440_000);
+    assertThat(number("page.cursor.micros")).isEqualTo(440_000);
     assertThat(textOf("title")).isEqualTo("threw no leader");
     assertThat(textOf("texts")).isEmpty();
   }
@@ -124,7 +124,7 @@ class PageCursorTest extends BrowserTest {
     assertThat(number("page.panes.length")).isEqualTo(2);
     assertThat(text("page.panes[0].labels")).contains("≠ ");
     assertThat(text("page.panes[1].labels")).contains("≠ ", "C0 return op1 OK");
-    assertThat(number("page.cursorMicros")).isEqualTo(295_000);
+    assertThat(number("page.cursor.micros")).isEqualTo(295_000);
     press("b");
     assertThat(labels()).doesNotContain("≠");
     assertThat(browser().problems()).isEmpty();
@@ -136,7 +136,7 @@ class PageCursorTest extends BrowserTest {
         run().at(0.25).call(0, "Put").at(0.26).done("OK").call(1, "Get").at(0.295).done("1");
     open(SampleRuns.beside(run().at(0.25).call(0, "Put").at(2).fail("wrong"), passing));
     press("b");
-    browser().move(300, HEIGHT - 60);
+    browser().move(300, HEIGHT - 100);
     click(placeOf("operation", 1));
     assertThat(textOf("title")).startsWith("C1: Get");
     browser().move(300, canvasTop() + 60);

@@ -39,7 +39,9 @@ class PageWriterTest extends BrowserTest {
   void opensWithoutErrors(PageData run) throws IOException {
     open(run);
     assertThat(isHidden("problem")).isTrue();
-    assertThat(textOf("sentence")).isEqualTo(run.verdict().sentence());
+    ClusterData.Problem problem = run.cluster().problem();
+    assertThat(textOf("sentence"))
+        .isEqualTo(problem == null ? run.verdict().sentence() : problem.headline());
     assertThat(number("page.view.fromMicros"))
         .isLessThanOrEqualTo((double) run.focus().fromMicros());
     assertThat(number("page.view.toMicros"))
@@ -200,7 +202,7 @@ class PageWriterTest extends BrowserTest {
     Script next = groups().call(0, "x", "Get").call(1, "y", "Get").request(1, "y");
     freeze(next, shard).add(new Event.Judged("stale read", List.of(), List.of(1)));
     String data = PageBuilder.build(next.timeline(), Script.failed()).toJson();
-    browser().evaluate("page.load(" + data + ", 0)");
+    browser().evaluate("page.load(" + data + ")");
     browser().frame();
     assertThat(number("page.drawn.messages")).as("the step, not the Get of y").isEqualTo(1);
   }

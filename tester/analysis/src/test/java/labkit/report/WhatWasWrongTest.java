@@ -1,11 +1,13 @@
 package labkit.report;
 
+import static labkit.report.ClusterDataTest.finalLog;
 import static labkit.report.SampleRuns.thread;
 import static labkit.report.SampleRuns.warning;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.tuple;
 
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import labkit.GoldenFile;
 import labkit.events.Caller;
@@ -20,6 +22,7 @@ import labkit.events.ViolationKind;
 import labkit.monitors.MonitorRunner;
 import labkit.report.PageData.MarkKind;
 import labkit.timeline.FirstDifference;
+import labkit.timeline.LogRun;
 import labkit.timeline.Script;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -157,23 +160,35 @@ class WhatWasWrongTest {
   void theStateOfAServerIsKnownAtEachMoment() {
     script.start(2).requestVote(0, 1, 3, 0).vote(1, 3).add(new Event.Accepted(0, 1, 3));
     script.appendEntries(0, 1, 3, 0, 1, 0).accept(1, 3).arrive(0);
-    List<PageData.Server> servers = build().servers();
-    assertThat(servers.getFirst().known().getLast())
-        .extracting(PageData.Known::vote, PageData.Known::log, PageData.Known::match)
-        .containsExactly("S0", "1 t3", "S1 1");
-    assertThat(servers.get(1).known().getLast())
-        .extracting(PageData.Known::vote, PageData.Known::log, PageData.Known::match)
-        .containsExactly("S0", "1 t3", "");
-    assertThat(servers.get(1).known().getFirst().log()).isEmpty();
+    ClusterData cluster = build().cluster();
+    assertThat(cluster.servers())
+        .extracting(server -> server.states().getLast())
+        .extracting(ClusterData.State::vote, ClusterData.State::match)
+        .containsExactly(tuple(0, Map.of(1, 1)), tuple(0, null));
+    assertThat(finalLog(cluster, 0))
+        .isEqualTo(finalLog(cluster, 1))
+        .containsExactly(new LogRun(1, 1, 3));
+    assertThat(cluster.servers().get(1).states().getFirst().log()).isEqualTo(ClusterData.NO_RUN);
   }
 
   @Test
   void aLogIsToldInRunsOfTerms() {
     script.start(2).appendEntries(0, 1, 3, 0, 3, 0).accept(1, 3);
     script.appendEntries(0, 1, 4, 3, 2, 0).accept(1, 4);
-    assertThat(build().servers().get(1).known().getLast().log()).isEqualTo("1-2 t3, 3 t1, 4-5 t4");
+    assertThat(finalLog(build().cluster(), 1))
+        .containsExactly(new LogRun(1, 2, 3), new LogRun(3, 3, 1), new LogRun(4, 5, 4));
     script.appendEntries(1, 0, 5, 0, 2, 0).accept(0, 5);
-    assertThat(build().servers().getFirst().known().getLast().log()).isEqualTo("1-2 t5");
+    assertThat(finalLog(build().cluster(), 0)).containsExactly(new LogRun(1, 2, 5));
+  }
+
+  @Test
+  void aViolationNamesTheEntryToHighlight() {
+    script.start(3).requestVote(0, 1, 1, 0).vote(1, 1).arrive(0);
+    script.appendEntries(0, 1, 1, 0, 3, 0).accept(1, 1).arrive(0);
+    script.add(new Event.Applied(0, 1, "a")).add(new Event.Applied(0, 3, "c")).fail("wrong");
+    ClusterData.Problem problem = Optional.ofNullable(build().cluster().problem()).orElseThrow();
+    assertThat(problem.servers()).containsExactly(0);
+    assertThat(problem.indexes()).startsWith(3);
   }
 
   @Test

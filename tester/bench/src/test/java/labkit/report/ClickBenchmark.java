@@ -18,6 +18,8 @@ final class ClickBenchmark {
       """
       (async () => {
         element('script').value = `%s`;
+        await run();
+        await new Promise((done) => requestAnimationFrame(() => requestAnimationFrame(done)));
         performance.clearResourceTimings();
         const begin = performance.now();
         await act('crash S%d');
@@ -33,11 +35,11 @@ final class ClickBenchmark {
     try (Chromium browser = Chromium.start().orElseThrow(() -> new IOException(Chromium.MISSING));
         PlayCommand play = PlayCommand.start("raft1")) {
       browser.open(play.address(), 1920, 1080);
-      browser.await("document.querySelectorAll('#servers tr').length === 3");
+      browser.await("shown.version > 0");
       System.out.println();
       System.out.println("| virtual time | a click, ms | of these the program | first click |");
       System.out.println("| ---: | ---: | ---: | ---: |");
-      for (int seconds : new int[] {5, 30}) {
+      for (int seconds : new int[] {1, 5, 30}) {
         measure(browser, seconds);
       }
     }

@@ -1,6 +1,7 @@
 package labkit.report;
 
 import java.io.IOException;
+import java.net.URI;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -9,7 +10,7 @@ import labkit.FileTree;
 import labkit.runner.TypedCommand;
 import mistakes.WrongSolution;
 
-/** Makes the pictures of the manual anew: each shows a run of a solution with a known mistake. */
+/** Regenerates the manual's pictures. Most show a failed run of a mutant. */
 final class ManualPictures {
 
   private static final Path MANUAL = Path.of("docs", "pictures");
@@ -20,21 +21,29 @@ final class ManualPictures {
   private static final int HEIGHT = 768;
 
   /**
-   * A page of a failed run.
+   * A picture of a failed run.
    *
-   * @param mistake its title in the catalogue
-   * @param run what is typed after make
+   * @param mutant its name in the catalog
+   * @param run the arguments for make
+   * @param view {@code cluster} or {@code timeline}
    */
-  private record Picture(String name, String mistake, String run) {}
+  private record Picture(String name, String mutant, String run, String view) {}
+
+  private static final String CLUSTER = "cluster";
+  private static final String TIMELINE = "timeline";
 
   private static final List<Picture> OF_RUNS =
       List.of(
-          new Picture("deadlock", "rpc-under-lock", test("TestReElection3A", "raft1")),
-          new Picture("figure-8", "old-term-committed", "SCRIPT=figure-8 raft1"),
+          new Picture("deadlock", "rpc-under-lock", test("TestReElection3A", "raft1"), TIMELINE),
+          new Picture("stale-vote", "vote-for-shorter-log", test("TestBackup3B", "raft1"), CLUSTER),
           new Picture(
-              "snapshot-forgotten", "snapshot-forgotten", test("TestSnapshotRecover4C", "kvraft1")),
-          new Picture("split-votes", "same-timeouts", test("TestInitialElection3A", "raft1")),
-          new Picture("stale-read", "local-get", test("TestOnePartition4B", "kvraft1")));
+              "snapshot-forgotten",
+              "snapshot-forgotten",
+              test("TestSnapshotRecover4C", "kvraft1"),
+              TIMELINE),
+          new Picture(
+              "split-votes", "same-timeouts", test("TestInitialElection3A", "raft1"), TIMELINE),
+          new Picture("stale-read", "local-get", test("TestOnePartition4B", "kvraft1"), CLUSTER));
 
   private ManualPictures() {}
 
@@ -48,7 +57,7 @@ final class ManualPictures {
     try (Chromium browser = Chromium.start().orElseThrow(() -> new IOException(Chromium.MISSING))) {
       for (Picture picture : OF_RUNS) {
         if (isAsked.test(picture.name)) {
-          browser.open(page(picture), WIDTH, HEIGHT);
+          browser.open(URI.create(page(picture).toUri() + "#view=" + picture.view), WIDTH, HEIGHT);
           save(browser, picture.name);
         }
       }
@@ -63,11 +72,13 @@ final class ManualPictures {
     System.exit(0); // not for the threads of the browser
   }
 
+  /** Figure 8, at the moment when S4 is about to overwrite an entry that a majority has. */
   private static void play(Chromium browser) throws IOException {
-    String solution = "SOLUTION=" + solution("old-term-committed");
-    try (PlayCommand play = PlayCommand.start(solution, "SCRIPT=figure-8", "raft1")) {
+    try (PlayCommand play = PlayCommand.start("SCRIPT=figure-8", "raft1")) {
       browser.open(play.address(), WIDTH, HEIGHT);
-      browser.await("document.querySelectorAll('#servers tr').length === 5");
+      browser.await("shown.version > 0");
+      browser.evaluate("page.goToStep(page.steps.findIndex(({ text }) => text.endsWith('last')))");
+      browser.press("m");
       save(browser, PLAY);
     }
   }
@@ -112,7 +123,7 @@ final class ManualPictures {
     TypedCommand.Printed printed =
         TypedCommand.run(
             "make SOLUTION=%s VIS_FILE=%s %s"
-                .formatted(solution(picture.mistake), page, picture.run));
+                .formatted(solution(picture.mutant), page, picture.run));
     if (!Files.exists(page)) {
       throw new IOException("no page was written: " + printed.text());
     }
@@ -120,6 +131,7 @@ final class ManualPictures {
   }
 
   private static void save(Chromium browser, String name) throws IOException {
+    browser.evaluate("Promise.all(document.getAnimations().map(({ finished }) => finished))");
     browser.frame();
     Path file = MANUAL.resolve(name + ".png");
     Files.write(file, browser.png());

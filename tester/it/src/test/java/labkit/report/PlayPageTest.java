@@ -36,17 +36,24 @@ class PlayPageTest extends BrowserTest {
     }
   }
 
-  /** Clicks a button in the row of a server. */
-  private static void click(int server, String button) {
-    browser()
-        .evaluate(
-            "[...document.querySelectorAll('#servers tr')[%d].querySelectorAll('button')]"
-                    .formatted(server)
-                + ".find((each) => each.textContent === '%s').click()".formatted(button));
+  static void awaitRun() {
+    browser().await("!isRunning");
+    browser().frame();
+  }
+
+  /** Clicks a server or a message, and then an action in its menu. */
+  static void choose(String selector, String action) {
+    browser().clickOn(selector);
+    int position = texts("#menu button").indexOf(action);
+    assertThat(position).as(action + " in " + textOf("menu")).isNotNegative();
+    browser().clickOn("#menu button:nth-child(" + (position + 1) + ")");
+    awaitRun();
   }
 
   private static void type(String script) {
+    browser().evaluate("document.activeElement.blur()");
     browser().evaluate("element('script').value = `%s`; run()".formatted(script));
+    browser().frame();
   }
 
   private static String script() {
@@ -54,46 +61,84 @@ class PlayPageTest extends BrowserTest {
   }
 
   @Test
-  void clicksWriteTheScriptAndShowWhatItDoes() {
+  void actionsWriteTheScriptWithoutLettingTimePass() {
     type("elect S0");
-    click(1, "Elect");
-    browser().await("document.querySelectorAll('#servers tr')[1].innerText.includes('leader t2')");
-    click(1, "Submit");
-    browser().await("picture().states().includes('applied 1')");
-    assertThat(script()).isEqualTo("elect S0\nelect S1\nwait 0.1\nsubmit S1 x1\nwait 0.1\n");
-
-    browser().evaluate("element('back').click()");
-    assertThat(script()).isEqualTo("elect S0\nelect S1\nwait 0.1\n");
-    browser().evaluate("document.querySelector('[name=S1]').click(), element('partition').click()");
-    assertThat(script()).endsWith("partition S1 | S0 S2\nwait 0.1\n");
+    choose("[data-server='1']", "Elect");
+    choose("[data-server='0']", "Crash");
+    choose("[data-server='2']", "Select");
+    browser().clickOn("#partition");
+    awaitRun();
+    assertThat(script()).isEqualTo("elect S0\nelect S1\ncrash S0\npartition S2 | S0 S1\n");
+    assertThat(texts(".server .role")).containsExactly("crashed", "leader", "follower");
     assertThat(browser().problems()).isEmpty();
   }
 
   @Test
-  void aMessageThatIsClickedGetsLost() {
-    type("elect S0\nwait 0.5");
-    String sent = "shown.data.messages.sentMicros.findIndex((at) => at > 150000)";
-    browser().await("shown.data.endMicros > 500000");
-    browser()
-        .evaluate(
-            """
-            (() => {
-              const { kinds, kind, from, to, sentMicros } = shown.data.messages;
-              const i = %s;
-              const words = `lose ${kinds[kind[i]].name} from S${from[i]} to S${to[i]}`;
-              element('script').value =
-                  withActionAt(element('script').value, words, sentMicros[i], shown.data.script);
-              globalThis.before = JSON.stringify(sentMicros.slice(0, i + 1));
-              globalThis.place = i;
-              return run();
-            })()
-            """
-                .formatted(sent));
-    browser().await("shown.data.script.length === 4");
-    assertThat(number("shown.data.messages.lostMicros[place]")).isPositive();
-    assertThat(text("JSON.stringify(shown.data.messages.sentMicros.slice(0, place + 1))"))
-        .as("all before it is as it was")
-        .isEqualTo(text("before"));
+  void theKeyboardActsOnAServerAndKeepsItsFocus() {
+    type("elect S0");
+    browser().evaluate("document.querySelector('[data-server]').focus()");
+    press("Enter", "Enter");
+    awaitRun();
+    assertThat(script()).contains("submit S0 x1");
+    assertThat(logRow(0).getFirst()).isEqualTo("1 x1");
+    assertThat(text("document.activeElement.dataset.server")).isEqualTo("0");
+  }
+
+  @Test
+  void droppingAMessageChangesNothingBeforeIt() {
+    type("latency 0.01\nelect S0\nwait 0.5");
+    press("ArrowLeft", "m", "m", "m", "m", "m", "m");
+    int index = (int) number("document.querySelector('.flight').dataset.message");
+    String before = "JSON.stringify(shown.data.messages.sentMicros.slice(0, %d))".formatted(index);
+    String expected = text(before);
+    choose(".flight .halo", "Drop");
+    browser().clickOn("[data-wait='0.2']");
+    awaitRun();
+    assertThat(script()).contains("lose appendEntries from S0 to S").doesNotContain("wait 0.5");
+    assertThat(number("shown.data.messages.deliveredMicros[" + index + "]")).isNegative();
+    assertThat(text(before)).isEqualTo(expected);
+  }
+
+  @Test
+  void actingInThePastForksAndUndoRestoresTheFuture() {
+    String original = "elect S0\n\n# my own words\ncrash S1\nwait 0.2\n";
+    type(original);
+    press("ArrowLeft", "ArrowLeft");
+    choose("[data-server='2']", "Crash");
+    assertThat(script()).isEqualTo("elect S0\ncrash S2\n");
+    assertThat(text("[...drafts.values()]")).contains(original);
+    reload();
+    browser().press("z", Chromium.CTRL);
+    awaitRun();
+    assertThat(script()).isEqualTo(original);
+    assertThat(texts(".server .role")).containsExactly("leader", "crashed", "follower");
+    browser().press("z", Chromium.CTRL | Chromium.SHIFT);
+    assertThat(script()).isEqualTo("elect S0\ncrash S2\n");
+  }
+
+  @Test
+  void anActionReplacesALineThatFailed() {
+    type("crash S0\nsubmit S0 x\nheal");
+    assertThat(textOf("result")).isEqualTo("failed");
+    choose("[data-server='0']", "Restart");
+    assertThat(script()).isEqualTo("crash S0\nrestart S0\n");
+  }
+
+  @Test
+  void hasNoSeriousAccessibilityFindings() {
+    type("latency 0.01\nelect S0\n\n# <b>A caption\nsubmit S0 <i>\nwait 0.005");
+    assertThat(textOf("caption")).startsWith("<b>A caption");
+    browser().clickOn("[data-server='0']");
+    assertAccessible();
+    press("Escape", "e");
+    browser().prefer("dark");
+    assertAccessible();
+    click("show-steps");
+  }
+
+  private static void reload() {
+    browser().follow("({ click: () => location.reload() })");
+    browser().await("shown.version > 0");
   }
 
   @Test
@@ -105,10 +150,10 @@ class PlayPageTest extends BrowserTest {
     assertThat(right).contains(begin);
 
     Files.writeString(raft, right.replace(begin, "retur new StartResult(log.lastIndex()"));
-    browser().await("element('problem').textContent.includes('error: not a statement')");
+    browser().await("element('error').textContent.includes('error: not a statement')");
 
     Files.writeString(raft, right.replace(begin, "System.exit(3); " + begin));
-    browser().await("element('problem').textContent.includes('System.exit(3)')");
+    browser().await("element('error').textContent.includes('System.exit(3)')");
 
     Files.writeString(raft, right.replace(begin, "System.out.println(\"<b>hello\"); " + begin));
     browser().await("element('printed').textContent === '<b>hello'");
@@ -127,24 +172,23 @@ class PlayPageTest extends BrowserTest {
   void buttonsKeepComments() {
     type("servers 3 # few\nelect S0 # first\nwait 1 # settle");
     browser().evaluate("document.querySelector('[data-wait]').click()");
-    assertThat(script()).endsWith("wait 1 # settle\nwait 0.1\n");
+    assertThat(script()).endsWith("wait 1 # settle\nwait 0.05\n");
 
     browser().evaluate("element('count').value = 5, element('count').onchange()");
-    click("back");
-    assertThat(script()).isEqualTo("servers 5 # few\n# first\n# settle\n");
+    assertThat(script()).startsWith("servers 5 # few\nelect S0 # first\n");
 
-    assertThat(text("withActionAt('wait 1 # why', 'heal', 500100, [{line: 1, atMicros: 0}])"))
+    assertThat(text("withActionAt('wait 1 # why', 'heal', 500100, [{line: 1, startMicros: 0}])"))
         .isEqualTo("wait 0.5 # why\nheal\nwait 0.5\n");
   }
 
   @Test
-  void aDraftSurvivesReloadStartWithAndClosingTheTab() {
+  void aDraftSurvivesReloadOpeningAScriptAndClosingTheTab() {
     String draft = "wait 0.1 # " + UUID.randomUUID();
+    click("show-editor");
     browser().evaluate("element('script').select()");
     browser().type(draft);
 
-    browser().follow("({ click: () => location.reload() })");
-    browser().await("shown.version > 0");
+    reload();
     assertThat(script()).isEqualTo(draft);
 
     startWith("label === 'minority'");
@@ -153,7 +197,7 @@ class PlayPageTest extends BrowserTest {
     browser().await("unsent.size === 0");
     browser().open(play.address(), 1600, 900);
     browser().await("shown.version > 0");
-    startWith("label.startsWith('draft')");
+    startWith("label.startsWith('Draft')");
     assertThat(script()).isEqualTo(draft);
     assertThat(browser().problems()).isEmpty();
   }
@@ -169,10 +213,10 @@ class PlayPageTest extends BrowserTest {
   @Test
   void aScriptThatIsTooLargeIsRefusedAndStaysInTheEditor() {
     browser().evaluate("element('script').value = '#'.repeat(300000); run()");
-    assertThat(textOf("problem")).contains("100,000");
+    assertThat(textOf("error")).contains("100,000");
 
     browser().evaluate("element('name').value = 'large'; save()");
-    assertThat(textOf("said")).isEqualTo("Not saved.");
+    assertThat(textOf("saved")).isEqualTo("Not saved.");
     assertThat(script()).hasSize(300_000);
 
     type("wait 1");

@@ -37,9 +37,11 @@ final class PlayServer implements AutoCloseable {
   private static final String LOOPBACK = "127.0.0.1";
   private static final long LONGEST_WAIT_MILLIS = 20_000;
   private static final Pattern VERSION = Pattern.compile("[0-9]{1,9}");
-  private static final String POLICY =
-      "default-src 'none'; script-src 'self'; style-src 'self'; connect-src 'self';"
-          + " frame-src 'self'; base-uri 'none'; form-action 'none'; frame-ancestors 'none'";
+
+  /** The page carries the rest of its policy itself, but this directive works only in a header. */
+  private static final String PAGE_POLICY = "frame-ancestors 'none'";
+
+  private static final String POLICY = "default-src 'none'; " + PAGE_POLICY;
 
   private static final int OK = 200;
   private static final int BAD_REQUEST = 400;
@@ -55,19 +57,17 @@ final class PlayServer implements AutoCloseable {
   private final HttpServer server;
   private final String secret = RandomStringUtils.secure().nextAlphanumeric(SECRET_CHARACTERS);
 
-  /** The data of the run that was shown last, with which its picture opens. */
-  private volatile String latest = "";
-
   /** What the page asks for, by the last part of its address. */
   private final Map<String, Answer> answers =
       Map.ofEntries(
-          Map.entry("", file("text/html", "play.html")),
+          Map.entry("", _ -> new Reply(OK, "text/html", RunPage.html(resource("play.html")))),
           Map.entry("play.css", file("text/css", "play.css")),
           Map.entry("play.js", file("text/javascript", "play.js")),
           Map.entry("edit.js", file("text/javascript", "edit.js")),
           Map.entry("drafts.js", file("text/javascript", "drafts.js")),
           Map.entry("files.js", file("text/javascript", "files.js")),
-          Map.entry("run.html", _ -> new Reply(OK, "text/html", RunPage.html(latest))),
+          Map.entry("history.js", file("text/javascript", "history.js")),
+          Map.entry("actions.js", file("text/javascript", "actions.js")),
           Map.entry("lesson", this::lesson),
           Map.entry("solution", this::awaitSolution),
           Map.entry("drafts", this::recentDrafts),
@@ -126,9 +126,7 @@ final class PlayServer implements AutoCloseable {
       headers.set("Cache-Control", "no-store");
       headers.set("X-Content-Type-Options", "nosniff");
       headers.set("Referrer-Policy", "no-referrer");
-      if (!exchange.getRequestURI().getPath().endsWith("/run.html")) { // it has one of its own
-        headers.set("Content-Security-Policy", POLICY);
-      }
+      headers.set("Content-Security-Policy", reply.type.equals("text/html") ? PAGE_POLICY : POLICY);
       exchange.sendResponseHeaders(reply.status, bytes.length);
       exchange.getResponseBody().write(bytes);
     } catch (InterruptedException _) {
@@ -239,9 +237,6 @@ final class PlayServer implements AutoCloseable {
   private Reply run(String script) throws IOException {
     Shown shown = solution.show(new ScriptFile("script", script));
     String data = shown.played().data();
-    if (!data.isEmpty()) {
-      latest = data;
-    }
     String result =
         GSON.toJson(
             new Result(shown.version(), shown.played().problem(), shown.played().printed()));

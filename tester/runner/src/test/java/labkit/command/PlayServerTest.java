@@ -76,11 +76,19 @@ class PlayServerTest {
   }
 
   @ParameterizedTest
-  @ValueSource(strings = {"", "play.css", "play.js", "edit.js", "drafts.js", "lesson", "drafts"})
+  @ValueSource(strings = {"play.css", "play.js", "edit.js", "actions.js", "lesson", "drafts"})
   void thePageIsThere(String part) throws IOException {
     assertThat(ask(part))
         .startsWith("HTTP/1.1 200")
         .containsIgnoringCase("content-security-policy: default-src 'none'");
+  }
+
+  @Test
+  void thePlaygroundAllowsOnlyItsOwnScriptsAndNoFraming() throws IOException {
+    assertThat(ask(""))
+        .startsWith("HTTP/1.1 200")
+        .containsIgnoringCase("content-security-policy: frame-ancestors 'none'")
+        .containsPattern("content=\"default-src 'none';.* script-src 'sha256-[^']+' 'self';");
   }
 
   @ParameterizedTest

@@ -5,7 +5,7 @@ const BAR = 3; // pixels
 
 /**
  * Counts each message at its sending time in the lanes of both servers. Lost ones have another
- * colour.
+ * color.
  */
 function drawBars(messages) {
   if (messages.length === 0) return;
@@ -28,13 +28,13 @@ function drawBars(messages) {
   for (const [each, { all, lost }] of counts) {
     const bottom = each.y + each.height - 1;
     const height = Math.max(3, Math.min(40, bottom - roleBar(each).y2 - 3));
-    fillBars(all, most, height, bottom, colours.bars);
-    fillBars(lost, most, height, bottom, colours['bars-lost']);
+    fillBars(all, most, height, bottom, colors.bars);
+    fillBars(lost, most, height, bottom, colors['bars-lost']);
   }
 }
 
-function fillBars(counts, most, height, bottom, colour) {
-  pen.fillStyle = colour;
+function fillBars(counts, most, height, bottom, color) {
+  pen.fillStyle = color;
   counts.forEach((count, place) => {
     const high = count === 0 ? 0 : Math.max(1, (count / most) * height);
     if (high > 0) pen.fillRect(GUTTER + place * BAR, bottom - high, BAR, high);

@@ -22,8 +22,6 @@ function showBeside(isWanted) {
   element('beside').setAttribute('aria-pressed', String(isBeside));
   enter(panes[0]);
   if (!isBeside && selected && selectedIn !== pane) choose(null);
-  // Closes the explanation, because two runs need the height.
-  element('explanation').open = !isBeside && data.verdict.result === 'FAILED';
   if (isBeside) {
     const { atMicros } = data.beside;
     const halfMicros = Math.max(60_000, (view.toMicros - view.fromMicros) / 2);
@@ -55,15 +53,15 @@ function drawDifference() {
   const x = xOf(beside.atMicros);
   if (isInPlot(x)) {
     pen.lineWidth = 2;
-    line(colours.passed, x, AXIS, x, view.bottom);
+    line(colors.passed, x, AXIS, x, view.bottom);
     pen.lineWidth = 1;
     const text = '≠ ' + (isFailed ? beside.here : beside.there);
     const width = Math.min(widthOf(text, BOLD) + 8, view.width - GUTTER - 4);
     const left = Math.max(GUTTER, Math.min(x, view.width - width));
     const y = lanes[0].y + lanes[0].height + 8;
-    writeLabel(text, left, y, width, colours.paper, colours.passed, BOLD);
+    writeLabel(text, left, y, width, colors.paper, colors.passed, BOLD);
     drawn.labels.push(text);
   }
   const name = isFailed ? 'fails' : oneLine(beside.label);
-  writeLabel(name, GUTTER + 4, AXIS / 2, 400, colours.paper, colours.ink, BOLD);
+  writeLabel(name, GUTTER + 4, AXIS / 2, 400, colors.paper, colors.ink, BOLD);
 }

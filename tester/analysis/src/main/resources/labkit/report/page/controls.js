@@ -47,9 +47,9 @@ function goToError(by) {
   if (errors.length > 0) goTo(errors[following(now, by, errors)]);
 }
 
-function goToNeighbour(by) {
+function goToNeighbor(by) {
   if (!selected) return goToLane(by);
-  const all = TYPES[selected.type].neighbours(selected);
+  const all = TYPES[selected.type].neighbors(selected);
   const next = all[all.findIndex((one) => isSame(one, selected)) + by];
   if (next) goTo(next);
 }
@@ -108,7 +108,7 @@ function choose(one) {
 function fillDetails(one) {
   const type = TYPES[one.type];
   element('title').textContent = type.title(one);
-  element('said').textContent = type.title(one);
+  announce(type.title(one));
   const tagged = (pairs, nameTag, valueTag) =>
     pairs
       .filter(([, value]) => value !== '')
@@ -123,9 +123,9 @@ function withText(tag, text) {
   return made;
 }
 
-// ---- Keys, which are ignored in text fields
+// ---- Keys
 
-const KEYS = {
+const TIMELINE_KEYS = {
   '+': () => zoom(0.6),
   '=': () => zoom(0.6),
   '-': () => zoom(1 / 0.6),
@@ -138,30 +138,17 @@ const KEYS = {
   w: showWhole,
   n: () => goToError(1),
   p: () => goToError(-1),
-  '.': () => goToNeighbour(1),
-  ',': () => goToNeighbour(-1),
+  '.': () => goToNeighbor(1),
+  ',': () => goToNeighbor(-1),
   ArrowDown: () => goToLane(1),
   ArrowUp: () => goToLane(-1),
   m: goToMessage,
   b: () => showBeside(!isBeside),
-  ']': () => stepCursor(1, false),
-  '[': () => stepCursor(-1, false),
   '}': () => stepCursor(1, true),
   '{': () => stepCursor(-1, true),
   '/': () => element('find').focus(),
-  '?': () => element('help').showModal(),
   Escape: () => choose(null),
 };
-
-function onKey(event) {
-  const isText = event.target.matches('input:not([type="checkbox"]), select, textarea, pre');
-  const isShortcut = event.ctrlKey || event.metaKey || event.altKey;
-  if (isText || isShortcut || document.querySelector('dialog[open]') || !(event.key in KEYS))
-    return;
-  event.preventDefault();
-  if (selected) enter(selectedIn);
-  KEYS[event.key]();
-}
 
 // ---- The pointer
 
@@ -237,6 +224,7 @@ function onDown(event) {
  */
 function pointAt(place) {
   if (place.x > view.width || clickName(place)) return;
+  stopPlaying();
   const micros = microsAt(place.x);
   const one = place.y >= AXIS ? itemAt(place.x, place.y) : null;
   setCursor((one && momentOf(one)) ?? labelMicros(place) ?? micros);

@@ -1,17 +1,21 @@
-// The time cursor, and a panel at the right with the state of each server at that time.
+// The time cursor, which both views share.
 
-const SIDE = 236; // pixels
-const NARROW = 900; // a window of this width has no room for the panel
+/** A moment; see moment.js. If it is at a step, `step` is that step's position. */
+let cursor = { micros: 0, event: Infinity };
 
-let cursorMicros = 0;
-
-const sideWidth = (width) => (width > NARROW && data.servers.length > 0 ? SIDE : 0);
-
-function setCursor(micros) {
-  cursorMicros = Math.max(0, Math.min(data.endMicros, micros));
-  saveAddress();
-  element('said').textContent = statesInWords();
+function setCursor(micros, event = Infinity, step = undefined) {
+  cursor = { micros: clamp(micros, 0, mainRun.endMicros), event, step };
+  closeMenu();
+  if (!playback) saveAddress();
   redraw();
+}
+
+/** Pans the timeline if the cursor has left it. */
+function followCursor() {
+  if (view.scale === undefined) return;
+  if (cursor.micros < view.fromMicros || cursor.micros > view.toMicros) {
+    bringIntoView(moment(cursor.micros));
+  }
 }
 
 /** Moves to the next or previous event, of the selected server or of all. */
@@ -22,23 +26,21 @@ function stepCursor(by, ofOne) {
   const micros = pane.eventMicros.get(number);
   const place =
     by > 0
-      ? firstAtLeast(micros.length, (i) => micros[i], cursorMicros + 1)
-      : firstAtLeast(micros.length, (i) => micros[i], cursorMicros) - 1;
+      ? firstAtLeast(micros.length, (i) => micros[i], cursor.micros + 1)
+      : firstAtLeast(micros.length, (i) => micros[i], cursor.micros) - 1;
   if (place < 0 || place >= micros.length) return;
+  stopPlaying();
   setCursor(micros[place]);
-  if (cursorMicros < view.fromMicros || cursorMicros > view.toMicros) {
-    bringIntoView(moment(cursorMicros));
-  }
+  followCursor();
+  announce(statesInWords());
 }
 
 /** The sorted times of events at a server; -1 for all servers. */
 function eventMicrosOf(number) {
   const isIt = (server) => number < 0 || server === number;
   const micros = [];
-  for (const { number: server, roles, commit, applied, known } of data.servers) {
-    if (!isIt(server)) continue;
-    for (const list of [roles, commit, applied, known])
-      for (const { atMicros } of list) micros.push(atMicros);
+  for (const { number: server, states } of data.cluster.servers) {
+    if (isIt(server)) for (const { atMicros } of states) micros.push(atMicros);
   }
   for (const { atMicros, server } of data.marks) if (isIt(server)) micros.push(atMicros);
   const { from, to, parties, sentMicros, deliveredMicros } = data.messages;
@@ -49,144 +51,48 @@ function eventMicrosOf(number) {
   return [...new Set(micros)].sort((a, b) => a - b);
 }
 
-/** The state of a server at the cursor, mostly in words. Unknown values are empty. */
-function stateOf(lane) {
-  const role = begunAt(lane.phases, cursorMicros);
-  const { commit = '', applied = '' } = begunAt(lane.progress, cursorMicros) ?? {};
-  const { vote = '', log = '', match = '', snapshot } = begunAt(lane.known, cursorMicros) ?? {};
-  const covered = snapshot ? 'snapshot through ' + snapshot : '';
-  return {
-    commit,
-    applied,
-    log,
-    match,
-    covered,
-    role: role ? roleText(role) + (vote === '' ? '' : ', voted ' + vote) : '',
-    logText: withoutEmpty([covered, log === '' ? '' : 'log ' + log]).join(', '),
-    matchText: match === '' ? '' : 'match ' + match,
-  };
-}
-
-function statesInWords() {
-  const lines = lanesOf('server').map((lane) => {
-    const { role, commit, applied, logText, matchText } = stateOf(lane);
-    const indices = commit === '' ? '' : `committed ${commit}, applied ${applied}`;
-    const parts = role === '' ? [] : [role, logText, indices, matchText];
-    return `${lane.name}: ${withoutEmpty(parts).join(', ')}`;
-  });
-  return ['At ' + at(cursorMicros, 1), ...lines].join('\n');
-}
-
-// ---- Drawing
-
 function drawCursor() {
-  const x = xOf(cursorMicros);
+  const x = xOf(cursor.micros);
   if (isInPlot(x)) {
     pen.setLineDash([6, 2]);
-    line(colours.hit, x, AXIS, x, view.bottom);
+    line(colors.hit, x, AXIS, x, view.bottom);
     pen.setLineDash([]);
     const left = Math.min(x, view.width - 78);
-    writeLabel(at(cursorMicros, 1), left, AXIS / 2, 90, colours.paper, colours.hit);
-  }
-  if (sideWidth(view.full) > 0) drawSide();
-}
-
-function drawSide() {
-  const left = view.width + 8;
-  fillBox(colours.paper, view.width, 0, view.full, view.height);
-  line(colours.edge, view.width + 0.5, 0, view.width + 0.5, view.bottom);
-  write('At ' + at(cursorMicros, 1), left, AXIS / 2, SIDE - 12, colours.hit, BOLD);
-  const all = visibleLanes('server');
-  const range = indexRange(all);
-  for (const lane of all) drawState(lane, left, range);
-  for (const lane of [...visibleLanes('shard'), ...visibleLanes('group')]) {
-    const phase = begunAt(lane.phases, cursorMicros);
-    if (phase && (lane.kind === 'shard' || existsIn(lane, cursorMicros, cursorMicros))) {
-      write(phaseTitle(lane, phase), left, lane.y + 8, SIDE - 12, colours.ink);
-    }
+    writeLabel(at(cursor.micros, 1), left, AXIS / 2, 90, colors.paper, colors.hit);
   }
 }
 
-/** The range of indices in all logs at the cursor, limited to what can be seen. */
-function indexRange(all) {
-  const runs = all.flatMap((lane) => logRuns(stateOf(lane).log));
-  const last = Math.max(1, ...runs.map((run) => run.to));
-  return { first: Math.max(Math.min(last, ...runs.map((run) => run.from)), last - 150), last };
-}
+// ---- The address holds the view, the cursor and the range: #view=timeline&t=2.8348&from=2.4&to=3
 
-/** Parses a log into runs of equal terms: {from, to, term}. */
-function logRuns(log) {
-  return [...log.matchAll(/(?:(\d+)-)?(\d+) t(\d+|\?)/g)].map(([, from, to, term]) => ({
-    from: Number(from ?? to),
-    to: Number(to),
-    term,
-  }));
-}
+let addressTimer;
 
-/** The indices in as many words as fit. */
-function indicesText({ commit, applied }, covered, room) {
-  if (commit === '') return covered;
-  const end = covered === '' ? '' : ', ' + covered;
-  const texts = [
-    `committed ${commit}, applied ${applied}${end}`,
-    `c ${commit}, a ${applied}${end}`,
-  ];
-  return firstFitting(texts, room) ?? texts[1];
-}
-
-function drawState(lane, left, range) {
-  const state = stateOf(lane);
-  const { role, log, match, covered, logText, matchText } = state;
-  if (role === '') return;
-  const room = SIDE - 16;
-  const rows = Math.max(1, Math.floor(lane.height / 14));
-  const last = withoutEmpty([matchText, logText]);
-  // If there is no room for the text of the log, the snapshot is shown with the other indices.
-  const indices = indicesText(state, rows >= 3 + last.length ? '' : covered, room);
-  const parts = [
-    (y) => write(role, left, y, room, colours.ink, BOLD),
-    (y) => write(indices, left, y, room, colours.ink),
-    (y) => drawLog(log, left, y, room, range),
-    ...last.map((text) => (y) => write(text, left, y, room, colours.faint)),
-  ];
-  const inOneLine = withoutEmpty([role, indices]).join(', ');
-  if (rows === 1) parts[0] = (y) => write(inOneLine, left, y, room, colours.ink);
-  parts.slice(0, rows).forEach((part, row) => part(lane.y + 8 + row * 13));
-  drawn.states.push(withoutEmpty([role, indices, log, match]).join('; '));
-}
-
-/** Draws a log in the colours of its terms. An index has the same x position for all servers. */
-function drawLog(log, left, y, room, { first, last }) {
-  const width = room / (last - first + 1);
-  for (const { from, to, term } of logRuns(log)) {
-    if (to < first) continue;
-    const x1 = left + (Math.max(from, first) - first) * width;
-    const x2 = left + (to - first + 1) * width;
-    fillBox(term === '?' ? colours.edge : colours['term-' + (term % 5)], x1, y - 5, x2 - 1, y + 6);
-    const indices = from === to ? to : `${from}-${to}`;
-    const text = firstFitting([`${indices} t${term}`, `t${term}`], x2 - x1 - 3);
-    if (text !== undefined) write(text, x1 + 2, y + 1, x2 - x1, colours['on-result']);
-  }
-}
-
-// ---- The address has the cursor and the range: #t=2.8348&from=2.4&to=3
-
+/** Waits for a pause, because browsers limit how often a page may change its address. */
 function saveAddress() {
-  const seconds = (micros) => (micros / 1e6).toFixed(6);
-  const { fromMicros, toMicros } = view;
-  const place = `#t=${seconds(cursorMicros)}&from=${seconds(fromMicros)}&to=${seconds(toMicros)}`;
-  try {
-    history.replaceState(null, '', place);
-  } catch {
-    // Some browsers do not allow this for files.
-  }
+  if (playground.server) return; // its next run may be a different one
+  clearTimeout(addressTimer);
+  addressTimer = setTimeout(() => {
+    const seconds = (micros) => (micros / 1e6).toFixed(6);
+    const address = new URLSearchParams({ view: currentView, t: seconds(cursor.micros) });
+    if (Number.isFinite(cursor.event)) address.set('event', cursor.event);
+    if (view.scale !== undefined) {
+      address.set('from', seconds(view.fromMicros));
+      address.set('to', seconds(view.toMicros));
+    }
+    try {
+      history.replaceState(null, '', '#' + address);
+    } catch {
+      // Some browsers do not allow this for files.
+    }
+  }, 100);
 }
+
+const addressValue = (name) => new URLSearchParams(location.hash.slice(1)).get(name);
 
 function readAddress() {
-  const told = new URLSearchParams(location.hash.slice(1));
-  const micros = (name) => (told.has(name) ? Number(told.get(name)) * 1e6 : NaN);
-  if (Number.isFinite(micros('from')) && micros('to') > micros('from')) {
-    show(micros('from'), micros('to'));
+  const number = (name) => Number.parseFloat(addressValue(name));
+  const micros = (name) => Math.round(number(name) * 1e6);
+  if (currentView === 'timeline' && micros('to') > micros('from')) show(micros('from'), micros('to'));
+  if (Number.isFinite(micros('t'))) {
+    setCursor(micros('t'), Number.isFinite(number('event')) ? number('event') : Infinity);
   }
-  if (Number.isFinite(micros('t'))) setCursor(micros('t'));
 }

@@ -74,13 +74,13 @@ function drawGroup(lane) {
 function drawGroupPhase(lane, i, { x1, y1, x2, y2 }) {
   const phase = lane.phases[i];
   const name = phase.running === 0 ? 'down' : phase.leader === null ? 'follower' : 'leader';
-  fillBox(colours[name], x1, y1, x2, y2);
-  if (name === 'down') fillBox(hatching('edge'), x1, y1, x2, y2);
-  line(colours.paper, x1 + 0.5, y1, x1 + 0.5, y2);
+  fillBox(colors[name], x1, y1, x2, y2);
+  if (name === 'down') fillBox(hatching('rule'), x1, y1, x2, y2);
+  line(colors.paper, x1 + 0.5, y1, x1 + 0.5, y2);
   const text = groupText(phase);
   if (y2 - y1 >= 9 && widthOf(text) <= x2 - x1 - 8) {
-    if (name === 'down') fillBox(colours.down, x1 + 3, y1, x1 + 29, y2);
-    write(text, x1 + 5, (y1 + y2) / 2, x2 - x1, colours['on-' + name]);
+    if (name === 'down') fillBox(colors.down, x1 + 3, y1, x1 + 29, y2);
+    write(text, x1 + 5, (y1 + y2) / 2, x2 - x1, colors['on-' + name]);
   }
   drawn.boxes.push({ ...item('group', i, lane.number), x1, y1, x2, y2 });
 }

@@ -33,7 +33,7 @@ const phaseType = (kind) => ({
   title: (one) => phaseTitle(laneOf(kind, one.server), phaseOf(one)),
   facts: (one) => timeFacts(spanOf(one)),
   texts: () => [],
-  neighbours: ({ server }) => mainItems(laneOf(kind, server)),
+  neighbors: ({ server }) => mainItems(laneOf(kind, server)),
 });
 
 // For each type of item: its time span, its lane, a title, facts as pairs of name and value, full
@@ -54,7 +54,7 @@ const TYPES = {
       ['Question', data.operations[index].what],
       ['Answer', data.operations[index].answer],
     ],
-    neighbours: ({ index }) => mainItems(data.operations[index].lane),
+    neighbors: ({ index }) => mainItems(data.operations[index].lane),
   },
   message: {
     lane: ({ index }) => data.messages.lane[data.messages.from[index]],
@@ -71,7 +71,7 @@ const TYPES = {
       ['Request', pretty(data.messages.request[index])],
       ['Reply', pretty(data.messages.reply[index])],
     ],
-    neighbours: (one) => messagesFrom(TYPES.message.lane(one)).map((i) => item('message', i)),
+    neighbors: (one) => messagesFrom(TYPES.message.lane(one)).map((i) => item('message', i)),
   },
   mark: {
     lane: ({ index }) => laneOfServer(data.marks[index].server) ?? lanes[0],
@@ -88,7 +88,7 @@ const TYPES = {
       ];
     },
     texts: ({ index }) => inFull(data.marks[index]),
-    neighbours: (one) =>
+    neighbors: (one) =>
       TYPES.mark
         .lane(one)
         .marks.filter((i) => isMarkShown(data.marks[i]))
@@ -106,7 +106,7 @@ const TYPES = {
       ];
     },
     texts: ({ index }) => inFull(data.checks[index]),
-    neighbours: () => mainItems(lanes[0]),
+    neighbors: () => mainItems(lanes[0]),
   },
   band: {
     lane: () => lanes[0],
@@ -117,7 +117,7 @@ const TYPES = {
     title: ({ index }) => beginning(data.bands[index].text, 300),
     facts: (one) => timeFacts(spanOf(one)),
     texts: () => [],
-    neighbours: ({ index }) =>
+    neighbors: ({ index }) =>
       itemsOf('band', data.bands).filter((_, i) => data.bands[i].kind === data.bands[index].kind),
   },
   role: {

@@ -31,9 +31,9 @@ function drawLabel({ one, text, frame, place, ground, ink }) {
   const middle = (frame.y1 + frame.y2) / 2;
   const { x1, y1, x2, y2 } = place;
   const y = (y1 + y2) / 2;
-  const border = colours[ground === 'edge' ? 'faint' : 'error'];
+  const border = colors[ground === 'rule' ? 'faint' : 'error'];
   if (y !== middle) line(border, frame.x1 + 1, middle, frame.x1 + 1, y);
-  writeLabel(text, x1, y, x2 - x1 + 1, colours[ink], colours[ground], BOLD);
+  writeLabel(text, x1, y, x2 - x1 + 1, colors[ink], colors[ground], BOLD);
   if (ground !== 'error') strokeBox(border, x1 + 0.5, y1 + 0.5, x2 - x1 - 1, y2 - y1 - 1);
   drawn.boxes.push({ ...one, ...place, atMicros: microsAt((frame.x1 + frame.x2) / 2) });
   drawn.labels.push(text);

@@ -35,11 +35,11 @@ function drawOperation(i, operation) {
   const { x1, x2, y1, y2 } = operationBox(i);
   const [left, right] = [inPlot(x1), Math.max(inPlot(x1) + 1, inPlot(x2) - 0.5)];
   if (right <= GUTTER + 1) return -10;
-  fillBox(colours[RESULTS[operation.result]], left, y1, right, y2);
+  fillBox(colors[RESULTS[operation.result]], left, y1, right, y2);
   if (right - left > 4) drawEnds(operation, left, right, y1, y2);
   if (y2 - y1 >= 11 && right - left > 34) {
     const text = operationLine(operation);
-    write(text, left + 4, (y1 + y2) / 2, right - left - 6, colours['on-result']);
+    write(text, left + 4, (y1 + y2) / 2, right - left - 6, colors['on-result']);
   }
   drawn.boxes.push({ ...item('operation', i), x1: left, y1, x2: right, y2 });
   drawn.operations++;
@@ -50,8 +50,8 @@ function drawOperation(i, operation) {
 // to the right.
 function drawEnds(operation, left, right, y1, y2) {
   const isOpen = operation.result === 'PENDING';
-  if (isOpen || operation.result === 'MAYBE') fillBox(hatching('edge'), left, y1, right, y2);
-  pen.strokeStyle = colours.faint;
+  if (isOpen || operation.result === 'MAYBE') fillBox(hatching('rule'), left, y1, right, y2);
+  pen.strokeStyle = colors.faint;
   pen.beginPath();
   pen.moveTo(right, y1);
   pen.lineTo(left + 0.5, y1);
@@ -95,7 +95,7 @@ function drawGuides() {
   for (const { atMicros, result } of data.checks) {
     const x = xOf(atMicros);
     if (result === 'FAILED' && isInPlot(x)) {
-      line(colours.error, x, lanes[0].y + lanes[0].height, x, view.bottom);
+      line(colors.error, x, lanes[0].y + lanes[0].height, x, view.bottom);
     }
   }
   pen.setLineDash([2, 3]);
@@ -104,14 +104,14 @@ function drawGuides() {
     if (!isOperationShown(data.operations[i])) continue;
     const { x1, x2, y2 } = operationBox(i);
     for (const x of data.operations[i].toMicros ? [x1, x2] : [x1]) {
-      if (isInPlot(x)) line(colours.error, x, y2, x, view.bottom);
+      if (isInPlot(x)) line(colors.error, x, y2, x, view.bottom);
     }
   }
   pen.globalAlpha = 1;
   pen.setLineDash([]);
 }
 
-/** Draws one label for all operations that only wait, not in the colour of errors. */
+/** Draws one label for all operations that only wait, not in the color of errors. */
 function drawWaiting() {
   const inView = thoseInView(data.focus.waiting);
   if (inView.length === 0) return;
@@ -127,7 +127,7 @@ function drawWaiting() {
   const box = operationBox(shownFirst);
   const frame = { ...box, x1: inPlot(box.x1), x2: inPlot(box.x1) + 1 };
   const one = item('operation', first);
-  drawLabel(planLabel(one, text, frame, ['edge', 'ink'], clientsArea()));
+  drawLabel(planLabel(one, text, frame, ['rule', 'ink'], clientsArea()));
 }
 
 /** The area of the clients' lanes. Their labels must not cover the servers. */
@@ -137,7 +137,7 @@ function drawFrame(i) {
   drawOperation(i, { ...data.operations[i], what: '', answer: '' });
   const { x1, x2, y1, y2 } = operationBox(i);
   const frame = { x1: inPlot(x1), y1, x2: Math.max(inPlot(x1) + 3, inPlot(x2)), y2 };
-  strokeBox(colours.error, frame.x1, y1, frame.x2 - frame.x1, y2 - y1, 3);
+  strokeBox(colors.error, frame.x1, y1, frame.x2 - frame.x1, y2 - y1, 3);
   return frame;
 }
 
@@ -147,7 +147,7 @@ function drawFocusedLabel(i, frame) {
   const middle = (frame.y1 + frame.y2) / 2;
   const width = labelWidth(text);
   if (frame.x2 - frame.x1 >= width + 4 && frame.y2 - frame.y1 >= 12) {
-    write(text, frame.x1 + 5, middle, width, colours['on-result'], BOLD);
+    write(text, frame.x1 + 5, middle, width, colors['on-result'], BOLD);
     drawn.labels.push(text);
   } else {
     drawLabel(planLabel(item('operation', i), text, frame, undefined, clientsArea()));
@@ -171,21 +171,21 @@ function drawRoles(lane) {
 function drawRole(lane, i, { x1, y1, x2, y2 }) {
   const phase = lane.phases[i];
   const { name } = ROLES[phase.role];
-  fillBox(colours[name], x1, y1, x2, y2);
-  if (phase.role === 'DOWN') fillBox(hatching('edge'), x1, y1, x2, y2);
+  fillBox(colors[name], x1, y1, x2, y2);
+  if (phase.role === 'DOWN') fillBox(hatching('rule'), x1, y1, x2, y2);
   if (phase.isCutOff && phase.role !== 'DOWN')
     drawCutOff(phase.role === 'LEADER' ? 'on-leader' : 'cut', x1, y1, x2, y2);
-  line(colours.paper, x1 + 0.5, y1, x1 + 0.5, y2);
-  line(colours.faint, x1, y1 + 0.5, x2, y1 + 0.5);
-  line(colours.faint, x1, y2 - 0.5, x2, y2 - 0.5);
+  line(colors.paper, x1 + 0.5, y1, x1 + 0.5, y2);
+  line(colors.faint, x1, y1 + 0.5, x2, y1 + 0.5);
+  line(colors.faint, x1, y2 - 0.5, x2, y2 - 0.5);
   if (y2 - y1 >= 11) writeRole(phase, x1 + 5, (y1 + y2) / 2, x2 - x1 - 8);
   drawn.boxes.push({ ...item('role', i, lane.number), x1, y1, x2, y2 });
 }
 
-function drawCutOff(colour, x1, y1, x2, y2) {
-  fillBox(hatching(colour, 7), x1, y1, x2, y2);
+function drawCutOff(color, x1, y1, x2, y2) {
+  fillBox(hatching(color, 7), x1, y1, x2, y2);
   pen.setLineDash([5, 3]);
-  strokeBox(colours[colour], x1 + 1, y1 + 1, Math.max(0, x2 - x1 - 2), y2 - y1 - 2, 2);
+  strokeBox(colors[color], x1 + 1, y1 + 1, Math.max(0, x2 - x1 - 2), y2 - y1 - 2, 2);
   pen.setLineDash([]);
 }
 
@@ -197,9 +197,9 @@ function writeRole(phase, x, y, room) {
   const text = firstFitting([name + inTerm(phase), letter + inTerm(phase), letter], room, font);
   if (!text) return;
   if (phase.isCutOff || phase.role === 'DOWN') {
-    fillBox(colours[name], x - 2, y - 6, x + widthOf(text, font) + 2, y + 6);
+    fillBox(colors[name], x - 2, y - 6, x + widthOf(text, font) + 2, y + 6);
   }
-  writeWhole(text, x, y, colours['on-' + name], font);
+  writeWhole(text, x, y, colors['on-' + name], font);
 }
 
 const inTerm = ({ term }) => (term > 0 ? ' t' + term : '');
@@ -219,8 +219,8 @@ function drawProgress(lane) {
     const texts = [`committed ${commit}, applied ${applied}`, `c ${commit} a ${applied}`];
     const text = firstFitting(texts, room);
     if (!text || isTaken({ x1, y1: y - 5, x2: x1 + 4 + widthOf(text), y2: y + 5 })) continue;
-    if (atMicros >= view.fromMicros) line(colours.faint, x1 + 0.5, y - 6, x1 + 0.5, y + 6);
-    const width = writeOver(text, x1 + 4, y, room, colours.faint);
+    if (atMicros >= view.fromMicros) line(colors.faint, x1 + 0.5, y - 6, x1 + 0.5, y + 6);
+    const width = writeOver(text, x1 + 4, y, room, colors.faint);
     drawn.texts.push({ text, x1, y1: y - 6, x2: x1 + 4 + width, y2: y + 6 });
   }
 }

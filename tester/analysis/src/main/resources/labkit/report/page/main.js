@@ -1,202 +1,92 @@
-// The start of the page: reads the data, fills the page and draws the first frame.
+// Starts the page: reads the run, and draws the first frame.
 
-/**
- * For tests. Times count from the request of the page, except lastDrawMillis, which is a duration.
- */
+/** For benchmarks. Times count from the page's request, except lastDrawMillis, a duration. */
 const timings = { parsedMillis: 0, firstFrameMillis: 0, lastDrawMillis: 0 };
 
-let isRedrawDue = false;
-
-/** Draws once before the next frame, however often it is called. */
-function redraw() {
-  if (isRedrawDue) return;
-  isRedrawDue = true;
-  requestAnimationFrame(drawIfDue);
-}
-
-function drawIfDue() {
-  if (!isRedrawDue) return;
-  isRedrawDue = false;
-  const beginMillis = performance.now();
-  draw();
-  timings.lastDrawMillis = performance.now() - beginMillis;
-}
-
-function draw() {
-  const active = isBeside ? pane : panes[0];
-  for (const each of placePanes(view.whole)) {
-    enter(each);
-    view.height = pane.height;
-    pen.openPane(pane.top, view.full, pane.height);
-    drawRun();
-    pen.closePane();
-  }
-  enter(panes[0]);
-  drawOverview();
-  sayThinned();
-  enter(active);
-  view.height = pane.height;
-}
-
-/** Notes nothing yet of what is drawn. */
-function startDrawn() {
-  drawn = pane.drawn = {
-    boxes: [], // the places of items, the topmost last
-    segments: [], // those of messages
-    operations: 0,
-    marks: 0,
-    marksLeftOut: 0,
-    messages: 0,
-    lost: 0,
-    every: 1,
-    bars: 0,
-    focusedMessages: 0,
-    labels: [],
-    said: [],
-    texts: [],
-    taken: [],
-    states: [],
-    phases: [],
-  };
-}
-
-/** Draws the run of the current pane. */
-function drawRun() {
-  startDrawn();
-  joinLanes();
-  layOut();
-  pen.textBaseline = 'middle';
-  drawGround();
-  drawBands();
-  drawAxis();
-  drawLimits();
-  const servers = visibleLanes('server');
-  drawGuides();
-  const inView = messagesInView();
-  const focus = inView.filter((i) => pane.focusedMessages.has(i));
-  const labels = [...planMarkLabels(), ...planMessageLabels(focus)];
-  // Arrows are drawn before the bars of servers, which stay readable; crosses are drawn after them.
-  const { arrows, crosses } = drawMessages(inView);
-  visibleLanes('shard').forEach(drawShard);
-  visibleLanes('group').forEach(drawGroup);
-  servers.forEach(drawRoles);
-  servers.forEach(drawProgress);
-  drawCrosses(crosses);
-  [lanes[0], ...servers].forEach(drawMarks);
-  drawChecks();
-  visibleLanes('client').forEach(drawOperations);
-  drawFocusedMessages(focus);
-  drawFocused();
-  drawWaiting();
-  labels.forEach(drawLabel);
-  drawn.texts.push(...drawn.taken);
-  if (arrows.length <= MOST_TEXTS) writeMessages(arrows);
-  drawSelected();
-  drawGutter();
-  drawCursor();
-  drawDifference();
-  if (range) fillBox(hatching('hit', 10), range.x1, 0, range.x2, view.bottom);
-}
-
-function drawSelected() {
-  if (!selected || selectedIn !== pane) return;
-  if (selected.type === 'message') {
-    drawSelectedMessage(selected.index);
-    return;
-  }
-  const { x1, y1, x2, y2 } =
-    drawn.boxes.find((box) => isSame(box, selected)) ?? placeInLane(selected);
-  strokeBox(colours.hit, x1 - 2, y1 - 2, x2 - x1 + 4, y2 - y1 + 4, 3);
-}
-
-/** The place of an item that is hidden or too small to be drawn. */
-function placeInLane(one) {
-  const { y, height } = TYPES[one.type].lane(one);
-  const { fromMicros, toMicros } = spanOf(one);
-  return { x1: xOf(fromMicros), x2: xOf(toMicros), y1: y + 2, y2: y + height - 2 };
-}
-
-function sayThinned() {
-  const { every, lost, marks, marksLeftOut, bars } = drawn;
-  const said = [];
-  if (bars > 0) said.push(`${bars.toLocaleString('en')} messages are shown as gray bars`);
-  if (every > 1) {
-    said.push(
-      `1 in ${every} arrows is drawn` +
-        (lost > 0 ? `, plus crosses for all ${lost} lost messages` : ''),
-    );
-  }
-  if (marksLeftOut > 0) said.push(`${marks} of ${marks + marksLeftOut} marks are drawn`);
-  element('thinned').textContent =
-    said.length > 0
-      ? said.join('; ') + '; zoom in to see the rest' + (bars > 0 ? ', or check “all arrows”' : '')
-      : '';
-}
-
-function setScheme(scheme) {
-  document.documentElement.dataset.scheme = scheme;
-  readColours();
+/** Shows a run, at its first problem if it has one. Message filters stay as the user set them. */
+function load(run) {
+  const { heartbeats, replies, lost } = shown;
+  const filters = mainRun ? { heartbeats, replies, lost } : {};
+  stopPlaying();
+  closeMenu();
+  if (mainRun) choose(null);
+  mainRun = run;
+  for (const old of document.querySelectorAll('#tools .chip, #keys option')) old.remove();
+  shown.hiddenServers.clear();
+  startPanes(run);
+  startFilters();
+  Object.assign(shown, filters);
+  fillTools();
+  fillHeader();
+  indexSteps();
+  indexPauses();
+  measureFlights();
   picture = undefined;
+  isStoryboardStale = true;
+  document.body.classList.toggle('script', isScript());
+  document.body.classList.remove('empty');
+  cursor = openingMoment();
+  if (view.scale !== undefined) showStart();
   redraw();
 }
 
-let ratio; // devicePixelRatio when the canvas was fitted
-
-function fitCanvas() {
-  const canvas = element('lanes');
-  const { width, height } = canvas.getBoundingClientRect();
-  if (width === view.full && height === view.whole && ratio === devicePixelRatio) return;
-  ratio = devicePixelRatio;
-  canvas.width = Math.round(width * devicePixelRatio);
-  canvas.height = Math.round(height * devicePixelRatio);
-  picture = undefined;
-  resize(width, height);
+function openingMoment() {
+  const { cluster, focus, endMicros } = mainRun;
+  if (cluster.problem) return momentOfStep(cluster.problem);
+  if (isScript()) return { ...momentOfStep(steps.at(-1)), step: steps.length - 1 };
+  return { micros: Math.min(focus.toMicros, endMicros), event: Infinity };
 }
 
 async function start() {
   if (typeof DecompressionStream === 'undefined') {
-    throw new Error('This browser lacks DecompressionStream. Open the timeline in a newer one.');
+    throw new Error('This browser lacks DecompressionStream. Open the file in a newer one.');
   }
-  takeRun(await readData());
+  // The playground starts without a run.
+  const run = element('data').textContent === '' ? null : await readData();
   timings.parsedMillis = performance.now();
   pen = canvasPen(element('lanes'));
   strip = element('overview');
   element('problem').hidden = true;
-  for (const part of document.querySelectorAll('header, #tools, main')) part.hidden = false;
+  element('app').hidden = false;
+  startShell();
+  startMenus();
   startTools();
   startPointer();
-  document.addEventListener('keydown', onKey);
-  const dark = matchMedia('(prefers-color-scheme: dark)');
-  dark.onchange = () => setScheme(dark.matches ? 'dark' : 'light');
-  setScheme(dark.matches ? 'dark' : 'light');
-  fitCanvas();
-  // Resizing clears the canvas, so it is redrawn before the next frame is shown.
-  new ResizeObserver(() => {
-    fitCanvas();
-    drawIfDue();
-  }).observe(element('lanes'));
+  if (!run) return;
+  load(run);
+  // Without logs or a script, as in MapReduce, the timeline has more to say.
+  const wanted = addressValue('view') ?? (hasLogs() || isScript() ? 'cluster' : 'timeline');
+  setView(wanted === 'timeline' ? wanted : 'cluster');
   readAddress();
-  await firstFrame();
+  drawNow();
+  await new Promise(requestAnimationFrame);
   timings.firstFrameMillis = performance.now();
 }
-
-const firstFrame = () =>
-  new Promise((resolve) => {
-    const wait = () => (timings.lastDrawMillis > 0 ? resolve() : requestAnimationFrame(wait));
-    requestAnimationFrame(wait);
-  });
 
 function sayProblem(problem) {
   element('problem').hidden = false;
   element('problem').textContent =
-    `The timeline cannot be displayed.\n${problem}\nThe run's text log contains the same events.`;
+    `The run cannot be displayed.\n${problem}\nIts text log contains the same events.`;
 }
 
-/** For tests, and for a page that has this one as a frame. */
+/** For the playground, tests and benchmarks. */
 window.page = {
   timings,
   load,
-  showPart,
+  extend: (hooks) => (playground = hooks),
+  redraw,
+  get cursor() {
+    return { ...cursor, position: stepPosition(), isAtEnd: stepPosition() === steps.length - 1 };
+  },
+  get steps() {
+    return steps;
+  },
+  goToStep,
+  selectedServers,
+  toggleServer,
+  groups: () => groupsAt(cursor),
+  states: statesInWords,
+  storyboardSvg,
   get view() {
     return { fromMicros: view.fromMicros, toMicros: view.toMicros };
   },
@@ -221,11 +111,6 @@ window.page = {
     return { height, bottom: y + height };
   },
   zoom,
-  get cursorMicros() {
-    return cursorMicros;
-  },
-  states: statesInWords,
-  side: () => sideWidth(view.full),
   svg,
   /** What was drawn for each run. */
   get panes() {

@@ -1,27 +1,27 @@
 // Draws marks, which are events at one moment in a lane.
 
-/** For each kind of mark: its sign, its name in the filters, and its colour. */
+/** For each kind of mark: its sign, its name in the filters, and its color. */
 const MARKS = {
-  ERROR: { sign: '✗', name: 'errors', colour: 'error' },
-  START: { sign: '▲', name: 'starts', colour: 'passed' },
-  CRASH: { sign: '✕', name: 'crashes', colour: 'error' },
-  ELECTION: { sign: '◆', name: 'elections', colour: 'leader' },
-  SNAPSHOT: { sign: '▣', name: 'snapshots', colour: 'hit' },
-  ANNOTATION: { sign: '⚑', name: 'remarks', colour: 'cut' },
-  SAVE: { sign: '■', name: 'saves', colour: 'faint' },
-  APPLY: { sign: '●', name: 'applies', colour: 'faint' },
-  LOG: { sign: '≡', name: 'log lines', colour: 'faint' },
+  ERROR: { sign: '✗', name: 'errors', color: 'error' },
+  START: { sign: '▲', name: 'starts', color: 'passed' },
+  CRASH: { sign: '✕', name: 'crashes', color: 'error' },
+  ELECTION: { sign: '◆', name: 'elections', color: 'leader' },
+  SNAPSHOT: { sign: '▣', name: 'snapshots', color: 'hit' },
+  ANNOTATION: { sign: '⚑', name: 'remarks', color: 'cut' },
+  SAVE: { sign: '■', name: 'saves', color: 'faint' },
+  APPLY: { sign: '●', name: 'applies', color: 'faint' },
+  LOG: { sign: '≡', name: 'log lines', color: 'faint' },
 };
 
 function drawMarks(lane) {
   if (lane.kind === 'server' && lane.height < MARKS_NEED) return;
   const y = marksY(lane);
   const places = marksInView(lane);
-  const isCrowded = places.length > MOST_COLOURED;
+  const isCrowded = places.length > MOST_COLORED;
   places.forEach(({ i, x }, place) => {
     const mark = data.marks[i];
-    const { sign, colour } = MARKS[mark.kind];
-    const ink = colours[isCrowded && !isRare(i) ? 'edge' : colour];
+    const { sign, color } = MARKS[mark.kind];
+    const ink = colors[isCrowded && !isRare(i) ? 'rule' : color];
     const width = write(sign, x - 4, y, 20, ink, BOLD);
     const room = (places[place + 1]?.x ?? view.width) - x - 14;
     const x2 = x + Math.max(width, 7 + writeMark(mark, x + 7, y, room));
@@ -41,7 +41,7 @@ function writeMark({ kind, text }, x, y, room) {
   const length = widthOf(said);
   if (!isOwn && (room < 24 || length > room)) return 0;
   if (isTaken({ x1: x, y1: y - 6, x2: x + Math.min(room, length), y2: y + 6 })) return 0;
-  const width = writeOver(said, x, y, room, colours.faint);
+  const width = writeOver(said, x, y, room, colors.faint);
   drawn.texts.push({ text: said, x1: x, y1: y - 6, x2: x + width, y2: y + 6 });
   return width;
 }
@@ -49,7 +49,7 @@ function writeMark({ kind, text }, x, y, room) {
 // These marks are always drawn. The others are drawn where there is room.
 const RARE_MARKS = ['ERROR', 'START', 'CRASH', 'ELECTION'];
 const MARK_WIDTH = 9;
-const MOST_COLOURED = 30; // if there are more marks, only the rare ones have colours
+const MOST_COLORED = 30; // if there are more marks, only the rare ones have colors
 
 function marksInView(lane) {
   const { marks } = lane;

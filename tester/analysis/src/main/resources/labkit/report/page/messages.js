@@ -120,23 +120,23 @@ function edge(lane, isBottom) {
   return isBottom ? bar.y2 : bar.y1;
 }
 
-/** The colour of a path: for lost messages, for granted or refused votes, else by kind. */
-function wayColour(i, way) {
+/** The color of a path: for lost messages, for granted or refused votes, else by kind. */
+function wayColor(i, way) {
   const { kind, kinds, agreed } = data.messages;
   if (way.end === 'cross') return 'cut';
   if (way.isReply && kinds[kind[i]].what === 'REQUEST_VOTE') {
     if (agreed[i] === 1) return 'passed';
     if (agreed[i] === 0) return 'refusal';
   }
-  return kindColour(kinds[kind[i]]);
+  return kindColor(kinds[kind[i]]);
 }
 
-// Fixed colours, so that a kind of message looks the same on all pages.
-const KIND_COLOURS = { APPEND_ENTRIES: 0, REQUEST_VOTE: 1, INSTALL_SNAPSHOT: 2 };
-const CLIENT_COLOURS = { get: 3, put: 5 };
+// Fixed colors, so that a kind of message looks the same on all pages.
+const KIND_COLORS = { APPEND_ENTRIES: 0, REQUEST_VOTE: 1, INSTALL_SNAPSHOT: 2 };
+const CLIENT_COLORS = { get: 3, put: 5 };
 
-function kindColour({ name, what }) {
-  const known = KIND_COLOURS[what] ?? CLIENT_COLOURS[name.toLowerCase()];
+function kindColor({ name, what }) {
+  const known = KIND_COLORS[what] ?? CLIENT_COLORS[name.toLowerCase()];
   const code = [...name].reduce((sum, letter) => sum + letter.codePointAt(0), 0);
   return 'message-' + (known ?? 3 + (code % 3));
 }
@@ -144,10 +144,10 @@ function kindColour({ name, what }) {
 function addMessage(i, { groups, crosses }, fans) {
   for (const way of legs(i)) {
     if (fans) spread(way, fans);
-    const colour = wayColour(i, way);
+    const color = wayColor(i, way);
     const isDashed = way.isReply && way.end !== 'cross';
-    groups[colour + isDashed] ??= { colour, isDashed, lines: pen.newPath(), arrows: pen.newPath() };
-    const group = groups[colour + isDashed];
+    groups[color + isDashed] ??= { color, isDashed, lines: pen.newPath(), arrows: pen.newPath() };
+    const group = groups[color + isDashed];
     group.lines.moveTo(way.x1, way.y1);
     group.lines.lineTo(way.x2, way.y2);
     if (way.end === 'arrow') addArrow(group.arrows, way);
@@ -193,8 +193,8 @@ function addCross(path, x, y) {
 }
 
 function stroke({ groups }) {
-  for (const { colour, isDashed, lines, arrows } of Object.values(groups)) {
-    pen.strokeStyle = pen.fillStyle = colours[colour];
+  for (const { color, isDashed, lines, arrows } of Object.values(groups)) {
+    pen.strokeStyle = pen.fillStyle = colors[color];
     pen.setLineDash(isDashed ? [4, 3] : []);
     pen.stroke(lines);
     pen.setLineDash([]);
@@ -203,7 +203,7 @@ function stroke({ groups }) {
 }
 
 function drawCrosses(crosses) {
-  pen.strokeStyle = colours.cut;
+  pen.strokeStyle = colors.cut;
   pen.lineWidth = 2;
   pen.stroke(crosses);
   pen.lineWidth = 1;
@@ -220,7 +220,7 @@ function writeMessages(inView) {
     const box = textBox(text, way);
     if (!isInside(box) || taken.some((other) => overlap(box, other))) continue;
     taken.push(box);
-    writeOver(text, box.x1, (box.y1 + box.y2) / 2, 171, colours[wayColour(i, way)]);
+    writeOver(text, box.x1, (box.y1 + box.y2) / 2, 171, colors[wayColor(i, way)]);
     drawn.said.push(text);
   }
 }
@@ -249,12 +249,12 @@ function drawSelectedMessage(i) {
   if (hasLanes(i)) drawBold(i, 'hit', 3);
 }
 
-function drawBold(i, colour, width) {
+function drawBold(i, color, width) {
   pen.lineWidth = width;
-  pen.strokeStyle = pen.fillStyle = colours[colour];
+  pen.strokeStyle = pen.fillStyle = colors[color];
   for (const way of legs(i)) {
     pen.setLineDash(way.isReply ? [6, 4] : []);
-    line(colours[colour], way.x1, way.y1, way.x2, way.y2);
+    line(colors[color], way.x1, way.y1, way.x2, way.y2);
     pen.setLineDash([]);
     const tip = pen.newPath();
     if (way.end === 'arrow') addArrow(tip, way, 9);

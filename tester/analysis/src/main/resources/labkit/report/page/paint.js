@@ -7,17 +7,16 @@ const BOLD = 'bold ' + FONT;
 /** The drawing context of the lanes' canvas, see canvasPen; or one that writes SVG. */
 let pen;
 
-let colours = {};
+let colors = {};
 let hatchings = {};
 
-function readColours() {
-  const style = getComputedStyle(document.documentElement);
-  colours = new Proxy(
-    {},
-    {
-      get: (known, name) => (known[name] ??= style.getPropertyValue('--' + name).trim()),
-    },
-  );
+function readColors() {
+  // A custom property holds light-dark() unresolved, so an element has to compute the color.
+  const resolve = (name) => {
+    element('said').style.color = `var(--${name})`;
+    return getComputedStyle(element('said')).color;
+  };
+  colors = new Proxy({}, { get: (known, name) => (known[name] ??= resolve(name)) });
   hatchings = {};
 }
 
@@ -25,7 +24,7 @@ function readColours() {
 function canvasPen(canvas) {
   return Object.assign(canvas.getContext('2d'), {
     newPath: () => new Path2D(),
-    hatching: (name, gap) => (hatchings[name + gap] ??= makeHatching(colours[name], gap)),
+    hatching: (name, gap) => (hatchings[name + gap] ??= makeHatching(colors[name], gap)),
     openPane(top, width, height) {
       this.save();
       this.setTransform(devicePixelRatio, 0, 0, devicePixelRatio, 0, top * devicePixelRatio);
@@ -42,11 +41,11 @@ function canvasPen(canvas) {
 /** A pattern of slanted lines. */
 const hatching = (name, gap = 6) => pen.hatching(name, gap);
 
-function makeHatching(colour, gap) {
+function makeHatching(color, gap) {
   const tile = document.createElement('canvas');
   tile.width = tile.height = gap;
   const ink = tile.getContext('2d');
-  ink.strokeStyle = colour;
+  ink.strokeStyle = color;
   ink.beginPath();
   for (const shift of [-gap, 0, gap]) {
     ink.moveTo(shift, gap);
@@ -61,15 +60,15 @@ function fillBox(style, x1, y1, x2, y2) {
   pen.fillRect(x1, y1, x2 - x1, y2 - y1);
 }
 
-function strokeBox(colour, x, y, width, height, lineWidth = 1) {
-  pen.strokeStyle = colour;
+function strokeBox(color, x, y, width, height, lineWidth = 1) {
+  pen.strokeStyle = color;
   pen.lineWidth = lineWidth;
   pen.strokeRect(x, y, width, height);
   pen.lineWidth = 1;
 }
 
-function line(colour, x1, y1, x2, y2) {
-  pen.strokeStyle = colour;
+function line(color, x1, y1, x2, y2) {
+  pen.strokeStyle = color;
   pen.beginPath();
   pen.moveTo(x1, y1);
   pen.lineTo(x2, y2);
@@ -89,34 +88,34 @@ function widthOf(text, font = FONT) {
 const firstFitting = (texts, room, font) => texts.find((text) => widthOf(text, font) <= room);
 
 /** Writes as much of a text as there is room for, and returns its width. */
-function write(text, x, y, room, colour, font = FONT) {
+function write(text, x, y, room, color, font = FONT) {
   const fitting = fit(text, room, font);
-  return fitting === '' ? 0 : writeWhole(fitting, x, y, colour, font);
+  return fitting === '' ? 0 : writeWhole(fitting, x, y, color, font);
 }
 
-function writeWhole(text, x, y, colour, font) {
+function writeWhole(text, x, y, color, font) {
   const width = widthOf(text, font);
-  pen.fillStyle = colour;
+  pen.fillStyle = color;
   pen.fillText(text, x, y);
   return width;
 }
 
 /** Like write, but readable over arrows. */
-function writeOver(text, x, y, room, colour) {
+function writeOver(text, x, y, room, color) {
   const fitting = fit(text, room, FONT);
   if (fitting === '') return 0;
-  Object.assign(pen, { strokeStyle: colours.paper, lineWidth: 3, lineJoin: 'round' });
+  Object.assign(pen, { strokeStyle: colors.paper, lineWidth: 3, lineJoin: 'round' });
   pen.strokeText(fitting, x, y);
   pen.lineWidth = 1;
-  return writeWhole(fitting, x, y, colour, FONT);
+  return writeWhole(fitting, x, y, color, FONT);
 }
 
 /** Writes a text with a background, readable over anything. */
-function writeLabel(text, x, y, room, colour, ground, font = FONT) {
+function writeLabel(text, x, y, room, color, ground, font = FONT) {
   const fitting = fit(text, room - 6, font);
   if (fitting === '') return;
   fillBox(ground, x, y - 7, x + widthOf(fitting, font) + 6, y + 7);
-  writeWhole(fitting, x + 3, y, colour, font);
+  writeWhole(fitting, x + 3, y, color, font);
 }
 
 const inPlot = (x) => Math.max(GUTTER, Math.min(view.width, x));
@@ -136,11 +135,11 @@ function drawAxis() {
   for (let micros = firstMicros; micros <= view.toMicros; micros += stepMicros) {
     if (micros < 0) continue;
     const x = xOf(micros);
-    line(colours.grid, x, AXIS, x, view.bottom);
-    if (view.width - x > 60) write(at(micros, stepMicros), x + 3, AXIS / 2, 90, colours.faint);
-    line(colours.edge, x, 4, x, AXIS);
+    line(colors.grid, x, AXIS, x, view.bottom);
+    if (view.width - x > 60) write(at(micros, stepMicros), x + 3, AXIS / 2, 90, colors.faint);
+    line(colors.rule, x, 4, x, AXIS);
   }
-  line(colours.edge, 0, AXIS - 0.5, view.width, AXIS - 0.5);
+  line(colors.rule, 0, AXIS - 0.5, view.width, AXIS - 0.5);
 }
 
 /** Hatches the time before the run's start and after its end. */
@@ -150,7 +149,7 @@ function drawLimits() {
     [data.endMicros, 1e15],
   ]) {
     const [x1, x2] = [inPlot(xOf(fromMicros)), inPlot(xOf(toMicros))];
-    if (x2 > x1) fillBox(hatching('edge', 8), x1, AXIS, x2, view.bottom);
+    if (x2 > x1) fillBox(hatching('rule', 8), x1, AXIS, x2, view.bottom);
   }
 }
 
@@ -193,7 +192,7 @@ function pointToFailure(y) {
 }
 
 function writeFailure(i, text, x, y, width) {
-  writeLabel(text, x, y, width + 1, colours['on-error'], colours.error, BOLD);
+  writeLabel(text, x, y, width + 1, colors['on-error'], colors.error, BOLD);
   drawn.boxes.push({ ...item('check', i), x1: x, y1: y - 8, x2: x + width, y2: y + 8 });
   drawn.labels.push(text);
 }
@@ -201,17 +200,20 @@ function writeFailure(i, text, x, y, width) {
 function drawCheck(i, x, y, room) {
   const { text, result, atMicros } = data.checks[i];
   const isEarlier = atMicros < view.fromMicros;
-  if (!isEarlier) line(colours.faint, x, y - 7, x, y + 7);
+  if (!isEarlier) line(colors.faint, x, y - 7, x, y + 7);
   const sign = (isEarlier ? '◂ ' : '') + (result === 'OK' ? '✓ ' : '');
-  const colour = isEarlier ? colours.faint : colours.ink;
-  const width = write(sign + firstLine(text), x + 4, y, room - 8, colour);
+  const color = isEarlier ? colors.faint : colors.ink;
+  const width = write(sign + firstLine(text), x + 4, y, room - 8, color);
   drawn.boxes.push({ ...item('check', i), x1: x - 2, y1: y - 8, x2: x + 6 + width, y2: y + 8 });
 }
 
 // Draws a failure unless another label is in its place. Returns the right end of the last label.
 function drawFailedCheck(i, x, y, free) {
   if (!isInPlot(x)) return free;
-  const text = '✗ ' + beginning(firstLine(data.checks[i].text), 200);
+  const { problem } = data.cluster;
+  // The header already states the problem.
+  const isStated = problem && data.checks[i].text.includes(problem.headline);
+  const text = '✗ ' + (isStated ? problem.label : beginning(firstLine(data.checks[i].text), 200));
   const width = Math.min(widthOf(text, BOLD) + 6, WIDEST_LABEL, view.width - GUTTER);
   const left = Math.max(GUTTER, Math.min(x, view.width - width));
   if (left < free) return free;
@@ -228,9 +230,9 @@ function drawBands() {
     const x2 = inPlot(xOf(band.toMicros ?? data.endMicros));
     if (x2 <= x1) return;
     const y = view.stripsY + kinds.indexOf(band.kind) * STRIP;
-    fillBox(colours.stripe, x1, y + 1, x2, y + STRIP - 1);
-    strokeBox(colours.network, x1 + 0.5, y + 1.5, Math.max(1, x2 - x1 - 1), STRIP - 3);
-    write(band.text, x1 + 5, y + STRIP / 2, x2 - x1 - 8, colours.network);
+    fillBox(colors.stripe, x1, y + 1, x2, y + STRIP - 1);
+    strokeBox(colors.network, x1 + 0.5, y + 1.5, Math.max(1, x2 - x1 - 1), STRIP - 3);
+    write(band.text, x1 + 5, y + STRIP / 2, x2 - x1 - 8, colors.network);
     drawn.boxes.push({ ...item('band', i), x1, y1: y, x2, y2: y + STRIP });
   });
 }
@@ -238,8 +240,8 @@ function drawBands() {
 // ---- The names of the lanes
 
 function drawGutter() {
-  fillBox(colours.paper, 0, AXIS, GUTTER - 1, view.height);
-  line(colours.edge, GUTTER - 0.5, AXIS, GUTTER - 0.5, view.bottom);
+  fillBox(colors.paper, 0, AXIS, GUTTER - 1, view.height);
+  line(colors.rule, GUTTER - 0.5, AXIS, GUTTER - 0.5, view.bottom);
   for (const lane of lanes) {
     if (lane.height < 9) continue;
     const y =
@@ -247,21 +249,21 @@ function drawGutter() {
     const left = ['shard', 'group'].includes(lane.kind) ? 2 : 6;
     const sign = lane.kind === 'group' ? (isGroupOpen(lane.number) ? '▾' : '▸') : '';
     const font = ['server', 'group'].includes(lane.kind) ? BOLD : FONT;
-    write(sign + lane.name, left, y, GUTTER - left, colours.ink, font);
+    write(sign + lane.name, left, y, GUTTER - left, colors.ink, font);
   }
-  if (stripKinds().length > 0) write('network', 2, view.stripsY + STRIP / 2, GUTTER, colours.faint);
+  if (stripKinds().length > 0) write('network', 2, view.stripsY + STRIP / 2, GUTTER, colors.faint);
 }
 
 function drawGround() {
-  fillBox(colours.paper, 0, 0, view.width, view.height);
+  fillBox(colors.paper, 0, 0, view.width, view.height);
   lanes.forEach((lane, i) => {
-    if (i % 2 === 1) fillBox(colours.stripe, GUTTER, lane.y, view.width, lane.y + lane.height);
+    if (i % 2 === 1) fillBox(colors.stripe, GUTTER, lane.y, view.width, lane.y + lane.height);
     if (lane.kind === 'server') {
       const before = lanes[i - 1];
       const isNewGroup =
         before.kind === 'server' && groupOf(before.number) !== groupOf(lane.number);
-      const colour = isNewGroup ? colours.ink : colours.grid;
-      line(colour, 0, lane.y + 0.5, view.width, lane.y + 0.5);
+      const color = isNewGroup ? colors.ink : colors.grid;
+      line(color, 0, lane.y + 0.5, view.width, lane.y + 0.5);
     }
   });
 }

@@ -47,7 +47,7 @@ function newPane(run) {
   indexOperations();
   data.marks.forEach((mark, i) => (laneOf('server', mark.server) ?? lanes[0]).marks.push(i));
   indexMessages();
-  indexSteps();
+  indexShardMoves();
   // In order of time, for the keys n and p.
   pane.errors = inOrder([
     ...data.focus.operations.map((i) => item('operation', i)),

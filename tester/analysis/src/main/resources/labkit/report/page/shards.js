@@ -27,7 +27,7 @@ function laneOfShard(text) {
 }
 
 /** Finds the requests that move shards: for each its shard, by the index of the message. */
-function indexSteps() {
+function indexShardMoves() {
   pane.shardsOfSteps = new Map();
   if (data.shards.length === 0) return;
   const { kinds, kind, request } = data.messages;
@@ -72,26 +72,26 @@ function drawShard(lane) {
   if (hasSteps) drawSteps(lane, y2 + 7);
 }
 
-/** The colours of the ground and the text. It is an error if several groups serve a shard. */
-function shardColours({ serving, missing }) {
+/** The colors of the ground and the text. It is an error if several groups serve a shard. */
+function shardColors({ serving, missing }) {
   if (serving.length === 0) return ['paper', missing ? 'error' : 'ink'];
-  return serving.length > 1 ? ['error', 'on-error'] : ['term-' + (serving[0] % 5), 'on-result'];
+  return serving.length > 1 ? ['error', 'on-error'] : ['group-' + (serving[0] % 5), 'on-result'];
 }
 
 function drawPhase(lane, i, { x1, y1, x2, y2 }) {
   const phase = lane.phases[i];
   const { serving, missing } = phase;
-  const [colour, ink] = shardColours(phase);
-  fillBox(colours[colour], x1, y1, x2, y2);
-  if (serving.length === 0) fillBox(hatching('edge'), x1, y1, x2, y2);
-  line(colours.ink, x1 + 0.5, y1, x1 + 0.5, y2);
+  const [color, ink] = shardColors(phase);
+  fillBox(colors[color], x1, y1, x2, y2);
+  if (serving.length === 0) fillBox(hatching('rule'), x1, y1, x2, y2);
+  line(colors.ink, x1 + 0.5, y1, x1 + 0.5, y2);
   const who = phaseText(phase);
   const texts = missing ? [`${who}: ${missing}`, missing, who] : [who];
   const text = firstFitting(texts, x2 - x1 - 8, BOLD);
   if (y2 - y1 >= 11 && text) {
     const right = x1 + 7 + widthOf(text, BOLD);
-    if (serving.length === 0) fillBox(colours.paper, x1 + 3, y1 + 1, right, y2 - 1);
-    write(text, x1 + 5, (y1 + y2) / 2, x2 - x1, colours[ink], BOLD);
+    if (serving.length === 0) fillBox(colors.paper, x1 + 3, y1 + 1, right, y2 - 1);
+    write(text, x1 + 5, (y1 + y2) / 2, x2 - x1, colors[ink], BOLD);
     drawn.phases.push(text);
   }
   drawn.boxes.push({ ...item('shard', i, lane.number), x1, y1, x2, y2 });
@@ -104,8 +104,8 @@ function drawSteps(lane, y) {
   for (let i = first; i < end; i++) {
     const x = inPlot(xOf(steps[i].atMicros));
     const room = inPlot(xOf(steps[i].toMicros)) - x - 6;
-    line(colours.ink, x + 0.5, y - 7, x + 0.5, y + 5);
-    if (room >= 40) writeOver(steps[i].what, x + 4, y, room, colours.faint);
+    line(colors.ink, x + 0.5, y - 7, x + 0.5, y + 5);
+    if (room >= 40) writeOver(steps[i].what, x + 4, y, room, colors.faint);
   }
 }
 

@@ -40,7 +40,7 @@ class SvgPen extends SvgPath {
 
   hatching(name, gap) {
     const id = `hatching-${name}-${gap}`;
-    this.patterns.set(id, { colour: colours[name], gap });
+    this.patterns.set(id, { color: colors[name], gap });
     return `url(#${id})`;
   }
 
@@ -115,9 +115,9 @@ class SvgPen extends SvgPath {
   /** The complete SVG document. */
   document(width, height) {
     const patterns = [...this.patterns].map(
-      ([id, { colour, gap }]) =>
+      ([id, { color, gap }]) =>
         `<pattern id="${id}" width="${gap}" height="${gap}" patternUnits="userSpaceOnUse">` +
-        `<path d="M0 ${gap}L${gap} 0" stroke="${colour}"/></pattern>`,
+        `<path d="M0 ${gap}L${gap} 0" stroke="${color}"/></pattern>`,
     );
     return [
       `<svg xmlns="http://www.w3.org/2000/svg" width="${width}" height="${height}"`,
@@ -135,20 +135,13 @@ function svg() {
   const canvas = pen;
   pen = new SvgPen(canvas);
   try {
-    draw();
+    drawTimeline();
     enter(panes[0]);
-    return pen.document(view.full, view.whole);
+    return pen.document(view.width, view.whole);
   } finally {
     pen = canvas;
     redraw();
   }
 }
 
-/** Downloads the current view. */
-function saveSvg() {
-  const link = document.createElement('a');
-  link.href = URL.createObjectURL(new Blob([svg()], { type: 'image/svg+xml' }));
-  link.download = `${data.run.test}-${data.run.seed}.svg`.replace(/[^\w.-]/g, '_');
-  link.click();
-  setTimeout(() => URL.revokeObjectURL(link.href), 10_000);
-}
+const saveSvg = () => downloadSvg(svg(), `${mainRun.run.test}-${mainRun.run.seed}`);

@@ -1,64 +1,4 @@
-// The head of the page, and its tools: filters, search, zoom.
-
-// ---- The head of the page
-
-function fillHead() {
-  const { run, verdict, notes } = data;
-  document.title = oneLine(`${verdict.result}: ${run.test}`);
-  element('result').textContent = verdict.result;
-  element('result').className = verdict.result;
-  element('sentence').textContent = oneLine(verdict.sentence);
-  element('test').textContent = oneLine(run.test);
-  element('seed').textContent =
-    'seed ' + run.seed + (run.isSimulated ? ', simulated' : ', in real time');
-  element('replay').textContent = run.replay;
-  element('again').hidden = run.replay === '';
-  element('notes').textContent = notes.map(oneLine).join('\n');
-  element('noted').hidden = notes.length === 0;
-  element('show-notes').onclick = showNotes;
-  element('lines').textContent = verdict.lines.join('\n');
-  element('found').textContent = verdict.found
-    .flatMap(({ sentence, details }) => [sentence, ...details.map((detail) => '    ' + detail)])
-    .join('\n');
-  for (const id of ['found-head', 'found']) element(id).hidden = verdict.found.length === 0;
-  element('explanation').hidden = verdict.lines.length + verdict.found.length === 0;
-  element('explanation').open = verdict.result === 'FAILED';
-  element('lanes').setAttribute(
-    'aria-label',
-    `Timeline. ${verdict.result}: ${verdict.sentence} Press n for the next error, or ? for keyboard shortcuts.`,
-  );
-  element('copy').onclick = copy;
-  fillScript(run.asScript);
-}
-
-function fillScript(script) {
-  element('show-script').hidden = !script;
-  if (!script) return;
-  element('run-script').textContent = script.run;
-  element('play-script').textContent = script.play;
-  element('script-text').textContent = script.text;
-  element('show-script').onclick = () => element('as-script').showModal();
-}
-
-function showNotes() {
-  const isShown = element('notes').hidden;
-  element('notes').hidden = !isShown;
-  element('show-notes').setAttribute('aria-expanded', String(isShown));
-  fitCanvas();
-}
-
-/** Copies the command. If the browser refuses, selects it to be copied by hand. */
-async function copy() {
-  try {
-    await navigator.clipboard.writeText(data.run.replay);
-    element('copy').textContent = 'Copied';
-  } catch {
-    getSelection().selectAllChildren(element('replay'));
-    element('copy').textContent = 'Selected; press Ctrl+C to copy';
-  }
-}
-
-// ---- The tools
+// The timeline's tools: filters, search and zoom.
 
 function fillTools() {
   fillKinds();
@@ -73,7 +13,7 @@ function fillKinds() {
   const { kinds, empty, from } = data.messages;
   const add = (...what) => chip('kinds', ...what);
   kinds.forEach((kind, i) =>
-    add(kind.name, true, (on) => (shown.kinds[i] = on), symbol('line', kindColour(kind))),
+    add(kind.name, true, (on) => (shown.kinds[i] = on), symbol('line', kindColor(kind))),
   );
   if (empty.includes(1)) {
     add('heartbeats', shown.heartbeats, (on) => (shown.heartbeats = on), symbol('line', 'faint'));
@@ -88,9 +28,9 @@ function fillKinds() {
 function fillMarks() {
   const counts = Object.entries(markCounts()).filter(([kind]) => kind !== 'ERROR');
   for (const [kind, count] of counts) {
-    const { sign, name, colour } = MARKS[kind];
+    const { sign, name, color } = MARKS[kind];
     const change = (on) => (shown.marks[kind] = on);
-    const label = chip('marks', name, shown.marks[kind], change, symbol('', colour, sign));
+    const label = chip('marks', name, shown.marks[kind], change, symbol('', color, sign));
     label.title = `${count} in this run`;
   }
   element('marks').hidden = counts.length === 0;
@@ -132,10 +72,10 @@ function chip(id, name, isOn, change, picture) {
   return label;
 }
 
-function symbol(classes, colour, sign = '') {
+function symbol(classes, color, sign = '') {
   const made = withText('i', sign);
   made.className = classes;
-  made.style.color = `var(--${colour})`;
+  made.style.color = `var(--${color})`;
   return made;
 }
 
@@ -144,7 +84,7 @@ function showServer(number, isOn) {
   else shown.hiddenServers.add(number);
 }
 
-// Fills the legend of the operations' colours.
+// Fills the legend of the operations' colors.
 function fillResults() {
   for (const name of Object.values(RESULTS)) {
     const label = document.createElement('span');
@@ -187,11 +127,9 @@ function startTools() {
     'previous-error': () => goToError(-1),
     'next-hit': () => goToHit(1),
     'previous-hit': () => goToHit(-1),
-    'keys-help': () => element('help').showModal(),
     close: () => choose(null),
     beside: () => showBeside(!isBeside),
     svg: saveSvg,
-    scheme: () => setScheme(document.documentElement.dataset.scheme === 'dark' ? 'light' : 'dark'),
   };
   for (const [id, action] of Object.entries(buttons)) element(id).onclick = action;
   const find = element('find');

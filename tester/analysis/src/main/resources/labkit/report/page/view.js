@@ -5,11 +5,8 @@ const AXIS = 20;
 const STRIP = 15; // height of a band of the network
 const SHORTEST_MICROS = 50;
 
-/**
- * The range and sizes. width and height are those of the lanes in the current pane, full and whole
- * those of the canvas.
- */
-const view = { fromMicros: 0, toMicros: 1, width: 1, full: 1, whole: 1, height: 1 };
+/** The range and sizes. `height` is that of the current pane, and `whole` that of the canvas. */
+const view = { fromMicros: 0, toMicros: 1, width: 1, whole: 1, height: 1 };
 
 const xOf = (micros) => GUTTER + (micros - view.fromMicros) * view.scale;
 const microsAt = (x) => view.fromMicros + (x - GUTTER) / view.scale;
@@ -78,10 +75,9 @@ function bringIntoView({ fromMicros, toMicros }) {
 }
 
 /** Adapts to a new size of the canvas. Keeps the time at the left edge and the scale. */
-function resize(full, whole) {
+function resize(width, whole) {
   const { scale } = view;
-  const width = full - sideWidth(full);
-  Object.assign(view, { width, full, whole, height: whole });
+  Object.assign(view, { width, whole, height: whole });
   if (scale === undefined) showStart();
   else show(view.fromMicros, view.fromMicros + (width - GUTTER) / scale);
 }

@@ -85,6 +85,7 @@ public final class ScriptPlay {
               case Action.OfNetwork ofNetwork -> network.perform(ofNetwork);
               default -> performer.perform(action);
             };
+    run.settings().script().ifPresent(file -> run.events().setScript(file.text()));
     for (Line line : script.lines()) {
       run.events().add(new Event.ScriptLine(line.number(), line.text()));
       run.setScriptLine(place(line));

@@ -1,9 +1,11 @@
 'use strict';
-// Changes of a script's text. A line is an action; a # after a blank begins a comment.
+// Edits a script's text. Each line is an action, and a word that starts with # begins a comment.
 
 const COMMENT = /(^|\s)#.*/;
 const WAIT = /^wait\s+(\d+(\.\d+)?)$/;
 
+const WAITING = /^(try )?(wait|await|expect(?! agreement))\b/;
+const SETTING = /^(servers|groups|maxraftstate|latency|skip if unreachable)\b/;
 const actionOf = (line) => line.replace(COMMENT, '').trim();
 
 /** The comment of a line, with the space before it; empty if there is none. */
@@ -24,41 +26,32 @@ const joined = (lines) => lines.map((line) => line + '\n').join('');
 /** Seconds without the noise of binary fractions. */
 const secondsText = (seconds) => String(Number(seconds.toFixed(6)));
 
-/** Adds an action. A wait is merged into the wait before it, unless that one has a comment. */
-function withAction(text, action) {
+const withAction = (text, action) => joined([...linesOf(text), action]);
+
+/** The script line that was running at some time of its run; see ClusterData.Step. */
+const stepAt = (steps, micros) => steps.findLast(({ line, startMicros }) => line > 0 && startMicros <= micros);
+
+/**
+ * The part of a script that had run by a moment. A line that was only waiting then is shortened, and
+ * any other line is kept whole. The settings at the top always stay.
+ *
+ * @param failedLine a line that failed, and is dropped because nothing can follow it
+ */
+function scriptUntil(text, steps, { micros, event }, failedLine = Infinity) {
   const lines = linesOf(text);
-  const before = WAIT.exec((lines.at(-1) ?? '').trim());
-  const more = WAIT.exec(action);
-  if (before && more) {
-    lines[lines.length - 1] = 'wait ' + secondsText(Number(before[1]) + Number(more[1]));
-  } else lines.push(action);
-  return joined(lines);
-}
-
-/** The last action that is no wait, as a place among the lines; -1 if there is none. */
-const lastAction = (lines) =>
-  lines.findLastIndex((line) => actionOf(line) !== '' && !WAIT.test(actionOf(line)));
-
-/** Where Back starts to remove: at the last action, or at the last wait if there are only waits. */
-function lastPartStart(lines) {
-  const place = lastAction(lines);
-  return place < 0 ? lines.findLastIndex((line) => actionOf(line) !== '') : place;
-}
-
-/** What Back removes: the last action and the waits after it. */
-function lastPart(text) {
-  const lines = linesOf(text);
-  const place = lastPartStart(lines);
-  return place < 0 ? [] : lines.slice(place).map(actionOf).filter((action) => action !== '');
-}
-
-/** The script without its last part. Comments stay, because no button could bring them back. */
-function withoutLastPart(text) {
-  const lines = linesOf(text);
-  const place = lastPartStart(lines);
-  if (place < 0) return text;
-  const comments = lines.slice(place).map((line) => commentOf(line).trim());
-  return joined([...lines.slice(0, place), ...comments.filter((comment) => comment !== '')]);
+  const ran = steps.filter(({ line }) => line > 0);
+  const isDone = (step) => step.atMicros <= micros && step.event <= event && step.line < failedLine;
+  const firstAction = ran.find((step) => !SETTING.test(step.text))?.line ?? Infinity;
+  const isAtTop = ({ line }) => line < firstAction;
+  const next = ran.find((step) => !isDone(step) && !isAtTop(step));
+  if (!next) return text;
+  const before = lines.slice(0, ran.findLast(({ line }) => line < next.line)?.line ?? next.line - 1);
+  const elapsed = Math.min(micros, next.atMicros) - next.startMicros;
+  const isWaiting = WAITING.test(next.text);
+  if (elapsed <= 0 || (next.line === failedLine && !isWaiting)) return joined(before);
+  if (!isWaiting) return joined(lines.slice(0, next.line));
+  const wait = 'wait ' + secondsText(elapsed / 1e6) + commentOf(lines[next.line - 1]);
+  return joined([...lines.slice(0, next.line - 1), wait]);
 }
 
 /** The script with this number of servers. */
@@ -78,27 +71,20 @@ function withServers(text, count) {
  * Adds an action at a moment of the run that the script had. If the script waited then, the wait is
  * divided, so that all before it stays the same.
  *
- * @param begun when each line began: {line, atMicros}, in their order
+ * @param steps when each line ran; see ClusterData.Step
  */
-function withActionAt(text, action, micros, begun) {
+function withActionAt(text, action, micros, steps) {
   const lines = linesOf(text);
-  const during = begun.findLast(({ atMicros }) => atMicros <= micros);
-  if (!during) return joined([action, ...lines]);
-  const place = during.line - 1;
+  const during = stepAt(steps, micros);
+  const place = during ? during.line - 1 : lines.length;
+  if (place >= lines.length) return joined([...lines, action]);
   const wait = WAIT.exec(actionOf(lines[place]));
-  const before = (micros - during.atMicros - EARLIER_MICROS) / 1e6;
+  const before = (micros - during.startMicros - EARLIER_MICROS) / 1e6;
   const after = wait ? Number(wait[1]) - before : 0;
   if (wait && before > 0 && after > 0) {
     lines.splice(place, 1, 'wait ' + secondsText(before) + commentOf(lines[place]), action, 'wait ' + secondsText(after));
   } else lines.splice(place, 0, action);
   return joined(lines);
-}
-
-/** Whether a server stands still at the end of the script. */
-function isPaused(text, server) {
-  const actions = linesOf(text).map(actionOf);
-  const last = (verb) => actions.lastIndexOf(`${verb} ${server}`);
-  return last('pause') > Math.max(last('resume'), last('crash'), actions.lastIndexOf('expect agreement'));
 }
 
 /** The first comment of a script: its question. */

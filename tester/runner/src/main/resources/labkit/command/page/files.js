@@ -1,7 +1,7 @@
 'use strict';
-// Save, and the "Start with" menu of scripts and drafts.
+// Saving, and the menu of scripts and drafts.
 
-/** The values of drafts in the "Start with" menu begin like this, which no file name does. */
+/** The values of drafts in the menu begin like this, which no file name does. */
 const DRAFT = 'draft/';
 
 async function save() {
@@ -11,12 +11,12 @@ async function save() {
     headers: { 'If-Match': revisions.get(name) ?? '""' },
     body: element('script').value,
   };
-  element('said').textContent = '';
+  element('saved').textContent = '';
   const answer = await ask('save?' + encodeURIComponent(name), request, (response) => {
     if (response.headers.has('ETag')) revisions.set(name, response.headers.get('ETag'));
     return response.json();
   });
-  element('said').textContent = answer ?? 'Not saved.';
+  element('saved').textContent = answer ?? 'Not saved.';
   keepEditor();
   if (answer !== null) await fillLesson();
 }
@@ -27,14 +27,14 @@ function keepEditor() {
   fillMenu();
 }
 
-/** Puts another script into the editor. The draft that was there stays in the menu. */
+/** Puts the first script into the editor. */
 function startWith(text) {
-  element('script').value = text;
-  element('script').scrollTop = 0;
-  editing = newDraft(element('script').value); // the editor normalizes line breaks
+  setScript(text, false);
+  editing = newDraft(committed);
+  hasTyped = true; // perhaps before a reload
 }
 
-/** The entries of "Start with", as {value, label, text}. */
+/** The entries of the menu, as {value, label, text}. */
 function menuEntries() {
   const scripts = lesson.scripts.map(({ name, text }) => ({
     value: name,
@@ -43,10 +43,10 @@ function menuEntries() {
   }));
   const unsaved = unsavedDrafts(scripts.map(({ text }) => text)).map(([id, text]) => {
     const lines = linesOf(text);
-    const label = `draft, ending at line ${lines.length}: ${lines.at(-1).slice(0, 40)}`;
+    const label = `Draft (${lines.length} lines): ${(lines.findLast((line) => line !== SETTLE) ?? '').slice(0, 40)}`;
     return { value: DRAFT + id, label, text };
   });
-  return [{ value: '', label: 'an empty script', text: '' }, ...unsaved, ...scripts];
+  return [{ value: '', label: 'New script', text: newScript() }, ...unsaved, ...scripts];
 }
 
 function fillMenu() {

@@ -1,0 +1,154 @@
+package labkit.report;
+
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.TreeMap;
+import labkit.events.Event;
+import labkit.events.RecordedEvent;
+import labkit.events.ServerId;
+import labkit.report.ClusterData.LinkedRun;
+import labkit.report.ClusterData.State;
+import labkit.timeline.LogCommands;
+import labkit.timeline.LogRun;
+import labkit.timeline.ServerState;
+import labkit.timeline.ServerStates;
+import labkit.timeline.Timeline;
+
+/** Follows a run event by event, and records each change that the cluster view shows. */
+final class ClusterHistory {
+
+  private static final String SUBMIT = "submit ";
+
+  private final Timeline timeline;
+  private final ServerStates servers;
+  private final ClusterSteps steps;
+
+  private final Map<Integer, List<State>> states = new LinkedHashMap<>();
+  private final Map<LinkedRun, Integer> runPositions = new LinkedHashMap<>();
+  private final List<ClusterData.Partition> partitions = new ArrayList<>();
+  private final List<ClusterData.Reach> reaches = new ArrayList<>();
+
+  /** Event positions, by operation number. */
+  private final Map<Integer, Integer> called = new HashMap<>();
+
+  private final Map<Integer, Integer> returned = new HashMap<>();
+
+  /** Lab 5 reuses group numbers, so each incarnation of a group has its own commands. */
+  private record Incarnation(int group, int event, LogCommands commands) {}
+
+  private final List<Incarnation> incarnations = new ArrayList<>();
+  private final Map<Integer, LogCommands> commandsByGroup = new HashMap<>();
+
+  private int event = -1;
+  private String scriptLine = "";
+
+  /**
+   * @param servers the caller updates these before it passes on an event
+   */
+  ClusterHistory(Timeline timeline, ServerStates servers) {
+    this.timeline = timeline;
+    this.servers = servers;
+    steps = new ClusterSteps(timeline);
+    servers.all().forEach(server -> states.put(server, new ArrayList<>()));
+  }
+
+  /** Must be called for every event of the timeline, in order. */
+  void take(RecordedEvent entry) {
+    event++;
+    steps.take(event, entry);
+    entry.event().lane().ifPresent(server -> recordState(server, entry.micros()));
+    switch (entry.event()) {
+      case Event.Parted parted ->
+          partitions.add(
+              new ClusterData.Partition(event, entry.micros(), parted.group(), parted.sides()));
+      case Event.Reaches(int client, List<Integer> reached, boolean areAll) ->
+          reaches.add(new ClusterData.Reach(event, entry.micros(), client, areAll ? null : reached));
+      case Event.GroupAdded(int group, int _) -> {
+        commandsByGroup.remove(group);
+        partitions.add(new ClusterData.Partition(event, entry.micros(), group, List.of()));
+        servers.all().forEach(server -> recordState(server, entry.micros()));
+      }
+      case Event.Called call -> called.putIfAbsent(call.operation(), event);
+      case Event.Returned result -> returned.putIfAbsent(result.operation(), event);
+      case Event.ScriptLine(int _, String text) -> scriptLine = text;
+      case Event.Sent sent when servers.areLogsReadable() && sent.from().server().isPresent() ->
+          timeline.rpcs().get(sent.rpc()).ifPresent(commandsOf(sent.to())::sent);
+      case Event.Applied applied -> commandsOf(applied.server()).applied(applied);
+      case Event.Accepted accepted when scriptLine.contains(SUBMIT) ->
+          commandsOf(accepted.server())
+              .accepted(accepted, scriptLine.substring(scriptLine.lastIndexOf(' ') + 1));
+      default -> {}
+    }
+  }
+
+  private LogCommands commandsOf(int server) {
+    return commandsByGroup.computeIfAbsent(ServerId.groupOf(server), group -> {
+      incarnations.add(new Incarnation(group, event, new LogCommands()));
+      return incarnations.getLast().commands;
+    });
+  }
+
+  private void recordState(int server, long atMicros) {
+    ServerState now = servers.of(server);
+    State state =
+        new State(
+            event,
+            atMicros,
+            now.role(),
+            now.term(),
+            now.votedFor(),
+            now.snapshot(),
+            link(servers.log(server)),
+            now.commit(),
+            now.applied(),
+            now.isLeader() ? new TreeMap<>(servers.matches(server)) : null);
+    List<State> history = Objects.requireNonNull(states.get(server));
+    if (history.isEmpty() || !history.getLast().at(event, atMicros).equals(state)) {
+      if (history.isEmpty() || !hasSameRole(history.getLast(), state)) {
+        steps.roleChanged(server, state, history.isEmpty() ? null : history.getLast());
+      }
+      history.add(state);
+    }
+  }
+
+  static boolean hasSameRole(State one, State other) {
+    return one.role() == other.role() && one.term() == other.term();
+  }
+
+  /** Adds a log to the shared runs, and returns the position of its last run. */
+  private int link(List<LogRun> log) {
+    int position = ClusterData.NO_RUN;
+    for (LogRun run : log) {
+      LinkedRun linked = new LinkedRun(run.first(), run.last(), run.term(), position);
+      position = runPositions.computeIfAbsent(linked, _ -> runPositions.size());
+    }
+    return position;
+  }
+
+  ClusterData toData(PageThinning thinning, Optional<ClusterData.Problem> problem) {
+    List<Integer> operations = List.copyOf(timeline.operations().keySet());
+    return new ClusterData(
+        states.entrySet().stream()
+            .map(it ->
+                new ClusterData.History(
+                    it.getKey(), servers.haveLog(it.getKey()), thinning.states(it.getValue())))
+            .toList(),
+        List.copyOf(runPositions.keySet()),
+        incarnations.stream()
+            .map(it -> new ClusterData.Commands(it.group, it.event, it.commands.entries()))
+            .toList(),
+        partitions,
+        reaches,
+        operations.stream().map(number -> called.getOrDefault(number, -1)).toList(),
+        operations.stream().map(number -> returned.getOrDefault(number, -1)).toList(),
+        steps.toData(problem),
+        steps.isScript() ? ScriptOutline.of(timeline.recording().log().script()) : null,
+        problem.orElse(null),
+        servers.areLogsReadable());
+  }
+}

@@ -1,0 +1,177 @@
+package labkit.timeline;
+
+import com.google.gson.JsonElement;
+import com.google.gson.JsonObject;
+import com.google.gson.JsonParseException;
+import com.google.gson.JsonParser;
+import com.google.gson.stream.JsonReader;
+import com.google.gson.stream.JsonToken;
+import java.io.IOException;
+import java.io.StringReader;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.Set;
+import labkit.events.Event;
+import labkit.events.MessageJson;
+import labkit.events.OneLine;
+
+/** Short labels for the commands in one Raft group's logs, such as {@code Put k=v}. */
+public final class LogCommands {
+
+  /** The term under which applied commands are listed, since applying does not reveal a term. */
+  private static final int APPLIED = 0;
+
+  private static final int MAX_CHARACTERS = 60;
+  private static final int MAX_DEPTH = 8;
+  private static final List<String> PAYLOAD_FIELDS =
+      List.of("command", "cmd", "req", "request", "op", "operation");
+
+  /**
+   * The command of a log entry.
+   *
+   * @param term 0 if the command is known only from having been applied
+   * @param text lists each command if a bug has put several at this index and term
+   */
+  public record Entry(int index, int term, String text) {}
+
+  private record Position(int index, int term) {}
+
+  private record Version(Position position, int commandHash) {}
+
+  private final Map<Position, List<String>> labels = new LinkedHashMap<>();
+  private final Set<Version> seen = new HashSet<>();
+  private final Set<Integer> sentIndexes = new HashSet<>();
+
+  /** Reads the commands of an AppendEntries. It parses the JSON only if an entry is new. */
+  public void sent(RecordedRpc rpc) {
+    RaftMessage request = rpc.request();
+    if (!request.isAppend() || request.before < 0) {
+      return;
+    }
+    List<JsonElement> entries = List.of();
+    for (int i = 0; i < request.entries(); i++) {
+      int index = request.before + 1 + i;
+      Position position = new Position(index, request.termAt(index));
+      if (position.term > 0 && seen.add(new Version(position, request.commandAt(index)))) {
+        entries = entries.isEmpty() ? entriesIn(rpc.sent().request()) : entries;
+        if (i < entries.size()) {
+          add(position, entryLabel(entries.get(i)));
+          sentIndexes.add(index);
+        }
+      }
+    }
+  }
+
+  /** Records a command that a script gave to a leader, which may never get to send it. */
+  public void accepted(Event.Accepted accepted, String command) {
+    add(new Position(accepted.index(), accepted.term()), command);
+  }
+
+  /** Records an applied command that no readable message has carried. */
+  public void applied(Event.Applied applied) {
+    if (!sentIndexes.contains(applied.index())) {
+      add(new Position(applied.index(), APPLIED), EventFormatter.textOf(applied.command()));
+    }
+  }
+
+  public List<Entry> entries() {
+    return labels.entrySet().stream()
+        .map(it -> new Entry(it.getKey().index, it.getKey().term, String.join(" / ", it.getValue())))
+        .toList();
+  }
+
+  private void add(Position position, String label) {
+    List<String> known = labels.computeIfAbsent(position, _ -> new ArrayList<>(1));
+    String text = OneLine.of(label, MAX_CHARACTERS);
+    if (known.size() < 2 && !known.contains(text)) {
+      known.add(text);
+    }
+  }
+
+  /** The elements of the message's list of entries, up to where the message was truncated. */
+  private static List<JsonElement> entriesIn(MessageJson message) {
+    List<JsonElement> entries = new ArrayList<>();
+    try (JsonReader in = new JsonReader(new StringReader(message.text()))) {
+      while (entries.isEmpty() && in.peek() != JsonToken.END_DOCUMENT) {
+        switch (in.peek()) {
+          case BEGIN_OBJECT -> in.beginObject();
+          case END_OBJECT -> in.endObject();
+          case NAME -> in.nextName();
+          case BEGIN_ARRAY -> readObjects(in, entries);
+          default -> in.skipValue();
+        }
+      }
+    } catch (IOException | JsonParseException _) {
+      // The entries before the cut are still valid.
+    }
+    return entries;
+  }
+
+  private static void readObjects(JsonReader in, List<JsonElement> objects) throws IOException {
+    in.beginArray();
+    while (in.hasNext()) {
+      JsonElement element = JsonParser.parseReader(in);
+      if (element.isJsonObject()) {
+        objects.add(element);
+      }
+    }
+    in.endArray();
+  }
+
+  private static String entryLabel(JsonElement entry) {
+    JsonObject rest = new JsonObject();
+    entry.getAsJsonObject().asMap().forEach((name, value) -> {
+      if (!List.of("term", "index").contains(MessageFields.plain(name))) {
+        rest.add(name, value);
+      }
+    });
+    return rest.isEmpty() ? "no-op" : label(rest, "", 0);
+  }
+
+  /**
+   * Unwraps a command down to the part that a reader cares about.
+   *
+   * @param type the innermost class name so far; the codec writes it as the name of a wrapper field
+   */
+  private static String label(JsonElement command, String type, int depth) {
+    if (command.isJsonNull()) {
+      return "no-op";
+    }
+    if (!command.isJsonObject() || depth > MAX_DEPTH) {
+      return command.isJsonPrimitive() ? command.getAsString() : command.toString();
+    }
+    Map<String, JsonElement> fields = new HashMap<>();
+    command.getAsJsonObject().asMap().forEach((name, it) -> fields.put(MessageFields.plain(name), it));
+    Optional<String> subject = text(fields, "key").or(() -> text(fields, "shard"));
+    if (subject.isPresent()) {
+      return (type + " " + subject.get() + text(fields, "value").map("="::concat).orElse("")).strip();
+    }
+    for (String name : PAYLOAD_FIELDS) {
+      JsonElement payload = fields.get(name);
+      if (payload != null && (fields.size() > 1 || depth == 0)) {
+        return label(payload, type, depth + 1);
+      }
+    }
+    if (fields.size() != 1) {
+      return fields.isEmpty() && !type.isEmpty() ? type : (type + " " + command).strip();
+    }
+    Map.Entry<String, JsonElement> only = command.getAsJsonObject().entrySet().iterator().next();
+    return label(only.getValue(), typeName(only.getKey()).orElse(type), depth + 1);
+  }
+
+  private static Optional<String> typeName(String field) {
+    String name = field.replaceFirst(".*[.$]", "").replaceFirst("(?<=.)(Args|Request)$", "");
+    return name.matches("[A-Z].*") ? Optional.of(name) : Optional.empty();
+  }
+
+  private static Optional<String> text(Map<String, JsonElement> fields, String name) {
+    return Optional.ofNullable(fields.get(name))
+        .filter(JsonElement::isJsonPrimitive)
+        .map(JsonElement::getAsString);
+  }
+}

@@ -1,0 +1,48 @@
+package labkit.report;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import com.google.gson.JsonElement;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.UncheckedIOException;
+import java.util.List;
+
+/** Checks the page that is open in a browser with axe-core. The module must depend on its WebJar. */
+final class Accessibility {
+
+  private static final String METADATA = "/META-INF/maven/org.webjars.npm/axe-core/pom.properties";
+
+  private static final String CHECK =
+      """
+      axe.run(document, { resultTypes: ['violations'], preload: false }).then(({ violations }) =>
+        violations
+          .filter(({ impact }) => impact === 'serious' || impact === 'critical')
+          .flatMap(({ id, nodes }) => nodes.map((node) => `${id}: ${node.target}: ${node.failureSummary}`)))
+      """;
+
+  private Accessibility() {}
+
+  /** The serious and critical findings, each with its rule and the element that breaks it. */
+  static List<String> seriousFindings(Chromium browser) {
+    if (browser.text("typeof axe").equals("undefined")) {
+      String version = resource(METADATA).replaceFirst("(?s).*\\bversion=(\\S+).*", "$1");
+      browser.evaluate(
+          resource("/META-INF/resources/webjars/axe-core/" + version + "/axe.min.js") + "\n;0");
+    }
+    return browser.evaluate(CHECK).getAsJsonArray().asList().stream()
+        .map(JsonElement::getAsString)
+        .toList();
+  }
+
+  private static String resource(String name) {
+    try (InputStream in = Accessibility.class.getResourceAsStream(name)) {
+      if (in == null) {
+        throw new IOException(name + " is missing; add org.webjars.npm:axe-core to the module");
+      }
+      return new String(in.readAllBytes(), UTF_8);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+}

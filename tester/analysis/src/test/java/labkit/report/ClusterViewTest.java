@@ -1,0 +1,183 @@
+package labkit.report;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.io.IOException;
+import java.util.List;
+import java.util.stream.Stream;
+import labkit.timeline.Script;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+
+/** The cluster view of a saved run, in a browser. */
+class ClusterViewTest extends BrowserTest {
+
+  private static final String HOSTILE = "</script><img src=x onerror=window.injected=1>";
+
+  private void openCluster(PageData run) throws IOException {
+    browser().open(write(run), 1280, 720);
+  }
+
+  private void openStory() throws IOException {
+    openCluster(ScriptedRuns.passed(ScriptedRuns.story("first")));
+  }
+
+  private static PageData divergedLogs() {
+    return PageBuilder.build(ScriptedRuns.divergedLogs().timeline(), Script.failed("different"));
+  }
+
+  @AfterEach
+  void nothingWasThrown() {
+    assertThat(browser().problems()).isEmpty();
+  }
+
+  @Test
+  void stepsThroughLinesThatShareATimestamp() throws IOException {
+    openStory();
+    assertThat(textOf("caption")).contains("Answer: It is lost.");
+    assertThat(texts(".server .role")).containsExactly("leader", "follower", "crashed");
+    press("ArrowLeft");
+    assertThat(texts(".server .role")).containsExactly("leader", "follower", "follower");
+    assertThat(count(".link")).isEqualTo(1);
+    press("ArrowLeft");
+    assertThat(count(".link")).isEqualTo(3);
+    assertThat(logRow(0)).containsExactly("1 first, committed", "1 unsent", "");
+    press("ArrowLeft");
+    assertThat(logRow(0)).containsExactly("1 first, committed", "", "");
+    assertThat(textOf("caption")).startsWith("S0 leads.");
+  }
+
+  @Test
+  void bothViewsShareTheCursorAndTheLogs() throws IOException {
+    openStory();
+    press("Home", "t");
+    assertThat(logRow(1)).containsOnly("");
+    while (logRow(1).getFirst().isEmpty()) {
+      press("]");
+    }
+    double micros = number("page.cursor.micros");
+    assertThat(number(element("log-grid") + ".offsetWidth")).isPositive();
+    press("t");
+    assertThat(number("page.cursor.micros")).isEqualTo(micros);
+    assertThat(texts("#steps [aria-current]")).containsExactly("submit S0 first");
+  }
+
+  @Test
+  void inspectsAMessageInFlightByKeyboardAndReturnsTheFocus() throws IOException {
+    openStory();
+    press("Home", "m");
+    browser().evaluate("document.querySelector('.flight').focus()");
+    press("Enter");
+    assertThat(textOf("menu")).contains("S0 → S1: requestVote t1", "voteGranted");
+    press("Escape");
+    assertThat(text("document.activeElement.dataset.message")).isEqualTo("0");
+  }
+
+  @Test
+  void playsToTheEndWithMovingMessages() throws IOException {
+    openStory();
+    press(" ");
+    browser().await("document.querySelector('.flight')");
+    browser().evaluate(element("speed") + ".value = 10");
+    browser().await("page.cursor.isAtEnd && " + element("play") + ".textContent === 'Play'");
+    assertThat(count(".flight")).isZero();
+  }
+
+  @Test
+  void scrubsToAMomentBetweenSteps() throws IOException {
+    openStory();
+    browser().clickOn("#scrubber");
+    assertThat(number("page.cursor.position")).isBetween(2.0, 3.0);
+  }
+
+  @Test
+  void theStoryboardShowsTheEndOfEachScene() throws IOException {
+    openStory();
+    assertThat(texts("#scenes span")).containsExactly("S0 leads.", "first");
+    browser().clickOn("#scenes button");
+    assertThat(texts("#steps [aria-current]")).containsExactly("submit S0 first");
+    assertThat(text("page.storyboardSvg()"))
+        .contains("S0 leads.", "unsent", "It is lost.", "fill=\"rgb(")
+        .doesNotContain("light-dark", "var(");
+  }
+
+  @Test
+  void aFailureOpensAtItsEntriesAndIsStatedOnce() throws IOException {
+    openCluster(divergedLogs());
+    assertThat(text("document.body.innerText")).containsOnlyOnce(textOf("sentence"));
+    assertThat(texts("thead .wrong")).containsExactly("▼ 121");
+    assertThat(texts("td.wrong b")).containsExactly("1", "2");
+    assertThat(count(".halo.wrong")).isEqualTo(2);
+    assertThat(logRow(2).getFirst()).isEqualTo("snapshot 1–100");
+    assertThat(number("%1$s.scrollWidth - %1$s.clientWidth".formatted(element("log-grid"))))
+        .isZero();
+    press("Home");
+    assertThat(count(".halo.wrong")).isZero();
+    press("v");
+    assertThat(count(".halo.wrong")).isEqualTo(2);
+  }
+
+  @Test
+  void drawsUnreadableLogsAsUnknown() throws IOException {
+    openCluster(ScriptedRuns.passed(ScriptedRuns.customNames()));
+    assertThat(logRow(0)).containsExactly("? x, committed", "unknown");
+    assertThat(logRow(1)).containsExactly("?", "unknown");
+    assertThat(isHidden("unreadable")).isFalse();
+  }
+
+  @Test
+  void presentationModeEnlargesTheText() throws IOException {
+    openStory();
+    String fontSize = "parseFloat(getComputedStyle(document.body).fontSize)";
+    double before = number(fontSize);
+    press("f");
+    assertThat(number(fontSize)).isGreaterThan(before * 1.15);
+    assertThat(number(element("sidebar") + ".offsetWidth")).isZero();
+  }
+
+  @Test
+  void drawsTheStartAndTheEndOfEverySampleRun() throws IOException {
+    PageData groups = PageBuilder.build(GroupsOfServersTest.run().timeline(), Script.failed("no"));
+    for (PageData run : Stream.concat(PageWriterTest.runs(), Stream.of(groups)).toList()) {
+      openCluster(run);
+      click("show-cluster");
+      press("Home", "End");
+      assertThat(count(".server")).isEqualTo(run.servers().size());
+      assertThat(browser().problems()).isEmpty();
+    }
+  }
+
+  @Test
+  void hostileTextStaysText() throws IOException {
+    openCluster(ScriptedRuns.passed(ScriptedRuns.story(HOSTILE)));
+    press("ArrowLeft");
+    assertThat(List.of(textOf("question"), textOf("caption"), logRow(0).getFirst()))
+        .allMatch(shown -> shown.contains(HOSTILE));
+    String exported = "new DOMParser().parseFromString(page.storyboardSvg(), 'image/svg+xml')";
+    assertThat(number(exported + ".querySelectorAll('parsererror, script, img').length")).isZero();
+    assertNothingWasInjected();
+    openCluster(SampleRuns.hostile());
+    browser().clickOn("g.client");
+    assertThat(isHidden("menu")).isFalse();
+    assertNothingWasInjected();
+  }
+
+  private static void assertNothingWasInjected() {
+    assertThat(text("typeof window.injected")).isEqualTo("undefined");
+    assertThat(count("img")).isZero();
+  }
+
+  @Test
+  void hasNoSeriousAccessibilityFindings() throws IOException {
+    openStory();
+    press("ArrowUp", "m");
+    assertAccessible();
+    openCluster(divergedLogs());
+    browser().prefer("dark");
+    assertAccessible();
+    openCluster(SampleRuns.staleRead(3));
+    assertAccessible();
+    press("t", "n");
+    assertAccessible();
+  }
+}

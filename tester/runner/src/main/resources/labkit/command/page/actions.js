@@ -1,0 +1,220 @@
+'use strict';
+
+// What the user can do to the cluster. Each action adds a line to the script, at the cursor.
+
+/** A request is sent by another thread, which needs an instant to run. See steps.js. */
+const SETTLE = 'wait 0.001';
+const STARTS_REQUEST = /^(submit|put|get|acquire|release|join|leave|recover) /;
+
+const DELAY_SECONDS = 0.2;
+
+/** Whether the lab's scripts have this verb. */
+const has = (verb) => Object.keys(lesson.forms).some((form) => form.split(' ')[0] === verb);
+
+const serverName = (number) => 'S' + number;
+const groupOf = (number) => Math.floor(number / 100);
+
+/** The line at which the run on display failed; undefined if it got through the script. */
+const failedLine = () => Number(/\bscript:(\d+):/.exec(shown.problem[0] ?? '')?.[1]) || undefined;
+
+const isInPast = () => shown.data !== null && !page.cursor.isAtEnd;
+
+/**
+ * The script up to the cursor, and whether anything was cut off. Returns null, with a message, if
+ * the cursor belongs to another text than the one in the editor.
+ */
+function scriptAtCursor() {
+  const text = element('script').value;
+  const isCurrent = text === shown.text;
+  if (!isInPast() && !(isCurrent && failedLine())) return { text, isFork: false };
+  if (!isCurrent) {
+    // Quick clicks can outrun the simulation, and then they all belong at the end.
+    if (isRunning) return { text, isFork: false };
+    showError('The script has changed since this run. Run it (Ctrl+Enter), then try again.');
+    return null;
+  }
+  const { micros, event } = page.cursor;
+  const cut = scriptUntil(text, shown.data.cluster.steps, { micros, event }, failedLine());
+  return { text: cut, isFork: true };
+}
+
+function act(action) {
+  const start = scriptAtCursor();
+  if (!start) return;
+  const text = withAction(start.text, action);
+  changeScript(STARTS_REQUEST.test(action) ? withAction(text, SETTLE) : text, start.isFork || undefined);
+  return run();
+}
+
+/** An item for the viewer's menu. */
+const action = (label, line, isDisabled = false) => ({
+  label,
+  title: 'Adds the line: ' + line,
+  isDisabled,
+  run: () => act(line),
+});
+
+// ---- Servers
+
+function serverActions({ number, name, role, isPaused }) {
+  // Lab 5's configuration store is not part of any group.
+  if (!has('crash') || (has('groups') && groupOf(number) === 0)) return [];
+  const select = {
+    label: page.selectedServers.has(number) ? 'Deselect' : 'Select',
+    title: 'Select several servers to isolate them together (Shift+click)',
+    run: () => page.toggleServer(number),
+  };
+  if (role === 'DOWN') return [action('Restart', 'restart ' + name), select];
+  if (isPaused) return [action('Resume', 'resume ' + name), action('Crash', 'crash ' + name), select];
+  const isLeader = role === 'LEADER';
+  const isolation = partitionLine([number]);
+  return [
+    has('submit') && action('Submit', `submit ${name} ${nextValue(element('script').value)}`, !isLeader),
+    action('Elect', 'elect ' + name, isLeader),
+    action('Time out', 'campaign ' + name, isLeader),
+    action('Crash', 'crash ' + name),
+    action('Restart', 'restart ' + name),
+    action('Pause', 'pause ' + name),
+    has('snapshot') && action('Snapshot', 'snapshot ' + name),
+    isolation && action('Isolate', isolation),
+    select,
+  ].filter(Boolean);
+}
+
+/** The line that cuts these servers off from the rest of their group; null if no line can. */
+function partitionLine(numbers) {
+  const group = page.groups().find(({ number }) => numbers.every((it) => groupOf(it) === number));
+  const others = group?.servers.filter(({ number }) => !numbers.includes(number)) ?? [];
+  if (numbers.length === 0 || others.length === 0) return null;
+  const side = numbers.toSorted((a, b) => a - b).map(serverName);
+  return `partition ${side.join(' ')} | ${others.map(({ name }) => name).join(' ')}`;
+}
+
+function isolateSelected() {
+  const line = shown.data && partitionLine([...page.selectedServers]);
+  if (!line) {
+    showError('First select the servers to isolate (Shift+click): some, but not all, of one group.');
+    return;
+  }
+  page.selectedServers.clear();
+  return act(line);
+}
+
+// ---- Clients
+
+function clientActions({ number, name }) {
+  if (number < 0) return [];
+  const chosen = [...page.selectedServers].sort((a, b) => a - b).map(serverName);
+  const all = shown.data.servers.map((server) => serverName(server.number));
+  return [
+    has('put') && action('Put', putLine(name)),
+    has('get') && action('Get', `get ${name} ${element('request-key').value}`),
+    has('connect') && action('Reach selected', `connect ${name} to ${chosen.join(' ')}`, chosen.length === 0),
+    has('connect') && action('Reach all', `connect ${name} to ${all.join(' ')}`),
+    has('disconnect') && action('Disconnect', 'disconnect ' + name),
+  ].filter(Boolean);
+}
+
+/** A Put with the version that the key has at the cursor, as far as clients know. */
+function putLine(client) {
+  const key = element('request-key').value;
+  const isDone = ({ key: its, what, answer, toMicros }) =>
+    its === key && what.startsWith('Put') && answer === 'OK' && toMicros <= page.cursor.micros;
+  const version = (shown.data?.operations ?? []).filter(isDone).length;
+  return `put ${client} ${key} ${nextValue(element('script').value)} ${version}`;
+}
+
+// ---- Messages
+
+function messageActions(index, isReply) {
+  const { kinds, parties, kind, from, to, sentMicros } = shown.data.messages;
+  const party = ({ kind: what, number }) => (what === 'SERVER' ? 'S' : 'C') + number;
+  const wordsOf = (i) =>
+    `${kinds[kind[i]].name.split(':')[0]} from ${party(parties[from[i]])} to ${party(parties[to[i]])}`;
+  if (parties[from[index]].number < 0) return []; // scripts cannot name the test's own requests
+  const words = wordsOf(index);
+  // A rule applies to the next matching request, and only a wait can be split to put it there.
+  const during = stepAt(shown.data.cluster.steps, sentMicros[index]);
+  const isShadowed =
+    during !== undefined &&
+    !WAIT.test(during.text) &&
+    sentMicros.some((micros, i) => i < index && micros >= during.startMicros && wordsOf(i) === words);
+  const item = (label, line) => ({
+    label,
+    title: isShadowed
+      ? `A script cannot single out this message, because "${during.text}" sends another like it first`
+      : 'Adds the line: ' + line,
+    isDisabled: isShadowed,
+    run: () => disturb(line, sentMicros[index]),
+  });
+  const request = [item('Drop', 'lose ' + words), item('Delay', `delay ${words} by ${DELAY_SECONDS}`)];
+  const reply = [
+    item('Drop reply', 'lose reply to ' + words),
+    item('Delay reply', `delay reply to ${words} by ${DELAY_SECONDS}`),
+  ];
+  return isReply ? [...reply, ...request] : [...request, ...reply];
+}
+
+/** Adds a rule just before its message is sent, and drops what came after the cursor. */
+function disturb(line, sentMicros) {
+  if (element('script').value !== shown.text) {
+    showError('The script has changed since this run. Run it (Ctrl+Enter), then try again.');
+    return;
+  }
+  const { text, isFork } = scriptAtCursor();
+  changeScript(withActionAt(text, line, sentMicros, shown.data.cluster.steps), isFork || undefined);
+  return run();
+}
+
+// ---- The bar below the picture
+
+function showActions() {
+  const isFork = isInPast();
+  const selected = [...page.selectedServers].sort((a, b) => a - b).map(serverName);
+  element('partition').textContent = 'Isolate ' + (selected.join(' ') || 'selected');
+  element('tip').className = isFork ? 'forks' : '';
+  element('tip').textContent = element('tip').title = isFork
+    ? 'Acting here replaces the later steps'
+    : `Click a ${has('crash') ? 'server' : 'client'} or a message to act on it`;
+}
+
+/** Offers what the lab's scripts can say. */
+function fillActions() {
+  const verbs = { partitions: 'partition', 'how-many': 'servers', requests: 'put', locks: 'acquire', groups: 'join' };
+  for (const [id, verb] of Object.entries(verbs)) element(id).hidden = !has(verb);
+}
+
+function fillCounts(text) {
+  element('count').value = /^\s*servers\s+(\d)/m.exec(text)?.[1] ?? '3';
+  const groups = Number(/^\s*groups\s+(\d)/m.exec(text)?.[1] ?? 1);
+  if (element('group').length === groups) return;
+  const names = Array.from({ length: groups }, (_, i) => 'G' + (i + 1));
+  element('group').replaceChildren(...names.map((name) => new Option(name)));
+  element('group').value = names.at(-1);
+}
+
+function startActions() {
+  page.extend({ server: serverActions, message: messageActions, client: clientActions, changed: showActions });
+  for (let count = 1; count <= 9; count++) element('count').append(new Option(count, count));
+  for (const button of document.querySelectorAll('[data-wait]')) {
+    button.onclick = () => act('wait ' + button.dataset.wait);
+  }
+  const client = () => element('client').value;
+  const lines = {
+    heal: () => 'heal',
+    put: () => putLine(client()),
+    get: () => `get ${client()} ${element('request-key').value}`,
+    acquire: () => `acquire ${client()} ${element('lock').value}`,
+    release: () => `release ${client()} ${element('lock').value}`,
+    join: () => `join ${client()} ${element('group').value}`,
+    leave: () => `leave ${client()} ${element('group').value}`,
+    recover: () => 'recover ' + client(),
+  };
+  for (const [id, line] of Object.entries(lines)) element(id).onclick = () => act(line());
+  element('partition').onclick = isolateSelected;
+  element('count').onchange = () => {
+    page.selectedServers.clear();
+    changeScript(withServers(element('script').value, element('count').value));
+    run();
+  };
+}

@@ -1,0 +1,89 @@
+'use strict';
+
+// Undo and redo. Each entry is a whole script, so undoing a fork restores the old future.
+
+const MAX_HISTORY = 100;
+
+const HISTORY = 'history ' + location.pathname;
+
+/** Scripts to go back and forward to, the nearest last. */
+let undoable = [];
+let redoable = [];
+
+/** The editor's text at the last change, which typing has since moved on from. */
+let committed = '';
+
+/** Whether the draft in the editor contains text that the user typed. */
+let hasTyped = false;
+
+/** Makes what the user has typed since the last change a step of its own. */
+function commitTyping() {
+  const text = element('script').value;
+  if (text === committed) return;
+  undoable.push(committed);
+  redoable = [];
+  committed = text;
+  hasTyped = true;
+}
+
+/**
+ * Puts another script into the editor. If that drops text that no click could bring back, the old
+ * script stays behind as a draft.
+ */
+function setScript(text, keepsOld = hasTyped) {
+  const old = element('script').value;
+  if (keepsOld && !text.startsWith(old.trimEnd())) {
+    keepEditor();
+    editing = newDraft(text.replace(/\r\n?/g, '\n'));
+    hasTyped = /(^|\s)#/.test(text);
+  }
+  element('script').value = text;
+  committed = element('script').value; // the editor normalizes line breaks
+  keepHistory();
+}
+
+/** Replaces the script in a way that can be undone. */
+function changeScript(text, keepsOld) {
+  commitTyping();
+  undoable = [...undoable, committed].slice(-MAX_HISTORY);
+  redoable = [];
+  setScript(text, keepsOld);
+}
+
+function travel(isBack) {
+  commitTyping();
+  const [from, to] = isBack ? [undoable, redoable] : [redoable, undoable];
+  if (from.length === 0) return;
+  to.push(committed);
+  setScript(from.pop());
+  return run();
+}
+
+const undo = () => travel(true);
+const redo = () => travel(false);
+
+function showHistory() {
+  const isTyping = element('script').value !== committed;
+  element('undo').setAttribute('aria-disabled', undoable.length === 0 && !isTyping);
+  element('redo').setAttribute('aria-disabled', redoable.length === 0 || isTyping);
+}
+
+function keepHistory() {
+  showHistory();
+  // The draft needs the storage more, so a large history is not kept across a reload.
+  const json = JSON.stringify({ undoable, redoable });
+  try {
+    if (json.length < 1_000_000) sessionStorage.setItem(HISTORY, json);
+    else sessionStorage.removeItem(HISTORY);
+  } catch {
+    // The storage is full or disabled.
+  }
+}
+
+function restoreHistory() {
+  try {
+    ({ undoable, redoable } = JSON.parse(sessionStorage.getItem(HISTORY)));
+  } catch {
+    // This is a new tab.
+  }
+}
