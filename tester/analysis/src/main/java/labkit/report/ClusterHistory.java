@@ -2,6 +2,7 @@ package labkit.report;
 
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.IdentityHashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +31,10 @@ final class ClusterHistory {
 
   private final Map<Integer, List<State>> states = new LinkedHashMap<>();
   private final Map<LinkedRun, Integer> runPositions = new LinkedHashMap<>();
+
+  /** The positions of the runs seen so far, so that a long log is not linked again and again. */
+  private final IdentityHashMap<LogRun, Integer> linked = new IdentityHashMap<>();
+
   private final List<ClusterData.Partition> partitions = new ArrayList<>();
   private final List<ClusterData.Reach> reaches = new ArrayList<>();
 
@@ -122,10 +127,16 @@ final class ClusterHistory {
 
   /** Adds a log to the shared runs, and returns the position of its last run. */
   private int link(List<LogRun> log) {
-    int position = ClusterData.NO_RUN;
-    for (LogRun run : log) {
-      LinkedRun linked = new LinkedRun(run.first(), run.last(), run.term(), position);
-      position = runPositions.computeIfAbsent(linked, _ -> runPositions.size());
+    int known = log.size();
+    while (known > 0 && !linked.containsKey(log.get(known - 1))) {
+      known--;
+    }
+    int position =
+        known == 0 ? ClusterData.NO_RUN : Objects.requireNonNull(linked.get(log.get(known - 1)));
+    for (LogRun run : log.subList(known, log.size())) {
+      LinkedRun next = new LinkedRun(run.first(), run.last(), run.term(), position);
+      position = runPositions.computeIfAbsent(next, _ -> runPositions.size());
+      linked.put(run, position);
     }
     return position;
   }

@@ -1,6 +1,7 @@
 package labkit.timeline;
 
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -16,8 +17,14 @@ final class KnownLogTerms {
   /** The term of each run of entries with equal terms, by the index of its first entry. */
   private final TreeMap<Integer, Integer> runs = new TreeMap<>(Map.of(0, NOT_KNOWN));
 
+  /** The last result of {@link #runs}, and the lowest index that has changed since. */
+  private final List<LogRun> cached = new ArrayList<>();
+
+  private int firstChanged = Integer.MAX_VALUE;
+
   void put(int index, int term) {
     if (index >= 1 && of(index) != term) {
+      firstChanged = Math.min(firstChanged, index);
       int next = of(index + 1);
       runs.put(index, term);
       runs.put(index + 1, next);
@@ -63,23 +70,52 @@ final class KnownLogTerms {
     return runs.floorEntry(index).getValue();
   }
 
-  /** The entries from {@code first} through {@code last}, as runs of equal terms. */
+  /**
+   * The entries from {@code first} through {@code last}, as runs of equal terms. This is called for
+   * every event, so it rebuilds only the runs that may have changed. The next call overwrites the
+   * result.
+   */
   List<LogRun> runs(int first, int last) {
-    List<LogRun> found = new ArrayList<>();
-    int end = last;
-    while (end >= first) {
-      Map.Entry<Integer, Integer> run = runs.floorEntry(end);
-      int begin = Math.max(run.getKey(), first);
-      int term = run.getValue();
-      // Terms never decrease along a log, so a gap between equal terms has that term, too.
-      if (term == NOT_KNOWN && run.getKey() > 0 && of(run.getKey() - 1) == termAfter(end)) {
-        term = termAfter(end);
-      }
-      boolean continues = !found.isEmpty() && found.getLast().term() == term;
-      found.add(new LogRun(begin, continues ? found.removeLast().last() : end, term));
-      end = begin - 1;
+    if (!cached.isEmpty() && cached.getFirst().first() != first) {
+      cached.clear();
     }
-    return found.reversed();
+    int cachedLast = cached.isEmpty() ? 0 : cached.getLast().last();
+    if (cachedLast != last || firstChanged != Integer.MAX_VALUE) {
+      int unchanged = Math.max(0, Math.min(firstChanged - 1, Math.min(last, cachedLast)));
+      // A change can also put an earlier gap between equal terms.
+      int from = Math.max(first, runs.floorKey(Math.max(0, runs.floorKey(unchanged) - 1)));
+      truncateCache(from - 1);
+      int begin = from;
+      while (begin > 0 && begin <= last) { // the index after Integer.MAX_VALUE is negative
+        Integer next = runs.higherKey(begin);
+        int end = next == null ? last : Math.min(last, next - 1);
+        appendToCache(new LogRun(begin, end, inferredTerm(begin)));
+        begin = end + 1;
+      }
+      firstChanged = Integer.MAX_VALUE;
+    }
+    return Collections.unmodifiableList(cached);
+  }
+
+  private void truncateCache(int last) {
+    while (!cached.isEmpty() && cached.getLast().last() > last) {
+      LogRun removed = cached.removeLast();
+      if (removed.first() <= last) {
+        cached.add(new LogRun(removed.first(), last, removed.term()));
+      }
+    }
+  }
+
+  private void appendToCache(LogRun run) {
+    boolean continues = !cached.isEmpty() && cached.getLast().term() == run.term();
+    cached.add(continues ? new LogRun(cached.removeLast().first(), run.last(), run.term()) : run);
+  }
+
+  /** Terms never decrease along a log, so a gap between equal terms has that term, too. */
+  private int inferredTerm(int index) {
+    int start = runs.floorKey(index);
+    boolean isEnclosedGap = of(index) == NOT_KNOWN && start > 0 && of(start - 1) == termAfter(index);
+    return isEnclosedGap ? termAfter(index) : of(index);
   }
 
   /** The term of the run that follows the run with this index. */

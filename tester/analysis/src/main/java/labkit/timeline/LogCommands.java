@@ -101,7 +101,6 @@ public final class LogCommands {
         switch (in.peek()) {
           case BEGIN_OBJECT -> in.beginObject();
           case END_OBJECT -> in.endObject();
-          case NAME -> in.nextName();
           case BEGIN_ARRAY -> readObjects(in, entries);
           default -> in.skipValue();
         }

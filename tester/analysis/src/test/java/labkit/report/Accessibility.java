@@ -8,10 +8,8 @@ import java.io.InputStream;
 import java.io.UncheckedIOException;
 import java.util.List;
 
-/** Checks the page that is open in a browser with axe-core. The module must depend on its WebJar. */
+/** Checks the page that is open in a browser with axe-core. */
 final class Accessibility {
-
-  private static final String METADATA = "/META-INF/maven/org.webjars.npm/axe-core/pom.properties";
 
   private static final String CHECK =
       """
@@ -26,19 +24,17 @@ final class Accessibility {
   /** The serious and critical findings, each with its rule and the element that breaks it. */
   static List<String> seriousFindings(Chromium browser) {
     if (browser.text("typeof axe").equals("undefined")) {
-      String version = resource(METADATA).replaceFirst("(?s).*\\bversion=(\\S+).*", "$1");
-      browser.evaluate(
-          resource("/META-INF/resources/webjars/axe-core/" + version + "/axe.min.js") + "\n;0");
+      browser.evaluate(axeSource() + "\n;0");
     }
     return browser.evaluate(CHECK).getAsJsonArray().asList().stream()
         .map(JsonElement::getAsString)
         .toList();
   }
 
-  private static String resource(String name) {
-    try (InputStream in = Accessibility.class.getResourceAsStream(name)) {
+  private static String axeSource() {
+    try (InputStream in = Accessibility.class.getResourceAsStream("/axe.min.js")) {
       if (in == null) {
-        throw new IOException(name + " is missing; add org.webjars.npm:axe-core to the module");
+        throw new IOException("add com.deque.html.axe-core:selenium to this module's tests");
       }
       return new String(in.readAllBytes(), UTF_8);
     } catch (IOException e) {

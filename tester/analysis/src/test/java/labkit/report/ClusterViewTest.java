@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
-import java.util.stream.Stream;
 import labkit.timeline.Script;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -34,7 +33,9 @@ class ClusterViewTest extends BrowserTest {
   @Test
   void stepsThroughLinesThatShareATimestamp() throws IOException {
     openStory();
-    assertThat(textOf("caption")).contains("Answer: It is lost.");
+    press("ArrowRight");
+    assertThat(textOf("caption")).isEqualTo("Answer: It is lost.");
+    press("ArrowLeft");
     assertThat(texts(".server .role")).containsExactly("leader", "follower", "crashed");
     press("ArrowLeft");
     assertThat(texts(".server .role")).containsExactly("leader", "follower", "follower");
@@ -52,9 +53,10 @@ class ClusterViewTest extends BrowserTest {
     openStory();
     press("Home", "t");
     assertThat(logRow(1)).containsOnly("");
-    while (logRow(1).getFirst().isEmpty()) {
+    for (int i = 0; i < 20 && logRow(1).getFirst().isEmpty(); i++) {
       press("]");
     }
+    assertThat(logRow(1).getFirst()).isEqualTo("1 first");
     double micros = number("page.cursor.micros");
     assertThat(number(element("log-grid") + ".offsetWidth")).isPositive();
     press("t");
@@ -87,7 +89,7 @@ class ClusterViewTest extends BrowserTest {
   void scrubsToAMomentBetweenSteps() throws IOException {
     openStory();
     browser().clickOn("#scrubber");
-    assertThat(number("page.cursor.position")).isBetween(2.0, 3.0);
+    assertThat(number("page.cursor.position")).isBetween(2.5, 3.5);
   }
 
   @Test
@@ -136,15 +138,12 @@ class ClusterViewTest extends BrowserTest {
   }
 
   @Test
-  void drawsTheStartAndTheEndOfEverySampleRun() throws IOException {
-    PageData groups = PageBuilder.build(GroupsOfServersTest.run().timeline(), Script.failed("no"));
-    for (PageData run : Stream.concat(PageWriterTest.runs(), Stream.of(groups)).toList()) {
-      openCluster(run);
-      click("show-cluster");
-      press("Home", "End");
-      assertThat(count(".server")).isEqualTo(run.servers().size());
-      assertThat(browser().problems()).isEmpty();
-    }
+  void drawsEachGroupWithItsOwnLogs() throws IOException {
+    openCluster(PageBuilder.build(GroupsOfServersTest.run().timeline(), Script.failed("no")));
+    press("End");
+    assertThat(texts(".group .title")).containsExactly("Group 2");
+    assertThat(textOf("network")).isEqualTo("partition S200 | S201 S202");
+    assertThat(texts("#log-grid tbody th b")).contains("S200", "S201", "S202");
   }
 
   @Test

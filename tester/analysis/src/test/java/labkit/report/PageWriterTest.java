@@ -46,6 +46,9 @@ class PageWriterTest extends BrowserTest {
         .isLessThanOrEqualTo((double) run.focus().fromMicros());
     assertThat(number("page.view.toMicros"))
         .isGreaterThanOrEqualTo((double) Math.min(run.focus().toMicros(), run.endMicros()));
+    press("t", "Home", "End");
+    assertThat(count(".server")).isEqualTo(run.servers().size());
+    assertThat(browser().problems()).isEmpty();
   }
 
   @Test

@@ -1,7 +1,7 @@
 // The lists beside the diagram: each client's latest call, and the latest messages.
 
 const LISTED_CALLS = 40;
-const LISTED_MESSAGES = 12;
+const LISTED_MESSAGES = 16;
 
 function answerText({ answer, isPending, isBlamed }) {
   if (!isPending) return oneLine(answer) || 'done';
@@ -33,7 +33,10 @@ function drawCalls(calls) {
   const rows = calls.map((call) =>
     html(
       'li',
-      { class: classes(call.isPending && 'waiting', call.isBlamed && 'wrong'), title: callText(call) },
+      {
+        class: classes(call.isPending && 'waiting', call.isBlamed && 'wrong'),
+        title: callText(call),
+      },
       html('b', {}, call.isBlamed && '! ', clientName(call.client)),
       html('span', {}, oneLine(call.what)),
       html('em', {}, '→ ', answerText(call)),
@@ -66,13 +69,25 @@ function drawMessageList() {
       { class: classes(blamed.includes(i) && 'wrong') },
       html(
         'button',
-        { 'data-message': i, 'aria-haspopup': 'dialog', title: `${messageTitle(i)}: ${outcomeSoFar(i)}` },
+        {
+          'data-message': i,
+          'aria-haspopup': 'dialog',
+          title: `${messageTitle(i)}: ${outcomeSoFar(i)}`,
+        },
         html('small', {}, (sentMicros[i] / 1e6).toFixed(3)),
-        html('b', {}, blamed.includes(i) && '! ', `${placeName(parties[from[i]])}→${placeName(parties[to[i]])}`),
+        html(
+          'b',
+          {},
+          blamed.includes(i) && '! ',
+          `${placeName(parties[from[i]])}→${placeName(parties[to[i]])}`,
+        ),
         html('span', {}, beginning(what[i], 120)),
         html('em', {}, beginning(outcomeSoFar(i), 80)),
       ),
     ),
   );
-  patch(element('message-list'), rows.length > 0 ? rows : html('li', { class: 'faint' }, 'None yet'));
+  patch(
+    element('message-list'),
+    rows.length > 0 ? rows : html('li', { class: 'faint' }, 'None yet'),
+  );
 }

@@ -109,6 +109,8 @@ function fillDetails(one) {
   const type = TYPES[one.type];
   element('title').textContent = type.title(one);
   announce(type.title(one));
+  const actions = one.type === 'message' ? playground.message?.(one.index, false) : undefined;
+  element('details-actions').replaceChildren(...(actions ?? []).map(actionButton));
   const tagged = (pairs, nameTag, valueTag) =>
     pairs
       .filter(([, value]) => value !== '')

@@ -91,7 +91,8 @@ const addressValue = (name) => new URLSearchParams(location.hash.slice(1)).get(n
 function readAddress() {
   const number = (name) => Number.parseFloat(addressValue(name));
   const micros = (name) => Math.round(number(name) * 1e6);
-  if (currentView === 'timeline' && micros('to') > micros('from')) show(micros('from'), micros('to'));
+  if (currentView === 'timeline' && micros('to') > micros('from'))
+    show(micros('from'), micros('to'));
   if (Number.isFinite(micros('t'))) {
     setCursor(micros('t'), Number.isFinite(number('event')) ? number('event') : Infinity);
   }

@@ -31,10 +31,19 @@ function flightsOf(index) {
     const endMicros = arrivalMicros < 0 ? fallback : arrivalMicros;
     return { index, from, to, startMicros, endMicros, isReply, isLost };
   };
-  const request = flight(caller, callee, rpcs.sentMicros[index], rpcs.deliveredMicros[index], false);
+  const request = flight(
+    caller,
+    callee,
+    rpcs.sentMicros[index],
+    rpcs.deliveredMicros[index],
+    false,
+  );
   return rpcs.answeredMicros[index] < 0
     ? [request]
-    : [request, flight(callee, caller, rpcs.answeredMicros[index], rpcs.arrivedMicros[index], true)];
+    : [
+        request,
+        flight(callee, caller, rpcs.answeredMicros[index], rpcs.arrivedMicros[index], true),
+      ];
 }
 
 /** The flights under way, newest first. `progress` runs from 0 to 1. */

@@ -10,8 +10,11 @@ function fillHeader() {
   }
   element('result').textContent = verdict.result.toLowerCase();
   element('result').className = 'badge ' + BADGES[verdict.result];
-  element('question').textContent = element('question').title = oneLine(cluster.script?.question ?? '');
-  element('seed').textContent = `seed ${run.seed}, ${run.isSimulated ? 'simulated' : 'in real time'}`;
+  element('question').textContent = element('question').title = oneLine(
+    cluster.script?.question ?? '',
+  );
+  element('seed').textContent =
+    `seed ${run.seed}, ${run.isSimulated ? 'simulated' : 'in real time'}`;
   element('seed').hidden = element('question').textContent !== '' || Boolean(playground.server);
   element('replay').textContent = run.replay;
   element('again').hidden = run.replay === '';
@@ -22,7 +25,10 @@ function fillHeader() {
     .join('\n');
   for (const id of ['found-head', 'found']) element(id).hidden = verdict.found.length === 0;
   element('show-report').hidden = verdict.lines.length + verdict.found.length + notes.length === 0;
-  element('lanes').setAttribute('aria-label', 'Timeline. Press n for the next error, or ? for keyboard shortcuts.');
+  element('lanes').setAttribute(
+    'aria-label',
+    'Timeline. Press n for the next error, or ? for keyboard shortcuts.',
+  );
   fillVerdict();
   fillScript(run.asScript);
 }
@@ -33,14 +39,19 @@ function fillVerdict() {
   const { problem } = cluster;
   const isClean = verdict.result === 'PASSED' && !problem;
   const symptom = (verdict.lines[0] ?? '').trim();
-  const headline = problem?.headline ?? (isClean ? verdict.found[0]?.sentence : undefined) ?? verdict.sentence;
+  const headline =
+    problem?.headline ?? (isClean ? verdict.found[0]?.sentence : undefined) ?? verdict.sentence;
   const isRepeated = [headline, problem?.evidence ?? ''].some(
-    (text) => text !== '' && (text.includes(symptom) || symptom.includes(text.replace(/^S\d+ threw /, '').slice(0, 30))),
+    (text) =>
+      text !== '' &&
+      (text.includes(symptom) || symptom.includes(text.replace(/^S\d+ threw /, '').slice(0, 30))),
   );
   element('verdict').hidden = isClean && verdict.found.length + notes.length === 0;
   element('verdict').className = verdict.result === 'FAILED' ? 'failed' : 'warning';
   element('go-to-problem').hidden = !problem;
-  element('go-to-problem').textContent = problem ? `${problem.label} at ${at(problem.atMicros, 1000)}` : '';
+  element('go-to-problem').textContent = problem
+    ? `${problem.label} at ${at(problem.atMicros, 1000)}`
+    : '';
   element('sentence').textContent = oneLine(headline);
   element('evidence').textContent = (problem?.evidence ?? '').split('\n').map(oneLine).join('\n');
   element('symptom').textContent = element('symptom').title = isRepeated ? '' : oneLine(symptom);

@@ -2,6 +2,13 @@
 
 const MOST_FOCUSED_TEXTS = 16;
 
+/** The label of an error. It only points to the first problem, which the header already states. */
+function errorLabel(text, length) {
+  const { problem } = data.cluster;
+  const isStated = problem && text.includes(problem.headline);
+  return isStated ? problem.label : beginning(firstLine(text), length);
+}
+
 /** Places the labels of error marks. */
 function planMarkLabels() {
   return pane.errorMarks.flatMap((i) => {
@@ -11,7 +18,7 @@ function planMarkLabels() {
     if (lane.height === 0 || !isInPlot(x)) return [];
     const y = lane.height < MARKS_NEED ? lane.y + lane.height / 2 : marksY(lane);
     const frame = { x1: x - 5, y1: y - 7, x2: x + 5, y2: y + 7 };
-    return [planLabel(item('mark', i), beginning(firstLine(mark.text), 300), frame)];
+    return [planLabel(item('mark', i), errorLabel(mark.text, 300), frame)];
   });
 }
 

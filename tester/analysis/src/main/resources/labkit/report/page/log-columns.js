@@ -2,7 +2,10 @@
 // something interesting is, and many where nothing is.
 
 /** The term of a server's entry: 0 if it is unknown, undefined if the log has no such entry. */
-const termAt = ({ log }, index) => log.find(({ first, last }) => first <= index && index <= last)?.term;
+function termAt({ log }, index) {
+  const run = log[firstAtLeast(log.length, (i) => log[i].last, index)];
+  return run?.first <= index ? run.term : undefined;
+}
 
 /** The first index at which two of the logs have different terms; undefined if there is none. */
 function firstConflict(servers) {
@@ -64,7 +67,9 @@ function logCells(server, columns) {
     if (first > last) {
       return { kind: column.first <= base ? 'snapshot' : 'none', span: 1, ...column, column };
     }
-    const terms = log.filter((run) => run.first <= last && run.last >= first).map(({ term }) => term);
+    const terms = log
+      .filter((run) => run.first <= last && run.last >= first)
+      .map(({ term }) => term);
     return { kind: 'entries', span: 1, first, last, terms, isCommitted: last <= commit, column };
   });
   const head = { kind: 'snapshot', span, first: 1, last: base, isExact: snapshot >= 0 };

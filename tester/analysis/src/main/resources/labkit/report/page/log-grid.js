@@ -23,13 +23,19 @@ function drawLogs(allGroups, height) {
   const width = grid.clientWidth / scale - NAME_WIDTH - 8;
   const { areLogsReadable } = mainRun.cluster;
   const spare = areLogsReadable ? 0 : 1;
-  const room = areLogsExpanded ? EXPANDED_COLUMNS : Math.max(3, Math.floor(width / MIN_CELL_WIDTH) - spare);
+  const room = areLogsExpanded
+    ? EXPANDED_COLUMNS
+    : Math.max(3, Math.floor(width / MIN_CELL_WIDTH) - spare);
   const comfortable = areLogsExpanded ? room : Math.floor(width / COMMAND_WIDTH);
   const rows = sum(groups.map(({ servers }) => servers.length));
   const rowHeight = clamp((height / scale - groups.length * 28) / rows - 4, 20, 52);
   const tables = groups.map((group) => {
     const highlighted = isInvolved(group) ? problem.indexes : [];
-    return { group, highlighted, columns: logColumns(group.servers, room, highlighted, comfortable) };
+    return {
+      group,
+      highlighted,
+      columns: logColumns(group.servers, room, highlighted, comfortable),
+    };
   });
   const widest = Math.max(MIN_COLUMNS, ...tables.map(({ columns }) => columns.length + spare));
   const cellWidth = clamp(width / widest, areLogsExpanded ? 76 : 0, MAX_CELL_WIDTH);
@@ -37,12 +43,16 @@ function drawLogs(allGroups, height) {
   grid.style.setProperty('--row-height', `${rowHeight * scale}px`);
   grid.classList.toggle('low', rowHeight < 33);
   grid.classList.toggle('narrow', cellWidth < 80);
-  patch(grid, tables.map((table) => logTable(table, problem)));
+  patch(
+    grid,
+    tables.map((table) => logTable(table, problem)),
+  );
   const isCollapsed = tables.some(({ group, columns }) =>
-    columns.some(({ first, last }) => first < last && group.servers.some(({ base }) => base < last)),
+    columns.some(
+      ({ first, last }) => first < last && group.servers.some(({ base }) => base < last),
+    ),
   );
   element('expand-logs').hidden = !isCollapsed && !areLogsExpanded;
-  element('unreadable').hidden = areLogsReadable;
 }
 
 function toggleExpandedLogs() {
@@ -84,7 +94,12 @@ function logTable({ group, columns, highlighted }, problem) {
       html(
         'th',
         { scope: 'row' },
-        html('b', {}, server.name, isSuspect && html('i', { title: 'involved in the failure' }, '!')),
+        html(
+          'b',
+          {},
+          server.name,
+          isSuspect && html('i', { title: 'involved in the failure' }, '!'),
+        ),
         ' ',
         html('small', {}, roleName(server)),
       ),
@@ -134,10 +149,19 @@ function logCell(server, cell, isWrong) {
   let detail = isWhole ? `×${last - first + 1}` : indexRange(first, last);
   if (first === last && isWhole) detail = oneLine(commandAt(server, first, terms[0]));
   const state = isCommitted ? 'committed' : 'not known to be committed';
-  const look = classes('entry', cellColor(cell), isCommitted && 'committed', first < last && 'range', isWrong && 'wrong');
+  const look = classes(
+    'entry',
+    cellColor(cell),
+    isCommitted && 'committed',
+    first < last && 'range',
+    isWrong && 'wrong',
+  );
   return html(
     'td',
-    { class: look, title: `index ${indexRange(first, last)}, term ${termsText(terms)}, ${state}: ${detail}` },
+    {
+      class: look,
+      title: `index ${indexRange(first, last)}, term ${termsText(terms)}, ${state}: ${detail}`,
+    },
     html('b', {}, termsText(terms)),
     ' ',
     html('small', {}, detail),

@@ -20,6 +20,7 @@ function load(run) {
   fillHeader();
   indexSteps();
   indexPauses();
+  indexNestedCalls();
   measureFlights();
   picture = undefined;
   isStoryboardStale = true;
@@ -33,7 +34,7 @@ function load(run) {
 function openingMoment() {
   const { cluster, focus, endMicros } = mainRun;
   if (cluster.problem) return momentOfStep(cluster.problem);
-  if (isScript()) return { ...momentOfStep(steps.at(-1)), step: steps.length - 1 };
+  if (isScript()) return { ...momentOfStep(steps.at(-1)), step: finalStep() };
   return { micros: Math.min(focus.toMicros, endMicros), event: Infinity };
 }
 
@@ -76,12 +77,13 @@ window.page = {
   extend: (hooks) => (playground = hooks),
   redraw,
   get cursor() {
-    return { ...cursor, position: stepPosition(), isAtEnd: stepPosition() === steps.length - 1 };
+    return { ...cursor, position: stepPosition(), isAtEnd: stepPosition() >= finalStep() };
   },
   get steps() {
     return steps;
   },
   goToStep,
+  finalStep,
   selectedServers,
   toggleServer,
   groups: () => groupsAt(cursor),

@@ -26,7 +26,11 @@ function openMenu(target) {
   menu.replaceChildren(
     html('h2', { id: 'menu-title' }, title),
     html('div', { class: 'actions' }, actions.map(actionButton)),
-    html('dl', {}, present(facts).map(([name, value]) => [html('dt', {}, name), html('dd', {}, oneLine(value))])),
+    html(
+      'dl',
+      {},
+      present(facts).map(([name, value]) => [html('dt', {}, name), html('dd', {}, oneLine(value))]),
+    ),
     ...present(texts).map(([name, text]) =>
       html('details', {}, html('summary', {}, name), html('pre', {}, text)),
     ),
@@ -69,7 +73,11 @@ function serverMenu(number) {
   const server = groupsAt(cursor)
     .flatMap(({ servers }) => servers)
     .find((each) => each.number === number);
-  return { title: serverTitle(server), facts: serverFacts(server), actions: playground.server?.(server) };
+  return {
+    title: serverTitle(server),
+    facts: serverFacts(server),
+    actions: playground.server?.(server),
+  };
 }
 
 function messageMenu(index, isReply) {
@@ -89,7 +97,9 @@ function messageMenu(index, isReply) {
 function clientMenu(number) {
   const client = clientsAt(cursor).find((each) => each.number === number);
   const { name, call, reach } = client;
-  const reached = reach ? reach.map((server) => 'S' + server).join(' ') || 'no server' : 'all servers';
+  const reached = reach
+    ? reach.map((server) => 'S' + server).join(' ') || 'no server'
+    : 'all servers';
   return {
     title: name,
     facts: [

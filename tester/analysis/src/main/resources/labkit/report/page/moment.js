@@ -5,7 +5,15 @@
 let mainRun;
 
 const TERM_COLORS = 8;
-const NO_STATE = { role: 'DOWN', term: -1, vote: -1, snapshot: 0, log: -1, commit: -1, applied: -1 };
+const NO_STATE = {
+  role: 'DOWN',
+  term: -1,
+  vote: -1,
+  snapshot: 0,
+  log: -1,
+  commit: -1,
+  applied: -1,
+};
 
 /** The name of the color for a term or a group. Unknown terms are gray. */
 const termColor = (term) => 'term-' + (term > 0 ? 1 + ((term - 1) % TERM_COLORS) : 0);
@@ -121,13 +129,25 @@ function callAt(index, moment) {
   return { ...operation, index, isPending: !hasHappened(result, moment) };
 }
 
+/** Finds the calls that are part of another, as the Gets and Puts of a lock's acquire are. */
+function indexNestedCalls() {
+  const { operations, cluster } = mainRun;
+  const outermost = new Map();
+  operations.forEach((operation, i) => {
+    const outer = outermost.get(operation.client);
+    const outerEnd = cluster.returnedEvents[outer];
+    if (/^(acquire|release)\(/.test(operation.what)) outermost.set(operation.client, i);
+    else if (outerEnd < 0 || outerEnd > cluster.calledEvents[i]) operation.outer = outer;
+  });
+}
+
 /** The clients that have done anything by a moment, each with its latest call. */
 function clientsAt(moment) {
   const { operations, clients, cluster } = mainRun;
   const calls = new Map();
   const end = firstAtLeast(operations.length, (i) => operations[i].fromMicros, moment.micros + 1);
   for (let i = end - 1; i >= 0 && calls.size < clients.length; i--) {
-    const call = calls.has(operations[i].client) ? null : callAt(i, moment);
+    const call = calls.has(operations[i].client) ? null : callAt(operations[i].outer ?? i, moment);
     if (call) calls.set(call.client, call);
   }
   const happened = cluster.reaches.slice(0, lastPosition(cluster.reaches, moment) + 1);

@@ -210,10 +210,7 @@ function drawCheck(i, x, y, room) {
 // Draws a failure unless another label is in its place. Returns the right end of the last label.
 function drawFailedCheck(i, x, y, free) {
   if (!isInPlot(x)) return free;
-  const { problem } = data.cluster;
-  // The header already states the problem.
-  const isStated = problem && data.checks[i].text.includes(problem.headline);
-  const text = '✗ ' + (isStated ? problem.label : beginning(firstLine(data.checks[i].text), 200));
+  const text = '✗ ' + errorLabel(data.checks[i].text, 200);
   const width = Math.min(widthOf(text, BOLD) + 6, WIDEST_LABEL, view.width - GUTTER);
   const left = Math.max(GUTTER, Math.min(x, view.width - width));
   if (left < free) return free;

@@ -14,7 +14,7 @@ let playback = null;
 
 function togglePlaying() {
   if (playback) return stopPlaying();
-  if (stepPosition() === steps.length - 1) goToStep(0);
+  if (stepPosition() >= finalStep()) goToStep(0);
   playback = { lastMillis: performance.now(), restMillis: 0 };
   playback.frame = requestAnimationFrame(playFrame);
   showPlaying();
@@ -39,10 +39,11 @@ function playFrame(nowMillis) {
   playback.restMillis -= millis;
   if (playback.restMillis > 0) return;
   const next = Math.floor(stepPosition()) + 1;
-  if (next >= steps.length) return stopPlaying();
+  if (next > finalStep()) return stopPlaying();
   const micros = advanced(cursor.micros, millis);
   const { problem } = mainRun.cluster;
-  const reached = micros < steps[next].atMicros ? { micros, event: Infinity } : momentOfStep(steps[next]);
+  const reached =
+    micros < steps[next].atMicros ? { micros, event: Infinity } : momentOfStep(steps[next]);
   if (problem && !problemAt(cursor) && problemAt(reached)) return goToProblem();
   if (reached.event === Infinity) setCursor(micros);
   else {

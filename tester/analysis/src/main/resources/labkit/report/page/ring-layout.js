@@ -17,7 +17,9 @@ function layOutRing(groups, clients, width, height) {
   const places = new Map();
   const boxes = new Map();
   const isSharded = mainRun.groups.length > 0;
-  const store = isSharded ? groups.find(({ number, servers }) => number === 0 && servers.length === 1) : null;
+  const store = isSharded
+    ? groups.find(({ number, servers }) => number === 0 && servers.length === 1)
+    : null;
   const rings = groups.filter((group) => group !== store);
   const top = store ? 74 : 0;
   if (store) places.set(store.servers[0].name, { x: 36, y: 36, r: 31 });
@@ -89,7 +91,11 @@ function placeServers(servers, box, places) {
   const [xs, ys] = [angles.map(Math.sin), angles.map((angle) => -Math.cos(angle))];
   const extent = (values) => Math.max(0.01, Math.max(...values) - Math.min(...values));
   const side = Math.min(box.width, box.height * (count <= 3 ? 1.25 : 1.1));
-  const r = clamp(side / (side < 240 ? Math.max(5.3, 1.5 * count) : Math.max(6.6, 2.7 + count)), 12, MAX_RADIUS);
+  const r = clamp(
+    side / (side < 240 ? Math.max(5.3, 1.5 * count) : Math.max(6.6, 2.7 + count)),
+    12,
+    MAX_RADIUS,
+  );
   const margin = 2 * r + (r > 34 ? 22 : 10);
   const fitX = (box.width - margin) / extent(xs);
   const fitY = (box.height - margin) / extent(ys);

@@ -25,17 +25,49 @@ function drawRing(groups, clients) {
   const suspects = problemAt(cursor)?.servers ?? [];
   const placed = clients.filter(({ name }) => places.has(name));
   const servers = groups.flatMap((group) => group.servers);
+  // Heartbeats come first, so that they never cover another message.
+  const flights = flightsAt(cursor.micros)
+    .slice(0, MAX_FLIGHTS)
+    .sort((a, b) => isHeartbeat(b.index) - isHeartbeat(a.index) || a.index - b.index);
   ring.setAttribute('viewBox', `0 0 ${short(width)} ${short(height)}`);
   patch(
     ring,
-    shape('g', {}, [...boxes].map(([number, box]) => groupBox(number, box, shards))),
-    shape('g', {}, groups.map((group) => sideShapes(group, places))),
-    shape('g', {}, groups.map((group) => links(group, places))),
-    shape('g', {}, placed.map((client) => clientLinks(client, places))),
+    shape(
+      'g',
+      {},
+      [...boxes].map(([number, box]) => groupBox(number, box, shards)),
+    ),
+    shape(
+      'g',
+      {},
+      groups.map((group) => sideShapes(group, places)),
+    ),
+    shape(
+      'g',
+      {},
+      groups.map((group) => links(group, places)),
+    ),
+    shape(
+      'g',
+      {},
+      placed.map((client) => clientLinks(client, places)),
+    ),
     shape('g', {}, problemArrows(places)),
-    shape('g', {}, servers.map((it) => serverShape(it, places.get(it.name), suspects))),
-    shape('g', {}, placed.map((client) => clientShape(client, places.get(client.name)))),
-    shape('g', {}, flightsAt(cursor.micros).slice(0, MAX_FLIGHTS).map((it) => flightShape(it, places))),
+    shape(
+      'g',
+      {},
+      servers.map((it) => serverShape(it, places.get(it.name), suspects)),
+    ),
+    shape(
+      'g',
+      {},
+      placed.map((client) => clientShape(client, places.get(client.name))),
+    ),
+    shape(
+      'g',
+      {},
+      flights.map((flight) => flightShape(flight, places)),
+    ),
   );
   drawNetworkStatus(groups, shards);
 }
@@ -46,13 +78,18 @@ function drawNetworkStatus(groups, shards) {
     .map(({ sides }) => sides.map((side) => side.map((n) => 'S' + n).join(' ')).join(' | '));
   const conditions = mainRun.bands
     .filter(({ kind }) => kind !== 'PARTITION')
-    .filter(({ fromMicros, toMicros = Infinity }) => fromMicros <= cursor.micros && cursor.micros < toMicros)
+    .filter(
+      ({ fromMicros, toMicros = Infinity }) =>
+        fromMicros <= cursor.micros && cursor.micros < toMicros,
+    )
     .map(({ text }) => text);
   const unowned = shards.filter(({ serving, frozen }) => serving.length + frozen.length === 0);
   const texts = [
     ...partitions.map((sides) => 'partition ' + sides),
     ...conditions,
-    ...(unowned.length > 0 ? ['no group has shard ' + unowned.map((it) => it.number).join(', ')] : []),
+    ...(unowned.length > 0
+      ? ['no group has shard ' + unowned.map((it) => it.number).join(', ')]
+      : []),
   ];
   element('network').textContent = element('network').title = texts.join(' · ');
 }
@@ -71,14 +108,20 @@ function groupBox(number, box, shards) {
     const state = own.find((each) => each.number === shard);
     const isFrozen = state?.frozen.includes(number);
     const isWrong = state && (state.serving.length > 1 || problemAt(cursor)?.shard === shard);
-    const look = classes('shard', termColor(number), state && (isFrozen ? 'frozen' : 'served'), isWrong && 'wrong');
+    const look = classes(
+      'shard',
+      termColor(number),
+      state && (isFrozen ? 'frozen' : 'served'),
+      isWrong && 'wrong',
+    );
     const [x, y] = [left + (i % perRow) * (size + 2), top + Math.floor(i / perRow) * (size + 2)];
     return shape(
       'g',
       { class: look },
       state && shape('title', {}, `shard ${shard}: ${phaseText(state)}`),
       shape('rect', { x, y, width: size, height: size, rx: 4 }),
-      state && shape('text', { x: x + size / 2, y: y + size / 2, 'font-size': size * 0.56 }, `${shard}`),
+      state &&
+        shape('text', { x: x + size / 2, y: y + size / 2, 'font-size': size * 0.56 }, `${shard}`),
     );
   });
   return shape(
@@ -119,9 +162,13 @@ const links = (group, places) =>
       .map((b) => lineBetween(places.get(a.name), places.get(b.name), 'link')),
   );
 
-/** A client has links only while it is restricted to some of the servers. */
-const clientLinks = ({ name, reach = [] }, places) =>
-  reach.map((server) => lineBetween(places.get(name), places.get('S' + server), 'link client'));
+/** Among several servers, a client has links only while it is restricted to some of them. */
+function clientLinks({ name, reach }, places) {
+  const only = mainRun.servers.length === 1 ? [mainRun.servers[0].number] : [];
+  return (reach ?? only).map((server) =>
+    lineBetween(places.get(name), places.get('S' + server), 'link client'),
+  );
+}
 
 /** A point on the way between the edges of two parties, a little to the right of their link. */
 function along(from, to, progress, offset) {
@@ -148,7 +195,12 @@ function problemArrows(places) {
     if (!a || !b) return null;
     const [tail, head] = [along(a, b, 0, 5), along(a, b, 1, 5)];
     const transform = `${placedAt(head)} rotate(${short(head.degrees)})`;
-    return shape('g', { class: 'cause' }, lineBetween(tail, head, ''), shape('path', { d: 'M3 0L-10 -6V6Z', transform }));
+    return shape(
+      'g',
+      { class: 'cause' },
+      lineBetween(tail, head, ''),
+      shape('path', { d: 'M3 0L-10 -6V6Z', transform }),
+    );
   });
 }
 
@@ -160,7 +212,8 @@ function serverShape(server, place, suspects) {
   const isSuspect = suspects.includes(number);
   const isSelected = selectedServers.has(number);
   const isStore = !server.hasLog && mainRun.groups.length > 0 && role !== 'DOWN';
-  const text = (y, size, look, content) => shape('text', { y, 'font-size': size, class: look }, content);
+  const text = (y, size, look, content) =>
+    shape('text', { y, 'font-size': size, class: look }, content);
   const label = isStore ? 'config' : roleName(server);
   const hasTerm = term > 0;
   let texts = [text(0, r * 0.6, 'name', name)];
@@ -184,16 +237,29 @@ function serverShape(server, place, suspects) {
       shape('circle', { r: r > 30 ? 11 : 8 }),
       shape('text', { 'font-size': r > 30 ? 15 : 11 }, sign),
     );
-  const description = [serverTitle(server), isSuspect && 'involved in the failure', isSelected && 'selected'];
+  const description = [
+    serverTitle(server),
+    isSuspect && 'involved in the failure',
+    isSelected && 'selected',
+  ];
   return shape(
     'g',
     {
-      class: classes('server', role.toLowerCase(), termColor(term), isPaused && 'paused', r < 36 && 'small'),
+      class: classes(
+        'server',
+        role.toLowerCase(),
+        termColor(term),
+        isPaused && 'paused',
+        r < 36 && 'small',
+      ),
       transform: placedAt(place),
       'data-server': number,
       ...menuButton(description.filter(Boolean).join(', ')),
     },
-    shape('circle', { class: classes('halo', isSuspect && 'wrong', isSelected && 'selected'), r: r + (r < 36 ? 4 : 7) }),
+    shape('circle', {
+      class: classes('halo', isSuspect && 'wrong', isSelected && 'selected'),
+      r: r + (r < 36 ? 4 : 7),
+    }),
     shape('circle', { class: 'body', r }),
     texts,
     isSuspect && badge(1, 'wrong', '!'),
@@ -249,7 +315,10 @@ function flightShape({ index, from, to, progress, isReply, isLost }, places) {
     isGone
       ? shape('path', { d: 'M-7 -7L7 7M-7 7L7 -7' })
       : [
-          shape('path', { d: `M${r + 7} 0L${r - 1} -5V5Z`, transform: `rotate(${short(place.degrees)})` }),
+          shape('path', {
+            d: `M${r + 7} 0L${r - 1} -5V5Z`,
+            transform: `rotate(${short(place.degrees)})`,
+          }),
           shape('circle', { class: 'body', r }),
           r > 7 && shape('text', {}, sign),
         ],

@@ -69,7 +69,7 @@ function drawShard(lane) {
     drawPhase(lane, i, { x1, y1, x2, y2 });
     lastX = x2;
   }
-  if (hasSteps) drawSteps(lane, y2 + 7);
+  if (hasSteps) drawMoveSteps(lane, y2 + 7);
 }
 
 /** The colors of the ground and the text. It is an error if several groups serve a shard. */
@@ -98,7 +98,7 @@ function drawPhase(lane, i, { x1, y1, x2, y2 }) {
 }
 
 /** Writes the steps where there is room; each has a tick. */
-function drawSteps(lane, y) {
+function drawMoveSteps(lane, y) {
   const { steps } = lane;
   const [first, end] = placesInView(steps.length, (i) => steps[i].atMicros);
   for (let i = first; i < end; i++) {

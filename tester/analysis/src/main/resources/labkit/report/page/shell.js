@@ -54,6 +54,7 @@ function showPanels(calls) {
   element('toggle-storyboard').hidden = !hasStory;
   element('toggle-storyboard').setAttribute('aria-pressed', isShown);
   element('logs').hidden = !hasLogs();
+  element('unreadable').hidden = mainRun.cluster.areLogsReadable;
   element('clients').hidden = calls.length === 0;
 }
 
@@ -152,15 +153,20 @@ const CLUSTER_KEYS = {
 
 function onKey(event) {
   const { target, key } = event;
-  const isTyping = target.matches('input:not([type="checkbox"], [type="range"]), select, textarea, pre');
+  const isTyping = target.matches(
+    'input:not([type="checkbox"], [type="range"]), select, textarea, pre',
+  );
   const isShortcut = event.ctrlKey || event.metaKey || event.altKey;
   const isNative =
     (key === ' ' && target.matches('button, summary, [type="checkbox"]')) ||
     (key.startsWith('Arrow') && target.matches('.scrolls') && isScrollable(target));
-  if (!mainRun || isTyping || isShortcut || isNative || document.querySelector('dialog[open]')) return;
+  if (!mainRun || isTyping || isShortcut || isNative || document.querySelector('dialog[open]'))
+    return;
   const steppingKeys = currentView === 'cluster' || target.closest('#transport, #steps');
   const action =
-    SHARED_KEYS[key] ?? (steppingKeys ? CLUSTER_KEYS[key] : undefined) ?? (currentView === 'timeline' ? TIMELINE_KEYS[key] : undefined);
+    SHARED_KEYS[key] ??
+    (steppingKeys ? CLUSTER_KEYS[key] : undefined) ??
+    (currentView === 'timeline' ? TIMELINE_KEYS[key] : undefined);
   if (!action) return;
   event.preventDefault();
   if (selected) enter(selectedIn);

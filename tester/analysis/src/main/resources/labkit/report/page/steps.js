@@ -30,7 +30,15 @@ function indexSteps() {
     } else steps.push({ ...step, scene: scenes.at(-1) });
     if (scene) scenes.at(-1).last = steps.length - 1;
   }
+  // The answer is a step of its own, so that a lecturer can hold it back.
+  if (script?.answer && mainRun.verdict.result === 'PASSED') {
+    const scene = { caption: script.answer, last: steps.length - 1 };
+    steps.push({ ...steps.at(-1), line: Infinity, text: 'answer', scene, isAnswer: true });
+  }
 }
+
+/** The position of the step at which the run ends. */
+const finalStep = () => steps.findLastIndex(({ isAnswer }) => !isAnswer);
 
 const momentOfStep = ({ atMicros, event }) => ({ micros: atMicros, event });
 
@@ -41,11 +49,14 @@ function stepPosition(moment = cursor) {
   const [step, next] = [steps[i], steps[i + 1]];
   const isAtStep = moment.micros <= step.atMicros && [step.event, Infinity].includes(moment.event);
   if (isAtStep || !next) return i;
-  return i + clamp((moment.micros - step.atMicros) / (next.atMicros - step.atMicros || 1), 1e-3, 0.999);
+  return (
+    i + clamp((moment.micros - step.atMicros) / (next.atMicros - step.atMicros || 1), 1e-3, 0.999)
+  );
 }
 
 /** The script line that is running, or the last notable event of a test. */
-const currentStep = (moment = cursor) => (isScript() ? Math.ceil : Math.floor)(stepPosition(moment));
+const currentStep = (moment = cursor) =>
+  (isScript() ? Math.ceil : Math.floor)(stepPosition(moment));
 
 function goToStep(position) {
   const step = clamp(position, 0, steps.length - 1);
@@ -97,17 +108,17 @@ function drawTransport() {
 }
 
 function drawCaption() {
-  const { script } = mainRun.cluster;
-  const i = currentStep();
-  const isEnd = stepPosition() === steps.length - 1 && mainRun.verdict.result === 'PASSED';
-  const caption = steps[i].scene?.caption ?? '';
-  element('caption').hidden = !script;
+  const { scene, text, isAnswer } = steps[currentStep()];
+  element('caption').hidden = !isScript();
   patch(
     element('caption'),
-    isEnd && script?.answer
-      ? html('span', {}, html('b', {}, 'Answer: '), oneLine(script.answer))
-      : html('span', {}, oneLine(caption)),
-    html('code', {}, steps[i].text),
+    html(
+      'span',
+      {},
+      isAnswer && html('b', {}, 'Answer: '),
+      scene?.caption ? oneLine(scene.caption) : null,
+    ),
+    !isAnswer && html('code', {}, text),
   );
   element('caption').classList.toggle('long', element('caption').textContent.length > 190);
 }
@@ -148,7 +159,7 @@ function stepItem(step, i, current, failed) {
   };
   return html(
     'li',
-    { class: classes(startsScene && 'scene') },
+    { class: classes((startsScene || step.isAnswer) && 'scene') },
     startsScene &&
       step.scene.caption !== '' &&
       html('p', { title: step.scene.caption }, oneLine(step.scene.caption)),

@@ -2,13 +2,23 @@
 // use plain attributes rather than CSS, which slide programs ignore.
 
 const THUMBNAIL = { nameWidth: 34, cellWidth: 27, rowHeight: 17, fontSize: 11, columns: 6 };
-const SLIDE = { nameWidth: 50, cellWidth: 62, rowHeight: 40, fontSize: 15, columns: 7, isDetailed: true };
+const SLIDE = {
+  nameWidth: 50,
+  cellWidth: 62,
+  rowHeight: 40,
+  fontSize: 15,
+  columns: 7,
+  isDetailed: true,
+};
 
 let isStoryboardStale = true;
 
 /** The scenes worth showing. A first scene that only configures the cluster is not. */
 const storyScenes = () =>
-  scenes.filter(({ caption, last }, i) => i > 0 || caption !== '' || steps[last].atMicros > 500 || scenes.length === 1);
+  scenes.filter(
+    ({ caption, last }, i) =>
+      i > 0 || caption !== '' || steps[last].atMicros > 500 || scenes.length === 1,
+  );
 
 const sceneCaption = ({ caption, last }) => oneLine(caption || steps[last].text);
 
@@ -23,7 +33,11 @@ function drawStoryboard() {
         'button',
         { 'data-step': scene.last, title: sceneCaption(scene) },
         html('span', {}, sceneCaption(scene)),
-        shape('svg', { viewBox, preserveAspectRatio: 'xMinYMin meet', 'aria-hidden': 'true' }, parts),
+        shape(
+          'svg',
+          { viewBox, preserveAspectRatio: 'xMinYMin meet', 'aria-hidden': 'true' },
+          parts,
+        ),
       );
     });
     patch(list, frames);
@@ -62,7 +76,8 @@ function sceneRows(moment, size) {
 function logFrameCell(server, cell) {
   const { kind, span, first, last, terms, isCommitted } = cell;
   if (kind === 'none') return { span, text: '' };
-  if (kind === 'snapshot') return { span, color: 'term-0', isFilled: true, text: '≤' + last, detail: 'snapshot' };
+  if (kind === 'snapshot')
+    return { span, color: 'term-0', isFilled: true, text: '≤' + last, detail: 'snapshot' };
   const detail = first === last ? commandAt(server, first, terms[0]) : `×${last - first + 1}`;
   return { span, color: cellColor(cell), isFilled: isCommitted, text: termsText(terms), detail };
 }
@@ -70,14 +85,27 @@ function logFrameCell(server, cell) {
 function shardRow({ number, servers }, shards) {
   const cells = shards.map(({ number: shard, serving, frozen }) =>
     [...serving, ...frozen].includes(number)
-      ? { span: 0.6, color: termColor(number), isFilled: serving.includes(number), text: `${shard}` }
+      ? {
+          span: 0.6,
+          color: termColor(number),
+          isFilled: serving.includes(number),
+          text: `${shard}`,
+        }
       : { span: 0.6, text: '' },
   );
-  return { name: 'G' + number, role: servers.every(({ role }) => role === 'DOWN') ? 'DOWN' : '', cells };
+  return {
+    name: 'G' + number,
+    role: servers.every(({ role }) => role === 'DOWN') ? 'DOWN' : '',
+    cells,
+  };
 }
 
 const svgText = (x, y, size, color, content, more = {}) =>
-  shape('text', { x, y: y + size * 0.35, 'font-size': size, fill: colors[color], ...more }, content);
+  shape(
+    'text',
+    { x, y: y + size * 0.35, 'font-size': size, fill: colors[color], ...more },
+    content,
+  );
 
 /** Draws the end of a scene. A leader has a star, and a crashed server has a cross. */
 function scenePicture(scene, size) {
@@ -94,7 +122,9 @@ function scenePicture(scene, size) {
     });
     width = Math.max(width, x + (text?.length ?? 0) * fontSize * 0.58);
     return [
-      svgText(0, y, fontSize, role === 'DOWN' ? 'faint' : 'ink', name + sign, { 'font-weight': 600 }),
+      svgText(0, y, fontSize, role === 'DOWN' ? 'faint' : 'ink', name + sign, {
+        'font-weight': 600,
+      }),
       text !== undefined && svgText(nameWidth, y, fontSize, 'ink', text),
       ...drawn.flat(),
     ];
@@ -124,8 +154,12 @@ function frameCell({ span, color, isFilled, text, detail }, x, y, size) {
         'stroke-dasharray': !isFilled && '3 2',
       }),
     text !== '' &&
-      svgText(x + width / 2, hasDetail ? y - 7 : y, textSize, ink, text, { ...centered, 'font-weight': 700 }),
-    hasDetail && svgText(x + width / 2, y + 9, 10, ink, beginning(detail, Math.floor(width / 6.5)), centered),
+      svgText(x + width / 2, hasDetail ? y - 6 : y, textSize, ink, text, {
+        ...centered,
+        'font-weight': 700,
+      }),
+    hasDetail &&
+      svgText(x + width / 2, y + 9, 10, ink, beginning(detail, Math.floor(width / 6.5)), centered),
   ];
 }
 
@@ -142,29 +176,51 @@ function storyboardSvg() {
   const width = Math.min(perRow, pictures.length) * panelWidth + margin;
   const parts = [];
   const paragraph = (text, x, top, room, size, more) => {
-    const lines = wrapped(oneLine(text), Math.floor(room / (size * 0.6)));
-    lines.forEach((line, i) => parts.push(svgText(x, top + (i + 0.5) * lineHeight, size, 'ink', line, more)));
+    const lines = wrapped(oneLine(text), Math.floor(room / (size * 0.57)));
+    lines.forEach((line, i) =>
+      parts.push(svgText(x, top + (i + 0.5) * lineHeight, size, 'ink', line, more)),
+    );
     return lines.length * lineHeight;
   };
   const { question, answer } = mainRun.cluster.script;
-  let y = margin + paragraph(question || mainRun.run.test, margin, margin, width - 2 * margin, 16, { 'font-weight': 600 });
+  let y =
+    margin +
+    paragraph(question || mainRun.run.test, margin, margin, width - 2 * margin, 16, {
+      'font-weight': 600,
+    });
   for (let first = 0; first < pictures.length; first += perRow) {
     const row = pictures.slice(first, first + perRow);
     const left = (i) => margin + i * panelWidth;
     y += margin;
-    y += Math.max(...row.map(({ scene }, i) => paragraph(sceneCaption(scene), left(i), y, panelWidth - margin, 13)));
-    row.forEach((picture, i) => parts.push(shape('g', { transform: placedAt({ x: left(i), y }) }, picture.parts)));
+    y += Math.max(
+      ...row.map(({ scene }, i) =>
+        paragraph(sceneCaption(scene), left(i), y, panelWidth - margin, 13),
+      ),
+    );
+    row.forEach((picture, i) =>
+      parts.push(shape('g', { transform: placedAt({ x: left(i), y }) }, picture.parts)),
+    );
     y += Math.max(...row.map(({ height }) => height));
   }
-  const legend = mainRun.shards.length > 0
-    ? 'Number: shard. Filled: served. Dashed: frozen. ✕ group is down.'
-    : 'Number: term. Filled: known to be committed. ★ leader. ✕ crashed.';
-  if (hasLogs()) y += margin + paragraph(legend, margin, y + margin, width - 2 * margin, 12, { fill: colors.faint });
-  if (mainRun.verdict.result === 'PASSED') y += 8 + paragraph(answer, margin, y + 8, width - 2 * margin, 14);
+  const legend =
+    mainRun.shards.length > 0
+      ? 'Number: shard. Filled: served. Dashed: frozen. ✕ group is down.'
+      : 'Number: term. Filled: known to be committed. ★ leader. ✕ crashed.';
+  if (hasLogs())
+    y +=
+      margin +
+      paragraph(legend, margin, y + margin, width - 2 * margin, 12, { fill: colors.faint });
+  if (mainRun.verdict.result === 'PASSED')
+    y += 8 + paragraph(answer, margin, y + 8, width - 2 * margin, 14);
   const height = y + margin;
   const picture = shape(
     'svg',
-    { width, height, viewBox: `0 0 ${short(width)} ${short(height)}`, 'font-family': 'system-ui, Helvetica, Arial, sans-serif' },
+    {
+      width,
+      height,
+      viewBox: `0 0 ${short(width)} ${short(height)}`,
+      'font-family': 'system-ui, Helvetica, Arial, sans-serif',
+    },
     shape('title', {}, oneLine(question || mainRun.run.test)),
     shape('rect', { width, height, fill: colors.paper }),
     parts,

@@ -123,4 +123,3 @@ function fitCanvas() {
   picture = undefined;
   resize(width, height);
 }
-

@@ -42,7 +42,10 @@ function act(action) {
   const start = scriptAtCursor();
   if (!start) return;
   const text = withAction(start.text, action);
-  changeScript(STARTS_REQUEST.test(action) ? withAction(text, SETTLE) : text, start.isFork || undefined);
+  changeScript(
+    STARTS_REQUEST.test(action) ? withAction(text, SETTLE) : text,
+    start.isFork || undefined,
+  );
   return run();
 }
 
@@ -65,11 +68,14 @@ function serverActions({ number, name, role, isPaused }) {
     run: () => page.toggleServer(number),
   };
   if (role === 'DOWN') return [action('Restart', 'restart ' + name), select];
-  if (isPaused) return [action('Resume', 'resume ' + name), action('Crash', 'crash ' + name), select];
+  if (isPaused)
+    return [action('Resume', 'resume ' + name), action('Crash', 'crash ' + name), select];
   const isLeader = role === 'LEADER';
+  const canSubmit = isLeader || 'expect SERVER has refused COMMAND' in lesson.forms; // Lab 4A
   const isolation = partitionLine([number]);
   return [
-    has('submit') && action('Submit', `submit ${name} ${nextValue(element('script').value)}`, !isLeader),
+    has('submit') &&
+      action('Submit', `submit ${name} ${nextValue(element('script').value)}`, !canSubmit),
     action('Elect', 'elect ' + name, isLeader),
     action('Time out', 'campaign ' + name, isLeader),
     action('Crash', 'crash ' + name),
@@ -93,7 +99,9 @@ function partitionLine(numbers) {
 function isolateSelected() {
   const line = shown.data && partitionLine([...page.selectedServers]);
   if (!line) {
-    showError('First select the servers to isolate (Shift+click): some, but not all, of one group.');
+    showError(
+      'First select the servers to isolate (Shift+click): some, but not all, of one group.',
+    );
     return;
   }
   page.selectedServers.clear();
@@ -109,7 +117,8 @@ function clientActions({ number, name }) {
   return [
     has('put') && action('Put', putLine(name)),
     has('get') && action('Get', `get ${name} ${element('request-key').value}`),
-    has('connect') && action('Reach selected', `connect ${name} to ${chosen.join(' ')}`, chosen.length === 0),
+    has('connect') &&
+      action('Reach selected', `connect ${name} to ${chosen.join(' ')}`, chosen.length === 0),
     has('connect') && action('Reach all', `connect ${name} to ${all.join(' ')}`),
     has('disconnect') && action('Disconnect', 'disconnect ' + name),
   ].filter(Boolean);
@@ -138,7 +147,9 @@ function messageActions(index, isReply) {
   const isShadowed =
     during !== undefined &&
     !WAIT.test(during.text) &&
-    sentMicros.some((micros, i) => i < index && micros >= during.startMicros && wordsOf(i) === words);
+    sentMicros.some(
+      (micros, i) => i < index && micros >= during.startMicros && wordsOf(i) === words,
+    );
   const item = (label, line) => ({
     label,
     title: isShadowed
@@ -147,7 +158,10 @@ function messageActions(index, isReply) {
     isDisabled: isShadowed,
     run: () => disturb(line, sentMicros[index]),
   });
-  const request = [item('Drop', 'lose ' + words), item('Delay', `delay ${words} by ${DELAY_SECONDS}`)];
+  const request = [
+    item('Drop', 'lose ' + words),
+    item('Delay', `delay ${words} by ${DELAY_SECONDS}`),
+  ];
   const reply = [
     item('Drop reply', 'lose reply to ' + words),
     item('Delay reply', `delay reply to ${words} by ${DELAY_SECONDS}`),
@@ -180,7 +194,13 @@ function showActions() {
 
 /** Offers what the lab's scripts can say. */
 function fillActions() {
-  const verbs = { partitions: 'partition', 'how-many': 'servers', requests: 'put', locks: 'acquire', groups: 'join' };
+  const verbs = {
+    partitions: 'partition',
+    'how-many': 'servers',
+    requests: 'put',
+    locks: 'acquire',
+    groups: 'join',
+  };
   for (const [id, verb] of Object.entries(verbs)) element(id).hidden = !has(verb);
 }
 
@@ -194,7 +214,12 @@ function fillCounts(text) {
 }
 
 function startActions() {
-  page.extend({ server: serverActions, message: messageActions, client: clientActions, changed: showActions });
+  page.extend({
+    server: serverActions,
+    message: messageActions,
+    client: clientActions,
+    changed: showActions,
+  });
   for (let count = 1; count <= 9; count++) element('count').append(new Option(count, count));
   for (const button of document.querySelectorAll('[data-wait]')) {
     button.onclick = () => act('wait ' + button.dataset.wait);

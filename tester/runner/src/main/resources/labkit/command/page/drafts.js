@@ -31,7 +31,10 @@ function keepDraft(text, name) {
   }
   try {
     const pending = [...unsent].map((id) => drafts.get(id));
-    sessionStorage.setItem(SESSION, JSON.stringify({ text, name, pending, revisions: [...revisions] }));
+    sessionStorage.setItem(
+      SESSION,
+      JSON.stringify({ text, name, pending, revisions: [...revisions] }),
+    );
   } catch {
     // The storage is full or disabled, which leaves the server's copy.
   }
@@ -65,7 +68,9 @@ function addStoredDrafts(stored) {
 /** The drafts worth offering, newest first: not empty, not saved, and each text only once. */
 function unsavedDrafts(savedTexts) {
   const seen = new Set(savedTexts);
-  return [...drafts].reverse().filter(([, text]) => text.trim() !== '' && !seen.has(text) && seen.add(text));
+  return [...drafts]
+    .reverse()
+    .filter(([, text]) => text.trim() !== '' && !seen.has(text) && seen.add(text));
 }
 
 /** What this tab had before a reload, as {text, name}; null if it is a new tab. */

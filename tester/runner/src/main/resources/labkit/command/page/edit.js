@@ -29,7 +29,8 @@ const secondsText = (seconds) => String(Number(seconds.toFixed(6)));
 const withAction = (text, action) => joined([...linesOf(text), action]);
 
 /** The script line that was running at some time of its run; see ClusterData.Step. */
-const stepAt = (steps, micros) => steps.findLast(({ line, startMicros }) => line > 0 && startMicros <= micros);
+const stepAt = (steps, micros) =>
+  steps.findLast(({ line, startMicros }) => line > 0 && startMicros <= micros);
 
 /**
  * The part of a script that had run by a moment. A line that was only waiting then is shortened, and
@@ -45,7 +46,10 @@ function scriptUntil(text, steps, { micros, event }, failedLine = Infinity) {
   const isAtTop = ({ line }) => line < firstAction;
   const next = ran.find((step) => !isDone(step) && !isAtTop(step));
   if (!next) return text;
-  const before = lines.slice(0, ran.findLast(({ line }) => line < next.line)?.line ?? next.line - 1);
+  const before = lines.slice(
+    0,
+    ran.findLast(({ line }) => line < next.line)?.line ?? next.line - 1,
+  );
   const elapsed = Math.min(micros, next.atMicros) - next.startMicros;
   const isWaiting = WAITING.test(next.text);
   if (elapsed <= 0 || (next.line === failedLine && !isWaiting)) return joined(before);
@@ -61,7 +65,9 @@ function withServers(text, count) {
   const line = 'servers ' + count;
   if (place >= 0) lines[place] = lines[place].replace(/servers\s+\S+/, line);
   else {
-    const first = lines.findIndex((each) => actionOf(each) !== '' && !/^format\s/.test(actionOf(each)));
+    const first = lines.findIndex(
+      (each) => actionOf(each) !== '' && !/^format\s/.test(actionOf(each)),
+    );
     lines.splice(first < 0 ? lines.length : first, 0, line);
   }
   return joined(lines);
@@ -82,7 +88,13 @@ function withActionAt(text, action, micros, steps) {
   const before = (micros - during.startMicros - EARLIER_MICROS) / 1e6;
   const after = wait ? Number(wait[1]) - before : 0;
   if (wait && before > 0 && after > 0) {
-    lines.splice(place, 1, 'wait ' + secondsText(before) + commentOf(lines[place]), action, 'wait ' + secondsText(after));
+    lines.splice(
+      place,
+      1,
+      'wait ' + secondsText(before) + commentOf(lines[place]),
+      action,
+      'wait ' + secondsText(after),
+    );
   } else lines.splice(place, 0, action);
   return joined(lines);
 }

@@ -5,7 +5,9 @@
 const DRAFT = 'draft/';
 
 async function save() {
-  const name = element('name').value.trim().replace(/\.play$/, '');
+  const name = element('name')
+    .value.trim()
+    .replace(/\.play$/, '');
   const request = {
     method: 'POST',
     headers: { 'If-Match': revisions.get(name) ?? '""' },
@@ -54,7 +56,10 @@ function fillMenu() {
   const options = entries.map(({ value, label, text }) =>
     Object.assign(new Option(label, value), { title: questionOf(text) }),
   );
-  const unreadable = lesson.problems.map((problem) => Object.assign(new Option(problem), { disabled: true }));
+  const unreadable = lesson.problems.map((problem) =>
+    Object.assign(new Option(problem), { disabled: true }),
+  );
   element('scripts').replaceChildren(...options, ...unreadable);
-  element('scripts').value = entries.find(({ text }) => text === element('script').value)?.value ?? '';
+  element('scripts').value =
+    entries.find(({ text }) => text === element('script').value)?.value ?? '';
 }

@@ -34,7 +34,7 @@ function setScript(text, keepsOld = hasTyped) {
   const old = element('script').value;
   if (keepsOld && !text.startsWith(old.trimEnd())) {
     keepEditor();
-    editing = newDraft(text.replace(/\r\n?/g, '\n'));
+    editing = newDraft('');
     hasTyped = /(^|\s)#/.test(text);
   }
   element('script').value = text;

@@ -47,12 +47,12 @@ async function run(staysPut = false) {
 }
 
 function showRun(data, staysPut) {
-  const step = staysPut && isInPast() ? Math.round(page.cursor.position) : Infinity;
+  const step = staysPut && isInPast() ? Math.round(page.cursor.position) : null;
   const [before, now] = [shown.data, data].map((each) => JSON.stringify(each?.cluster.problem));
   data.run.replay = ''; // the script may not have been saved
   page.selectedServers.clear();
   page.load(data);
-  if (now === undefined || now === before) page.goToStep(step);
+  if (now === undefined || now === before) page.goToStep(step ?? page.finalStep());
 }
 
 function setRunning(isOn) {
@@ -132,10 +132,13 @@ function showLine() {
 function onKey(event) {
   const key = event.key.toLowerCase();
   const isCommand = event.ctrlKey || event.metaKey;
-  const isTyping = event.target.matches('textarea, select, input:not([type="range"], [type="checkbox"])');
+  const isTyping = event.target.matches(
+    'textarea, select, input:not([type="range"], [type="checkbox"])',
+  );
   let command;
   if (isCommand && key === 'enter') command = run;
-  else if (key === 'escape' && event.target === element('script')) command = () => element('run-now').focus();
+  else if (key === 'escape' && event.target === element('script'))
+    command = () => element('run-now').focus();
   else if (isTyping || event.altKey || document.querySelector('dialog[open]')) return;
   else if (isCommand && key === 'z') command = event.shiftKey ? redo : undo;
   else if (isCommand && key === 'y') command = redo;
