@@ -153,16 +153,17 @@ const CLUSTER_KEYS = {
 
 function onKey(event) {
   const { target, key } = event;
-  const isTyping = target.matches(
-    'input:not([type="checkbox"], [type="range"]), select, textarea, pre',
-  );
+  // A menu keeps the focus after a choice, and stepping must not make another choice in it.
+  const isTyping =
+    target.matches('input:not([type="checkbox"], [type="range"]), textarea, pre') ||
+    (target.matches('select') && !/^(ArrowLeft|ArrowRight|Page\w+|Home|End)$/.test(key));
   const isShortcut = event.ctrlKey || event.metaKey || event.altKey;
   const isNative =
     (key === ' ' && target.matches('button, summary, [type="checkbox"]')) ||
     (key.startsWith('Arrow') && target.matches('.scrolls') && isScrollable(target));
   if (!mainRun || isTyping || isShortcut || isNative || document.querySelector('dialog[open]'))
     return;
-  const steppingKeys = currentView === 'cluster' || target.closest('#transport, #steps');
+  const steppingKeys = currentView === 'cluster' || target.closest('#transport, #steps, select');
   const action =
     SHARED_KEYS[key] ??
     (steppingKeys ? CLUSTER_KEYS[key] : undefined) ??

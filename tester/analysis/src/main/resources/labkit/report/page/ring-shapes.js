@@ -1,0 +1,127 @@
+// The shapes of servers, clients and messages in the cluster diagram.
+
+const MESSAGE_LETTERS = {
+  REQUEST_VOTE: 'V',
+  PRE_VOTE: 'P',
+  APPEND_ENTRIES: 'A',
+  INSTALL_SNAPSHOT: 'S',
+};
+
+function serverShape(server, place, suspects) {
+  const { number, name, role, term, isPaused } = server;
+  const { r } = place;
+  const isSuspect = suspects.includes(number);
+  const isSelected = selectedServers.has(number);
+  const isStore = !server.hasLog && mainRun.groups.length > 0 && role !== 'DOWN';
+  const text = (y, size, look, content) =>
+    shape('text', { y, 'font-size': size, class: look }, content);
+  const label = isStore ? 'config' : roleName(server);
+  const hasTerm = term > 0;
+  let texts = [text(0, r * 0.6, 'name', name)];
+  if (r >= 36) {
+    texts = [
+      text(hasTerm ? -r * 0.36 : -r * 0.18, r * 0.46, 'name', name),
+      text(hasTerm ? r * 0.08 : r * 0.28, r * 0.3, 'role', label),
+      hasTerm && text(r * 0.44, r * 0.28, '', 'term ' + term),
+    ];
+  } else if (r >= 21) {
+    const brief = label.length > 6 || hasTerm ? (isPaused ? 'paused' : ROLES[role].letter) : label;
+    texts = [
+      text(-r * 0.24, r * 0.5, 'name', name),
+      text(r * 0.34, r * 0.42, 'role', brief + (hasTerm && !isPaused ? ' t' + term : '')),
+    ];
+  }
+  const badge = (x, look, sign) =>
+    shape(
+      'g',
+      { class: 'badge-' + look, transform: placedAt({ x: x * r * 0.76, y: -r * 0.76 }) },
+      shape('circle', { r: r > 30 ? 11 : 8 }),
+      shape('text', { 'font-size': r > 30 ? 15 : 11 }, sign),
+    );
+  const description = [
+    serverTitle(server),
+    isSuspect && 'involved in the failure',
+    isSelected && 'selected',
+  ];
+  return shape(
+    'g',
+    {
+      class: classes(
+        'server',
+        role.toLowerCase(),
+        termColor(term),
+        isPaused && 'paused',
+        r < 36 && 'small',
+      ),
+      transform: placedAt(place),
+      'data-server': number,
+      ...menuButton(description.filter(Boolean).join(', ')),
+    },
+    shape('circle', {
+      class: classes('halo', isSuspect && 'wrong', isSelected && 'selected'),
+      r: r + (r < 36 ? 4 : 7),
+    }),
+    shape('circle', { class: 'body', r }),
+    texts,
+    isSuspect && badge(1, 'wrong', '!'),
+    isSelected && badge(-1, 'selected', '✓'),
+  );
+}
+
+const menuButton = (label) => ({
+  role: 'button',
+  tabindex: 0,
+  'aria-haspopup': 'dialog',
+  'aria-label': label,
+});
+
+function clientShape({ number, name, call }, place) {
+  const [width, height] = [CLIENT_WIDTH, CLIENT_HEIGHT];
+  return shape(
+    'g',
+    {
+      class: classes('client', call?.isPending && 'waiting'),
+      transform: placedAt(place),
+      'data-client': number,
+      ...menuButton(call ? `${name}: ${callText(call)}` : name),
+    },
+    shape('rect', { x: -width / 2, y: -height / 2, width, height, rx: 7 }),
+    shape('text', {}, name + (call?.isPending ? '…' : '')),
+  );
+}
+
+function flightShape({ index, from, to, progress, isReply, isLost }, places) {
+  const [a, b] = [places.get(placeName(from)), places.get(placeName(to))];
+  if (!a || !b) return null;
+  const { kinds, kind, agreed } = mainRun.messages;
+  const { name, what } = kinds[kind[index]];
+  // A lost message gets halfway, and then turns into a cross.
+  const isGone = isLost && progress > 0.5;
+  const place = along(a, b, isGone ? 0.5 : progress, 6);
+  const r = isHeartbeat(index) || Math.min(a.r, b.r) < 22 ? 7 : 11;
+  const letter = MESSAGE_LETTERS[what] ?? (what === 'CLIENT' ? name.charAt(0).toUpperCase() : '?');
+  const sign = isReply ? (['✗', '✓'][agreed[index]] ?? '') : letter;
+  const label = `${isLost ? 'lost ' : ''}${isReply ? 'reply to ' : ''}${messageTitle(index)}`;
+  return shape(
+    'g',
+    {
+      class: classes('flight', what.toLowerCase(), isReply && 'reply', isGone && 'lost'),
+      transform: placedAt(place),
+      'data-message': index,
+      'data-reply': isReply && 'true',
+      ...menuButton(label),
+    },
+    shape('title', {}, label),
+    shape('circle', { class: 'halo', r: 15 }),
+    isGone
+      ? shape('path', { d: 'M-7 -7L7 7M-7 7L7 -7' })
+      : [
+          shape('path', {
+            d: `M${r + 7} 0L${r - 1} -5V5Z`,
+            transform: `rotate(${short(place.degrees)})`,
+          }),
+          shape('circle', { class: 'body', r }),
+          r > 7 && shape('text', {}, sign),
+        ],
+  );
+}
