@@ -72,7 +72,8 @@ final class ClusterHistory {
           partitions.add(
               new ClusterData.Partition(event, entry.micros(), parted.group(), parted.sides()));
       case Event.Reaches(int client, List<Integer> reached, boolean areAll) ->
-          reaches.add(new ClusterData.Reach(event, entry.micros(), client, areAll ? null : reached));
+          reaches.add(
+              new ClusterData.Reach(event, entry.micros(), client, areAll ? null : reached));
       case Event.GroupAdded(int group, int _) -> {
         commandsByGroup.remove(group);
         partitions.add(new ClusterData.Partition(event, entry.micros(), group, List.of()));
@@ -92,10 +93,12 @@ final class ClusterHistory {
   }
 
   private LogCommands commandsOf(int server) {
-    return commandsByGroup.computeIfAbsent(ServerId.groupOf(server), group -> {
-      incarnations.add(new Incarnation(group, event, new LogCommands()));
-      return incarnations.getLast().commands;
-    });
+    return commandsByGroup.computeIfAbsent(
+        ServerId.groupOf(server),
+        group -> {
+          incarnations.add(new Incarnation(group, event, new LogCommands()));
+          return incarnations.getLast().commands;
+        });
   }
 
   private void recordState(int server, long atMicros) {

@@ -131,7 +131,12 @@ final class ClusterProblem {
   }
 
   private static List<Integer> numbers(Pattern pattern, String text) {
-    return pattern.matcher(text).results().map(it -> Integer.valueOf(it.group(1))).distinct().toList();
+    return pattern
+        .matcher(text)
+        .results()
+        .map(it -> Integer.valueOf(it.group(1)))
+        .distinct()
+        .toList();
   }
 
   private int lastEvent() {

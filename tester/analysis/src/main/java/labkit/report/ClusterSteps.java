@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
 /** Finds the places where stepping stops: each line of a script, or a test's notable events. */
 final class ClusterSteps {
 
+  private static final String FAILURE = "The test fails";
   private static final long INSTANT_MICROS = 500;
 
   private final Timeline timeline;
@@ -42,19 +43,21 @@ final class ClusterSteps {
     if (entry.event() instanceof Event.ScriptLine(int line, String text)) {
       lineStarts.add(new Step(event, entry.micros(), entry.micros(), line, OneLine.of(text)));
     }
-    describe(entry).ifPresent(text -> {
-      // A test changes a partition one link at a time, and only the result is worth a step.
-      boolean isPartition = entry.event() instanceof Event.Parted;
-      if (!notable.isEmpty()) {
-        Step last = notable.getLast();
-        boolean isSuperseded = last.text().equals(text) || (isPartition && last.event() == lastPartition);
-        if (isSuperseded && entry.micros() - last.atMicros() < INSTANT_MICROS) {
-          notable.removeLast();
-        }
-      }
-      lastPartition = isPartition ? event : lastPartition;
-      add(event, entry.micros(), text);
-    });
+    describe(entry)
+        .ifPresent(text -> {
+          // A test changes a partition one link at a time, and only the result is worth a step.
+          boolean isPartition = entry.event() instanceof Event.Parted;
+          if (!notable.isEmpty()) {
+            Step last = notable.getLast();
+            boolean isSuperseded =
+                last.text().equals(text) || (isPartition && last.event() == lastPartition);
+            if (isSuperseded && entry.micros() - last.atMicros() < INSTANT_MICROS) {
+              notable.removeLast();
+            }
+          }
+          lastPartition = isPartition ? event : lastPartition;
+          add(event, entry.micros(), text);
+        });
   }
 
   private Optional<String> describe(RecordedEvent entry) {
@@ -71,7 +74,7 @@ final class ClusterSteps {
               Event.GroupAdded _,
               Event.GroupRemoved _ ->
               formatter.of(entry.event());
-          case Event.Failed _, Event.Judged _ -> "The test fails";
+          case Event.Failed _, Event.Judged _ -> FAILURE;
           default -> null;
         });
   }
@@ -120,8 +123,11 @@ final class ClusterSteps {
   private List<Step> events(Optional<ClusterData.Problem> problem) {
     List<Step> events = new ArrayList<>(notable);
     events.add(new Step(-1, 0, 0, 0, "The run starts"));
-    problem.ifPresent(
-        it -> events.add(new Step(it.event(), it.atMicros(), it.atMicros(), 0, it.label())));
+    problem.ifPresent(it -> {
+      // A failure at the same instant would be listed before its own cause.
+      events.removeIf(step -> step.text().equals(FAILURE) && step.event() <= it.event());
+      events.add(new Step(it.event(), it.atMicros(), it.atMicros(), 0, it.label()));
+    });
     events.sort(Comparator.comparingInt(Step::event));
     int last = timeline.entries().size() - 1;
     if (events.getLast().event() < last) {

@@ -114,10 +114,7 @@ public record PageData(
    * @param applied when its applied index changed
    */
   public record Server(
-      int number,
-      List<Phase> roles,
-      List<Progress> commit,
-      List<Progress> applied) {}
+      int number, List<Phase> roles, List<Progress> commit, List<Progress> applied) {}
 
   /** The role of a server from some time on; term 0 if unknown. */
   public record Phase(long atMicros, ServerRole role, int term, boolean isCutOff) {}

@@ -58,8 +58,7 @@ final class PageServers {
     for (int server : servers.all()) {
       lanes.put(
           server,
-          new PageData.Server(
-              server, new ArrayList<>(), new ArrayList<>(), new ArrayList<>()));
+          new PageData.Server(server, new ArrayList<>(), new ArrayList<>(), new ArrayList<>()));
     }
     timeline.entries().forEach(this::take);
   }

@@ -132,7 +132,10 @@ final class PageThinning {
     List<T> kept = new ArrayList<>();
     for (int i = 0; i < steps.size(); i++) {
       boolean isNear = focus.distanceMicros(microsOf.applyAsLong(steps.get(i))) == 0;
-      if (i % stride == 0 || i == steps.size() - 1 || isNear || isMajorChange.test(steps.get(i - 1), steps.get(i))) {
+      if (i % stride == 0
+          || i == steps.size() - 1
+          || isNear
+          || isMajorChange.test(steps.get(i - 1), steps.get(i))) {
         kept.add(steps.get(i));
       }
     }

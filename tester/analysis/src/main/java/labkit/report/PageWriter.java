@@ -73,7 +73,8 @@ final class PageWriter {
     String script = script();
     String policy =
         "default-src 'none'; base-uri 'none'; form-action 'none'; script-src '%s' %s; style-src '%s' %s; connect-src %s"
-            .formatted(hash(script), server, hash(style), server, server.isEmpty() ? "'none'" : server);
+            .formatted(
+                hash(script), server, hash(style), server, server.isEmpty() ? "'none'" : server);
     Map<String, String> parts =
         Map.of(
             "policy", policy,
@@ -90,7 +91,12 @@ final class PageWriter {
   private static String script() throws IOException {
     StringBuilder script = new StringBuilder("(() => {\n'use strict';\n\n");
     for (String name : resource(SCRIPTS).lines().toList()) {
-      script.append("// ---------- ").append(name).append('\n').append(resource("page/" + name)).append('\n');
+      script
+          .append("// ---------- ")
+          .append(name)
+          .append('\n')
+          .append(resource("page/" + name))
+          .append('\n');
     }
     return script.append("})();\n").toString();
   }

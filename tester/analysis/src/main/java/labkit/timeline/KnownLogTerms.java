@@ -114,7 +114,8 @@ final class KnownLogTerms {
   /** Terms never decrease along a log, so a gap between equal terms has that term, too. */
   private int inferredTerm(int index) {
     int start = runs.floorKey(index);
-    boolean isEnclosedGap = of(index) == NOT_KNOWN && start > 0 && of(start - 1) == termAfter(index);
+    boolean isEnclosedGap =
+        of(index) == NOT_KNOWN && start > 0 && of(start - 1) == termAfter(index);
     return isEnclosedGap ? termAfter(index) : of(index);
   }
 

@@ -81,7 +81,8 @@ public final class LogCommands {
 
   public List<Entry> entries() {
     return labels.entrySet().stream()
-        .map(it -> new Entry(it.getKey().index, it.getKey().term, String.join(" / ", it.getValue())))
+        .map(
+            it -> new Entry(it.getKey().index, it.getKey().term, String.join(" / ", it.getValue())))
         .toList();
   }
 
@@ -124,11 +125,14 @@ public final class LogCommands {
 
   private static String entryLabel(JsonElement entry) {
     JsonObject rest = new JsonObject();
-    entry.getAsJsonObject().asMap().forEach((name, value) -> {
-      if (!List.of("term", "index").contains(MessageFields.plain(name))) {
-        rest.add(name, value);
-      }
-    });
+    entry
+        .getAsJsonObject()
+        .asMap()
+        .forEach((name, value) -> {
+          if (!List.of("term", "index").contains(MessageFields.plain(name))) {
+            rest.add(name, value);
+          }
+        });
     return rest.isEmpty() ? "no-op" : label(rest, "", 0);
   }
 
@@ -145,10 +149,14 @@ public final class LogCommands {
       return command.isJsonPrimitive() ? command.getAsString() : command.toString();
     }
     Map<String, JsonElement> fields = new HashMap<>();
-    command.getAsJsonObject().asMap().forEach((name, it) -> fields.put(MessageFields.plain(name), it));
+    command
+        .getAsJsonObject()
+        .asMap()
+        .forEach((name, it) -> fields.put(MessageFields.plain(name), it));
     Optional<String> subject = text(fields, "key").or(() -> text(fields, "shard"));
     if (subject.isPresent()) {
-      return (type + " " + subject.get() + text(fields, "value").map("="::concat).orElse("")).strip();
+      return (type + " " + subject.get() + text(fields, "value").map("="::concat).orElse(""))
+          .strip();
     }
     for (String name : PAYLOAD_FIELDS) {
       JsonElement payload = fields.get(name);

@@ -110,9 +110,7 @@ final class ServerStateBuilder {
         accepted != null && log.has(accepted.index(), accepted.term())
             ? Math.max(last, accepted.index())
             : last;
-    return snapshot.mostCovered() < 0
-        ? List.of()
-        : log.runs(first, end);
+    return snapshot.mostCovered() < 0 ? List.of() : log.runs(first, end);
   }
 
   /**

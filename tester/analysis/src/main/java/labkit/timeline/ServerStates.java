@@ -74,8 +74,8 @@ public final class ServerStates {
 
   /**
    * The entries of a server's log that follow its snapshot, as runs of equal terms. If the end of
-   * the snapshot is unknown, this includes only the entries that are certainly in the log. If a
-   * run is the same object as in an earlier result, so are all runs before it.
+   * the snapshot is unknown, this includes only the entries that are certainly in the log. If a run
+   * is the same object as in an earlier result, so are all runs before it.
    */
   public List<LogRun> log(int server) {
     return areLogsReadable ? server(server).log() : List.of();

@@ -249,15 +249,24 @@ final class Chromium implements AutoCloseable {
 
   void clickOn(String selector, int modifiers) {
     String element = "document.querySelector(" + new Gson().toJson(selector) + ")";
-    JsonObject bounds =
-        evaluate(element + ".getBoundingClientRect().toJSON()").getAsJsonObject();
+    JsonObject bounds = evaluate(element + ".getBoundingClientRect().toJSON()").getAsJsonObject();
     double x = bounds.get("x").getAsDouble() + bounds.get("width").getAsDouble() / 2;
     double y = bounds.get("y").getAsDouble() + bounds.get("height").getAsDouble() / 2;
     for (String type : List.of("mousePressed", "mouseReleased")) {
       send(
           "Input.dispatchMouseEvent",
           Map.of(
-              "type", type, "x", x, "y", y, "button", "left", "clickCount", 1, "modifiers",
+              "type",
+              type,
+              "x",
+              x,
+              "y",
+              y,
+              "button",
+              "left",
+              "clickCount",
+              1,
+              "modifiers",
               modifiers));
     }
     frame();

@@ -84,7 +84,8 @@ class ClusterDataTest {
           {'a':1,'b':2} | {"a":1,"b":2}
           """)
   void labelsCommands(String json, String label) {
-    Script run = new Script().start(2).send(0, 1, "Raft.appendEntries", ScriptedRuns.append(0, json));
+    Script run =
+        new Script().start(2).send(0, 1, "Raft.appendEntries", ScriptedRuns.append(0, json));
     assertThat(cluster(run).commands().getFirst().entries())
         .containsExactly(new LogCommands.Entry(1, 1, label));
   }

@@ -80,8 +80,7 @@ class PageControlsTest extends BrowserTest {
     double before = span();
     double y = canvasTop() + 10;
     browser().drag(400, y, 600, y);
-    assertThat(span() / before)
-        .isCloseTo(200.0 / (canvasWidth() - 46), within(0.01));
+    assertThat(span() / before).isCloseTo(200.0 / (canvasWidth() - 46), within(0.01));
   }
 
   @Test

@@ -30,7 +30,8 @@ class PageCursorTest extends BrowserTest {
     open(run().fail("wrong"));
     assertThat(number("page.cursor.micros")).isEqualTo(440_000);
     assertThat(states())
-        .contains("S0: leader, term 2, voted for S0, log 1–5 t1, 6 t2, committed 6, applied 0, matchIndex S1 6")
+        .contains(
+            "S0: leader, term 2, voted for S0, log 1–5 t1, 6 t2, committed 6, applied 0, matchIndex S1 6")
         .contains("S1: follower, term 2, voted for S0, log 1–5 t1, 6 t2, committed 0, applied 0");
     assertThat(count("#log-grid tbody tr")).isEqualTo(3);
   }
@@ -41,7 +42,8 @@ class PageCursorTest extends BrowserTest {
     Script run = run().at(0.2).send(0, 2, "Raft.installSnapshot", snapshot);
     run.answer(2, "{'term':2}").add(new Event.SnapshotApplied(2, 120));
     open(run.fail("wrong"));
-    assertThat(states()).contains("S2: follower, term 2, snapshot through 120, log empty, committed 120");
+    assertThat(states())
+        .contains("S2: follower, term 2, snapshot through 120, log empty, committed 120");
   }
 
   @Test
@@ -52,7 +54,9 @@ class PageCursorTest extends BrowserTest {
     assertThat(states()).contains("log 1–5 t1, 6 t2, committed 6, applied 6");
     press("[", "[");
     assertThat(number("page.cursor.micros")).isLessThan(440_000);
-    assertThat(states()).contains("S0: leader, term 2").contains("S1: follower, term 2, voted for S0");
+    assertThat(states())
+        .contains("S0: leader, term 2")
+        .contains("S1: follower, term 2, voted for S0");
   }
 
   @Test

@@ -74,7 +74,8 @@ final class ScriptedRuns {
     for (int before = 0; before < 300; before += 60) {
       run.appendEntries(0, 1, 1, before, 60, 0).accept(1, 1);
     }
-    run.send(0, 2, "Raft.installSnapshot", "{'term':1,'lastIncludedIndex':100,'lastIncludedTerm':1}");
+    run.send(
+        0, 2, "Raft.installSnapshot", "{'term':1,'lastIncludedIndex':100,'lastIncludedTerm':1}");
     run.answer(2, "{'term':1}").add(new Event.SnapshotApplied(2, 100));
     run.appendEntries(0, 2, 1, 100, 20, 0).accept(2, 1).appendEntries(2, 1, 2, 120, 30, 0);
     run.accept(1, 2).add(new Event.Applied(0, 121, "a")).add(new Event.Applied(1, 121, "b"));

@@ -46,13 +46,16 @@ public final class PageBenchmark {
         Files.size(page) / 1e6,
         writing);
     try (Chromium browser = Chromium.start().orElseThrow(() -> new IOException(Chromium.MISSING))) {
-      measureOpening(browser, Stream.concat(Stream.of(arguments).map(Path::of), Stream.of(page)).toList());
+      measureOpening(
+          browser, Stream.concat(Stream.of(arguments).map(Path::of), Stream.of(page)).toList());
       browser.evaluate("page.goToStep(20)");
       measureRedraw(browser, "a step", i -> "page.goToStep(" + (21 + i) + ")");
       browser.press("t");
       browser.press("w");
       measureRedraw(
-          browser, "a zoom of the whole run", i -> i % 2 == 0 ? "page.zoom(0.9)" : "page.zoom(1 / 0.9)");
+          browser,
+          "a zoom of the whole run",
+          i -> i % 2 == 0 ? "page.zoom(0.9)" : "page.zoom(1 / 0.9)");
     }
   }
 

@@ -18,13 +18,28 @@ const isAtProblem = () =>
 const problemMessages = () =>
   isAtProblem() ? mainRun.focus.messages.filter((i) => i < sentBy(cursor.micros)) : [];
 
+/** The last Put of the value that a Get returned; null if there is none. */
+function sourceOf(get) {
+  const value = /^(".*"), version \d+$/.exec(get.answer)?.[1];
+  if (value === undefined) return null;
+  const index = mainRun.operations.findLastIndex(
+    ({ key, what, fromMicros }) =>
+      key === get.key && fromMicros <= get.toMicros && what.includes(`, ${value}, version`),
+  );
+  return index < 0 ? null : callAt(index, cursor);
+}
+
 /** The calls to list: those that the failure is about, and then each client's latest. */
 function listedCalls(clients) {
-  const blamed = mainRun.focus.operations.map((i) => callAt(i, cursor)).filter(Boolean);
-  const shownBlamed = problemAt(cursor) ? blamed.map((call) => ({ ...call, isBlamed: true })) : [];
-  const latest = clients
-    .map(({ call }) => call)
-    .filter((call) => call && !shownBlamed.some(({ index }) => index === call.index));
+  const indexes = problemAt(cursor) ? mainRun.focus.operations.slice(0, LISTED_CALLS) : [];
+  const blamed = indexes.map((i) => callAt(i, cursor)).filter(Boolean);
+  const related = new Map(
+    [...blamed, ...blamed.map(sourceOf).filter(Boolean)].map((call) => [call.index, call]),
+  );
+  const shownBlamed = [...related.values()]
+    .sort((a, b) => a.index - b.index)
+    .map((call) => ({ ...call, isBlamed: true }));
+  const latest = clients.map(({ call }) => call).filter((call) => call && !related.has(call.index));
   if (latest.length > 8) latest.sort((a, b) => b.isPending - a.isPending);
   return [...shownBlamed, ...latest].slice(0, LISTED_CALLS);
 }
