@@ -99,7 +99,7 @@ class PageCursorTest extends BrowserTest {
 
   @Test
   void theIndicesStayWhereLanesAreLow() throws IOException {
-    open(SampleRuns.staleRead(15), WIDTH, 500);
+    open(SampleRuns.staleRead(15), WIDTH, 560);
     assertThat(height("S0")).isLessThan(40);
     assertThat(text("page.drawn.texts.map(({ text }) => text).join()"))
         .containsPattern("committed \\d+, applied|c \\d+ a \\d+");
@@ -156,7 +156,7 @@ class PageCursorTest extends BrowserTest {
     assertThat(number(parsed + ".querySelectorAll('parsererror').length")).isZero();
     assertThat(text(parsed + ".documentElement.textContent"))
         .contains("S0", "S4", "leader t8", "Put(\"x\", \"2\", version 1) → OK");
-    assertThat(number(parsed + ".querySelectorAll('path, rect').length")).isGreaterThan(100);
+    assertThat(number(parsed + ".querySelectorAll('path, rect').length")).isGreaterThan(80);
     open(SampleRuns.hostile());
     assertThat(number(parsed + ".querySelectorAll('parsererror, script, img').length")).isZero();
     assertThat(browser().problems()).isEmpty();

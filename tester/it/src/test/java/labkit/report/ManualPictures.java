@@ -29,6 +29,9 @@ final class ManualPictures {
    */
   private record Picture(String name, String mutant, String run, String view) {}
 
+  private static final String REQUESTS_IN_FLIGHT =
+      "document.querySelectorAll('.flight:not(.reply, .doomed, .lost)').length";
+
   private static final String CLUSTER = "cluster";
   private static final String TIMELINE = "timeline";
 
@@ -78,7 +81,9 @@ final class ManualPictures {
       browser.open(play.address(), WIDTH, HEIGHT);
       browser.await("shown.version > 0");
       browser.evaluate("page.goToStep(page.steps.findIndex(({ text }) => text.endsWith('last')))");
-      browser.press("m");
+      for (int i = 0; i < 10 && browser.number(REQUESTS_IN_FLIGHT) < 3; i++) {
+        browser.press("m");
+      }
       save(browser, PLAY);
     }
   }

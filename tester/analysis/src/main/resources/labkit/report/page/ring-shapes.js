@@ -105,7 +105,12 @@ function flightShape({ index, from, to, progress, isReply, isLost }, places) {
   return shape(
     'g',
     {
-      class: classes('flight', what.toLowerCase(), isReply && 'reply', isGone && 'lost'),
+      class: classes(
+        'flight',
+        what.toLowerCase(),
+        isReply && 'reply',
+        isLost && (isGone ? 'lost' : 'doomed'),
+      ),
       transform: placedAt(place),
       'data-message': index,
       'data-reply': isReply && 'true',
