@@ -1,5 +1,6 @@
 package labkit.report;
 
+import com.google.gson.JsonArray;
 import java.util.List;
 import java.util.Map;
 import labkit.timeline.LogCommands;
@@ -55,6 +56,11 @@ public record ClusterData(
       int applied,
       @Nullable Map<Integer, Integer> match) {
 
+    State withLog(int position) {
+      return new State(
+          event, atMicros, role, term, vote, snapshot, position, commit, applied, match);
+    }
+
     /** The same state at another moment. */
     State at(int otherEvent, long micros) {
       return new State(otherEvent, micros, role, term, vote, snapshot, log, commit, applied, match);
@@ -63,12 +69,19 @@ public record ClusterData(
 
   /**
    * Entries from one term. Logs are linked lists of these, so that thousands of states can share
-   * their common prefixes.
+   * their common prefixes. There can be so many that the JSON has an array for each.
    *
    * @param term 0 if it is unknown
    * @param previous the position of the preceding run
    */
-  public record LinkedRun(int first, int last, int term, int previous) {}
+  public record LinkedRun(int first, int last, int term, int previous) {
+
+    JsonArray toJson() {
+      JsonArray fields = new JsonArray();
+      List.of(first, last, term, previous).forEach(fields::add);
+      return fields;
+    }
+  }
 
   /** The commands in a group's logs, from the event at which the group was created. */
   public record Commands(int group, int event, List<LogCommands.Entry> entries) {}

@@ -144,15 +144,48 @@ final class ClusterHistory {
     return position;
   }
 
+  /** Renumbers the runs, leaving out those that only omitted states refer to. */
+  private static final class UsedRuns {
+    private final List<LinkedRun> all;
+    private final List<LinkedRun> kept = new ArrayList<>();
+    private final Map<Integer, Integer> newPositions = new HashMap<>();
+
+    UsedRuns(List<LinkedRun> all) {
+      this.all = all;
+      newPositions.put(ClusterData.NO_RUN, ClusterData.NO_RUN);
+    }
+
+    /** Keeps the log that ends at a position, and returns its new position. */
+    int keep(int position) {
+      List<Integer> missing = new ArrayList<>();
+      int known = position;
+      while (!newPositions.containsKey(known)) {
+        missing.add(known);
+        known = all.get(known).previous();
+      }
+      int previous = Objects.requireNonNull(newPositions.get(known));
+      for (int old : missing.reversed()) {
+        LinkedRun run = all.get(old);
+        kept.add(new LinkedRun(run.first(), run.last(), run.term(), previous));
+        previous = kept.size() - 1;
+        newPositions.put(old, previous);
+      }
+      return previous;
+    }
+  }
+
   ClusterData toData(PageThinning thinning, Optional<ClusterData.Problem> problem) {
     List<Integer> operations = List.copyOf(timeline.operations().keySet());
+    UsedRuns used = new UsedRuns(List.copyOf(runPositions.keySet()));
+    List<ClusterData.History> histories = new ArrayList<>();
+    states.forEach((server, all) -> {
+      List<State> kept = new ArrayList<>();
+      thinning.states(all).forEach(state -> kept.add(state.withLog(used.keep(state.log()))));
+      histories.add(new ClusterData.History(server, servers.haveLog(server), kept));
+    });
     return new ClusterData(
-        states.entrySet().stream()
-            .map(it ->
-                new ClusterData.History(
-                    it.getKey(), servers.haveLog(it.getKey()), thinning.states(it.getValue())))
-            .toList(),
-        List.copyOf(runPositions.keySet()),
+        histories,
+        used.kept,
         incarnations.stream()
             .map(it -> new ClusterData.Commands(it.group, it.event, it.commands.entries()))
             .toList(),

@@ -2,6 +2,7 @@ package labkit.report;
 
 import com.google.gson.Gson;
 import com.google.gson.GsonBuilder;
+import com.google.gson.JsonSerializer;
 import java.util.List;
 import java.util.Map;
 import labkit.events.Caller;
@@ -38,7 +39,13 @@ public record PageData(
     List<String> notes,
     @Nullable Beside beside) {
 
-  private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
+  private static final Gson GSON =
+      new GsonBuilder()
+          .disableHtmlEscaping()
+          .registerTypeAdapter(
+              ClusterData.LinkedRun.class,
+              (JsonSerializer<ClusterData.LinkedRun>) (run, _, _) -> run.toJson())
+          .create();
 
   /**
    * A passing run that is almost the same.

@@ -216,7 +216,7 @@ class PageWriterTest extends BrowserTest {
     assertThat(List.of(height("shard 0"), height("shard 5"), height("group 1")))
         .allMatch(height -> height > 12);
     assertThat(List.of(height("group 3"), height("S100"), height("S201"))).containsOnly(0.0);
-    assertThat(text("page.drawn.phases")).contains("frozen at group 1: ");
+    assertThat(text("page.drawn.phases")).contains("no controller asks a group to install it");
   }
 
   @Test

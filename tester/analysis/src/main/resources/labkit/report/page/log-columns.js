@@ -1,19 +1,25 @@
 // Fits long logs into a few columns. A column is a range of indexes, {first, last}: one index where
 // something interesting is, and many where nothing is.
 
-/** The term of a server's entry: 0 if it is unknown, undefined if the log has no such entry. */
-function termAt({ log }, index) {
-  const run = log[firstAtLeast(log.length, (i) => log[i].last, index)];
-  return run?.first <= index ? run.term : undefined;
+/** The position in a log of the run with this index, or of the first run after it. */
+const runPosition = (log, index) => firstAtLeast(log.length, (i) => log[i].last, index);
+
+/** The first index at which two logs are known to have different terms; Infinity if there is none. */
+function firstDifference(a, b) {
+  for (let i = 0, j = 0; i < a.length && j < b.length; ) {
+    const first = Math.max(a[i].first, b[j].first);
+    const differ = a[i].term > 0 && b[j].term > 0 && a[i].term !== b[j].term;
+    if (differ && first <= Math.min(a[i].last, b[j].last)) return first;
+    if (a[i].last < b[j].last) i++;
+    else j++;
+  }
+  return Infinity;
 }
 
-/** The first index at which two of the logs have different terms; undefined if there is none. */
-function firstConflict(servers) {
-  const starts = servers.flatMap(({ log }) => log.map(({ first }) => first)).sort((a, b) => a - b);
-  return [...new Set(starts)].find(
-    (index) => new Set(servers.map((server) => termAt(server, index)).filter(Boolean)).size > 1,
+const firstConflict = (servers) =>
+  Math.min(
+    ...servers.flatMap((a, i) => servers.slice(i + 1).map((b) => firstDifference(a.log, b.log))),
   );
-}
 
 /**
  * Divides the indexes of these servers' logs into at most `room` columns.
@@ -37,14 +43,14 @@ function logColumns(servers, room, highlighted = [], comfortable = room) {
   highlighted.forEach(isolate);
   add(covered);
   const conflict = firstConflict(servers);
-  if (conflict !== undefined) isolate(conflict);
+  if (conflict !== Infinity) isolate(conflict);
   for (const field of ['last', 'base', 'commit']) {
     for (const cut of descending(servers.map((server) => server[field]))) add(cut);
   }
   if (end - covered >= room) {
     limit = comfortable;
     isolate(end);
-    const termEnds = servers.flatMap(({ log }) => log.map(({ last }) => last));
+    const termEnds = servers.flatMap(({ log }) => log.slice(-room).map(({ last }) => last));
     for (const cut of descending(termEnds)) add(cut);
   }
   const center = highlighted[0] ?? end;
@@ -67,9 +73,9 @@ function logCells(server, columns) {
     if (first > last) {
       return { kind: column.first <= base ? 'snapshot' : 'none', span: 1, ...column, column };
     }
-    const terms = log
-      .filter((run) => run.first <= last && run.last >= first)
-      .map(({ term }) => term);
+    // The terms at both ends, or only one if a single run covers the cell.
+    const ends = new Set([first, last].map((index) => runPosition(log, index)));
+    const terms = [...ends].map((i) => log[i].term);
     return { kind: 'entries', span: 1, first, last, terms, isCommitted: last <= commit, column };
   });
   const head = { kind: 'snapshot', span, first: 1, last: base, isExact: snapshot >= 0 };

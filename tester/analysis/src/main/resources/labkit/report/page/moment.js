@@ -31,7 +31,9 @@ const hasLogs = () => mainRun.cluster.servers.some(({ hasLog }) => hasLog);
 function logAt(position) {
   const { logs } = mainRun.cluster;
   const runs = [];
-  for (let run = logs[position]; run; run = logs[run.previous]) runs.push(run);
+  for (let run = logs[position]; run; run = logs[run[3]]) {
+    runs.push({ first: run[0], last: run[1], term: run[2] });
+  }
   return runs.reverse();
 }
 

@@ -1,6 +1,6 @@
 // The cluster diagram: servers, who can reach whom, clients, shards, and messages in flight.
 
-const MAX_FLIGHTS = 60;
+const MAX_FLIGHTS = 40;
 const RECENT_MICROS = 150_000;
 
 /** The servers that the user has selected in the playground. */
