@@ -98,7 +98,7 @@ function flightShape({ index, from, to, progress, isReply, isLost }, places) {
   // A lost message gets halfway, and then turns into a cross.
   const isGone = isLost && progress > 0.5;
   const place = along(a, b, isGone ? 0.5 : progress, 6);
-  const r = isHeartbeat(index) || Math.min(a.r, b.r) < 22 ? 7 : 11;
+  const r = isHeartbeat(index) || Math.max(a.r, b.r) < 22 ? 7 : 11;
   const letter = MESSAGE_LETTERS[what] ?? (what === 'CLIENT' ? name.charAt(0).toUpperCase() : '?');
   const sign = isReply ? (['✗', '✓'][agreed[index]] ?? '') : letter;
   const label = `${isLost ? 'lost ' : ''}${isReply ? 'reply to ' : ''}${messageTitle(index)}`;
