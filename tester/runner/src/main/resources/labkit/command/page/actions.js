@@ -187,9 +187,12 @@ function showActions() {
   const selected = [...page.selectedServers].sort((a, b) => a - b).map(serverName);
   element('partition').textContent = 'Isolate ' + (selected.join(' ') || 'selected');
   element('tip').className = isFork ? 'forks' : '';
-  element('tip').textContent = element('tip').title = isFork
-    ? 'Acting here replaces the later steps'
-    : `Click a ${has('crash') ? 'server' : 'client'} or a message to act on it`;
+  const [text, brief] = isFork
+    ? ['Acting here replaces the later steps', 'In the past']
+    : [`Click a ${has('crash') ? 'server' : 'client'} or a message to act on it`, ''];
+  const tip = element('tip');
+  tip.textContent = tip.title = text;
+  if (tip.scrollWidth > tip.clientWidth) tip.textContent = brief;
 }
 
 /** Offers what the lab's scripts can say. */

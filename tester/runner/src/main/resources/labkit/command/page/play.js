@@ -16,7 +16,10 @@ let latest = 0;
 let isRunning = false;
 
 /** Messages are slow enough to see, and no time passes until the user asks. */
-const newScript = () => (has('groups') ? 'groups 2\n' : '') + 'latency 0.01\n';
+const newScript = () => (isSharded() ? 'groups 2\n' : '') + 'latency 0.01\n';
+
+/** The lab's syntax is unknown until the solution has compiled, but its name is known at once. */
+const isSharded = () => has('groups') || lesson.lab === 'shardkv';
 
 // ---- Running the script
 
