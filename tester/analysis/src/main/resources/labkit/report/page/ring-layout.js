@@ -91,11 +91,9 @@ function placeServers(servers, box, places) {
   const [xs, ys] = [angles.map(Math.sin), angles.map((angle) => -Math.cos(angle))];
   const extent = (values) => Math.max(0.01, Math.max(...values) - Math.min(...values));
   const side = Math.min(box.width, box.height * (count <= 3 ? 1.25 : 1.1));
-  const r = clamp(
-    side / (side < 240 ? Math.max(5.3, 1.5 * count) : Math.max(6.6, 2.7 + count)),
-    12,
-    MAX_RADIUS,
-  );
+  // Servers take a larger share of a small box, to keep their text readable.
+  const readable = Math.min(36, side / Math.max(5.3, 1.5 * count));
+  const r = clamp(Math.max(readable, side / Math.max(6.6, 2.7 + count)), 12, MAX_RADIUS);
   const margin = 2 * r + (r > 34 ? 22 : 10);
   const fitX = (box.width - margin) / extent(xs);
   const fitY = (box.height - margin) / extent(ys);
