@@ -88,7 +88,7 @@ class MadeUpRunsTest {
           ServerTable.of(timeline).stream()
               .filter(row -> row.startsWith(question.substring(0, 2)))
               .toList();
-      case "the log of S0?" -> List.of(states(timeline).log(0, 6));
+      case "the log of S0?" -> List.of(logOfS0(states(timeline)));
       case "the last event of S0?" ->
           List.of(
               new EventFormatter(timeline)
@@ -99,6 +99,12 @@ class MadeUpRunsTest {
       case "shard 1?" -> shard(ShardOwners.of(timeline, 2).get(1));
       default -> throw new IllegalArgumentException("no answer to " + question);
     };
+  }
+
+  private static String logOfS0(ServerStates states) {
+    List<String> runs =
+        states.log(0).stream().map(it -> it.first() + "-" + it.last() + " t" + it.term()).toList();
+    return (states.of(0).snapshot() < 0 ? "… " : "") + String.join(", ", runs);
   }
 
   private static ServerStates states(Timeline timeline) {
