@@ -39,11 +39,16 @@ class PageWriterTest extends BrowserTest {
   void opensWithoutErrors(PageData run) throws IOException {
     open(run);
     assertThat(isHidden("problem")).isTrue();
-    assertThat(textOf("sentence")).isEqualTo(run.verdict().sentence());
+    ClusterData.Problem problem = run.cluster().problem();
+    assertThat(textOf("sentence"))
+        .isEqualTo(problem == null ? run.verdict().sentence() : problem.headline());
     assertThat(number("page.view.fromMicros"))
         .isLessThanOrEqualTo((double) run.focus().fromMicros());
     assertThat(number("page.view.toMicros"))
         .isGreaterThanOrEqualTo((double) Math.min(run.focus().toMicros(), run.endMicros()));
+    press("t", "Home", "End");
+    assertThat(count(".server")).isEqualTo(run.servers().size());
+    assertThat(browser().problems()).isEmpty();
   }
 
   @Test
@@ -200,7 +205,7 @@ class PageWriterTest extends BrowserTest {
     Script next = groups().call(0, "x", "Get").call(1, "y", "Get").request(1, "y");
     freeze(next, shard).add(new Event.Judged("stale read", List.of(), List.of(1)));
     String data = PageBuilder.build(next.timeline(), Script.failed()).toJson();
-    browser().evaluate("page.load(" + data + ", 0)");
+    browser().evaluate("page.load(" + data + ")");
     browser().frame();
     assertThat(number("page.drawn.messages")).as("the step, not the Get of y").isEqualTo(1);
   }
@@ -211,7 +216,7 @@ class PageWriterTest extends BrowserTest {
     assertThat(List.of(height("shard 0"), height("shard 5"), height("group 1")))
         .allMatch(height -> height > 12);
     assertThat(List.of(height("group 3"), height("S100"), height("S201"))).containsOnly(0.0);
-    assertThat(text("page.drawn.phases")).contains("frozen at group 1: ");
+    assertThat(text("page.drawn.phases")).contains("no controller asks a group to install it");
   }
 
   @Test

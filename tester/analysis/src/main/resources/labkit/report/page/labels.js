@@ -2,6 +2,13 @@
 
 const MOST_FOCUSED_TEXTS = 16;
 
+/** The label of an error. It only points to the first problem, which the header already states. */
+function errorLabel(text, length) {
+  const { problem } = data.cluster;
+  const isStated = problem && text.includes(problem.headline);
+  return isStated ? problem.label : beginning(firstLine(text), length);
+}
+
 /** Places the labels of error marks. */
 function planMarkLabels() {
   return pane.errorMarks.flatMap((i) => {
@@ -11,7 +18,7 @@ function planMarkLabels() {
     if (lane.height === 0 || !isInPlot(x)) return [];
     const y = lane.height < MARKS_NEED ? lane.y + lane.height / 2 : marksY(lane);
     const frame = { x1: x - 5, y1: y - 7, x2: x + 5, y2: y + 7 };
-    return [planLabel(item('mark', i), beginning(firstLine(mark.text), 300), frame)];
+    return [planLabel(item('mark', i), errorLabel(mark.text, 300), frame)];
   });
 }
 
@@ -31,9 +38,9 @@ function drawLabel({ one, text, frame, place, ground, ink }) {
   const middle = (frame.y1 + frame.y2) / 2;
   const { x1, y1, x2, y2 } = place;
   const y = (y1 + y2) / 2;
-  const border = colours[ground === 'edge' ? 'faint' : 'error'];
+  const border = colors[ground === 'rule' ? 'faint' : 'error'];
   if (y !== middle) line(border, frame.x1 + 1, middle, frame.x1 + 1, y);
-  writeLabel(text, x1, y, x2 - x1 + 1, colours[ink], colours[ground], BOLD);
+  writeLabel(text, x1, y, x2 - x1 + 1, colors[ink], colors[ground], BOLD);
   if (ground !== 'error') strokeBox(border, x1 + 0.5, y1 + 0.5, x2 - x1 - 1, y2 - y1 - 1);
   drawn.boxes.push({ ...one, ...place, atMicros: microsAt((frame.x1 + frame.x2) / 2) });
   drawn.labels.push(text);

@@ -1,0 +1,198 @@
+// The cluster diagram: servers, who can reach whom, clients, shards, and messages in flight.
+
+const MAX_FLIGHTS = 40;
+const RECENT_MICROS = 150_000;
+
+/** The servers that the user has selected in the playground. */
+const selectedServers = new Set();
+
+const placeName = ({ kind, number }) => (kind === 'SERVER' ? 'S' + number : clientName(number));
+
+function drawRing(groups, clients) {
+  const ring = element('ring');
+  const scale = uiScale();
+  const bounds = ring.getBoundingClientRect();
+  const [width, height] = [bounds.width / scale, bounds.height / scale];
+  const { places, boxes } = layOutRing(groups, clients, width, height);
+  const shards = shardsAt(cursor);
+  const suspects = problemAt(cursor)?.servers ?? [];
+  const placed = clients.filter(({ name }) => places.has(name));
+  const servers = groups.flatMap((group) => group.servers);
+  // Heartbeats come first, so that they never cover another message.
+  const flights = flightsAt(cursor.micros)
+    .slice(0, MAX_FLIGHTS)
+    .sort((a, b) => isHeartbeat(b.index) - isHeartbeat(a.index) || a.index - b.index);
+  ring.setAttribute('viewBox', `0 0 ${short(width)} ${short(height)}`);
+  patch(
+    ring,
+    shape(
+      'g',
+      {},
+      [...boxes].map(([number, box]) => groupBox(number, box, shards)),
+    ),
+    shape(
+      'g',
+      {},
+      groups.map((group) => sideShapes(group, places)),
+    ),
+    shape(
+      'g',
+      {},
+      groups.map((group) => links(group, places)),
+    ),
+    shape(
+      'g',
+      {},
+      placed.map((client) => clientLinks(client, places)),
+    ),
+    shape('g', {}, problemArrows(places)),
+    shape(
+      'g',
+      {},
+      servers.map((it) => serverShape(it, places.get(it.name), suspects)),
+    ),
+    shape(
+      'g',
+      {},
+      placed.map((client) => clientShape(client, places.get(client.name))),
+    ),
+    shape(
+      'g',
+      {},
+      flights.map((flight) => flightShape(flight, places)),
+    ),
+  );
+  drawNetworkStatus(groups, shards);
+}
+
+function drawNetworkStatus(groups, shards) {
+  const partitions = groups
+    .filter(({ sides }) => sides.length > 0)
+    .map(({ sides }) => sides.map((side) => side.map((n) => 'S' + n).join(' ')).join(' | '));
+  const conditions = mainRun.bands
+    .filter(({ kind }) => kind !== 'PARTITION')
+    .filter(
+      ({ fromMicros, toMicros = Infinity }) =>
+        fromMicros <= cursor.micros && cursor.micros < toMicros,
+    )
+    .map(({ text }) => text);
+  const unowned = shards.filter(({ serving, frozen }) => serving.length + frozen.length === 0);
+  const texts = [
+    ...partitions.map((sides) => 'partition ' + sides),
+    ...conditions,
+    ...(unowned.length > 0
+      ? ['no group has shard ' + unowned.map((it) => it.number).join(', ')]
+      : []),
+  ];
+  element('network').textContent = element('network').title = texts.join(' · ');
+}
+
+// ---- The background
+
+function groupBox(number, box, shards) {
+  const size = shardSize(box);
+  const perRow = shardsPerRow(box);
+  const own = shards.filter(({ serving, frozen }) => [...serving, ...frozen].includes(number));
+  const top = box.y + box.height - 3 - shardRows(box) * (size + 2);
+  const left = box.x + (box.width - Math.min(perRow, mainRun.shards.length) * (size + 2) + 2) / 2;
+  const frozen = own.filter((shard) => shard.frozen.includes(number)).length;
+  const summary = `${own.length - frozen} shards` + (frozen > 0 ? `, ${frozen} frozen` : '');
+  const slots = mainRun.shards.map(({ number: shard }, i) => {
+    const state = own.find((each) => each.number === shard);
+    const isFrozen = state?.frozen.includes(number);
+    const isWrong = state && (state.serving.length > 1 || problemAt(cursor)?.shard === shard);
+    const look = classes(
+      'shard',
+      termColor(number),
+      state && (isFrozen ? 'frozen' : 'served'),
+      isWrong && 'wrong',
+    );
+    const [x, y] = [left + (i % perRow) * (size + 2), top + Math.floor(i / perRow) * (size + 2)];
+    return shape(
+      'g',
+      { class: look },
+      state && shape('title', {}, `shard ${shard}: ${phaseText(state)}`),
+      shape('rect', { x, y, width: size, height: size, rx: 4 }),
+      state &&
+        shape('text', { x: x + size / 2, y: y + size / 2, 'font-size': size * 0.56 }, `${shard}`),
+    );
+  });
+  return shape(
+    'g',
+    { class: 'group' },
+    shape('rect', { ...box, rx: 10 }),
+    shape('text', { class: 'title', x: box.x + 10, y: box.y + 13 }, 'Group ' + number),
+    shards.length > 0 &&
+      box.width > 200 &&
+      shape('text', { class: 'summary', x: box.x + box.width - 10, y: box.y + 13 }, summary),
+    slots,
+  );
+}
+
+/** Shades each side of a partition. Small sides come last, since a large one may pass under them. */
+function sideShapes({ sides }, places) {
+  return sides
+    .toSorted((a, b) => b.length - a.length)
+    .map((side) => {
+      const points = side.toSorted((a, b) => a - b).map((number) => places.get('S' + number));
+      const d = `M${points.map(({ x, y }) => `${short(x)} ${short(y)}`).join('L')}Z`;
+      const width = points[0].r * 2.42;
+      return [
+        shape('path', { class: 'side gap', d, 'stroke-width': width + 10 }),
+        shape('path', { class: 'side', d, 'stroke-width': width }),
+      ];
+    });
+}
+
+const lineBetween = (a, b, look) =>
+  a && b && shape('line', { class: look, x1: a.x, y1: a.y, x2: b.x, y2: b.y });
+
+const links = (group, places) =>
+  group.servers.flatMap((a, i) =>
+    group.servers
+      .slice(i + 1)
+      .filter((b) => canReach(group, a, b))
+      .map((b) => lineBetween(places.get(a.name), places.get(b.name), 'link')),
+  );
+
+/** Among several servers, a client has links only while it is restricted to some of them. */
+function clientLinks({ name, reach }, places) {
+  const only = mainRun.servers.length === 1 ? [mainRun.servers[0].number] : [];
+  return (reach ?? only).map((server) =>
+    lineBetween(places.get(name), places.get('S' + server), 'link client'),
+  );
+}
+
+/** A point on the way between the edges of two parties, a little to the right of their link. */
+function along(from, to, progress, offset) {
+  const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
+  const [dx, dy] = [(to.x - from.x) / length, (to.y - from.y) / length];
+  const [start, end] = [from.r + 12, length - to.r - 14];
+  const distance = start + (end - start) * progress;
+  return {
+    x: from.x + dx * distance - dy * offset,
+    y: from.y + dy * distance + dx * offset,
+    degrees: (Math.atan2(dy, dx) * 180) / Math.PI,
+  };
+}
+
+const placedAt = ({ x, y }) => `translate(${short(x)} ${short(y)})`;
+
+/** Arrows for the RPCs that led to the problem, unless the picture has changed since. */
+function problemArrows(places) {
+  const { parties, from, to, endsMicros } = mainRun.messages;
+  const recent = problemMessages().filter((i) => cursor.micros - endsMicros[i] < RECENT_MICROS);
+  const pairs = new Map(recent.map((i) => [`${from[i]} ${to[i]}`, i]));
+  return [...pairs.values()].map((i) => {
+    const [a, b] = [from, to].map((side) => places.get(placeName(parties[side[i]])));
+    if (!a || !b) return null;
+    const [tail, head] = [along(a, b, 0, 5), along(a, b, 1, 5)];
+    const transform = `${placedAt(head)} rotate(${short(head.degrees)})`;
+    return shape(
+      'g',
+      { class: 'cause' },
+      lineBetween(tail, head, ''),
+      shape('path', { d: 'M3 0L-10 -6V6Z', transform }),
+    );
+  });
+}
