@@ -23,7 +23,7 @@ import org.junit.jupiter.api.Test;
 class ContractKvTest {
 
   private static final int SERVERS = 3;
-  private static final int MOST_REQUESTS = 900;
+  private static final int MAX_REQUESTS = 900;
   private static final Duration WITHOUT_LEADER = Duration.ofSeconds(2);
 
   /** The server under test. */
@@ -80,13 +80,13 @@ class ContractKvTest {
             + " its Put; keep retrying",
         WITHOUT_LEADER.toSeconds(),
         put.getNow(null));
-    if (requests > MOST_REQUESTS) {
+    if (requests > MAX_REQUESTS) {
       kv.cluster()
           .run()
           .warn(
               ("during %d s with no leader, a clerk sent %d requests to %d servers (>"
                       + " %d); pause once all the servers have replied ErrWrongLeader")
-                  .formatted(WITHOUT_LEADER.toSeconds(), requests, SERVERS, MOST_REQUESTS));
+                  .formatted(WITHOUT_LEADER.toSeconds(), requests, SERVERS, MAX_REQUESTS));
     }
     kv.servers().connectAll();
     expect(

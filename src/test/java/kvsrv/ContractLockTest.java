@@ -34,7 +34,7 @@ class ContractLockTest {
   private static final Duration SIMULATED_LONG_HOLD = Duration.ofSeconds(70);
 
   /** Allows each client two requests about every 20 ms. */
-  private static final int MOST_REQUESTS = 1_000;
+  private static final int MAX_REQUESTS = 1_000;
 
   private static final long MANY_TURNS = 50;
 
@@ -226,14 +226,14 @@ class ContractLockTest {
     for (CompletableFuture<Integer> client : clients) {
       client.get();
     }
-    if (requests > MOST_REQUESTS) {
+    if (requests > MAX_REQUESTS) {
       store
           .cluster()
           .run()
           .warn(
               ("while %d clients waited for a lock for %d s, they sent %d requests (>"
                       + " %d); pause between attempts")
-                  .formatted(CLIENTS, WAIT.toSeconds(), requests, MOST_REQUESTS));
+                  .formatted(CLIENTS, WAIT.toSeconds(), requests, MAX_REQUESTS));
     }
     List<Long> sorted =
         IntStream.range(0, CLIENTS)

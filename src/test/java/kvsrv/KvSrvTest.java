@@ -28,7 +28,7 @@ class KvSrvTest {
   private static final int ROUNDS = 100;
 
   /** One reply in ten is lost, so a correct clerk returns ErrMaybe long before this many rounds. */
-  private static final int MOST_ROUNDS = 1_000;
+  private static final int MAX_ROUNDS = 1_000;
 
   /** The server under test. */
   KvHandlers.Factory server() {
@@ -122,7 +122,7 @@ class KvSrvTest {
     store.cluster().begin("One client");
     RecordedStore clerk = store.makeClerk();
     boolean hasMetMaybe = false;
-    for (int version = 0; version < ROUNDS || (!hasMetMaybe && version < MOST_ROUNDS); version++) {
+    for (int version = 0; version < ROUNDS || (!hasMetMaybe && version < MAX_ROUNDS); version++) {
       Err err = clerk.put("k", "0", version);
       // The only client knows the version, so its Put is rejected only if it was already executed.
       check(

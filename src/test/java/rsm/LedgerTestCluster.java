@@ -46,7 +46,7 @@ final class LedgerTestCluster implements AttackTarget {
 
   private static final Duration ELECTION = Duration.ofSeconds(10);
   private static final Duration RIGGED_ELECTION = Duration.ofSeconds(4);
-  private static final int MOST_LEADERS = 5;
+  private static final int MAX_LEADERS = 5;
 
   private record Member(RsmPeer rsm, RaftPeer raft, LedgerTestService ledger) {}
 
@@ -355,7 +355,7 @@ final class LedgerTestCluster implements AttackTarget {
     servers().connectAll();
     try (CalmPeriod _ = CalmPeriod.begin()) {
       for (int tries = 1; !agreeInOneTerm(); tries++) {
-        if (tries == MOST_LEADERS) {
+        if (tries == MAX_LEADERS) {
           throw CheckFailedError.fatal(
               "the leader changed %d times, although all servers are running and connected", tries);
         }

@@ -19,7 +19,7 @@ import shardkv.ShardTestCluster.TestController;
 final class ControllerTestRounds {
 
   private static final Duration SECOND = Duration.ofSeconds(1);
-  private static final int MOST_MORE_MS = 400;
+  private static final int MAX_EXTRA_MS = 400;
   private static final int COMPETITORS = 4;
 
   /** Whether a round's first controller comes back after another one has taken over. */
@@ -56,7 +56,7 @@ final class ControllerTestRounds {
     CompletableFuture<Boolean> changing =
         cluster.cluster().run().fork("controller A", () -> change(first, last, begun, stop));
     begun.get(); // servers in separate processes are slow to start
-    Thread.sleep(SECOND.plusMillis(random.nextInt(MOST_MORE_MS)));
+    Thread.sleep(SECOND.plusMillis(random.nextInt(MAX_EXTRA_MS)));
     cluster.cluster().group(FIRST_GROUP).crashAll();
     stop.set(true);
     Thread.sleep(SECOND);

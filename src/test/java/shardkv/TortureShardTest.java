@@ -31,7 +31,7 @@ class TortureShardTest extends ShardTestSolution {
   private static final int GROUPS = 4;
   private static final int CLIENTS = 3;
   private static final int ROUNDS = 6;
-  private static final int MOST_REQUESTS = 40;
+  private static final int MAX_REQUESTS = 40;
   private static final int OTHER_GROUP = 2;
 
   /** Two requests for the configurations, and three for each shard that moves. */
@@ -72,7 +72,7 @@ class TortureShardTest extends ShardTestSolution {
     for (int _ : Rounds.upTo(ROUNDS)) {
       ClientConnections connections = cluster.makeConnections();
       StoppingTestServers servers =
-          new StoppingTestServers(connections, random.nextInt(MOST_REQUESTS));
+          new StoppingTestServers(connections, random.nextInt(MAX_REQUESTS));
       TestController failing =
           cluster.makeController(connections, log.around(servers).over(connections));
       changes.add(

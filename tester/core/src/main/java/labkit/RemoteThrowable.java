@@ -19,8 +19,8 @@ public record RemoteThrowable(
     List<Frame> stack,
     @Nullable RemoteThrowable cause) {
 
-  private static final int MOST_CAUSES = 3;
-  private static final int MOST_FRAMES = 200;
+  private static final int MAX_CAUSES = 3;
+  private static final int MAX_FRAMES = 200;
   private static final int LONGEST_TEXT = 20_000;
 
   /** One line of a stack trace. */
@@ -47,7 +47,7 @@ public record RemoteThrowable(
 
   /** Reads a throwable. This is safe even if the methods of its class throw. */
   public static RemoteThrowable of(Throwable thrown) {
-    return of(thrown, MOST_CAUSES);
+    return of(thrown, MAX_CAUSES);
   }
 
   private static RemoteThrowable of(Throwable thrown, int causes) {
@@ -58,7 +58,7 @@ public record RemoteThrowable(
         shortened(answer(thrown::getMessage, null)),
         thrown instanceof AssertionError,
         answer(() -> List.of(thrown.getStackTrace()), List.<StackTraceElement>of()).stream()
-            .limit(MOST_FRAMES)
+            .limit(MAX_FRAMES)
             .map(Frame::of)
             .toList(),
         cause == null ? null : of(cause, causes - 1));
@@ -71,7 +71,7 @@ public record RemoteThrowable(
    * @return the same object if its methods behave, else a copy of its data
    */
   public static Throwable tame(Throwable thrown) {
-    return isTame(thrown, MOST_CAUSES) ? thrown : of(thrown).toThrowable();
+    return isTame(thrown, MAX_CAUSES) ? thrown : of(thrown).toThrowable();
   }
 
   private static boolean isTame(@Nullable Throwable thrown, int causes) {

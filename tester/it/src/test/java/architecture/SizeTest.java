@@ -16,7 +16,7 @@ import org.junit.jupiter.api.Test;
 /** A package that has grown too large for one idea is divided. */
 class SizeTest {
 
-  private static final long MOST_LINES = 4_500;
+  private static final long MAX_LINES = 4_500;
 
   @Test
   void noPackageOfTheTesterHasMoreLines() throws IOException {
@@ -26,7 +26,7 @@ class SizeTest {
     }
     assertThat(lines).containsKeys("labkit/cluster", "labkit/checker");
     assertThat(lines)
-        .allSatisfy((name, found) -> assertThat(found).as(name).isLessThanOrEqualTo(MOST_LINES));
+        .allSatisfy((name, found) -> assertThat(found).as(name).isLessThanOrEqualTo(MAX_LINES));
   }
 
   /** Those of Java, of the files in a folder itself. */

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
  */
 class DefaultPlanTest {
 
-  private static final double MOST = 0.9;
+  private static final double MAX_SHARE = 0.9;
   private static final List<String> LABS = List.of("1", "2", "3", "4", "5");
 
   @Test
@@ -55,7 +55,7 @@ class DefaultPlanTest {
   @Test
   void aFailureCostsATenthOfEachPart() throws IOException {
     Plan plan = DefaultPlan.of(TestList.read(), LABS, DefaultPlan.DEFAULT_SEEDS);
-    assertThat(plan.parts()).extracting(LabPart::failureMultiplier).containsOnly(MOST);
+    assertThat(plan.parts()).extracting(LabPart::failureMultiplier).containsOnly(MAX_SHARE);
   }
 
   @Test

@@ -18,7 +18,7 @@ import labkit.grader.submissions.KitClasses;
 final class MarksTable {
 
   /** A mistake that earns more than this share of its part is hardly noticed. */
-  private static final double MOST = 0.9;
+  private static final double MAX_SHARE = 0.9;
 
   private static final String NONE = "none";
 
@@ -59,7 +59,7 @@ final class MarksTable {
   }
 
   private static boolean isUnnoticed(MeasuredMarks marks) {
-    return marks.solution().finder().isFailure() && marks.ofItsPart() > MOST;
+    return marks.solution().finder().isFailure() && marks.ofItsPart() > MAX_SHARE;
   }
 
   private static boolean isPunished(MeasuredMarks marks) {

@@ -44,7 +44,7 @@ final class PageFocus {
   private static final long BEFORE_SUSPICION_NANOS = 1500 * NANOS_PER_MILLISECOND;
 
   /** If more operations wait, their messages would hide each other, and are not highlighted. */
-  private static final int MOST_PENDING = 2;
+  private static final int MAX_PENDING = 2;
 
   private static final int LABEL_CHARACTERS = 80;
   private static final int LAST_ELECTIONS = 3;
@@ -262,7 +262,7 @@ final class PageFocus {
     waiting = timeline.pendingCalls(endNanos, failureNanos);
     for (int i : waiting) {
       beginNanos = Math.min(beginNanos, calls.get(i).entry().nanos() - BEFORE_PENDING_CALL_NANOS);
-      if (waiting.size() <= MOST_PENDING) {
+      if (waiting.size() <= MAX_PENDING) {
         requests.thatCount(i).forEach(rpc -> rpcs.put(rpc, ""));
       }
     }

@@ -27,10 +27,10 @@ import labkit.timeline.Timeline;
 final class PageThinning {
 
   /** A larger page is slow to open. */
-  private static final int MOST_EVENTS = 100_000;
+  private static final int MAX_EVENTS = 100_000;
 
   /** The most steps in a server's line of progress, besides those where the page opens. */
-  private static final int MOST_STEPS = 4000;
+  private static final int MAX_STEPS = 4000;
 
   private static final String STATES_THINNED =
       "away from where this page opens, logs may lag the cursor by a few entries to keep the file small";
@@ -88,7 +88,7 @@ final class PageThinning {
         items.add(new Item(kind(mark), focus.distanceMicros(mark.atMicros()), 1, mark));
       }
     }
-    leaveOut(items, size - Math.max(0, MOST_EVENTS - others));
+    leaveOut(items, size - Math.max(0, MAX_EVENTS - others));
   }
 
   <T> List<T> kept(Collection<T> all) {
@@ -128,7 +128,7 @@ final class PageThinning {
   // Keeps every n-th step and the last one, which is enough to draw a long line.
   private <T> List<T> thinned(
       List<T> steps, ToLongFunction<T> microsOf, BiPredicate<T, T> isMajorChange) {
-    int stride = Math.ceilDiv(steps.size(), MOST_STEPS);
+    int stride = Math.ceilDiv(steps.size(), MAX_STEPS);
     List<T> kept = new ArrayList<>();
     for (int i = 0; i < steps.size(); i++) {
       boolean isNear = focus.distanceMicros(microsOf.applyAsLong(steps.get(i))) == 0;

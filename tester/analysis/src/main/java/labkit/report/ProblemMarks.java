@@ -23,7 +23,7 @@ final class ProblemMarks {
 
   private static final int MORE_LINES = 20;
   private static final int MORE_CHARACTERS = 300;
-  private static final int MOST_OF_A_SERVER = 3;
+  private static final int MAX_PER_SERVER = 3;
 
   private ProblemMarks() {}
 
@@ -69,7 +69,7 @@ final class ProblemMarks {
     Map<Integer, Integer> counts = new HashMap<>();
     return marks.stream()
         .distinct()
-        .filter(mark -> counts.merge(mark.server(), 1, Integer::sum) <= MOST_OF_A_SERVER)
+        .filter(mark -> counts.merge(mark.server(), 1, Integer::sum) <= MAX_PER_SERVER)
         .toList();
   }
 

@@ -18,10 +18,10 @@ public final class ClientRequests {
   static final int NONE = -1;
 
   /** The most RPCs returned for one operation, since a client may retry many times. */
-  private static final int MOST_THAT_COUNT = 30;
+  private static final int MAX_COUNTED = 30;
 
   /** No client has this many operations pending at once. */
-  private static final int MOST_AT_ONCE = 50;
+  private static final int MAX_CONCURRENT = 50;
 
   private final List<ClientCall> calls;
   private final IdentityHashMap<RecordedRpc, Integer> operations = new IdentityHashMap<>();
@@ -58,7 +58,7 @@ public final class ClientRequests {
         all.stream()
             .filter(rpc -> last.equals(Optional.of(rpc)) || mayHaveBeenExecuted(rpc))
             .toList();
-    return count.subList(Math.max(0, count.size() - MOST_THAT_COUNT), count.size());
+    return count.subList(Math.max(0, count.size() - MAX_COUNTED), count.size());
   }
 
   private static boolean mayHaveBeenExecuted(RecordedRpc rpc) {
@@ -68,7 +68,7 @@ public final class ClientRequests {
   private void join(RecordedRpc rpc, List<Integer> candidates) {
     Optional<String> key = MessageFields.of(rpc.sent().request()).text("key");
     int last = lastBegun(candidates, rpc.sentNanos());
-    for (int i = last; i >= Math.max(0, last - MOST_AT_ONCE); i--) {
+    for (int i = last; i >= Math.max(0, last - MAX_CONCURRENT); i--) {
       ClientCall call = calls.get(candidates.get(i));
       boolean isOtherKey =
           key.isPresent()

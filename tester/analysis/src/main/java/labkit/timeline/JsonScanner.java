@@ -21,7 +21,7 @@ final class JsonScanner {
   @SuppressWarnings("StaticAssignmentOfThrowable") // it has no stack trace
   private static final EndException END = new EndException();
 
-  private static final int MOST_DIGITS = 9;
+  private static final int MAX_DIGITS = 9;
   private static final int HASHED = 200;
 
   private final byte[] bytes;
@@ -161,7 +161,7 @@ final class JsonScanner {
   /** The number at [from, to), which may end with .0; -1 if it is no integer, negative or large. */
   int number(int from, int to) {
     int end = to - from > 2 && bytes[to - 2] == '.' && bytes[to - 1] == '0' ? to - 2 : to;
-    if (end - from > MOST_DIGITS || end <= from) {
+    if (end - from > MAX_DIGITS || end <= from) {
       return -1;
     }
     int number = 0;

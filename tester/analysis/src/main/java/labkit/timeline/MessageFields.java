@@ -25,8 +25,8 @@ public final class MessageFields {
   /** For each field: where its name begins and ends, and where its value begins and ends. */
   private static final int POSITIONS = 4;
 
-  private static final int MOST_FIELDS = 64;
-  private static final int MOST_WRAPPERS = 2;
+  private static final int MAX_FIELDS = 64;
+  private static final int MAX_WRAPPERS = 2;
 
   private final JsonScanner in;
   private int[] positions = new int[8 * POSITIONS];
@@ -154,7 +154,7 @@ public final class MessageFields {
   /** The message in this one if it contains nothing else, such as {@code {"m":{"Vote":{...}}}}. */
   MessageFields unwrapped() {
     MessageFields message = this;
-    for (int depth = 0; depth < MOST_WRAPPERS; depth++) {
+    for (int depth = 0; depth < MAX_WRAPPERS; depth++) {
       if (message.size != POSITIONS || !message.begins(0, '{')) {
         return message;
       }
@@ -194,7 +194,7 @@ public final class MessageFields {
     }
     boolean hasEntries = false;
     in.pass('{');
-    while (!in.passes('}') && size < MOST_FIELDS * POSITIONS) {
+    while (!in.passes('}') && size < MAX_FIELDS * POSITIONS) {
       in.peek();
       int from = in.position() + 1;
       in.skipString();

@@ -14,7 +14,7 @@ import labkit.events.Harm;
 public final class RpcCounts {
 
   private static final long SLOT_NANOS = 100_000_000;
-  private static final int MOST_PAIRS = 4;
+  private static final int MAX_PAIRS = 4;
 
   private record Burst(long slot, long count) {}
 
@@ -104,9 +104,9 @@ public final class RpcCounts {
     String most =
         pairs.entrySet().stream()
             .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
-            .limit(MOST_PAIRS)
+            .limit(MAX_PAIRS)
             .map(pair -> String.format(Locale.ROOT, "%s %,d", pair.getKey(), pair.getValue()))
             .collect(Collectors.joining(", "));
-    return pairs.size() > MOST_PAIRS ? most + ", …" : most;
+    return pairs.size() > MAX_PAIRS ? most + ", …" : most;
   }
 }

@@ -32,7 +32,7 @@ public record Timeline(
     List<Integer> servers) {
 
   /** One screen is enough, and the first warnings matter most. */
-  private static final int MOST_WARNINGS = 20;
+  private static final int MAX_WARNINGS = 20;
 
   private static final long LONGEST_PENDING_NANOS = 5_000_000_000L;
 
@@ -82,7 +82,7 @@ public record Timeline(
 
   /** The first problems that are reported even if a test passes, such as deadlocks. */
   public List<Event.Warned> warnings() {
-    return events(Event.Warned.class).limit(MOST_WARNINGS).toList();
+    return events(Event.Warned.class).limit(MAX_WARNINGS).toList();
   }
 
   private <E extends Event> Stream<E> events(Class<E> type) {

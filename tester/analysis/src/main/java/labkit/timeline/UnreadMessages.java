@@ -17,7 +17,7 @@ public final class UnreadMessages {
   /** Fewer may be of a kind that the paper does not have. */
   private static final int SEVERAL = 10;
 
-  private static final int MOST_NAMED = 3;
+  private static final int MAX_NAMED = 3;
 
   private UnreadMessages() {}
 
@@ -92,7 +92,7 @@ public final class UnreadMessages {
     return requests
         .map(Event.Sent::method)
         .distinct()
-        .limit(MOST_NAMED)
+        .limit(MAX_NAMED)
         .collect(Collectors.joining(", "));
   }
 

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record CodePosition(String thread, List<String> lines) {
 
-  private static final int MOST_LINES = 3;
+  private static final int MAX_LINES = 3;
   private static final String IN_THREAD = ", in ";
 
   /** The name of the threads that run RPC handlers. */
@@ -60,7 +60,7 @@ public record CodePosition(String thread, List<String> lines) {
   private static List<String> linesOf(Throwable thrown) {
     List<StackTraceElement> users =
         Stream.of(thrown.getStackTrace()).filter(frame -> isOfUser(frame.getClassName())).toList();
-    return UserCode.withSource(users).stream().limit(MOST_LINES).map(UserCode::place).toList();
+    return UserCode.withSource(users).stream().limit(MAX_LINES).map(UserCode::place).toList();
   }
 
   /** The lines whose source the student has; if there are none, the innermost compiled one. */
@@ -68,7 +68,7 @@ public record CodePosition(String thread, List<String> lines) {
     List<String> lines = new ArrayList<>();
     String compiled = "";
     for (Iterator<StackFrame> all = frames.iterator();
-        all.hasNext() && lines.size() < MOST_LINES; ) {
+        all.hasNext() && lines.size() < MAX_LINES; ) {
       StackFrame frame = all.next();
       if (isOfUser(frame.getClassName())) {
         String place =

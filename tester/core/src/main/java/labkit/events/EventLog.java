@@ -25,7 +25,7 @@ public final class EventLog {
 
   static final int CLIENTS_MESSAGES = -2;
 
-  private static final int MOST_WARNINGS = 50;
+  private static final int MAX_WARNINGS = 50;
 
   private static volatile @Nullable Supplier<EventListener> listeners;
 
@@ -157,7 +157,7 @@ public final class EventLog {
   }
 
   public void warn(String what) {
-    if (warnings.size() < MOST_WARNINGS) {
+    if (warnings.size() < MAX_WARNINGS) {
       warnings.add(what);
     }
   }

@@ -24,9 +24,9 @@ import labkit.events.EventLog.Gap;
  */
 final class KeptEvents {
 
-  private static final int MOST_ENTRIES = 60_000;
-  private static final long MOST_BYTES = 12_000_000;
-  private static final int MOST_PINNED_OF_A_RING = 6000;
+  private static final int MAX_ENTRIES = 60_000;
+  private static final long MAX_BYTES = 12_000_000;
+  private static final int MAX_PINNED_PER_RING = 6000;
   private static final int EVENTS_AFTER = 4000;
   private static final long NEVER = Long.MAX_VALUE;
 
@@ -62,7 +62,7 @@ final class KeptEvents {
     RingBuffer ring = rings.get(number);
     return ring != null
         ? ring
-        : rings.computeIfAbsent(number, _ -> new RingBuffer(MOST_ENTRIES, MOST_BYTES));
+        : rings.computeIfAbsent(number, _ -> new RingBuffer(MAX_ENTRIES, MAX_BYTES));
   }
 
   private synchronized void note(long number, List<Violation> found) {
@@ -74,7 +74,7 @@ final class KeptEvents {
   private synchronized void pin() {
     dueAt = NEVER;
     rings.values().stream()
-        .flatMap(ring -> ring.latest(MOST_PINNED_OF_A_RING).stream())
+        .flatMap(ring -> ring.latest(MAX_PINNED_PER_RING).stream())
         .forEach(entry -> pinned.put(entry.number(), entry));
   }
 

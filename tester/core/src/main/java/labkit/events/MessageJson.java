@@ -12,7 +12,7 @@ import java.util.Arrays;
  */
 public record MessageJson(byte[] bytes, int size) {
 
-  private static final int MOST_BYTES = 4096;
+  private static final int MAX_BYTES = 4096;
 
   public static final MessageJson NONE = new MessageJson(new byte[0], 0);
 
@@ -21,12 +21,12 @@ public record MessageJson(byte[] bytes, int size) {
   }
 
   boolean isShort() {
-    return bytes.length <= MOST_BYTES;
+    return bytes.length <= MAX_BYTES;
   }
 
   /** The part of a message that the log keeps. Copies the bytes only if it cuts them. */
   public MessageJson kept() {
-    return isShort() ? this : new MessageJson(Arrays.copyOf(bytes, MOST_BYTES), size);
+    return isShort() ? this : new MessageJson(Arrays.copyOf(bytes, MAX_BYTES), size);
   }
 
   /** Whether the end is missing. */

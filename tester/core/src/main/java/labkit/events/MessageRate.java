@@ -13,7 +13,7 @@ import java.util.function.Consumer;
 public final class MessageRate {
 
   /** So many a server may send in a second in which nothing happens. */
-  private static final int MOST = 5_000;
+  private static final int MAX_PER_SECOND = 5_000;
 
   /** So many more for each thing that happens: a client asks, or a server applies a command. */
   private static final int FOR_EACH_HAPPENING = 20;
@@ -61,11 +61,11 @@ public final class MessageRate {
     }
     Sender sender = senders.computeIfAbsent(from, _ -> new Sender());
     sender.all++;
-    if (sender.all > MOST / 2) {
+    if (sender.all > MAX_PER_SECOND / 2) {
       sender.kinds.merge(new Kind(method, to), 1, Integer::sum);
     }
     int happenings = asked + applied - appliedBefore;
-    if (sender.all == MOST + FOR_EACH_HAPPENING * happenings + 1) {
+    if (sender.all == MAX_PER_SECOND + FOR_EACH_HAPPENING * happenings + 1) {
       complaint.accept(describe(from, sender));
     }
   }

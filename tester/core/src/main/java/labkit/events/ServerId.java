@@ -8,7 +8,14 @@ package labkit.events;
 public final class ServerId {
 
   /** How many servers a group can have. */
-  public static final int MOST_IN_GROUP = 100;
+  public static final int MAX_GROUP_SIZE = 100;
+
+  /**
+   * Kept for custom labs.
+   *
+   * @deprecated use {@link #MAX_GROUP_SIZE}
+   */
+  @Deprecated public static final int MOST_IN_GROUP = MAX_GROUP_SIZE;
 
   /** The highest number of a group. */
   public static final int LAST_GROUP = 1_000_000;
@@ -16,16 +23,16 @@ public final class ServerId {
   private ServerId() {}
 
   public static int of(int group, int number) {
-    return group * MOST_IN_GROUP + number;
+    return group * MAX_GROUP_SIZE + number;
   }
 
   /** The group of a server; negative for {@link Caller#TESTER}. */
   public static int groupOf(int id) {
-    return Math.floorDiv(id, MOST_IN_GROUP);
+    return Math.floorDiv(id, MAX_GROUP_SIZE);
   }
 
   /** The number of a server in its group. */
   public static int numberOf(int id) {
-    return Math.floorMod(id, MOST_IN_GROUP);
+    return Math.floorMod(id, MAX_GROUP_SIZE);
   }
 }

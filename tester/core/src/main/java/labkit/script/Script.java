@@ -23,9 +23,9 @@ public record Script(String name, int servers, List<Line> lines) {
   /** The format that this class reads. A script without a number has format 1. */
   static final int FORMAT = 1;
 
-  private static final int MOST_SERVERS = 9;
-  private static final int MOST_GROUPS = 4;
-  private static final int MOST_LINES = 2000;
+  private static final int MAX_SERVERS = 9;
+  private static final int MAX_GROUPS = 4;
+  private static final int MAX_LINES = 2000;
   private static final Duration LONGEST = Duration.ofSeconds(60);
 
   private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
@@ -92,16 +92,16 @@ public record Script(String name, int servers, List<Line> lines) {
           Action action = line.action();
           checkPlace(action, lines);
           if (action instanceof Servers(int count)) {
-            servers = atMost(MOST_SERVERS, count, "servers");
+            servers = atMost(MAX_SERVERS, count, "servers");
           } else if (action instanceof Groups(int count)) {
-            groups = atMost(MOST_GROUPS, count, "groups");
+            groups = atMost(MAX_GROUPS, count, "groups");
           } else if (action instanceof Wait(Duration time)) {
             waits = checked(waits.plus(time));
           }
           lines.add(line);
         }
-        if (lines.size() > MOST_LINES) {
-          throw new ScriptException("a script can have at most %d lines".formatted(MOST_LINES));
+        if (lines.size() > MAX_LINES) {
+          throw new ScriptException("a script can have at most %d lines".formatted(MAX_LINES));
         }
       } catch (ScriptException e) {
         String problem =

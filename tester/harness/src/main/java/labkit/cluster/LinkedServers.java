@@ -46,10 +46,10 @@ public abstract class LinkedServers {
   private boolean haveBeenCut;
 
   LinkedServers(TestRun run, Network network, NetworkRecorder recorder, int group, int size) {
-    if (size > ServerId.MOST_IN_GROUP) {
+    if (size > ServerId.MAX_GROUP_SIZE) {
       throw new IllegalArgumentException(
           "a group can have at most %d servers, but got %d"
-              .formatted(ServerId.MOST_IN_GROUP, size));
+              .formatted(ServerId.MAX_GROUP_SIZE, size));
     }
     this.run = run;
     this.network = network;

@@ -55,7 +55,8 @@ record LabRun(
     if (folder.isPresent()) { // the work needs more than one core, so servers are processes
       values.putAll(Map.of("PROCESS", "1", "VIS_ENABLE", "always"));
       workerOptions.add("-Dlab.folder=" + folder.get());
-      workerOptions.add("-D%s=-XX:TieredStopAtLevel=4 -Xmx1g".formatted(NodeCommand.EXTRA_FLAGS_PROPERTY));
+      workerOptions.add(
+          "-D%s=-XX:TieredStopAtLevel=4 -Xmx1g".formatted(NodeCommand.EXTRA_FLAGS_PROPERTY));
     }
     Launch launch =
         new Launch(

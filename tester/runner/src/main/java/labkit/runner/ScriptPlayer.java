@@ -33,7 +33,7 @@ public final class ScriptPlayer implements AutoCloseable {
   /** So long a thread may go on without letting others run: somebody looks at the page. */
   private static final Duration PATIENCE = Duration.ofSeconds(3);
 
-  private static final int MOST_PRINTED = 200;
+  private static final int MAX_PRINTED = 200;
 
   /**
    * What a run has shown.
@@ -132,7 +132,7 @@ public final class ScriptPlayer implements AutoCloseable {
     @Override
     public void printed(String line) {
       synchronized (printed) {
-        if (printed.size() < MOST_PRINTED) {
+        if (printed.size() < MAX_PRINTED) {
           printed.add(line);
         }
       }

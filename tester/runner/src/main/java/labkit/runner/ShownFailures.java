@@ -14,8 +14,8 @@ import labkit.runner.workers.TaskResult;
  */
 final class ShownFailures {
 
-  private static final int MOST_IN_FULL = 3;
-  private static final int MOST_REASON_LINES = 5;
+  private static final int MAX_IN_FULL = 3;
+  private static final int MAX_REASON_LINES = 5;
 
   /** How the further lines of a message begin; the places below it have less indentation. */
   private static final String CONTINUED = " ".repeat(8);
@@ -29,7 +29,7 @@ final class ShownFailures {
     failures++;
     boolean isInFull =
         result.kind() == TaskResult.Kind.ENDED
-            || (explained.size() < MOST_IN_FULL
+            || (explained.size() < MAX_IN_FULL
                 && !explained.contains(result.theFailure().likeness()));
     if (isInFull) {
       explained.add(result.theFailure().likeness());
@@ -47,7 +47,7 @@ final class ShownFailures {
     if (kind == Failure.Kind.PANIC) {
       rest.stream().filter(line -> !line.startsWith(CONTINUED)).limit(1).forEach(reason::add);
     }
-    return reason.subList(0, Math.min(MOST_REASON_LINES, reason.size()));
+    return reason.subList(0, Math.min(MAX_REASON_LINES, reason.size()));
   }
 
   /** The line at the end of the run; none if all failures were printed in full. */
@@ -55,8 +55,7 @@ final class ShownFailures {
     return shortened == 0
         ? List.of()
         : List.of(
-            ("note: %d of %d failures are shown in brief; replay one to see it"
-                    + " in full")
+            ("note: %d of %d failures are shown in brief; replay one to see it" + " in full")
                 .formatted(shortened, failures));
   }
 }

@@ -21,11 +21,11 @@ import org.apache.commons.lang3.Strings;
 final class TestTally {
 
   /** Further kinds of failures are counted together. */
-  private static final int MOST_KINDS = 100;
+  private static final int MAX_KINDS = 100;
 
-  private static final int MOST_KINDS_SHOWN = 5;
-  private static final int MOST_SEEDS_SHOWN = 5;
-  private static final int MOST_WARNINGS_SHOWN = 3;
+  private static final int MAX_KINDS_SHOWN = 5;
+  private static final int MAX_SEEDS_SHOWN = 5;
+  private static final int MAX_WARNINGS_SHOWN = 3;
   private static final int LONGEST_WARNING = 160;
   private static final int LONGEST_NOTE = 240;
 
@@ -64,7 +64,7 @@ final class TestTally {
     private long count;
 
     static void add(Map<String, Group> groups, String likeness, long seed, List<String> lines) {
-      if (groups.containsKey(likeness) || groups.size() < MOST_KINDS) {
+      if (groups.containsKey(likeness) || groups.size() < MAX_KINDS) {
         groups.computeIfAbsent(likeness, _ -> new Group()).add(seed, lines);
       }
     }
@@ -75,7 +75,7 @@ final class TestTally {
       if (seeds.first() == seed) {
         lines = itsLines;
       }
-      if (seeds.size() > MOST_SEEDS_SHOWN) {
+      if (seeds.size() > MAX_SEEDS_SHOWN) {
         seeds.pollLast();
       }
     }
@@ -181,7 +181,7 @@ final class TestTally {
 
   /** The kinds of failures, the earliest seeds first, each with a command that replays one. */
   List<String> failureLines(SuggestedCommands commands) {
-    return failureLines(commands, MOST_KINDS_SHOWN);
+    return failureLines(commands, MAX_KINDS_SHOWN);
   }
 
   /** The same with the first kind only. */
@@ -209,7 +209,7 @@ final class TestTally {
         .filter(group -> group.count == failed)
         .map(group -> Strings.CS.removeStart(group.lines.getFirst(), NOTE))
         .sorted()
-        .limit(MOST_WARNINGS_SHOWN)
+        .limit(MAX_WARNINGS_SHOWN)
         .forEach(note ->
             lines.add(
                 "    note in every failing seed: " + StringUtils.abbreviate(note, LONGEST_NOTE)));
@@ -220,7 +220,7 @@ final class TestTally {
   List<String> skipLines() {
     return skipReasons.values().stream()
         .sorted(Comparator.comparingLong(Group::first))
-        .limit(MOST_WARNINGS_SHOWN)
+        .limit(MAX_WARNINGS_SHOWN)
         .map(group ->
             "    does not apply in %s (first: %d): %s"
                 .formatted(
@@ -238,7 +238,7 @@ final class TestTally {
             Comparator.<Group>comparingLong(group -> -group.count)
                 .thenComparingLong(Group::first)
                 .thenComparing(group -> group.lines.getFirst()))
-        .limit(MOST_WARNINGS_SHOWN)
+        .limit(MAX_WARNINGS_SHOWN)
         .forEach(group -> {
           String line = group.lines.getFirst();
           lines.add(
@@ -249,7 +249,7 @@ final class TestTally {
                       group.first(),
                       StringUtils.abbreviate(Strings.CS.removeStart(line, NOTE), LONGEST_WARNING)));
         });
-    if (warnings.size() > MOST_WARNINGS_SHOWN) {
+    if (warnings.size() > MAX_WARNINGS_SHOWN) {
       lines.add("    and other warnings");
     }
     return lines;

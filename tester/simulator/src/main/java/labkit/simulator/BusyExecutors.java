@@ -23,8 +23,8 @@ final class BusyExecutors {
   /** Shorter waits are usual. */
   private static final long LONG_NANOS = 300_000_000;
 
-  private static final int MOST = 3;
-  private static final int MOST_PLACES = 3;
+  private static final int MAX_SHOWN = 3;
+  private static final int MAX_PLACES = 3;
 
   private BusyExecutors() {}
 
@@ -39,7 +39,7 @@ final class BusyExecutors {
     return waiting.entrySet().stream()
         .filter(found -> found.getValue().size() == found.getKey().getPoolSize())
         .flatMap(found -> finding(found.getValue(), dueTasks(found.getKey())))
-        .limit(MOST)
+        .limit(MAX_SHOWN)
         .toList();
   }
 
@@ -62,7 +62,7 @@ final class BusyExecutors {
     if (tasks == 0) {
       return Stream.empty();
     }
-    List<String> places = UserCode.innermostIn(first.stackTrace(), MOST_PLACES);
+    List<String> places = UserCode.innermostIn(first.stackTrace(), MAX_PLACES);
     String callers = String.join(", ", places.subList(1, places.size()));
     String at = places.getFirst() + (callers.isEmpty() ? "" : ", called at " + callers);
     String others = tasks == 1 ? "1 task is" : tasks + " tasks are";

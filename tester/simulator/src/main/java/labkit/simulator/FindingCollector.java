@@ -21,8 +21,8 @@ import labkit.simulator.WaitGraph.What;
 final class FindingCollector {
 
   private static final long NANOS_FROM_LOOK_TO_LOOK = 1_000_000_000;
-  private static final int MOST_OF_A_KIND = 5;
-  private static final int MOST_HOLDERS = 5;
+  private static final int MAX_PER_KIND = 5;
+  private static final int MAX_HOLDERS = 5;
 
   private final Scheduler scheduler;
   private final Map<SimulatedThread, Event.Warned> busyLoops = new LinkedHashMap<>();
@@ -43,7 +43,7 @@ final class FindingCollector {
 
   /** Remembers what the code under test may never look at. */
   NotSimulatedException refused(NotSimulatedException why) {
-    if (refusals.size() < MOST_OF_A_KIND) {
+    if (refusals.size() < MAX_PER_KIND) {
       refusals.add(String.valueOf(why.getMessage()));
     }
     return why;
@@ -128,8 +128,8 @@ final class FindingCollector {
   List<Event.Warned> all() {
     List<Event.Warned> all = new ArrayList<>();
     deadlockNow().ifPresent(all::add);
-    busyLoops.values().stream().limit(MOST_OF_A_KIND).forEach(all::add);
-    locksAcrossRpcs.stream().limit(MOST_OF_A_KIND).forEach(all::add);
+    busyLoops.values().stream().limit(MAX_PER_KIND).forEach(all::add);
+    locksAcrossRpcs.stream().limit(MAX_PER_KIND).forEach(all::add);
     return all;
   }
 
@@ -160,7 +160,7 @@ final class FindingCollector {
     WaitGraph<SimulatedThread> waits = SimulatedWaits.of(scheduler.threads);
     return waits.byHolder().entrySet().stream()
         .filter(holder -> isStuck(holder.getKey(), waits.waits()))
-        .limit(MOST_HOLDERS)
+        .limit(MAX_HOLDERS)
         .map(holder -> inDemand(holder.getKey(), holder.getValue()))
         .toList();
   }

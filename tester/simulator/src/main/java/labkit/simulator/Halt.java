@@ -13,7 +13,7 @@ final class Halt {
   private static final long LOOK_EVERY_NANOS = 1_000_000;
 
   /** A simulated thread may compute for long before it lets others run. */
-  private static final long MOST_NANOS = 1_000_000_000;
+  private static final long MAX_NANOS = 1_000_000_000;
 
   /** Held by the thread of the simulation, except while somebody looks. */
   private final ReentrantLock turn = new ReentrantLock();
@@ -46,7 +46,7 @@ final class Halt {
    */
   <T> T during(Supplier<T> look) {
     isAsked = true;
-    long end = System.nanoTime() + MOST_NANOS;
+    long end = System.nanoTime() + MAX_NANOS;
     boolean isHalted = turn.tryLock();
     while (!isHalted && System.nanoTime() < end) {
       LockSupport.parkNanos(LOOK_EVERY_NANOS);

@@ -93,7 +93,7 @@ final class KitCalls {
             thread,
             ChoiceKind.DISK_TIME,
             OperationCosts.LEAST_PERSIST_NANOS,
-            OperationCosts.MOST_PERSIST_NANOS));
+            OperationCosts.MAX_PERSIST_NANOS));
     long beyondSmall = Math.max(0, bytes.length - OperationCosts.SMALL_WRITE_BYTES);
     long extra = thread.host == null ? 0 : thread.host.extraWriteNanos();
     extra += OperationCosts.PERSIST_NANOS_PER_BYTE * beyondSmall;

@@ -18,7 +18,7 @@ final class OperationCosts {
   /** A small write to a fast disk. */
   static final int LEAST_PERSIST_NANOS = 20_000;
 
-  static final int MOST_PERSIST_NANOS = 60_000;
+  static final int MAX_PERSIST_NANOS = 60_000;
 
   static final int SMALL_WRITE_BYTES = 4096;
 

@@ -51,7 +51,10 @@ public record RaceReport(
     lines.addAll(lines(culprit, width));
     lines.addAll(lines(other, width));
     boolean isCollection = !race.owner().isEmpty() && race.index() < 0;
-    String harm = isCollection ? "see it partly updated" : "keep seeing a stale value indefinitely";
+    String harm =
+        isCollection
+            ? "see the object in the middle of an update"
+            : "keep seeing a stale value indefinitely";
     lines.add(
         "  Neither access happens-before the other. In real time, a thread may " + harm + ".");
     lines.add("  " + diagnosis.cure);

@@ -14,12 +14,12 @@ final class RunQueue {
   static final long NOT_PREEMPTED = -1;
 
   /** Each turn of one waits for those of all others: with more, a run would take minutes. */
-  private static final int MOST_THREADS = 3000;
+  private static final int MAX_THREADS = 3000;
 
   private static final double TYPICAL_RANK = 0.5;
 
   /** The largest ratio between the weights of two threads. */
-  private static final double MOST_WEIGHT = 64;
+  private static final double MAX_WEIGHT = 64;
 
   /** How often a thread that loses its turn loses its priority, too, if there are priorities. */
   private static final double DEMOTED_SHARE = 0.25;
@@ -89,14 +89,14 @@ final class RunQueue {
 
   /** A thread is about to enter the queue for the first time. */
   void started(SimulatedThread thread) {
-    if (threads.size() >= MOST_THREADS) {
-      throw new OutOfMemoryError("too many threads: %,d are busy".formatted(MOST_THREADS));
+    if (threads.size() >= MAX_THREADS) {
+      throw new OutOfMemoryError("too many threads: %,d are busy".formatted(MAX_THREADS));
     }
     drawTurn(thread);
     if (parameters.policy() == SchedulingPolicy.PRIORITIES) {
       thread.rank = drawOnce(thread, TYPICAL_RANK);
     } else if (parameters.policy() == SchedulingPolicy.WEIGHTS) {
-      thread.weight = StrictMath.pow(MOST_WEIGHT, drawOnce(thread, TYPICAL_RANK));
+      thread.weight = StrictMath.pow(MAX_WEIGHT, drawOnce(thread, TYPICAL_RANK));
     }
   }
 

@@ -71,7 +71,7 @@ public record ScheduleParameters(
   private static final double FASTEST_MESSAGE_NANOS = 100_000;
 
   private static final double FEWEST_STEPS = 2;
-  private static final double MOST_STEPS = 200;
+  private static final double MAX_STEPS = 200;
 
   /**
    * The time that an operation of TestSpeed4B may take, with a small reserve, and what it consists
@@ -90,13 +90,13 @@ public record ScheduleParameters(
   private static final double SHORTEST_STALL_MESSAGES = 0.3;
 
   private static final double LEAST_LONGEST_STALL_MESSAGES = 10;
-  private static final double MOST_LONGEST_STALL_MESSAGES = 100;
+  private static final double MAX_LONGEST_STALL_MESSAGES = 100;
 
   /** A fifth of a heartbeat. */
-  private static final double MOST_LONGEST_STALL_NANOS = 20_000_000;
+  private static final double MAX_LONGEST_STALL_NANOS = 20_000_000;
 
   /** One bit for each fault. */
-  private static final int MOST_FAULTS = 16;
+  private static final int MAX_FAULTS = 16;
 
   private static final long FAULTS = 7;
 
@@ -129,15 +129,14 @@ public record ScheduleParameters(
             * HashRandom.logarithmic(
                 Condition.LENGTH.of(seed),
                 LEAST_LONGEST_STALL_MESSAGES,
-                MOST_LONGEST_STALL_MESSAGES);
-    longestStall = Math.min(longestStall, MOST_LONGEST_STALL_NANOS);
+                MAX_LONGEST_STALL_MESSAGES);
+    longestStall = Math.min(longestStall, MAX_LONGEST_STALL_NANOS);
     boolean hasStalls = Condition.HAS_STALLS.of(seed) < 0.5;
     double stepsPerStall =
         hasStalls
             ? meanStall(message, longestStall) / stalledNanos(seed, message)
             : Double.POSITIVE_INFINITY;
-    double stepsPerTurn =
-        HashRandom.logarithmic(Condition.TURNS.of(seed), FEWEST_STEPS, MOST_STEPS);
+    double stepsPerTurn = HashRandom.logarithmic(Condition.TURNS.of(seed), FEWEST_STEPS, MAX_STEPS);
     SchedulingPolicy[] all = SchedulingPolicy.values();
     return new ScheduleParameters(
         all[Math.floorMod(seed, all.length)],
@@ -146,7 +145,7 @@ public record ScheduleParameters(
         stepsPerStall,
         (long) longestStall,
         profile == FaultProfile.TORTURE
-            ? HashRandom.below(HashRandom.mix(seed, FAULTS), 1 << MOST_FAULTS)
+            ? HashRandom.below(HashRandom.mix(seed, FAULTS), 1 << MAX_FAULTS)
             : 0);
   }
 

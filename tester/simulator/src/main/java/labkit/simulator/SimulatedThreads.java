@@ -15,7 +15,7 @@ final class SimulatedThreads {
   private static final int FIRST_SWEEP = 1000;
 
   /** More are a leak. To find that by filling the heap would take minutes. */
-  private static final int MOST = 50_000;
+  private static final int MAX_THREADS = 50_000;
 
   /** Those that have ended are removed now and then. */
   private final List<SimulatedThread> all = new ArrayList<>();
@@ -35,10 +35,10 @@ final class SimulatedThreads {
   void makeRoom() {
     if (all.size() >= sweepAt) {
       forgetEnded();
-      if (all.size() >= MOST) {
-        throw new OutOfMemoryError("too many threads: %,d are still alive".formatted(MOST));
+      if (all.size() >= MAX_THREADS) {
+        throw new OutOfMemoryError("too many threads: %,d are still alive".formatted(MAX_THREADS));
       }
-      sweepAt = Math.min(MOST, FIRST_SWEEP + 2 * all.size());
+      sweepAt = Math.min(MAX_THREADS, FIRST_SWEEP + 2 * all.size());
     }
   }
 

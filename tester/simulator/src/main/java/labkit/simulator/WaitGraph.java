@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
 
-  private static final int MOST_NAMES = 3;
+  private static final int MAX_NAMES = 3;
 
   /** A thread, as sentences name it. */
   public interface Node {
@@ -115,9 +115,9 @@ public record WaitGraph<T extends WaitGraph.Node>(Map<T, Wait<T>> waits) {
 
   /** Some of the threads that wait, with their places. */
   public static <T extends Node> String names(List<Wait<T>> waits) {
-    int more = waits.size() - MOST_NAMES;
+    int more = waits.size() - MAX_NAMES;
     return waits.stream()
-            .limit(MOST_NAMES)
+            .limit(MAX_NAMES)
             .map(wait -> wait.waiting.inSentence().fullName() + wait.waiting.at())
             .collect(Collectors.joining(", "))
         + (more > 0 ? " and " + more + " more" : "");

@@ -13,7 +13,7 @@ import simulated.BuggyPrograms;
 class BuggyProgramsTest {
 
   private static final int HUNTS = 11;
-  private static final int MOST_SEEDS = 500;
+  private static final int MAX_SEEDS = 500;
   private static final int TYPICAL_SEEDS = 10;
 
   static {
@@ -33,7 +33,7 @@ class BuggyProgramsTest {
       for (int i = 0; i < HUNTS; i++) {
         int first = seed;
         while (passes(program, seed++)) {
-          assertThat(seed - first).as(program).isLessThan(MOST_SEEDS);
+          assertThat(seed - first).as(program).isLessThan(MAX_SEEDS);
         }
         needed[i] = seed - first;
       }

@@ -1,6 +1,6 @@
 // Labels of errors. They are placed before all other texts, which then avoid them.
 
-const MOST_FOCUSED_TEXTS = 16;
+const MAX_FOCUSED_TEXTS = 16;
 
 /** The label of an error. It only points to the first problem, which the header already states. */
 function errorLabel(text, length) {
@@ -59,7 +59,7 @@ const isTaken = (box) => drawn.taken.some((other) => overlap(box, other));
  * Places the labels of highlighted messages in the receiver's lane, with its reply and its role.
  */
 function planMessageLabels(messages) {
-  if (messages.length > MOST_FOCUSED_TEXTS) return [];
+  if (messages.length > MAX_FOCUSED_TEXTS) return [];
   return messages.flatMap((i) => {
     const way = legs(i).at(-1);
     const x = way.isReply ? way.x1 : way.x2;

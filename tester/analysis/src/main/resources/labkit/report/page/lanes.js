@@ -83,12 +83,12 @@ function drawFocused() {
   const frames = inView.map(drawFrame);
   for (const frame of frames) drawn.taken.push({ ...frame, x2: frame.x2 + 1 });
   // Too many labels would hide each other.
-  if (inView.length <= MOST_LABELS) {
+  if (inView.length <= MAX_LABELS) {
     inView.forEach((i, place) => drawFocusedLabel(i, frames[place]));
   }
 }
 
-const MOST_LABELS = 40;
+const MAX_LABELS = 40;
 
 /** Draws lines from errors down to the servers, to show the servers' state at that time. */
 function drawGuides() {

@@ -17,7 +17,7 @@ function drawMarks(lane) {
   if (lane.kind === 'server' && lane.height < MARKS_NEED) return;
   const y = marksY(lane);
   const places = marksInView(lane);
-  const isCrowded = places.length > MOST_COLORED;
+  const isCrowded = places.length > MAX_COLORED;
   places.forEach(({ i, x }, place) => {
     const mark = data.marks[i];
     const { sign, color } = MARKS[mark.kind];
@@ -49,7 +49,7 @@ function writeMark({ kind, text }, x, y, room) {
 // These marks are always drawn. The others are drawn where there is room.
 const RARE_MARKS = ['ERROR', 'START', 'CRASH', 'ELECTION'];
 const MARK_WIDTH = 9;
-const MOST_COLORED = 30; // if there are more marks, only the rare ones have colors
+const MAX_COLORED = 30; // if there are more marks, only the rare ones have colors
 
 function marksInView(lane) {
   const { marks } = lane;

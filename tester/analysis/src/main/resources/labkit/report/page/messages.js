@@ -1,9 +1,9 @@
 // Draws messages as arrows between the lanes of their senders and receivers.
 
-const MOST_ARROWS = 1500;
-const MOST_CLEAR = 300; // the most arrows that are still readable together
-const MOST_BESIDE = 60; // the same beside highlighted messages
-const MOST_TEXTS = 60;
+const MAX_ARROWS = 1500;
+const MAX_CLEAR = 300; // the most arrows that are still readable together
+const MAX_BESIDE = 60; // the same beside highlighted messages
+const MAX_TEXTS = 60;
 const LONGEST_LOST = 40; // pixels
 
 // Kinds of messages that are rare but important.
@@ -14,12 +14,12 @@ function drawMessages(messages) {
   const { arrows, rest } = chosen(messages.filter((i) => !pane.focusedMessages.has(i)));
   // Selects by the message's number and a power of two, so that the same arrows stay while moving.
   let every = 1;
-  while (arrows.length / every > MOST_ARROWS) every *= 2;
+  while (arrows.length / every > MAX_ARROWS) every *= 2;
   Object.assign(drawn, { messages: messages.length, every, bars: rest.length });
   for (const i of messages) if (isLost(i)) drawn.lost++;
   drawBars(rest);
   const paths = { groups: {}, crosses: pen.newPath() };
-  const fans = arrows.length <= MOST_CLEAR ? new Map() : null;
+  const fans = arrows.length <= MAX_CLEAR ? new Map() : null;
   const crossed = new Set();
   for (const i of arrows) {
     if (i % every === 0 || (isLost(i) && isNewCross(i, crossed))) addMessage(i, paths, fans);
@@ -47,8 +47,8 @@ function messagesInView() {
  */
 function chosen(inView) {
   const areBeside = data.focus.operations.length > 0 && pane.focusedMessages.size > 0;
-  const most = areBeside || data.shards.length > 0 ? MOST_BESIDE : MOST_CLEAR;
-  if (shown.allArrows || inView.length <= (data.shards.length > 0 ? most : MOST_CLEAR)) {
+  const most = areBeside || data.shards.length > 0 ? MAX_BESIDE : MAX_CLEAR;
+  if (shown.allArrows || inView.length <= (data.shards.length > 0 ? most : MAX_CLEAR)) {
     return { arrows: inView, rest: [] };
   }
   const { kinds, kind, from, lane } = data.messages;
@@ -157,7 +157,7 @@ function addMessage(i, { groups, crosses }, fans) {
 }
 
 const FAN = 4; // pixels
-const MOST_FANNED = 6;
+const MAX_FANNED = 6;
 
 /** Moves a path aside a little if it would cover another one. */
 function spread(way, fans) {
@@ -171,7 +171,7 @@ function spread(way, fans) {
       (other) => other.place === place && other.top < bottom - 1 && other.bottom > top + 1,
     );
   let place = 0;
-  while (place < MOST_FANNED && !isFree(place)) place++;
+  while (place < MAX_FANNED && !isFree(place)) place++;
   others.push({ place, top, bottom });
   way.x1 += place * FAN;
   way.x2 += place * FAN;

@@ -67,7 +67,7 @@ function drawRun() {
   drawWaiting();
   labels.forEach(drawLabel);
   drawn.texts.push(...drawn.taken);
-  if (arrows.length <= MOST_TEXTS) writeMessages(arrows);
+  if (arrows.length <= MAX_TEXTS) writeMessages(arrows);
   drawSelected();
   drawGutter();
   drawCursor();

@@ -19,9 +19,9 @@ import org.jspecify.annotations.Nullable;
 public final class FailureText {
 
   // One screen.
-  private static final int MOST_LINES = 24;
-  private static final int MOST_FRAMES = 10;
-  private static final int MOST_CAUSES = 3;
+  private static final int MAX_LINES = 24;
+  private static final int MAX_FRAMES = 10;
+  private static final int MAX_CAUSES = 3;
   private static final int LONGEST_LINE = 400;
   private static final String INDENT = "    ";
 
@@ -94,7 +94,7 @@ public final class FailureText {
     addMessage(lines, start, message);
     lines.addAll(frames);
     Throwable cause = thrown.getCause();
-    for (int i = 0; i < MOST_CAUSES && cause != null; i++) {
+    for (int i = 0; i < MAX_CAUSES && cause != null; i++) {
       addMessage(lines, "caused by: ", cause.toString());
       lines.addAll(frames(cause));
       cause = cause.getCause();
@@ -142,7 +142,7 @@ public final class FailureText {
   }
 
   private static List<String> frames(Throwable thrown) {
-    return userFrames(thrown).limit(MOST_FRAMES).map(FailureText::line).toList();
+    return userFrames(thrown).limit(MAX_FRAMES).map(FailureText::line).toList();
   }
 
   private static String line(StackTraceElement frame) {
@@ -159,16 +159,16 @@ public final class FailureText {
 
   /** The frames whose source the user has, if there are any. */
   private static Stream<StackTraceElement> ownFrames(Throwable thrown) {
-    return UserCode.withSource(userFrames(thrown).toList()).stream().limit(MOST_FRAMES);
+    return UserCode.withSource(userFrames(thrown).toList()).stream().limit(MAX_FRAMES);
   }
 
   private static List<String> cut(List<String> lines) {
     List<String> first = new ArrayList<>();
-    for (String line : lines.subList(0, Math.min(MOST_LINES, lines.size()))) {
+    for (String line : lines.subList(0, Math.min(MAX_LINES, lines.size()))) {
       first.add(StringUtils.abbreviate(CONTROL.matcher(line).replaceAll("?"), LONGEST_LINE));
     }
-    if (lines.size() > MOST_LINES) {
-      first.add("    ... and " + (lines.size() - MOST_LINES) + " more lines");
+    if (lines.size() > MAX_LINES) {
+      first.add("    ... and " + (lines.size() - MAX_LINES) + " more lines");
     }
     return first;
   }

@@ -16,8 +16,8 @@ import labkit.simulator.Simulation;
  */
 public final class ThreadDump {
 
-  private static final int MOST_LINES = 36;
-  private static final int MOST_FRAMES = 4;
+  private static final int MAX_LINES = 36;
+  private static final int MAX_FRAMES = 4;
 
   private ThreadDump() {}
 
@@ -36,7 +36,7 @@ public final class ThreadDump {
           AllThreads.holderOfLockFor(thread).map(Thread::getName).orElse(""),
           Stream.concat(
                   Stream.of(stack).limit(1).filter(frame -> !isUsers(frame)),
-                  Stream.of(stack).filter(Activity::isUsers).limit(MOST_FRAMES))
+                  Stream.of(stack).filter(Activity::isUsers).limit(MAX_FRAMES))
               .toList());
     }
 
@@ -84,8 +84,8 @@ public final class ThreadDump {
         activity.frames.forEach(frame -> lines.add("    " + frame));
       }
     });
-    return lines.size() <= MOST_LINES
+    return lines.size() <= MAX_LINES
         ? lines
-        : Stream.concat(lines.stream().limit(MOST_LINES), Stream.of("... and more")).toList();
+        : Stream.concat(lines.stream().limit(MAX_LINES), Stream.of("... and more")).toList();
   }
 }

@@ -23,7 +23,7 @@ final class BusyProcessors {
   private static final double MUCH_OF_ONE = 0.5;
 
   /** The part of the time of all processors that any program has used. */
-  private static final double MOST_OF_ALL = 0.9;
+  private static final double MAX_TOTAL = 0.9;
 
   /** If an operation was completed so short before the end, the test did not hang. */
   private static final Duration RECENTLY = Duration.ofSeconds(5);
@@ -63,7 +63,7 @@ final class BusyProcessors {
   }
 
   static boolean wereBusy(long nanos, long ownNanos, double loadOfAll) {
-    return ownNanos >= MUCH_OF_ONE * nanos || loadOfAll >= MOST_OF_ALL;
+    return ownNanos >= MUCH_OF_ONE * nanos || loadOfAll >= MAX_TOTAL;
   }
 
   static boolean isTooSlow(Cause cause, List<RecordedEvent> events) {

@@ -67,7 +67,7 @@ public final class FailureMinimizer {
   }
 
   /** More choices than this say nothing one by one: they only change the timing. */
-  private static final int MOST_LISTED = 5;
+  private static final int MAX_LISTED = 5;
 
   /** The runs are so long that a short search cannot tell which choices matter. */
   private static final String ENDED_EARLY =
@@ -75,7 +75,7 @@ public final class FailureMinimizer {
           + " the replay command (make why ...)";
 
   /** For more kinds than this a comparison over many seeds would say nothing. */
-  private static final int MOST_KINDS = 3;
+  private static final int MAX_KINDS = 3;
 
   private static final int NEXT_SEEDS = 20;
   private static final int COMPARED_SEEDS = 20;
@@ -129,7 +129,7 @@ public final class FailureMinimizer {
       return FailureExplanation.of(Kind.INCONCLUSIVE, ENDED_EARLY, seed, "");
     }
     List<AdverseChoice> smallest = smallest(from);
-    boolean isEndedEarly = isOver() && smallest.size() > MOST_LISTED;
+    boolean isEndedEarly = isOver() && smallest.size() > MAX_LISTED;
     return isEndedEarly && budget.equals(Budget.SHORT)
         ? FailureExplanation.of(Kind.INCONCLUSIVE, ENDED_EARLY, seed, "")
         : explained(from.seed, smallest);
@@ -226,7 +226,7 @@ public final class FailureMinimizer {
         budget.equals(Budget.PATIENT) ? compared(itsSeed, described.get().kinds()) : List.of();
     String count =
         String.format(Locale.ROOT, "%,d of %,d events", choices.size(), first.adverse().size());
-    if (choices.size() > (budget.equals(Budget.STANDALONE) ? 2 * MOST_LISTED : MOST_LISTED)) {
+    if (choices.size() > (budget.equals(Budget.STANDALONE) ? 2 * MAX_LISTED : MAX_LISTED)) {
       String verdict = "the failure depends on precise timing (it needs " + count + ")";
       return new FailureExplanation(Kind.PRECISE_TIMING, verdict, List.of(), needs, seed, "");
     }
@@ -246,7 +246,7 @@ public final class FailureMinimizer {
    */
   private List<String> compared(long firstSeed, Set<ChoiceKind> kinds) {
     List<String> lines = new ArrayList<>();
-    if (kinds.isEmpty() || kinds.size() > MOST_KINDS) {
+    if (kinds.isEmpty() || kinds.size() > MAX_KINDS) {
       return lines;
     }
     long all = failingSeeds(firstSeed, AllowedChoices.ALL);

@@ -9,7 +9,7 @@ import labkit.events.TestOutput;
  */
 final class PrintedLines {
 
-  private static final int MOST_CHARACTERS = 1 << 20;
+  private static final int MAX_CHARACTERS = 1 << 20;
 
   private final Consumer<String> lines;
   private final LineStream out = new LineStream(this::line);
@@ -41,11 +41,11 @@ final class PrintedLines {
   void line(String line) {
     boolean isLast;
     synchronized (this) {
-      if (characters > MOST_CHARACTERS) {
+      if (characters > MAX_CHARACTERS) {
         return;
       }
       characters += line.length() + 1;
-      isLast = characters > MOST_CHARACTERS;
+      isLast = characters > MAX_CHARACTERS;
     }
     lines.accept(line);
     if (isLast) {

@@ -14,7 +14,7 @@ import labkit.script.ScriptFile;
 /** Searches for the few lines of a script that its failure needs. */
 final class ShorterScript {
 
-  private static final int MOST_RUNS = 300;
+  private static final int MAX_RUNS = 300;
   private static final String ENDING = "-short";
   private static final String WAIT = "wait ";
 
@@ -44,7 +44,7 @@ final class ShorterScript {
               runs++;
               return failureOf.apply(with(script, some)).filter(failure::equals).map(_ -> some);
             },
-            () -> runs >= MOST_RUNS);
+            () -> runs >= MAX_RUNS);
     reduction.removeChunks();
     return reduction.smallest();
   }

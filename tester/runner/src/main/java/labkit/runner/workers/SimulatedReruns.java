@@ -56,7 +56,7 @@ record SimulatedReruns(
     Task task,
     Function<Simulation.Outcome, Optional<Throwable>> failure) {
 
-  private static final int MOST_ATTACKS = 4;
+  private static final int MAX_ATTACKS = 4;
 
   /** Several times the usual, so that in usual runs no clock decides when a search ends. */
   private static final long SLOW_SWITCH_NANOS = 40_000;
@@ -152,7 +152,7 @@ record SimulatedReruns(
     return Stream.concat(first.stream(), later.stream())
         .flatMap(violation ->
             Stream.of(AttackPlan.Next.values()).map(next -> new AttackPlan(violation, next)))
-        .limit(MOST_ATTACKS)
+        .limit(MAX_ATTACKS)
         .toList();
   }
 

@@ -30,7 +30,7 @@ class RaceDetectorTest {
   /** A run with so many threads that the places of the dead are given anew again and again. */
   private static final int LONG_RUN = 20_000;
 
-  private static final int MOST_AT_ONCE = 20;
+  private static final int MAX_CONCURRENT = 20;
 
   private final List<ThreadState> threads = new ArrayList<>();
   private final List<Integer> alive = new ArrayList<>();
@@ -194,7 +194,7 @@ class RaceDetectorTest {
       for (int uses = 0; uses < 3; uses++) {
         usesAVariable(threads.get(random.nextInt(threads.size())), random);
       }
-      if (threads.size() > MOST_AT_ONCE) {
+      if (threads.size() > MAX_CONCURRENT) {
         RaceDetector.ended(threads.remove(random.nextInt(threads.size())));
       }
     }
