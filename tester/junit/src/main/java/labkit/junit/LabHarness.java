@@ -35,7 +35,7 @@ final class LabHarness implements Harness {
     this.testClass = testClass;
     this.method = method;
     EventLog.watchWith(() ->
-        new GuardedMonitors(Simulation.faults().isEmpty() ? Pace.STEADY : Pace.HELD_UP, _ -> {}));
+        new GuardedMonitors(Simulation.faults().isEmpty() ? Pace.STEADY : Pace.MAY_PAUSE, _ -> {}));
   }
 
   @Override
