@@ -288,7 +288,7 @@ final class LedgerTestCluster implements AttackTarget {
     Optional<SubmitResult> answer = answerOf(number);
     if (answer.isPresent() && before.isPresent() && state(leader).equals(before)) {
       throw CheckFailedError.fatal(
-          "submit(%d) to server %d returned %s without a majority, although the server"
+          "submit(%d) to server %d returned %s, although the server"
               + " is still the leader of term %d; %s",
           number,
           leader,

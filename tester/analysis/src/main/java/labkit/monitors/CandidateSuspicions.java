@@ -71,7 +71,7 @@ final class CandidateSuspicions {
           && facts.nanos() - campaign.sinceNanos > TIMEOUT_NANOS) {
         reportSuspicion(candidate, ViolationKind.ASKED_ONE_VOTER, names(campaign.asked))
             .because(
-                "%.1f s into its election for term %d; send the requests to all peers in parallel",
+                "%.1f s have passed since it became a candidate in term %d; send the requests to all peers in parallel",
                 TIMEOUT_NANOS / 1e9, campaign.term)
             .since(campaign.sinceNanos)
             .lastsWhile(() ->

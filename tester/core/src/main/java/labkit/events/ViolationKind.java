@@ -85,7 +85,7 @@ public enum ViolationKind {
   LEADER_REUSED_INDEX("S%d, leader of term %d, assigns index %d to two commands"),
   COMMITTED_ENTRY_LOST_IN_CRASH("%s has lost entry %d in a crash after committing it as leader"),
   LEADER_COMPLETENESS(
-      "%s is leader of term %d without committed entry %d, which violates Leader Completeness"),
+      "%s is leader of term %d but lacks committed entry %d, which violates Leader Completeness"),
   PREV_LOG_TERM_FORGOTTEN(
       "S%d has lost the term of entry %d, so S%d keeps rejecting its AppendEntries"),
   WRONG_LAST_INCLUDED_TERM(

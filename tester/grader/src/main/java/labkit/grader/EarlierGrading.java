@@ -37,7 +37,7 @@ record EarlierGrading(ResultsFolder out, List<String> others) {
     if (others.isEmpty()) {
       if (!out.hasPlan(requested, testList)) {
         System.err.println(
-            "%s has changed since the last grading run; replacing %s"
+            "%s has changed since the last grading run; updating the grader's copy, %s"
                 .formatted(file, out.planFile()));
       }
       return requested;

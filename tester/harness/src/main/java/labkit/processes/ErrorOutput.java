@@ -46,6 +46,7 @@ final class ErrorOutput {
         emitLine(line);
       }
     } catch (IOException _) {
+      // The process has exited, so there is no more output.
     }
   }
 

@@ -52,6 +52,8 @@ public final class GradeCommand {
   }
 
   /**
+   * The grader's process, not yet started.
+   *
    * @param classPathPrefix classes that override the kit's, ending in a path separator; or empty
    */
   public static ProcessBuilder process(String classPathPrefix, String... arguments)

@@ -50,8 +50,9 @@ final class OrderedOutput {
   /** A run has ended. A failure is inconclusive if an overloaded machine may have caused it. */
   void ended(Pending pending, TaskResult result, boolean isInconclusive) {
     finished.put(pending.index, new Finished(pending, result, isInconclusive));
-    while (finished.containsKey(nextIndex)) {
-      print(finished.remove(nextIndex++));
+    for (Finished next; (next = finished.remove(nextIndex)) != null; ) {
+      nextIndex++;
+      print(next);
     }
     if (pending == live) {
       printFinished();

@@ -85,8 +85,8 @@ record Suite(String testClass, List<TestMethod> all, List<TestMethod> asked, Lis
     return omitted.isEmpty()
         ? List.of()
         : List.of(
-            ("note: skipping %d tests that cover only %s, because that code was provided;"
-                    + " use RUN=\"-run Test\" to include them")
+            ("note: skipping %d tests that check only the %s code that came with your handout;"
+                    + " to include them, use RUN=\"-run .\"")
                 .formatted(
                     omitted.size(),
                     omitted.stream()

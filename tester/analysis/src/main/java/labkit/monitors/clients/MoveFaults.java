@@ -26,7 +26,7 @@ final class MoveFaults {
                 .at(install.at().server())
                 .since(install.at().nanos())
                 .because(
-                    "as a result, group %d receives stale data; %s",
+                    "the new owner, group %d, therefore receives stale data; %s",
                     step.group(), STALE_CONFIG_HINT))
         .or(() -> checkSingleAssignment(shard, install));
   }

@@ -57,9 +57,7 @@ public final class SampleUploads {
     this.files = files;
   }
 
-  /**
-   * @param files the solution's files, by relative path
-   */
+  /** Writes the uploads, given the solution's files by relative path. */
   public static void write(Path folder, Map<String, byte[]> files) throws IOException {
     SampleUploads uploads = new SampleUploads(folder, files);
     uploads.writePlain();
