@@ -13,7 +13,7 @@ final class TextTestNotes {
   private static final int MAX_NAME_LENGTH = 60;
 
   enum Reason {
-    HIDDEN("skipped (hidden)"),
+    HIDDEN("skipped (hidden file)"),
     KIT_OUTPUT("skipped (written by the kit)"),
     BINARY("skipped (not plain text, or contains NUL)"),
     UNREADABLE("skipped (unreadable)"),

@@ -121,7 +121,7 @@ final class WordTestTotals {
     }
     if (!parts[1].equals(expected.toString())) {
       throw CheckFailedError.fatal(
-          "%s: the count for \"%s\" is %s, but the word occurs %d time(s) in the input",
+          "%s: the count for \"%s\" is \"%s\", but the word occurs %d time(s) in the input",
           place, shorten(word), shorten(parts[1]), expected);
     }
     return word;

@@ -50,7 +50,7 @@ final class RegisteredTypes {
       throw new IllegalArgumentException(
           "Codec.register("
               + type.getSimpleName()
-              + ".class): register the classes that implement it, or make it sealed");
+              + ".class): this type is abstract; register its implementations, or make it sealed");
     }
   }
 

@@ -82,5 +82,5 @@ enum KeyViolationKind {
         : STALE_READ.commonCause;
   }
 
-  private static final String SNAPSHOT_CAUSE = "a snapshot or a restart loses earlier Puts";
+  private static final String SNAPSHOT_CAUSE = "a snapshot or a restart lost earlier Puts";
 }

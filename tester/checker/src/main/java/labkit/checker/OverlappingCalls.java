@@ -26,7 +26,7 @@ public final class OverlappingCalls {
     Overlap first = overlaps.getFirst();
     HistoryFormatter formatter =
         HistoryFormatter.forOperations(List.of(first.running, first.called));
-    String more = overlaps.size() == 1 ? "" : " (and %d more)".formatted(overlaps.size() - 1);
+    String more = overlaps.size() == 1 ? "" : " (other overlapping calls: %d)".formatted(overlaps.size() - 1);
     return Optional.of(
         "client %d called operation %d at %s while its operation %d was still pending%s"
             .formatted(

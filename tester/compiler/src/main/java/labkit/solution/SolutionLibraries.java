@@ -85,7 +85,7 @@ final class SolutionLibraries {
       }
     }
     note(jar, kitClasses, "ignored, because the kit uses its own classes");
-    note(jar, kitLibraryClasses, "already included in the kit, and not simulated");
+    note(jar, kitLibraryClasses, "ignored; the kit uses its own copy, which runs outside the simulation");
     note(jar, natives, "native code is not simulated");
   }
 

@@ -68,7 +68,7 @@ record LineReader(Forms forms, int servers, int groups) {
     }
     Action action = role == Role.AWAIT ? awaited(words) : forms.action(words, servers, groups);
     if (action instanceof ExpectAgreement && !timeout.isZero()) {
-      throw new ScriptException("write 'expect agreement' on its own; it already has a time limit");
+      throw new ScriptException("agreement has its own time limit, so write just 'expect agreement'");
     }
     return new Line(number, text, action, mayFail, role, timeout);
   }

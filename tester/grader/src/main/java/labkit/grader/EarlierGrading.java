@@ -45,13 +45,13 @@ record EarlierGrading(ResultsFolder out, List<String> others) {
     Metadata before = out.metadata();
     if (!before.kit().equals(metadata.kit()) || !before.keyHash().equals(metadata.keyHash())) {
       throw new UsageException(
-          "%s already contains grades for %s that were made with a different %s; choose another folder with --out"
+          "%s already contains grades (for %s) from a different %s; choose another folder with --out"
               .formatted(out.path(), names(), before.kit().equals(metadata.kit()) ? "key" : "kit"));
     }
     Plan plan = out.plan(testList);
     if (!plan.hash().equals(requested.hash())) {
       System.err.println(
-          "%s differs from the plan used for %s, so that plan is used instead; to change the plan for everyone, replace %s"
+          "ignoring %s, because a different plan was already used for %s; to change the plan for everyone, replace %s"
               .formatted(file, names(), out.planFile()));
     }
     return plan.withAllowancesOf(requested);

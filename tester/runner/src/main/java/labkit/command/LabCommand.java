@@ -132,7 +132,7 @@ public final class LabCommand {
     boolean isExplained = targets.remove(WHY);
     if (isExplained && targets.isEmpty()) {
       throw new UsageException(
-          "why must be followed by the arguments of a replay line: why SIM=1 SEED=..."
+          "'why' needs the arguments of a replay line: why SIM=1 SEED=..."
               + " RUN=\"...\" raft1");
     }
     boolean isPlayed = targets.remove(PLAY);

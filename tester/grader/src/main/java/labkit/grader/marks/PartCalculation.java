@@ -33,8 +33,8 @@ record PartCalculation(
       String without = "Even a solution that skips %s would earn %s".formatted(part, format(floor));
       sentences.add(
           earned <= floor
-              ? without + ", and only points above that count."
-              : "%s, so that much is subtracted from both numbers, leaving %s of %s."
+              ? without + ", and you get credit only for points beyond that."
+              : "%s. Without those free points, you have %s of %s."
                   .formatted(without, format(earned - floor), format(possible - floor)));
     }
     if (earned <= floor) {

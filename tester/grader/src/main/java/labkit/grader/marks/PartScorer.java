@@ -120,7 +120,7 @@ final class PartScorer {
 
   private PartResult withUnmetPrerequisite(LabPart part, List<String> unmet) {
     String why =
-        "%s counts only if you earn at least half of the points in %s. Its tests would otherwise have earned %s points."
+        "%s earns nothing until you have at least half of the points in %s. It would have earned %s points."
             .formatted(
                 part.name(),
                 String.join(" and ", unmet),
@@ -170,7 +170,7 @@ final class PartScorer {
       return new PartResult(part.name(), maxPoints, maxPoints, String.join(" ", why));
     }
     why.add(
-        "No remaining test can show that %s works, so it earns no points.".formatted(part.name()));
+        "%s earns no points, because no remaining test can show that it works.".formatted(part.name()));
     return new PartResult(part.name(), 0, maxPoints, String.join(" ", why));
   }
 

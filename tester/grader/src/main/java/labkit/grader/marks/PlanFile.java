@@ -144,7 +144,7 @@ public final class PlanFile {
       }
     }
     for (String name : plan.given()) {
-      require(testList.packages().contains(name), "given: no lab has a package named %s", name);
+      require(testList.packages().contains(name), "'given' lists %s, which is not a package of any lab", name);
     }
     RunLimits limits = plan.limits();
     require(limits.timeoutSeconds() >= 1, "limits: 'patienceSeconds' must be at least 1");
@@ -212,7 +212,7 @@ public final class PlanFile {
         MAX_SEEDS);
     require(
         test.floor() >= 0 && test.floor() <= 1,
-        "%s has a floor of %s; it must be between 0 and 1",
+        "%s: 'floor' is %s; it must be between 0 and 1",
         name,
         test.floor());
   }

@@ -55,9 +55,9 @@ public record SubmissionResult(
     boolean hasGrade = status != Status.REVIEW && status != Status.INCOMPLETE;
     Validate.isTrue(
         points.isPresent() == hasGrade,
-        "status %s must have %s",
+        "status is %s, so 'points' must be %s",
         status,
-        hasGrade ? "points" : "no points");
+        hasGrade ? "a number" : "absent");
     why = List.copyOf(why);
     parts = List.copyOf(parts);
     tests = List.copyOf(tests);

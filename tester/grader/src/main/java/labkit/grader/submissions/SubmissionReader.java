@@ -194,7 +194,7 @@ final class SubmissionReader {
     return chosen.withNote(
         index == 0
             ? "grading the latest of %d attempts: %s".formatted(read.size(), which)
-            : "grading %s, because the latest of %d attempts cannot be used: %s"
+            : "grading an earlier attempt, %s, because the latest of %d cannot be used: %s"
                 .formatted(which, read.size(), read.getFirst().refusals().getFirst()));
   }
 
