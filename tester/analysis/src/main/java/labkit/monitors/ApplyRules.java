@@ -118,12 +118,14 @@ final class ApplyRules {
       boolean isFirst = server.lastApplied() == 0;
       if (isFirst && index > server.maxSnapshotIndex() + 1) {
         reportViolation(server, ViolationKind.SKIPPED_FIRST_ENTRIES, index)
+            .atEntries(server.maxApplied() + 1)
             .because(
                 "it had applied entries only through index %d, and has received no snapshot"
                     + " that covers later ones",
                 server.maxApplied());
       } else if (!isFirst && index != server.lastApplied() + 1) {
-        reportViolation(server, ViolationKind.APPLIED_OUT_OF_ORDER, index, server.lastApplied());
+        reportViolation(server, ViolationKind.APPLIED_OUT_OF_ORDER, index, server.lastApplied())
+            .atEntries(server.lastApplied() + 1);
       }
     }
 

@@ -37,6 +37,7 @@ final class LogRules {
           && from.isLogLengthBounded()
           && rpc.last > from.maxLogLength()) {
         reportViolation(from, ViolationKind.CLAIMED_UNSENT_ENTRIES)
+            .atEntries(rpc.last)
             .because(
                 "its RequestVote for term %d has lastLogIndex %d, but leaders have sent it"
                     + " entries only through index %d",
@@ -51,6 +52,7 @@ final class LogRules {
           && rpc.isAccepted()
           && receiver.leaderRpcCount() == rpc.leaderRpcCount()) {
         reportViolation(receiver, ViolationKind.LOG_MATCHING)
+            .atEntries(rpc.before)
             .because(
                 "S%d, leader of term %d, sent prevLogIndex %d and prevLogTerm %d, but %s",
                 rpc.from, rpc.term, rpc.before, rpc.termBefore, rpc.rejectionReason());
@@ -186,6 +188,7 @@ final class LogRules {
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       if (rpc.overwrittenIndex() >= 0) {
         reportViolation(from, ViolationKind.LEADER_OVERWROTE_LOG, rpc.term)
+            .atEntries(rpc.overwrittenIndex())
             .because(
                 "its entry %d is now from term %d but used to be from a different term",
                 rpc.overwrittenIndex(), rpc.termAt(rpc.overwrittenIndex()));

@@ -176,6 +176,7 @@ final class PersistenceRules {
           && rpc.isAccepted()
           && rpc.savesBefore() == receiver.saves()) {
         reportUnpersisted(receiver, ViolationKind.ENTRIES_NOT_PERSISTED)
+            .atEntries(rpc.end())
             .because(
                 "it has persisted nothing since S%d's entries through index %d arrived;"
                     + " persist before replying",

@@ -107,6 +107,8 @@ public record ClusterData(
    * @param label what kind of problem it is, such as {@code First violation}
    * @param indexes the log indexes involved
    * @param shard the shard involved; -1 if there is none
+   * @param isEarlyCommit whether its servers wrongly treat those entries as committed
+   * @param isFailure whether it is what the test reported, rather than an earlier cause
    */
   public record Problem(
       int event,
@@ -116,5 +118,7 @@ public record ClusterData(
       String evidence,
       List<Integer> servers,
       List<Integer> indexes,
-      int shard) {}
+      int shard,
+      boolean isEarlyCommit,
+      boolean isFailure) {}
 }

@@ -2,7 +2,7 @@ package labkit.report;
 
 import java.util.List;
 import java.util.Optional;
-import java.util.regex.Pattern;
+import java.util.Set;
 import java.util.stream.Stream;
 import labkit.events.Event;
 import labkit.events.OneLine;
@@ -17,10 +17,14 @@ import labkit.timeline.Timeline;
 /** Finds the first thing that went wrong in a run, with the servers and entries to highlight. */
 final class ClusterProblem {
 
-  // A violation names its entries, and some of its servers, only in its message.
-  private static final Pattern INDEX =
-      Pattern.compile("(?:\\b[Ee]ntry|\\bindex|Index) (\\d{1,9})\\b");
-  private static final Pattern SERVER = Pattern.compile("\\bS(\\d{1,9})\\b");
+  /** The server treats an entry as committed, although it is not. */
+  private static final Set<ViolationKind> EARLY_COMMITS =
+      Set.of(
+          ViolationKind.APPLIED_UNCOMMITTED,
+          ViolationKind.COMMITTED_TOO_EARLY,
+          ViolationKind.COMMITTED_OLD_TERM_ENTRY,
+          ViolationKind.COMMITTED_WITH_STALE_REPLY,
+          ViolationKind.COMMITTED_BEFORE_SENDING);
 
   private static final int MAX_INDEXES = 3;
   private static final int MAX_EVIDENCE_LINES = 4;
@@ -52,14 +56,15 @@ final class ClusterProblem {
         .or(this::deadlock)
         .or(() ->
             FirstViolation.thrown(timeline)
-                .map(thrown -> problem("Exception", thrown.what(), "", thrown.servers())))
+                .map(
+                    thrown -> problem("Exception", thrown.what(), "", thrown.servers(), List.of())))
         .or(() -> timeline.judgement().map(this::history))
         .or(() -> conflict.map(it -> conflict(it.event())));
   }
 
   private Problem violation(Violation violation) {
     List<Integer> servers =
-        Stream.concat(violation.servers().stream(), numbers(SERVER, violation.headline()).stream())
+        Stream.concat(violation.servers().stream(), violation.subjects().servers().stream())
             .distinct()
             .toList();
     // The kit assumes that a follower's log matches whatever it accepts, which would hide this bug.
@@ -67,7 +72,6 @@ final class ClusterProblem {
         violation.kind() == ViolationKind.LOG_MATCHING
             ? lastEventBy(violation.sinceNanos() - 1)
             : lastEventBy(violation.sinceNanos());
-    List<Integer> indexes = numbers(INDEX, violation.headline());
     return new Problem(
         event,
         atMicros,
@@ -75,9 +79,18 @@ final class ClusterProblem {
         OneLine.of(violation.headline(), MAX_CHARACTERS),
         OneLine.of(violation.evidence(), MAX_CHARACTERS),
         servers,
-        (indexes.isEmpty() ? numbers(INDEX, violation.evidence()) : indexes)
-            .stream().filter(index -> index > 0).limit(MAX_INDEXES).toList(),
-        violation.shard());
+        indexes(violation),
+        violation.shard(),
+        EARLY_COMMITS.contains(violation.kind()),
+        false);
+  }
+
+  private static List<Integer> indexes(Violation violation) {
+    return violation.subjects().indexes().stream()
+        .filter(index -> index > 0)
+        .distinct()
+        .limit(MAX_INDEXES)
+        .toList();
   }
 
   private Optional<Problem> deadlock() {
@@ -91,7 +104,8 @@ final class ClusterProblem {
                 lines(
                     (warned.details().isEmpty() ? List.of(warned.what()) : warned.details())
                         .stream().map(ThreadSentence::text)),
-                warned.servers()));
+                warned.servers(),
+                List.of()));
   }
 
   private Problem history(Event.Judged judged) {
@@ -102,7 +116,8 @@ final class ClusterProblem {
         "First violation",
         ResultText.of(judged),
         answer.map(it -> lines(Stream.of(it.text()))).orElse(lines(judged.explanation().stream())),
-        answer.map(Violation::servers).orElse(List.of()));
+        answer.map(Violation::servers).orElse(List.of()),
+        answer.map(ClusterProblem::indexes).orElse(List.of()));
   }
 
   private Problem conflict(Event.Conflict conflict) {
@@ -116,27 +131,34 @@ final class ClusterProblem {
         "",
         List.of(conflict.first(), conflict.second()),
         List.of(conflict.index()),
-        Violation.NO_SHARD);
+        Violation.NO_SHARD,
+        false,
+        false);
   }
 
-  private Problem problem(String label, String headline, String evidence, List<Integer> servers) {
+  private Problem problem(
+      String label,
+      String headline,
+      String evidence,
+      List<Integer> servers,
+      List<Integer> indexes) {
     String line = OneLine.of(headline, MAX_CHARACTERS);
     return new Problem(
-        lastEvent(), atMicros, label, line, evidence, servers, List.of(), Violation.NO_SHARD);
+        lastEvent(),
+        atMicros,
+        label,
+        line,
+        evidence,
+        servers,
+        indexes,
+        Violation.NO_SHARD,
+        false,
+        true);
   }
 
   private static String lines(Stream<String> lines) {
     return String.join(
         "\n", lines.limit(MAX_EVIDENCE_LINES).map(it -> OneLine.of(it, MAX_CHARACTERS)).toList());
-  }
-
-  private static List<Integer> numbers(Pattern pattern, String text) {
-    return pattern
-        .matcher(text)
-        .results()
-        .map(it -> Integer.valueOf(it.group(1)))
-        .distinct()
-        .toList();
   }
 
   private int lastEvent() {

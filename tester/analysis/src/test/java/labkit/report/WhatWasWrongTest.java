@@ -188,7 +188,7 @@ class WhatWasWrongTest {
     script.add(new Event.Applied(0, 1, "a")).add(new Event.Applied(0, 3, "c")).fail("wrong");
     ClusterData.Problem problem = Optional.ofNullable(build().cluster().problem()).orElseThrow();
     assertThat(problem.servers()).containsExactly(0);
-    assertThat(problem.indexes()).startsWith(3);
+    assertThat(problem.indexes()).containsExactly(2, 3, 1);
   }
 
   @Test

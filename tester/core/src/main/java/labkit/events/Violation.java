@@ -13,6 +13,7 @@ import java.util.Locale;
  * @param headline the violation in a few words: {@code term 4 has two leaders}
  * @param evidence how the violation is known; empty if the headline says it all
  * @param servers the servers involved
+ * @param subjects what else the cluster view should highlight
  * @param shard the Lab 5 shard involved, or {@link #NO_SHARD}
  * @param harm what it can lead to
  * @param untilNanos when it was over; {@link #STILL} if it lasts
@@ -26,6 +27,7 @@ public record Violation(
     String headline,
     String evidence,
     List<Integer> servers,
+    Subjects subjects,
     int shard,
     Harm harm,
     long untilNanos) {
@@ -35,6 +37,9 @@ public record Violation(
 
   /** {@link #shard} of a violation that is not about one shard. */
   public static final int NO_SHARD = -1;
+
+  /** The servers and log indexes that a violation mentions, most important first. */
+  public record Subjects(List<Integer> servers, List<Integer> indexes) {}
 
   public enum Certainty {
     /** No correct run does this. */
@@ -79,6 +84,7 @@ public record Violation(
         headline,
         evidence,
         servers,
+        new Subjects(List.of(), List.of()),
         NO_SHARD,
         certainty.usualHarm(),
         STILL);
@@ -95,6 +101,7 @@ public record Violation(
         headline,
         evidence,
         servers,
+        subjects,
         shard,
         done,
         overNanos);

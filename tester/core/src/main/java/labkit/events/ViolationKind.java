@@ -1,5 +1,6 @@
 package labkit.events;
 
+import java.util.List;
 import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
@@ -12,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * numbers, server names or short words, because a sweep groups failures by headline. Longer values
  * and advice belong in the {@linkplain Violation#evidence evidence}. Whether a violation is certain
  * or only suspected is up to the monitor that reports it.
+ *
+ * <p>{@code index(2)} declares that the headline's second value is a log index, and {@code
+ * server(2)} that it is a server's number. The cluster view highlights both.
  */
 public enum ViolationKind {
   // ---- Elections
@@ -24,22 +28,28 @@ public enum ViolationKind {
   CLAIMED_LEADERSHIP("%s claims to be leader of term %d without having been elected"),
   TWO_LEADERS("term %d has two leaders, which violates Election Safety"),
   VOTED_AFTER_SNAPSHOT_TRUNCATION(
-      "%s votes for S%d in term %d as if its snapshot through index %d had erased the later entries too"),
+      "%s votes for S%d in term %d as if its snapshot through index %d had erased the later entries too",
+      server(2), index(4)),
   VOTED_AFTER_LOSING_LOG(
-      "%s votes for S%d in term %d as if a restart had lost entries that it had acknowledged"),
-  VOTED_FOR_STALE_LOG("%s votes for S%d in term %d, although S%2$d's log is less up to date"),
+      "%s votes for S%d in term %d as if a restart had lost entries that it had acknowledged",
+      server(2)),
+  VOTED_FOR_STALE_LOG(
+      "%s votes for S%d in term %d, although S%2$d's log is less up to date", server(2)),
   VOTED_AFTER_TRUNCATION(
       "%s votes for S%d in term %d as if an AppendEntries ending at index %d had"
-          + " truncated its log"),
+          + " truncated its log",
+      server(2), index(4)),
   VOTED_WITH_DELETED_ENTRY(
       "%s votes for S%d in term %d as if it still had its old entry %d, which a leader"
-          + " told it to delete"),
+          + " told it to delete",
+      server(2), index(4)),
   VOTED_AGAINST_ACKNOWLEDGED_LOG(
-      "%s votes for S%d in term %d, although S%2$d lacks entries that %1$s has acknowledged"),
+      "%s votes for S%d in term %d, although S%2$d lacks entries that %1$s has acknowledged",
+      server(2)),
   VOTE_DENIED_WITHOUT_REASON("%s denies its vote, although it has not voted in that term"),
   LEADER_STARTED_ELECTION("%s starts an election while it is still leader of term %d"),
   LEADER_DID_NOT_STEP_DOWN(
-      "%s does not step down as leader of term %d, although S%d is in a later term"),
+      "%s does not step down as leader of term %d, although S%d is in a later term", server(3)),
   ASKED_ONE_VOTER("%s has sent RequestVote only to %s"),
   SKIPPED_VOTERS("%s does not send RequestVote to every peer"),
   WON_WITHOUT_LEADING("%s wins a majority of votes in term %d but does not become leader"),
@@ -55,78 +65,102 @@ public enum ViolationKind {
 
   // ---- Heartbeats and log replication
 
-  COMMIT_NOT_ANNOUNCED("%s does not tell its followers that entry %d is committed"),
-  COMMIT_OVERDUE("%s does not commit entry %d, although it is replicated on a majority"),
+  COMMIT_NOT_ANNOUNCED("%s does not tell its followers that entry %d is committed", index(2)),
+  COMMIT_OVERDUE("%s does not commit entry %d, although it is replicated on a majority", index(2)),
   SILENT_LEADER("%s is leader but sends no heartbeats"),
   SILENT_LEADER_AWAITS_REPLY(
-      "%s is leader but sends no heartbeats while it waits for a reply from S%d"),
+      "%s is leader but sends no heartbeats while it waits for a reply from S%d", server(2)),
   SILENT_LEADER_CAUSES_ELECTION(
-      "%s is leader but sends no heartbeats for so long that S%d starts an election"),
+      "%s is leader but sends no heartbeats for so long that S%d starts an election", server(2)),
   NEGLECTED_FOLLOWER_STARTS_ELECTION(
-      "%s is leader but sends S%d no heartbeats for so long that S%2$d starts an election"),
+      "%s is leader but sends S%d no heartbeats for so long that S%2$d starts an election",
+      server(2)),
   FOLLOWER_NEGLECTED_FOR_REPLY(
-      "%s is leader but sends S%d no heartbeats while it waits for a reply from S%d"),
-  TOO_MANY_HEARTBEATS("%s sends S%d far more than ten heartbeats per second"),
-  MESSAGE_FLOOD("S%d sent %,d messages in one second, far more than it needs"),
+      "%s is leader but sends S%d no heartbeats while it waits for a reply from S%d",
+      server(2), server(3)),
+  TOO_MANY_HEARTBEATS("%s sends S%d far more than ten heartbeats per second", server(2)),
+  MESSAGE_FLOOD("S%d sent %,d messages in one second, far more than it needs", server(1)),
   CLAIMED_UNSENT_ENTRIES("%s claims to have entries that no leader has sent it"),
   LOG_MATCHING("%s accepts entries that do not match its log, which violates Log Matching"),
   KEPT_CONFLICTING_ENTRY(
-      "%s has kept its entry %d from term %d, which conflicts with a later leader's"),
+      "%s has kept its entry %d from term %d, which conflicts with a later leader's", index(2)),
   ENTRY_LOST_TO_SNAPSHOT(
-      "%s has lost entry %d, although the snapshot it received ends at index %d"),
-  ENTRY_LOST_IN_RESTART("%s has lost acknowledged entry %d across a restart"),
+      "%s has lost entry %d, although the snapshot it received ends at index %d",
+      index(2), index(3)),
+  ENTRY_LOST_IN_RESTART("%s has lost acknowledged entry %d across a restart", index(2)),
   ENTRY_LOST_TO_TRUNCATION(
       "%s has lost entry %d, although the AppendEntries ending at index %d did not"
-          + " conflict with it"),
-  ENTRY_LOST("%s has lost entry %d, which it had acknowledged"),
+          + " conflict with it",
+      index(2), index(3)),
+  ENTRY_LOST("%s has lost entry %d, which it had acknowledged", index(2)),
   LEADER_OVERWROTE_LOG(
       "%s overwrites its own log as leader of term %d, which violates Leader Append-Only"),
-  LEADER_CHANGED_COMMAND("%s, leader of term %d, sends two different commands for index %d"),
-  LEADER_REUSED_INDEX("S%d, leader of term %d, assigns index %d to two commands"),
-  COMMITTED_ENTRY_LOST_IN_CRASH("%s has lost entry %d in a crash after committing it as leader"),
+  LEADER_CHANGED_COMMAND(
+      "%s, leader of term %d, sends two different commands for index %d", index(3)),
+  LEADER_REUSED_INDEX(
+      "S%d, leader of term %d, assigns index %d to two commands", server(1), index(3)),
+  COMMITTED_ENTRY_LOST_IN_CRASH(
+      "%s has lost entry %d in a crash after committing it as leader", index(2)),
   LEADER_COMPLETENESS(
-      "%s is leader of term %d without committed entry %d, which violates Leader Completeness"),
+      "%s is leader of term %d without committed entry %d, which violates Leader Completeness",
+      index(3)),
   PREV_LOG_TERM_FORGOTTEN(
-      "S%d has lost the term of entry %d, so S%d keeps rejecting its AppendEntries"),
+      "S%d has lost the term of entry %d, so S%d keeps rejecting its AppendEntries",
+      server(1), index(2), server(3)),
   WRONG_LAST_INCLUDED_TERM(
       "S%d sent S%d a snapshot through index %d with lastIncludedTerm %d, but that"
-          + " entry is from term %d"),
+          + " entry is from term %d",
+      server(1), server(2), index(3)),
   REJECTS_AT_SNAPSHOT_END(
       "S%d keeps rejecting AppendEntries with prevLogIndex %d, although its snapshot"
-          + " ends at that index"),
+          + " ends at that index",
+      server(1), index(2)),
   REJECTS_AT_APPLIED_ENTRY(
-      "S%d keeps rejecting AppendEntries with prevLogIndex %d, although it has applied entry %d"),
+      "S%d keeps rejecting AppendEntries with prevLogIndex %d, although it has applied entry %d",
+      server(1), index(2), index(3)),
   NO_LOG_BACKTRACKING(
-      "S%d keeps sending S%d AppendEntries with prevLogIndex %d instead of backing up nextIndex"),
-  SLOW_LOG_BACKTRACKING("%s backs up nextIndex for S%d by only one entry per heartbeat"),
+      "S%d keeps sending S%d AppendEntries with prevLogIndex %d instead of backing up nextIndex",
+      server(1), server(2), index(3)),
+  SLOW_LOG_BACKTRACKING("%s backs up nextIndex for S%d by only one entry per heartbeat", server(2)),
   SNAPSHOT_RESENT(
-      "%s keeps sending %s the snapshot through index %d, although %2$s has acknowledged it"),
+      "%s keeps sending %s the snapshot through index %d, although %2$s has acknowledged it",
+      index(3)),
   SLOW_REPLICATION("%s sends new entries %d ms after the client's request arrives"),
   SLOW_APPLIER("%s applies entries %d ms after they are replicated on a majority"),
-  FOLLOWER_LEFT_BEHIND("S%d never sends S%d the entries after index %d"),
+  FOLLOWER_LEFT_BEHIND(
+      "S%d never sends S%d the entries after index %d", server(1), server(2), index(3)),
   STALLED_AFTER_TRUNCATION(
-      "%s is stuck at entry %d, as if an AppendEntries ending there had truncated its log"),
-  COMMITTED_NOT_APPLIED("%s does not apply entry %d, although it knows the entry is committed"),
+      "%s is stuck at entry %d, as if an AppendEntries ending there had truncated its log",
+      index(2)),
+  COMMITTED_NOT_APPLIED(
+      "%s does not apply entry %d, although it knows the entry is committed", index(2)),
 
   // ---- Committing and applying
 
-  COMMITTED_TOO_EARLY("%s, leader of term %d, commits entry %d too early"),
+  COMMITTED_TOO_EARLY("%s, leader of term %d, commits entry %d too early", index(3)),
   COMMITTED_OLD_TERM_ENTRY(
-      "%s commits entry %d from term %d by counting replicas, although its current term is %d"),
+      "%s commits entry %d from term %d by counting replicas, although its current term is %d",
+      index(2)),
   COMMITTED_WITH_STALE_REPLY(
-      "%s, leader of term %d, counts a stale reply from term %d toward committing entry %d"),
+      "%s, leader of term %d, counts a stale reply from term %d toward committing entry %d",
+      index(4)),
   COMMITTED_BEFORE_SENDING(
-      "%s, leader of term %d, commits entry %d before sending it to a majority"),
-  APPLIED_UNCOMMITTED("%s applies entry %d before it is committed"),
-  SKIPPED_FIRST_ENTRIES("%s starts applying at entry %d, skipping earlier entries"),
-  APPLIED_OUT_OF_ORDER("%s applies entry %d out of order, right after entry %d"),
+      "%s, leader of term %d, commits entry %d before sending it to a majority", index(3)),
+  APPLIED_UNCOMMITTED("%s applies entry %d before it is committed", index(2)),
+  SKIPPED_FIRST_ENTRIES("%s starts applying at entry %d, skipping earlier entries", index(2)),
+  APPLIED_OUT_OF_ORDER(
+      "%s applies entry %d out of order, right after entry %d", index(2), index(3)),
   SNAPSHOT_ROLLED_BACK_SERVICE(
-      "a stale snapshot rolls S%d's service back from index %d to index %d"),
+      "a stale snapshot rolls S%d's service back from index %d to index %d",
+      server(1), index(2), index(3)),
   REAPPLIED_DIFFERENT_COMMAND(
-      "%s applies two different commands at index %d, which violates State Machine Safety"),
-  APPLIED_REPLACED_ENTRY("S%d applies its old entry %d, which a leader has overwritten"),
+      "%s applies two different commands at index %d, which violates State Machine Safety",
+      index(2)),
+  APPLIED_REPLACED_ENTRY(
+      "S%d applies its old entry %d, which a leader has overwritten", server(1), index(2)),
   STATE_MACHINE_SAFETY(
-      "%s and %s apply different commands at index %d, which violates State Machine Safety"),
+      "%s and %s apply different commands at index %d, which violates State Machine Safety",
+      index(3)),
 
   // ---- Persistence and snapshots
 
@@ -143,33 +177,44 @@ public enum ViolationKind {
       "%s persists its trimmed log before the snapshot that covers the discarded entries"),
   PARTIAL_SNAPSHOT_SENT("%s sends only part of its snapshot"),
   LAST_INCLUDED_INDEX_TOO_HIGH(
-      "%s sends its snapshot with lastIncludedIndex %d, although the snapshot ends at index %d"),
+      "%s sends its snapshot with lastIncludedIndex %d, although the snapshot ends at index %d",
+      index(2), index(3)),
   LAST_INCLUDED_INDEX_TOO_LOW(
-      "%s took a snapshot through index %d but sends it with lastIncludedIndex %d"),
-  STARTED_WITHOUT_SNAPSHOT("%s starts applying at entry %d, although it has no snapshot"),
-  EMPTY_SNAPSHOT("%s's snapshot through index %d is empty"),
+      "%s took a snapshot through index %d but sends it with lastIncludedIndex %d",
+      index(2), index(3)),
+  STARTED_WITHOUT_SNAPSHOT("%s starts applying at entry %d, although it has no snapshot", index(2)),
+  EMPTY_SNAPSHOT("%s's snapshot through index %d is empty", index(2)),
 
   // ---- Exceptions, restarts and blocked handlers
 
-  READ_COMPACTED_ENTRY("%s looks up entries that its snapshot through index %d has replaced"),
+  READ_COMPACTED_ENTRY(
+      "%s looks up entries that its snapshot through index %d has replaced", index(2)),
   READ_COMPACTED_ENTRY_UNPERSISTED(
-      "%s installs a snapshot through index %d without persisting it, then looks up entries that it replaced"),
+      "%s installs a snapshot through index %d without persisting it, then looks up entries that it replaced",
+      index(2)),
   READ_COMPACTED_ENTRY_AFTER_INSTALL(
-      "%s looks up entries covered by the snapshot through index %d, which it has just installed"),
+      "%s looks up entries covered by the snapshot through index %d, which it has just installed",
+      index(2)),
   READ_COMPACTED_ENTRY_AFTER_RESTART(
-      "after a restart, %s looks up entries that its snapshot through index %d has replaced"),
+      "after a restart, %s looks up entries that its snapshot through index %d has replaced",
+      index(2)),
   READ_COMPACTED_ENTRY_FOR_FOLLOWER(
       "%s looks up entries for a lagging follower, but its snapshot through index %d"
-          + " has replaced them"),
-  COMMIT_INDEX_BEYOND_LOG("%s looks up committed entry %d, but its own log ends at index %d"),
+          + " has replaced them",
+      index(2)),
+  COMMIT_INDEX_BEYOND_LOG(
+      "%s looks up committed entry %d, but its own log ends at index %d", index(2), index(3)),
   LOG_SHORTER_THAN_ACKNOWLEDGED(
-      "%s has acknowledged entries through index %d, but its log is shorter than that"),
+      "%s has acknowledged entries through index %d, but its log is shorter than that", index(2)),
   COMMIT_INDEX_DECREASED(
-      "%s has applied entry %d, but lets an AppendEntries move commitIndex back below it"),
-  INSTALLED_SNAPSHOT_LOST("%s crashes and loses the snapshot through index %d that S%d sent it"),
+      "%s has applied entry %d, but lets an AppendEntries move commitIndex back below it",
+      index(2)),
+  INSTALLED_SNAPSHOT_LOST(
+      "%s crashes and loses the snapshot through index %d that S%d sent it", index(2), server(3)),
   LOG_GREW_IN_RESTART("%s crashed with %s but restarted with %d"),
   REAPPLIED_SNAPSHOTTED_ENTRY(
-      "%s has a snapshot through index %d but applies entry %d again after a restart"),
+      "%s has a snapshot through index %d but applies entry %d again after a restart",
+      index(2), index(3)),
   HANDLER_BLOCKED("%s does not reply to its peers' RPCs"),
   PERIODIC_TASK_DIED("a periodic task on %s has stopped because it threw %s"),
 
@@ -212,9 +257,9 @@ public enum ViolationKind {
   GET_RETURNED_WRONG_VERSION("a Get returned the wrong version"),
   STALE_READ_BYPASSED_LOG("a Get that did not go through the log returned a stale value"),
   STALE_READ("a Get returned a stale value"),
-  SUBMIT_RETURNED_OTHER_RESULT("submit() on S%d returns another operation's result"),
+  SUBMIT_RETURNED_OTHER_RESULT("submit() on S%d returns another operation's result", server(1)),
   SUBMIT_RETURNED_EARLY("submit() on %s returns before %1$s has applied the operation"),
-  SUBMIT_RETURNED_WRONG_RESULT("submit() on S%d returns the wrong result"),
+  SUBMIT_RETURNED_WRONG_RESULT("submit() on S%d returns the wrong result", server(1)),
   LATE_REPLY_MISTAKEN(
       "a clerk mistakes a late reply to an earlier request for the reply to its %s"),
   RETURNED_WITHOUT_REPLY("a %s returned before any server had replied"),
@@ -224,7 +269,7 @@ public enum ViolationKind {
   REPLIED_BEFORE_APPLYING("%s replies to a %s that it has not applied"),
   WRONG_REPLY("%s replies to a %s with %s"),
   SNAPSHOT_LACKS_LAST_OPERATION(
-      "%s replies to a %s with %s, as if its snapshot omitted its last entry, index %d"),
+      "%s replies to a %s with %s, as if its snapshot omitted its last entry, index %d", index(4)),
   WRONG_REPLY_AFTER_SNAPSHOT("%s replies to a %s with %s after restoring a snapshot"),
   VERSION_NEVER_WRITTEN(
       "%s replies to a Get with version %d, but that value was never written with that version"),
@@ -284,10 +329,38 @@ public enum ViolationKind {
   /** An invariant that a lab's own test checks and describes. */
   CUSTOM("%s");
 
+  /** A headline value that is a log index or a server's number. Positions start at 1. */
+  private record Subject(int position, boolean isIndex) {}
+
   private final String format;
 
-  ViolationKind(String format) {
+  @SuppressWarnings("ImmutableEnumChecker") // List.of returns an immutable list
+  private final List<Subject> subjects;
+
+  ViolationKind(String format, Subject... subjects) {
     this.format = format;
+    this.subjects = List.of(subjects);
+  }
+
+  private static Subject index(int position) {
+    return new Subject(position, true);
+  }
+
+  private static Subject server(int position) {
+    return new Subject(position, false);
+  }
+
+  /** The servers and log indexes among a headline's values. */
+  public Violation.Subjects subjects(@Nullable Object... values) {
+    return new Violation.Subjects(numbers(false, values), numbers(true, values));
+  }
+
+  private List<Integer> numbers(boolean areIndexes, @Nullable Object... values) {
+    return subjects.stream()
+        .filter(subject -> subject.isIndex == areIndexes)
+        .map(subject -> values[subject.position - 1] instanceof Number it ? it.intValue() : -1)
+        .filter(number -> number >= 0)
+        .toList();
   }
 
   /** The headline as a format string. */

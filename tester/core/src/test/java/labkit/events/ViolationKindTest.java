@@ -2,6 +2,8 @@ package labkit.events;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.List;
+import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -16,6 +18,26 @@ class ViolationKindTest {
 
     assertThat(Headlines.kindIn("first wrong: " + headline)).contains(kind);
     assertThat(Headlines.kindIn("suspicious: 1.5 s " + headline + ": evidence")).contains(kind);
+  }
+
+  /** A kind that forgets to declare an index, or declares the wrong value, fails here. */
+  @ParameterizedTest
+  @EnumSource
+  void declaresTheIndexesAndServersThatItsHeadlineNames(ViolationKind kind) {
+    String headline = kind.headline(1, 2, 3, 4, 5, 6);
+    Violation.Subjects subjects = kind.subjects(1, 2, 3, 4, 5, 6);
+
+    assertThat(subjects.indexes()).isEqualTo(numbersAfter("(?:entry|[Ii]ndex) ", headline));
+    assertThat(subjects.servers()).isEqualTo(numbersAfter("\\bS", headline));
+  }
+
+  private static List<Integer> numbersAfter(String regex, String text) {
+    return Pattern.compile(regex + "(\\d)")
+        .matcher(text)
+        .results()
+        .map(match -> Integer.valueOf(match.group(1)))
+        .distinct()
+        .toList();
   }
 
   @Test

@@ -55,6 +55,9 @@ public final class ServiceAnswers extends Monitor implements Listener.Applied, L
 
   private final Map<Integer, Map<KvOperation, List<Applied>>> applied = new HashMap<>();
 
+  /** By key, the log indexes of its Puts, in order. */
+  private final Map<String, List<Integer>> putIndexes = new HashMap<>();
+
   public ServiceAnswers(AppliedOperations operations) {
     this.operations = operations;
   }
@@ -75,6 +78,12 @@ public final class ServiceAnswers extends Monitor implements Listener.Applied, L
           .computeIfAbsent(server.id, _ -> new HashMap<>())
           .computeIfAbsent(operation, _ -> new ArrayList<>(1))
           .add(new Applied(facts.eventNumber(), index, resultWithoutSnapshot));
+      if (operation.isPut()) {
+        List<Integer> puts = putIndexes.computeIfAbsent(operation.key(), _ -> new ArrayList<>());
+        if (puts.isEmpty() || puts.getLast() < index) {
+          puts.add(index);
+        }
+      }
     }
     if (operations.hasPuts || operations.hasGets) {
       earlyReplies.forEach(this::reportUnapplied);
@@ -178,12 +187,29 @@ public final class ServiceAnswers extends Monitor implements Listener.Applied, L
           lacksSnapshot
               || (operation.isPut() && !actual.equals(KvModelState.ERR_VERSION))
               || (isRejected && !facts.isDuplicating() && attempts.getOrDefault(operation, 0) == 1),
-          evidence.because(
-              "it replied to %s with %s, but replaying the log gives %s",
-              operation.describe(), actual, String.join(", or ", expected)));
+          evidence
+              .atEntries(entriesBehind(operation, applications.getFirst().index))
+              .because(
+                  "it replied to %s with %s, but replaying the log gives %s",
+                  operation.describe(), actual, String.join(", or ", expected)));
     } else if (expected.contains(actual) && !actual.equals(KvModelState.ERR_VERSION)) {
       keysCorrectSinceSnapshot.getOrDefault(request.server, new HashSet<>()).add(operation.key());
     }
+  }
+
+  /** An operation's entry, the last Put of its key before it, and the last one that succeeded. */
+  private Integer[] entriesBehind(KvOperation operation, int index) {
+    List<Integer> entries = new ArrayList<>(List.of(index));
+    for (int put : putIndexes.getOrDefault(operation.key(), List.of()).reversed()) {
+      boolean isWrite = put < index && operations.resultAt(put).orElse("").equals(KvModelState.OK);
+      if (isWrite || (put < index && entries.size() == 1)) {
+        entries.add(put);
+      }
+      if (isWrite) {
+        break;
+      }
+    }
+    return entries.toArray(Integer[]::new);
   }
 
   private void reportUnapplied(Request request, String actual) {

@@ -3,6 +3,7 @@ package labkit.monitors.facts;
 import java.util.List;
 import java.util.Locale;
 import java.util.function.BooleanSupplier;
+import java.util.stream.Stream;
 import labkit.events.Harm;
 import labkit.events.Violation;
 import labkit.events.ViolationKind;
@@ -13,6 +14,7 @@ public final class Evidence {
 
   final ViolationKind kind;
   final String headline;
+  Violation.Subjects subjects;
   String details = "";
   List<Integer> servers = List.of();
   int shard = Violation.NO_SHARD;
@@ -26,18 +28,19 @@ public final class Evidence {
   /** True while the violation lasts. Null selects the default in {@link ViolationLog}. */
   @Nullable BooleanSupplier condition;
 
-  private Evidence(ViolationKind kind, String headline) {
+  private Evidence(ViolationKind kind, String headline, Violation.Subjects subjects) {
+    this.subjects = subjects;
     this.kind = kind;
     this.headline = headline;
   }
 
   /** Creates evidence whose headline is the kind's template, filled in with the values. */
   public static Evidence of(ViolationKind kind, @Nullable Object... values) {
-    return new Evidence(kind, kind.headline(values));
+    return new Evidence(kind, kind.headline(values), kind.subjects(values));
   }
 
   Evidence copy() {
-    Evidence copy = new Evidence(kind, headline);
+    Evidence copy = new Evidence(kind, headline, subjects);
     copy.details = details;
     copy.servers = servers;
     copy.shard = shard;
@@ -68,6 +71,13 @@ public final class Evidence {
   /** Sets the servers involved. */
   public Evidence at(Integer... ids) {
     servers = List.of(ids);
+    return this;
+  }
+
+  /** Points to log entries that the headline does not name. They rank before those that it does. */
+  public Evidence atEntries(Integer... indexes) {
+    List<Integer> all = Stream.concat(Stream.of(indexes), subjects.indexes().stream()).toList();
+    subjects = new Violation.Subjects(subjects.servers(), all);
     return this;
   }
 

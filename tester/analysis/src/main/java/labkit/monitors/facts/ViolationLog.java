@@ -72,6 +72,7 @@ final class ViolationLog {
           evidence.headline,
           evidence.details,
           evidence.servers,
+          evidence.subjects,
           evidence.shard,
           harm,
           untilNanos);
