@@ -52,6 +52,21 @@ class GraderPagesTest extends BrowserTest {
     assertThat(browser().problems()).isEmpty();
   }
 
+  @ParameterizedTest
+  @CsvSource({
+    "report.html, light",
+    "report.html, dark",
+    "ada/feedback/index.html, light",
+    "ada/feedback/index.html, dark"
+  })
+  void hasNoSeriousAccessibilityFindings(String page, String scheme) {
+    browser().open(out.resolve(page), 1280, 720);
+    browser().prefer(scheme);
+    // The checker skips whatever is folded away.
+    browser().evaluate("document.querySelectorAll('details').forEach((it) => (it.open = true))");
+    assertAccessible();
+  }
+
   /** On a phone, a wide table scrolls on its own instead of widening the page. */
   @Test
   void reportUsesOneColumnOnASmallScreen() {
