@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 /** Finds the places where stepping stops: each line of a script, or a test's notable events. */
 final class ClusterSteps {
 
-  private static final String FAILURE = "The test fails";
   private static final long INSTANT_MICROS = 500;
 
   private final Timeline timeline;
@@ -32,6 +31,7 @@ final class ClusterSteps {
   private final List<Step> notable = new ArrayList<>();
   private final Set<Integer> started = new HashSet<>();
   private int lastPartition = -1;
+  private @Nullable Step failure;
 
   ClusterSteps(Timeline timeline) {
     this.timeline = timeline;
@@ -42,6 +42,10 @@ final class ClusterSteps {
   void take(int event, RecordedEvent entry) {
     if (entry.event() instanceof Event.ScriptLine(int line, String text)) {
       lineStarts.add(new Step(event, entry.micros(), entry.micros(), line, OneLine.of(text)));
+    }
+    if (failure == null
+        && (entry.event() instanceof Event.Failed || entry.event() instanceof Event.Judged)) {
+      failure = new Step(event, entry.micros(), entry.micros(), 0, "The test fails");
     }
     describe(entry)
         .ifPresent(text -> {
@@ -67,6 +71,8 @@ final class ClusterSteps {
           case Event.Crashed(int server) -> "S" + server + " crashes";
           case Event.SnapshotApplied(int server, int index) ->
               "S%d applies a snapshot through index %d".formatted(server, index);
+          // The test's title and the simulator's parameters are not things that happen.
+          case Event.Step _ when entry.micros() < INSTANT_MICROS -> null;
           case Event.Parted _ when partitionEnds.isByCrash(entry) -> null;
           case Event.Parted _,
               Event.Step _,
@@ -74,13 +80,14 @@ final class ClusterSteps {
               Event.GroupAdded _,
               Event.GroupRemoved _ ->
               formatter.of(entry.event());
-          case Event.Failed _, Event.Judged _ -> FAILURE;
           default -> null;
         });
   }
 
   void roleChanged(int server, State now, @Nullable State before) {
-    if (now.role() == ServerRole.LEADER || now.role() == ServerRole.CANDIDATE) {
+    // A server that is cut off starts one election after another, and only the first is news.
+    boolean wasCandidate = before != null && before.role() == ServerRole.CANDIDATE;
+    if (now.role() == ServerRole.LEADER || (now.role() == ServerRole.CANDIDATE && !wasCandidate)) {
       String term = now.term() > 0 ? " in term " + now.term() : "";
       add(now.event(), now.atMicros(), "S" + server + " is " + now.role().label() + term);
     } else if (now.role() == ServerRole.FOLLOWER
@@ -123,11 +130,12 @@ final class ClusterSteps {
   private List<Step> events(Optional<ClusterData.Problem> problem) {
     List<Step> events = new ArrayList<>(notable);
     events.add(new Step(-1, 0, 0, 0, "The run starts"));
-    problem.ifPresent(it -> {
-      // A failure at the same instant would be listed before its own cause.
-      events.removeIf(step -> step.text().equals(FAILURE) && step.event() <= it.event());
-      events.add(new Step(it.event(), it.atMicros(), it.atMicros(), 0, it.label()));
-    });
+    problem.ifPresent(
+        it -> events.add(new Step(it.event(), it.atMicros(), it.atMicros(), 0, it.label())));
+    // A failure at the same instant would be listed before its own cause.
+    if (failure != null && failure.event() > problem.map(ClusterData.Problem::event).orElse(-1)) {
+      events.add(failure);
+    }
     events.sort(Comparator.comparingInt(Step::event));
     int last = timeline.entries().size() - 1;
     if (events.getLast().event() < last) {

@@ -134,7 +134,7 @@ public final class RecordedRpc {
       return "the outcome was not recorded";
     }
     if (answered != null) {
-      return said + ", still in flight";
+      return "reply in flight" + (said.isEmpty() ? "" : " (" + said + ")");
     }
     return delivered == null ? "still in flight" : "no reply yet";
   }

@@ -120,6 +120,38 @@ class ClusterViewTest extends BrowserTest {
   }
 
   @Test
+  void aListCountsTheRowsThatDoNotFitAndShowsThemOnRequest() throws IOException {
+    Script elections = new Script().start(3);
+    for (int term = 1; term <= 16; term++) {
+      elections.requestVote(0, 1, term, 0).vote(1, term).arrive(0);
+    }
+    browser().open(write(ScriptedRuns.passed(elections)), 1280, 600);
+    press("End");
+    int hidden = (int) number("document.querySelectorAll('#message-list li[hidden]').length");
+    assertThat(textOf("more-messages")).isEqualTo("+" + hidden + " more");
+    assertThat(hidden).isPositive();
+    browser().clickOn("#more-messages");
+    browser().frame();
+    assertThat(count("#message-list li[hidden]")).isZero();
+  }
+
+  @Test
+  void aMessageInFlightIsExplainedAndCoversNothing() throws IOException {
+    openStory();
+    press("Home", "m");
+    String overlaps =
+        """
+        [...document.querySelectorAll('#ring .body')].map((it) => it.getBoundingClientRect())
+          .flatMap((a, i, all) => all.slice(i + 1).filter((b) =>
+            Math.hypot(a.x + a.right - b.x - b.right, a.y + a.bottom - b.y - b.bottom)
+              < a.width + b.width)).length
+        """;
+    assertThat(count(".flight")).isPositive();
+    assertThat(number(overlaps)).isZero();
+    assertThat(textOf("ring-legend")).contains("V requestVote");
+  }
+
+  @Test
   void drawsUnreadableLogsAsUnknown() throws IOException {
     openCluster(ScriptedRuns.passed(ScriptedRuns.customNames()));
     assertThat(logRow(0)).containsExactly("? x, committed", "unknown");

@@ -18,30 +18,61 @@ const isAtProblem = () =>
 const problemMessages = () =>
   isAtProblem() ? mainRun.focus.messages.filter((i) => i < sentBy(cursor.micros)) : [];
 
-/** The last Put of the value that a Get returned; null if there is none. */
-function sourceOf(get) {
-  const value = /^(".*"), version \d+$/.exec(get.answer)?.[1];
-  if (value === undefined) return null;
-  const index = mainRun.operations.findLastIndex(
-    ({ key, what, fromMicros }) =>
-      key === get.key && fromMicros <= get.toMicros && what.includes(`, ${value}, version`),
-  );
-  return index < 0 ? null : callAt(index, cursor);
+/** The latest calls on the failure's key that were refused or in doubt, yet may have taken effect. */
+function doubtfulCalls() {
+  const { operations, focus } = mainRun;
+  const isDoubtful = ({ key, result }) =>
+    key === focus.key && ['REFUSED', 'MAYBE'].includes(result);
+  return placesOf(operations, isDoubtful)
+    .map((i) => callAt(i, cursor))
+    .filter((call) => call && !call.isPending)
+    .slice(-2);
 }
 
 /** The calls to list: those that the failure is about, and then each client's latest. */
 function listedCalls(clients) {
   const indexes = problemAt(cursor) ? mainRun.focus.operations.slice(0, LISTED_CALLS) : [];
   const blamed = indexes.map((i) => callAt(i, cursor)).filter(Boolean);
+  const doubtful = blamed.length > 0 && isAtProblem() ? doubtfulCalls() : [];
   const related = new Map(
-    [...blamed, ...blamed.map(sourceOf).filter(Boolean)].map((call) => [call.index, call]),
+    [...doubtful, ...blamed.map((call) => ({ ...call, isBlamed: true }))].map((call) => [
+      call.index,
+      call,
+    ]),
   );
-  const shownBlamed = [...related.values()]
-    .sort((a, b) => a.index - b.index)
-    .map((call) => ({ ...call, isBlamed: true }));
   const latest = clients.map(({ call }) => call).filter((call) => call && !related.has(call.index));
-  if (latest.length > 8) latest.sort((a, b) => b.isPending - a.isPending);
-  return [...shownBlamed, ...latest].slice(0, LISTED_CALLS);
+  if (latest.length > 5) latest.sort((a, b) => b.isPending - a.isPending);
+  const first = [...related.values()].sort((a, b) => a.index - b.index);
+  return [...first, ...latest].slice(0, LISTED_CALLS);
+}
+
+/**
+ * Fills a list with as many whole rows as fit, unless the user has asked for all of them. Its
+ * section's "more" button counts the others.
+ *
+ * @param ranked the rows, most important first
+ * @param order the same rows in the order in which they are shown
+ */
+function fillList(list, ranked, order = ranked) {
+  const more = list.parentElement.querySelector('.more');
+  const showsAll = more.getAttribute('aria-expanded') === 'true';
+  const positions = ranked.map((row) => order.indexOf(row));
+  patch(list, order);
+  const rows = positions.map((position) => list.children[position]);
+  const heights = rows.map((row) => row.getBoundingClientRect().height);
+  let room = list.getBoundingClientRect().height + 1;
+  const extra = rows.filter((_, i) => {
+    room -= heights[i];
+    return room < 0 && i > 0;
+  });
+  if (!showsAll) for (const row of extra) row.hidden = true;
+  more.hidden = extra.length === 0;
+  more.textContent = showsAll ? 'Show fewer' : `+${extra.length} more`;
+}
+
+function toggleMore({ currentTarget: button }) {
+  button.setAttribute('aria-expanded', button.getAttribute('aria-expanded') !== 'true');
+  redraw();
 }
 
 function drawCalls(calls) {
@@ -53,11 +84,19 @@ function drawCalls(calls) {
         title: callText(call),
       },
       html('b', {}, call.isBlamed && '! ', clientName(call.client)),
-      html('span', {}, oneLine(call.what)),
-      html('em', {}, '→ ', answerText(call)),
+      html(
+        'span',
+        {},
+        html('bdi', {}, oneLine(call.what)),
+        ' ',
+        html('em', {}, '→ ', answerText(call)),
+      ),
     ),
   );
-  patch(element('calls'), rows);
+  // At a failure, the messages are evidence too, so the calls leave room for a few.
+  element('activity').classList.toggle('shared', isAtProblem() || !hasLogs());
+  element('calls-note').hidden = !calls.some(({ isBlamed }) => isBlamed);
+  fillList(element('calls'), rows);
 }
 
 /** What has become of an RPC by the time of the cursor. */
@@ -68,41 +107,98 @@ function outcomeSoFar(index) {
   return isPast(deliveredMicros[index]) ? 'no reply yet' : 'in flight';
 }
 
-function drawMessageList() {
-  const blamed = problemMessages().toReversed().slice(0, LISTED_MESSAGES);
+/** The latest RPCs, newest first. A heartbeat counts only while it is in flight. */
+function latestMessages() {
   const end = sentBy(cursor.micros);
   const flying = new Set(flightsAt(cursor.micros).map(({ index }) => index));
-  const listed = [...blamed];
+  const latest = [];
   for (let i = end - 1; i >= Math.max(0, end - SEARCHED_RPCS); i--) {
-    if (listed.length >= LISTED_MESSAGES) break;
-    if (!listed.includes(i) && (!isHeartbeat(i) || flying.has(i))) listed.push(i);
+    if (!isHeartbeat(i) || flying.has(i)) latest.push(i);
   }
+  return latest;
+}
+
+/**
+ * The RPCs that explain the problem, most telling first: those that led to it, and then the latest
+ * of each sort that the servers involved exchanged with each peer. Retries add nothing.
+ */
+function evidenceMessages(blamed) {
+  const { parties, from, to, kind, agreed, answeredMicros } = mainRun.messages;
+  const isAnswered = (i) => answeredMicros[i] >= 0 && answeredMicros[i] <= cursor.micros;
+  const sorts = new Map();
+  for (const i of [...blamed, ...latestMessages().filter(involvesSuspect)]) {
+    const result = isAnswered(i) ? agreed[i] : flightsOf(i)[0].isLost;
+    const sort = [from[i], to[i], kind[i], result].join();
+    if (!sorts.has(sort)) sorts.set(sort, i);
+  }
+  // Other clients' requests would push out the messages between the servers.
+  const isFromServer = (i) => parties[from[i]].kind === 'SERVER' || !hasLogs();
+  const others = [...sorts.values()].sort((a, b) => isFromServer(b) - isFromServer(a));
+  return [...new Set([...blamed, ...others])];
+}
+
+function involvesSuspect(index) {
+  const { parties, from, to } = mainRun.messages;
+  const { servers } = mainRun.cluster.problem;
+  const isSuspect = ({ kind, number }) => kind === 'SERVER' && servers.includes(number);
+  return servers.length === 0 || isSuspect(parties[from[index]]) || isSuspect(parties[to[index]]);
+}
+
+/** Gathers the copies of a broadcast that had the same outcome, so that they share a row. */
+function broadcasts(indexes, blamed) {
+  const { from, to, what } = mainRun.messages;
+  const rows = [];
+  const content = (i) => [from[i], what[i], outcomeSoFar(i), blamed.includes(i)].join();
+  for (const i of indexes) {
+    const row = rows.find(
+      (it) => content(it[0]) === content(i) && it.every((j) => to[j] !== to[i]),
+    );
+    if (row) row.push(i);
+    else rows.push([i]);
+  }
+  return rows;
+}
+
+function messageRow(copies, isBlamed) {
   const { parties, from, to, what, sentMicros } = mainRun.messages;
-  const rows = listed.map((i) =>
+  const [i] = copies;
+  const receivers = copies.map((copy) => placeName(parties[to[copy]])).sort();
+  return html(
+    'li',
+    { class: classes(isBlamed && 'wrong') },
     html(
-      'li',
-      { class: classes(blamed.includes(i) && 'wrong') },
+      'button',
+      {
+        'data-message': i,
+        'aria-haspopup': 'dialog',
+        title: `${messageTitle(i)}: ${outcomeSoFar(i)}`,
+      },
+      html('small', {}, (sentMicros[i] / 1e6).toFixed(3)),
+      html('b', {}, isBlamed && '! ', `${placeName(parties[from[i]])}→${receivers.join(',')}`),
       html(
-        'button',
-        {
-          'data-message': i,
-          'aria-haspopup': 'dialog',
-          title: `${messageTitle(i)}: ${outcomeSoFar(i)}`,
-        },
-        html('small', {}, (sentMicros[i] / 1e6).toFixed(3)),
-        html(
-          'b',
-          {},
-          blamed.includes(i) && '! ',
-          `${placeName(parties[from[i]])}→${placeName(parties[to[i]])}`,
-        ),
-        html('span', {}, beginning(what[i], 120)),
-        html('em', {}, beginning(outcomeSoFar(i), 80)),
+        'span',
+        {},
+        html('bdi', {}, beginning(what[i], 120)),
+        ' ',
+        html('em', {}, '→ ', beginning(outcomeSoFar(i), 80)),
       ),
     ),
   );
-  patch(
-    element('message-list'),
-    rows.length > 0 ? rows : html('li', { class: 'faint' }, 'None yet'),
-  );
+}
+
+function drawMessageList() {
+  const blamed = problemMessages().filter(involvesSuspect).toReversed().slice(0, LISTED_MESSAGES);
+  const ranked = (
+    isAtProblem()
+      ? broadcasts(evidenceMessages(blamed), blamed)
+      : latestMessages()
+          .slice(0, LISTED_MESSAGES)
+          .map((i) => [i])
+  ).slice(0, LISTED_MESSAGES);
+  const rows = new Map(ranked.map((it) => [it, messageRow(it, blamed.includes(it[0]))]));
+  const byTime = ranked.toSorted((a, b) => b[0] - a[0]).map((it) => rows.get(it));
+  element('messages-title').textContent = isAtProblem() ? 'Related messages' : 'Latest messages';
+  element('messages-note').hidden = blamed.length === 0;
+  if (ranked.length > 0) fillList(element('message-list'), [...rows.values()], byTime);
+  else fillList(element('message-list'), [html('li', { class: 'faint' }, 'None yet')]);
 }

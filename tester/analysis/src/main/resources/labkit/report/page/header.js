@@ -41,11 +41,7 @@ function fillVerdict() {
   const symptom = (verdict.lines[0] ?? '').trim();
   const headline =
     problem?.headline ?? (isClean ? verdict.found[0]?.sentence : undefined) ?? verdict.sentence;
-  const isRepeated = [headline, problem?.evidence ?? ''].some(
-    (text) =>
-      text !== '' &&
-      (text.includes(symptom) || symptom.includes(text.replace(/^S\d+ threw /, '').slice(0, 30))),
-  );
+  const isRepeated = problem?.isFailure || headline.includes(symptom) || symptom.includes(headline);
   element('verdict').hidden = isClean && verdict.found.length + notes.length === 0;
   element('verdict').className = verdict.result === 'FAILED' ? 'failed' : 'warning';
   element('go-to-problem').hidden = !problem;
@@ -54,7 +50,9 @@ function fillVerdict() {
     : '';
   element('sentence').textContent = oneLine(headline);
   element('evidence').textContent = (problem?.evidence ?? '').split('\n').map(oneLine).join('\n');
-  element('symptom').textContent = element('symptom').title = isRepeated ? '' : oneLine(symptom);
+  element('symptom').hidden = isRepeated;
+  element('symptom').textContent =
+    (problem ? 'Afterward, the test reports: ' : '') + oneLine(symptom);
 }
 
 function fillScript(script) {

@@ -40,7 +40,7 @@ function logColumns(servers, room, highlighted = [], comfortable = room) {
   const isolate = (index) => add(index - 1, index);
   const descending = (numbers) => numbers.toSorted((a, b) => b - a);
 
-  highlighted.forEach(isolate);
+  highlighted.filter((index) => index > covered).forEach(isolate);
   add(covered);
   const conflict = firstConflict(servers);
   if (conflict !== Infinity) isolate(conflict);

@@ -2,7 +2,7 @@
 
 const NAME_WIDTH = 92;
 const MIN_CELL_WIDTH = 54;
-const COMMAND_WIDTH = 84;
+const COMMAND_WIDTH = 92;
 const MAX_CELL_WIDTH = 118;
 const MIN_COLUMNS = 3;
 
@@ -43,9 +43,10 @@ function drawLogs(allGroups, height) {
   grid.style.setProperty('--row-height', `${rowHeight * scale}px`);
   grid.classList.toggle('low', rowHeight < 33);
   grid.classList.toggle('narrow', cellWidth < 80);
+  const characters = Math.floor((cellWidth - (rowHeight < 33 ? 30 : 12)) / 6.7);
   patch(
     grid,
-    tables.map((table) => logTable(table, problem)),
+    tables.map((table) => logTable(table, problem, characters)),
   );
   const isCollapsed = tables.some(({ group, columns }) =>
     columns.some(
@@ -64,7 +65,7 @@ function toggleExpandedLogs() {
   if (column) reveal(column, grid);
 }
 
-function logTable({ group, columns, highlighted }, problem) {
+function logTable({ group, columns, highlighted }, problem, characters) {
   const isSharded = mainRun.groups.length > 0;
   const { areLogsReadable } = mainRun.cluster;
   const isHighlighted = ({ first, last }) => first === last && highlighted.includes(first);
@@ -87,7 +88,16 @@ function logTable({ group, columns, highlighted }, problem) {
     // Of several indexes, a server is blamed only for those that it has.
     const isWrong = ({ column, kind }) =>
       isSuspect && column && isHighlighted(column) && (kind !== 'none' || highlighted.length === 1);
-    const cells = logCells(server, padded).map((cell) => logCell(server, cell, isWrong(cell)));
+    const cells = logCells(server, padded).map((cell) => {
+      // The server believes that this entry is committed, which is the bug.
+      const isEarly = isWrong(cell) && problem.isEarlyCommit && isAtProblem();
+      return logCell(
+        server,
+        isEarly ? { ...cell, isCommitted: false } : cell,
+        isWrong(cell),
+        characters,
+      );
+    });
     return html(
       'tr',
       { class: classes(server.role.toLowerCase(), isSuspect && 'wrong') },
@@ -125,7 +135,17 @@ function logTable({ group, columns, highlighted }, problem) {
   );
 }
 
-function logCell(server, cell, isWrong) {
+/** Shortens a command. Its end stays, because that is where similar values differ. */
+function abbreviated(command, length) {
+  if (command.length <= length) return command;
+  const letters = [...command.replace(/["{}]/g, '')];
+  if (letters.length <= length) return letters.join('');
+  const kept = Math.max(2, length - 2); // the ellipsis is as wide as two letters
+  const head = Math.min(5, kept >> 1);
+  return [...letters.slice(0, head), '…', ...letters.slice(head - kept)].join('');
+}
+
+function logCell(server, cell, isWrong, characters) {
   const { kind, span, first, last, terms, isCommitted } = cell;
   if (kind === 'none') {
     const isKnown = mainRun.cluster.areLogsReadable && server.snapshot >= 0;
@@ -148,6 +168,7 @@ function logCell(server, cell, isWrong) {
   const isWhole = first === cell.column.first && last === cell.column.last;
   let detail = isWhole ? `×${last - first + 1}` : indexRange(first, last);
   if (first === last && isWhole) detail = oneLine(commandAt(server, first, terms[0]));
+  const brief = first === last ? abbreviated(detail, characters) : detail;
   const state = isCommitted ? 'committed' : 'not known to be committed';
   const look = classes(
     'entry',
@@ -164,7 +185,10 @@ function logCell(server, cell, isWrong) {
     },
     html('b', {}, termsText(terms)),
     ' ',
-    html('small', {}, detail),
+    // The whole command stays in the table, so that it can be read aloud and searched.
+    brief === detail
+      ? html('small', {}, detail)
+      : html('small', { 'data-brief': brief }, html('span', { class: 'spoken' }, detail)),
     isCommitted && html('span', { class: 'spoken' }, ', committed'),
   );
 }

@@ -131,14 +131,14 @@ function callAt(index, moment) {
   return { ...operation, index, isPending: !hasHappened(result, moment) };
 }
 
-/** Finds the calls that are part of another, as the Gets and Puts of a lock's acquire are. */
+/** Finds the calls on a key that are part of one without, as a lock's Gets and Puts are. */
 function indexNestedCalls() {
   const { operations, cluster } = mainRun;
   const outermost = new Map();
   operations.forEach((operation, i) => {
     const outer = outermost.get(operation.client);
     const outerEnd = cluster.returnedEvents[outer];
-    if (/^(acquire|release)\(/.test(operation.what)) outermost.set(operation.client, i);
+    if (operation.key === '') outermost.set(operation.client, i);
     else if (outerEnd < 0 || outerEnd > cluster.calledEvents[i]) operation.outer = outer;
   });
 }

@@ -102,6 +102,7 @@ function placeServers(servers, box, places) {
   const middle = (Math.max(...ys) + Math.min(...ys)) / 2;
   servers.forEach(({ name }, i) => {
     const x = box.x + box.width / 2 + xs[i] * rx;
-    places.set(name, { x, y: box.y + box.height / 2 + (ys[i] - middle) * ry, r });
+    const y = box.y + box.height / 2 + (ys[i] - middle) * ry;
+    places.set(name, { x, y, r, angle: angles[i] });
   });
 }

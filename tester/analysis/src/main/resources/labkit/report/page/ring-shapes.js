@@ -18,26 +18,36 @@ function serverShape(server, place, suspects) {
   const label = isStore ? 'config' : roleName(server);
   const hasTerm = term > 0;
   let texts = [text(0, r * 0.6, 'name', name)];
-  if (r >= 36) {
+  if (r >= 29) {
     texts = [
       text(hasTerm ? -r * 0.36 : -r * 0.18, r * 0.46, 'name', name),
-      text(hasTerm ? r * 0.08 : r * 0.28, r * 0.3, 'role', label),
-      hasTerm && text(r * 0.44, r * 0.28, '', 'term ' + term),
+      text(
+        hasTerm ? r * 0.08 : r * 0.28,
+        r * (r < 36 ? Math.min(0.35, 2.7 / label.length) : 0.3),
+        'role',
+        label,
+      ),
+      hasTerm && text(r * 0.46, r * (r < 36 ? 0.32 : 0.28), '', 'term ' + term),
     ];
   } else if (r >= 21) {
-    const brief = label.length > 6 || hasTerm ? (isPaused ? 'paused' : ROLES[role].letter) : label;
+    // The fill and the outline show the role, so the second line is for the term.
+    const brief = role === 'DOWN' ? 'down' : hasTerm && !isPaused ? 'term ' + term : label;
     texts = [
       text(-r * 0.24, r * 0.5, 'name', name),
-      text(r * 0.34, r * 0.42, 'role', brief + (hasTerm && !isPaused ? ' t' + term : '')),
+      text(r * 0.32, r * Math.min(0.4, 2.5 / brief.length), 'role', brief),
     ];
   }
-  const badge = (x, look, sign) =>
-    shape(
+  const badge = (turn, look, sign) => {
+    // Badges face away from the ring's center, where the messages are.
+    const angle = (place.angle ?? 0) + turn * 0.75;
+    const spot = { x: Math.sin(angle) * r * 1.07, y: -Math.cos(angle) * r * 1.07 };
+    return shape(
       'g',
-      { class: 'badge-' + look, transform: placedAt({ x: x * r * 0.76, y: -r * 0.76 }) },
-      shape('circle', { r: r > 30 ? 11 : 8 }),
-      shape('text', { 'font-size': r > 30 ? 15 : 11 }, sign),
+      { class: 'badge-' + look, transform: placedAt(spot) },
+      shape('circle', { r: r > 36 ? 11 : 8 }),
+      shape('text', { 'font-size': r > 36 ? 15 : 11 }, sign),
     );
+  };
   const description = [
     serverTitle(server),
     isSuspect && 'involved in the failure',
@@ -86,21 +96,43 @@ function clientShape({ number, name, call }, place) {
       ...menuButton(call ? `${name}: ${callText(call)}` : name),
     },
     shape('rect', { x: -width / 2, y: -height / 2, width, height, rx: 7 }),
-    shape('text', {}, name + (call?.isPending ? '…' : '')),
+    shape('text', {}, name),
   );
 }
 
-function flightShape({ index, from, to, progress, isReply, isLost }, places) {
+/** The symbol of a request, with its meaning. */
+function requestSign(index) {
+  const { kinds, kind } = mainRun.messages;
+  const { name, what } = kinds[kind[index]];
+  if (isHeartbeat(index)) return ['H', 'heartbeat'];
+  const letter = MESSAGE_LETTERS[what] ?? (what === 'CLIENT' ? name.charAt(0).toUpperCase() : '?');
+  return [letter, beginning(name, 20)];
+}
+
+function flightSign({ index, isReply }) {
+  if (!isReply) return requestSign(index);
+  return (
+    [
+      ['✗', 'refusal'],
+      ['✓', 'success'],
+    ][mainRun.messages.agreed[index]] ?? ['↩', 'reply']
+  );
+}
+
+/** A lost message gets halfway, and then turns into a cross. */
+const isVanishing = ({ isLost, progress }) => isLost && progress > 0.5;
+
+/** @param taken the circles that are in the way; this adds the message's own */
+function flightShape(flight, places, taken) {
+  const { index, from, to, progress, isReply, isLost } = flight;
   const [a, b] = [places.get(placeName(from)), places.get(placeName(to))];
   if (!a || !b) return null;
-  const { kinds, kind, agreed } = mainRun.messages;
-  const { name, what } = kinds[kind[index]];
-  // A lost message gets halfway, and then turns into a cross.
-  const isGone = isLost && progress > 0.5;
-  const place = along(a, b, isGone ? 0.5 : progress, 6);
-  const r = isHeartbeat(index) || Math.max(a.r, b.r) < 22 ? 7 : 11;
-  const letter = MESSAGE_LETTERS[what] ?? (what === 'CLIENT' ? name.charAt(0).toUpperCase() : '?');
-  const sign = isReply ? (['✗', '✓'][agreed[index]] ?? '') : letter;
+  const { kinds, kind } = mainRun.messages;
+  const { what } = kinds[kind[index]];
+  const isGone = isVanishing(flight);
+  const r = isHeartbeat(index) || Math.max(a.r, b.r) < 22 ? 8 : 11;
+  const place = freeSpot(a, b, isGone ? 0.5 : progress, r, taken);
+  const [sign] = flightSign(flight);
   const label = `${isLost ? 'lost ' : ''}${isReply ? 'reply to ' : ''}${messageTitle(index)}`;
   return shape(
     'g',
@@ -109,6 +141,8 @@ function flightShape({ index, from, to, progress, isReply, isLost }, places) {
         'flight',
         what.toLowerCase(),
         isReply && 'reply',
+        r < 11 && 'heartbeat',
+        problemMessages().includes(index) && 'wrong',
         isLost && (isGone ? 'lost' : 'doomed'),
       ),
       transform: placedAt(place),
@@ -126,7 +160,7 @@ function flightShape({ index, from, to, progress, isReply, isLost }, places) {
             transform: `rotate(${short(place.degrees)})`,
           }),
           shape('circle', { class: 'body', r }),
-          r > 7 && shape('text', {}, sign),
+          shape('text', {}, sign),
         ],
   );
 }

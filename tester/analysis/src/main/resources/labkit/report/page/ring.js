@@ -22,6 +22,11 @@ function drawRing(groups, clients) {
   const flights = flightsAt(cursor.micros)
     .slice(0, MAX_FLIGHTS)
     .sort((a, b) => isHeartbeat(b.index) - isHeartbeat(a.index) || a.index - b.index);
+  const arrows = problemArrows(places, flights);
+  const taken = [
+    ...[...places.values()].map(outline),
+    ...arrows.map(({ head }) => ({ ...head, r: 10 })),
+  ];
   ring.setAttribute('viewBox', `0 0 ${short(width)} ${short(height)}`);
   patch(
     ring,
@@ -45,7 +50,7 @@ function drawRing(groups, clients) {
       {},
       placed.map((client) => clientLinks(client, places)),
     ),
-    shape('g', {}, problemArrows(places)),
+    shape('g', {}, arrows.map(arrowShape)),
     shape(
       'g',
       {},
@@ -59,10 +64,23 @@ function drawRing(groups, clients) {
     shape(
       'g',
       {},
-      flights.map((flight) => flightShape(flight, places)),
+      flights.map((flight) => flightShape(flight, places, taken)),
     ),
   );
   drawNetworkStatus(groups, shards);
+  drawRingLegend(flights, placed, arrows.length > 0 || suspects.length > 0);
+}
+
+/** Explains the symbols that are in the picture now. */
+function drawRingLegend(flights, clients, hasProblem) {
+  const signs = new Map(flights.map((it) => (isVanishing(it) ? ['✕', 'lost'] : flightSign(it))));
+  if (flights.some((it) => it.isLost && !isVanishing(it))) signs.set('pale:', 'will be lost');
+  if (clients.some(({ call }) => call?.isPending)) signs.set('dashed client:', 'waiting');
+  if (hasProblem) signs.set('red:', 'involved in the failure');
+  patch(
+    element('ring-legend'),
+    [...signs].map(([sign, meaning]) => html('span', {}, html('b', {}, sign), ' ', meaning)),
+  );
 }
 
 function drawNetworkStatus(groups, shards) {
@@ -161,38 +179,4 @@ function clientLinks({ name, reach }, places) {
   return (reach ?? only).map((server) =>
     lineBetween(places.get(name), places.get('S' + server), 'link client'),
   );
-}
-
-/** A point on the way between the edges of two parties, a little to the right of their link. */
-function along(from, to, progress, offset) {
-  const length = Math.hypot(to.x - from.x, to.y - from.y) || 1;
-  const [dx, dy] = [(to.x - from.x) / length, (to.y - from.y) / length];
-  const [start, end] = [from.r + 12, length - to.r - 14];
-  const distance = start + (end - start) * progress;
-  return {
-    x: from.x + dx * distance - dy * offset,
-    y: from.y + dy * distance + dx * offset,
-    degrees: (Math.atan2(dy, dx) * 180) / Math.PI,
-  };
-}
-
-const placedAt = ({ x, y }) => `translate(${short(x)} ${short(y)})`;
-
-/** Arrows for the RPCs that led to the problem, unless the picture has changed since. */
-function problemArrows(places) {
-  const { parties, from, to, endsMicros } = mainRun.messages;
-  const recent = problemMessages().filter((i) => cursor.micros - endsMicros[i] < RECENT_MICROS);
-  const pairs = new Map(recent.map((i) => [`${from[i]} ${to[i]}`, i]));
-  return [...pairs.values()].map((i) => {
-    const [a, b] = [from, to].map((side) => places.get(placeName(parties[side[i]])));
-    if (!a || !b) return null;
-    const [tail, head] = [along(a, b, 0, 5), along(a, b, 1, 5)];
-    const transform = `${placedAt(head)} rotate(${short(head.degrees)})`;
-    return shape(
-      'g',
-      { class: 'cause' },
-      lineBetween(tail, head, ''),
-      shape('path', { d: 'M3 0L-10 -6V6Z', transform }),
-    );
-  });
 }

@@ -6,6 +6,9 @@ let currentView = 'cluster';
 /** Whether the user wants the storyboard; null until they say. */
 let wantsStoryboard = null;
 
+/** Five rows that are tall enough to show a command below its term. */
+const MIN_LOGS_HEIGHT = 214;
+
 let isRedrawDue = false;
 
 /** Draws once before the next frame, however often it is called. */
@@ -68,8 +71,11 @@ function logsHeight() {
   const { clients, focus } = mainRun;
   const clientRows = Math.min(5, clients.length + focus.operations.length);
   if (isPresenting() && clientRows === 0) return height;
-  const rows = isPresenting() ? clientRows : Math.min(5, clientRows + 3);
-  return height - (48 + 20.5 * rows) * scale;
+  // A failure needs more rows, for its evidence.
+  const wanted = mainRun.cluster.problem ? 11 : Math.min(5, clientRows + 3);
+  const rows = isPresenting() ? clientRows : wanted;
+  const readable = Math.min(MIN_LOGS_HEIGHT * scale, height - 150 * scale);
+  return Math.max(isPresenting() ? 0 : readable, height - (48 + 20.5 * rows) * scale);
 }
 
 function setView(name) {
@@ -193,6 +199,8 @@ function startShell() {
     'show-script': () => element('as-script').showModal(),
     copy: copyReplay,
     'expand-logs': toggleExpandedLogs,
+    'more-calls': toggleMore,
+    'more-messages': toggleMore,
     'toggle-storyboard': toggleStoryboard,
     'export-storyboard': () => downloadSvg(storyboardSvg(), mainRun.run.test + '-storyboard'),
   };

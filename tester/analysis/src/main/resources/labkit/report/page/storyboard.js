@@ -55,7 +55,8 @@ function sceneRows(moment, size) {
   const groups = groupsAt(moment);
   const shards = shardsAt(moment);
   if (shards.length > 0) {
-    return groups.filter(({ number }) => number > 0).map((group) => shardRow(group, shards));
+    const rows = groups.filter(({ number }) => number > 0).map((group) => shardRow(group, shards));
+    return size.isDetailed || rows.length > 3 ? rows : rows.flatMap(foldedRow);
   }
   const servers = groups.flatMap((group) => group.servers).filter(({ hasLog }) => hasLog);
   if (servers.length === 0) {
@@ -98,6 +99,16 @@ function shardRow({ number, servers }, shards) {
     role: servers.every(({ role }) => role === 'DOWN') ? 'DOWN' : '',
     cells,
   };
+}
+
+/** Folds a row in two, which suits the shape of a thumbnail. */
+function foldedRow(row) {
+  const cells = row.cells.map((cell) => ({ color: 'grid', ...cell, span: 0.8 }));
+  const half = Math.ceil(cells.length / 2);
+  return [
+    { ...row, cells: cells.slice(0, half) },
+    { name: '', cells: cells.slice(half) },
+  ];
 }
 
 const svgText = (x, y, size, color, content, more = {}) =>

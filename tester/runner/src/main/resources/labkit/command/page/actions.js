@@ -59,6 +59,16 @@ const action = (label, line, isDisabled = false) => ({
 
 // ---- Servers
 
+const isRsmLab = () => 'expect SERVER has refused COMMAND' in lesson.forms;
+
+/** Lab 4A's logs hold the number of each submit, so a command is named after that number. */
+function nextCommand() {
+  if (!isRsmLab()) return nextValue(element('script').value);
+  const isSubmit = ({ text, event }) => /^(try )?submit /.test(text) && event <= page.cursor.event;
+  const submits = shown.data.cluster.steps.filter(isSubmit);
+  return String(submits.filter(({ atMicros }) => atMicros <= page.cursor.micros).length + 1);
+}
+
 function serverActions({ number, name, role, isPaused }) {
   // Lab 5's configuration store is not part of any group.
   if (!has('crash') || (has('groups') && groupOf(number) === 0)) return [];
@@ -71,11 +81,10 @@ function serverActions({ number, name, role, isPaused }) {
   if (isPaused)
     return [action('Resume', 'resume ' + name), action('Crash', 'crash ' + name), select];
   const isLeader = role === 'LEADER';
-  const canSubmit = isLeader || 'expect SERVER has refused COMMAND' in lesson.forms; // Lab 4A
+  const canSubmit = isLeader || isRsmLab();
   const isolation = partitionLine([number]);
   return [
-    has('submit') &&
-      action('Submit', `submit ${name} ${nextValue(element('script').value)}`, !canSubmit),
+    has('submit') && action('Submit', `submit ${name} ${nextCommand()}`, !canSubmit),
     action('Elect', 'elect ' + name, isLeader),
     action('Time out', 'campaign ' + name, isLeader),
     action('Crash', 'crash ' + name),
@@ -127,8 +136,8 @@ function clientActions({ number, name }) {
 /** A Put with the version that the key has at the cursor, as far as clients know. */
 function putLine(client) {
   const key = element('request-key').value;
-  const isDone = ({ key: its, what, answer, toMicros }) =>
-    its === key && what.startsWith('Put') && answer === 'OK' && toMicros <= page.cursor.micros;
+  const isDone = ({ key: its, answer, toMicros }) =>
+    its === key && answer === 'OK' && toMicros <= page.cursor.micros;
   const version = (shown.data?.operations ?? []).filter(isDone).length;
   return `put ${client} ${key} ${nextValue(element('script').value)} ${version}`;
 }
@@ -189,7 +198,7 @@ function showActions() {
   element('tip').className = isFork ? 'forks' : '';
   const [text, brief] = isFork
     ? ['Acting here replaces the later steps', 'In the past']
-    : [`Click a ${has('crash') ? 'server' : 'client'} or a message to act on it`, ''];
+    : [`Click a ${has('crash') ? 'server' : 'client'} or a message to act on it`, 'Click the diagram to act'];
   const tip = element('tip');
   tip.textContent = tip.title = text;
   if (tip.scrollWidth > tip.clientWidth) tip.textContent = brief;
