@@ -201,6 +201,7 @@ final class VoteRules {
       int lastTerm = receiver.log.term(lastIndex);
       if (lastIndex > 0 && isBehind(rpc, lastIndex, lastTerm)) {
         reportViolation(diagnose(rpc, receiver, lastIndex))
+            .atEntries(lastIndex, rpc.last)
             .because(
                 "S%d's log ends at index %d (term %d), but %s's reaches index %d (term %d)",
                 rpc.from, rpc.last, rpc.lastTerm, receiver, lastIndex, lastTerm);
