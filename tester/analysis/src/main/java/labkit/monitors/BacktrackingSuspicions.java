@@ -52,7 +52,7 @@ final class BacktrackingSuspicions {
         Evidence evidence =
             reportSuspicion(diagnose(rpc).at(rpc.to))
                 .because(
-                    "S%d has rejected the same prevLogIndex %d times since %.3f s, in term %d",
+                    "S%d has rejected the same request %d times since %.3f s, in term %d",
                     rpc.to, streak.count(), streak.sinceNanos() / 1e9, rpc.term)
                 .since(streak.sinceNanos());
         Accepted last = accepted.get(rpc.link());
@@ -220,7 +220,7 @@ final class BacktrackingSuspicions {
         ServerFacts follower = facts.server(rpc.to);
         reportSuspicion(from, ViolationKind.SNAPSHOT_RESENT, follower, last.end)
             .because(
-                "%d times since the reply arrived; entry %d should come next, so check that"
+                "it was resent %d times after the reply arrived; entry %d should come next, so check that"
                     + " the reply advances nextIndex",
                 resends, last.end + 1)
             .since(last.atNanos)

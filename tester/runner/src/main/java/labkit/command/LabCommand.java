@@ -132,8 +132,7 @@ public final class LabCommand {
     boolean isExplained = targets.remove(WHY);
     if (isExplained && targets.isEmpty()) {
       throw new UsageException(
-          "'why' needs the arguments of a replay line: why SIM=1 SEED=..."
-              + " RUN=\"...\" raft1");
+          "'why' needs the arguments of a replay line: why SIM=1 SEED=..." + " RUN=\"...\" raft1");
     }
     boolean isPlayed = targets.remove(PLAY);
     if (isPlayed && targets.isEmpty()) {

@@ -62,7 +62,8 @@ final class ControllerRules {
           && !customRequests.hasAny()) { // else the groups may know the change
         unstoredMove = null;
         reportSuspicion(Evidence.of(ViolationKind.MOVED_BEFORE_STORING_CONFIG, move.num))
-            .because("that controller has stopped, so no other controller can complete the change")
+            .because(
+                "it then stopped, and without that configuration no other controller can finish the change")
             .at(move.server)
             .since(move.nanos)
             .lastsWhile(() -> !configs.hasReached(move.num));

@@ -26,8 +26,7 @@ final class MoveFaults {
                 .at(install.at().server())
                 .since(install.at().nanos())
                 .because(
-                    "the new owner, group %d, therefore receives stale data; %s",
-                    step.group(), STALE_CONFIG_HINT))
+                    "group %d therefore receives stale data; %s", step.group(), STALE_CONFIG_HINT))
         .or(() -> checkSingleAssignment(shard, install));
   }
 

@@ -146,7 +146,7 @@ final class StoredConfigs extends Monitor implements Listener.AnyEvent {
       valuesByKey.put(put.key(), valueOf(put.value(), version));
       if (before != null && wasPublished && config.num < before.num) {
         reportViolation(Evidence.of(ViolationKind.CONFIG_ROLLED_BACK, before.num, config.num))
-            .because("the key is %s", OperationText.quoted(put.key()))
+            .because("both are stored under the key %s", OperationText.quoted(put.key()))
             .at(0);
       }
     }

@@ -31,7 +31,7 @@ final class UnservedShard {
     return fault
         .orElse(refusal)
         .because(
-            "%sno client has had a reply for the shard's keys for 10 s%s",
+            "%srequests for the shard have gone unanswered for 10 s%s",
             addsRefusal ? refusal.headline() + "; " : "",
             usesWrongOwner ? "; " + MoveFaults.STALE_CONFIG_HINT : "")
         .at(shard.lastMove().map(move -> move.at().server()).orElse(server));
@@ -41,7 +41,7 @@ final class UnservedShard {
   static Evidence explainWithoutSteps(int number, int server) {
     return Evidence.of(ViolationKind.SHARD_UNSERVED, number)
         .because(
-            "no client has had a reply for the shard's keys for 10 s; the last"
+            "requests for the shard have gone unanswered for 10 s; the last"
                 + " ErrWrongGroup came from group %d",
             ServerId.groupOf(server))
         .at(server);

@@ -170,7 +170,8 @@ final class PartScorer {
       return new PartResult(part.name(), maxPoints, maxPoints, String.join(" ", why));
     }
     why.add(
-        "%s earns no points, because no remaining test can show that it works.".formatted(part.name()));
+        "%s earns no points, because no remaining test can show that it works."
+            .formatted(part.name()));
     return new PartResult(part.name(), 0, maxPoints, String.join(" ", why));
   }
 

@@ -144,7 +144,10 @@ public final class PlanFile {
       }
     }
     for (String name : plan.given()) {
-      require(testList.packages().contains(name), "'given' lists %s, which is not a package of any lab", name);
+      require(
+          testList.packages().contains(name),
+          "'given' lists %s, which is not a package of any lab",
+          name);
     }
     RunLimits limits = plan.limits();
     require(limits.timeoutSeconds() >= 1, "limits: 'patienceSeconds' must be at least 1");
