@@ -231,7 +231,7 @@ final class LogRules {
             && rpc.term > facts.committed.committedIn(i)) {
           reportViolation(diagnoseLoss(rpc, from, i))
               .because(
-                  "the leader has a term %d entry at that index, but a term %d entry was"
+                  "the current leader has a term %d entry at that index, but a term %d entry was"
                       + " committed there in term %d",
                   term, committed, facts.committed.committedIn(i));
           break;

@@ -28,7 +28,7 @@ public enum ViolationKind {
   CLAIMED_LEADERSHIP("%s claims to be leader of term %d without having been elected"),
   TWO_LEADERS("term %d has two leaders, which violates Election Safety"),
   VOTED_AFTER_SNAPSHOT_TRUNCATION(
-      "%s votes for S%d in term %d as if its snapshot through index %d had erased the later entries too",
+      "%s votes for S%d in term %d, ignoring its own entries after the snapshot through index %d",
       server(2), index(4)),
   VOTED_AFTER_LOSING_LOG(
       "%s votes for S%d in term %d as if a restart had lost entries that it had acknowledged",
@@ -195,8 +195,7 @@ public enum ViolationKind {
       "%s installs a snapshot through index %d without persisting it, then looks up entries that it replaced",
       index(2)),
   READ_COMPACTED_ENTRY_AFTER_INSTALL(
-      "%s looks up entries covered by the snapshot through index %d, which it has just installed",
-      index(2)),
+      "%s installs a snapshot through index %d, then looks up entries that it replaced", index(2)),
   READ_COMPACTED_ENTRY_AFTER_RESTART(
       "after a restart, %s looks up entries that its snapshot through index %d has replaced",
       index(2)),

@@ -96,7 +96,7 @@ public final class RequestNumbers extends Monitor implements Listener.AnyEvent {
       if (other != null && !isDuplicateReported) {
         isDuplicateReported = true;
         reportSuspicion(Evidence.of(ViolationKind.DUPLICATE_CLIENT_ID, other, client))
-            .because("the first request from each had %s", ids)
+            .because("both sent a first request with the fields {%s}", ids)
             .harms(Harm.DATA);
       }
     });
@@ -120,7 +120,8 @@ public final class RequestNumbers extends Monitor implements Listener.AnyEvent {
                   ViolationKind.RETRY_GOT_DIFFERENT_REPLY,
                   error,
                   before)
-              .because("client %d retried the request with %s", request.client, awaited.ids)
+              .because(
+                  "client %d retried the request with the fields {%s}", request.client, awaited.ids)
               .harms(Harm.DATA);
       changedReplies.put(request.client, evidence);
     }
