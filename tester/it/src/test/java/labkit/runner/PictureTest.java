@@ -40,7 +40,7 @@ class PictureTest {
         .containsSubsequence(
             "=== RUN   TestFailsWithServers\n",
             "Fatal: it had to fail\n",
-            "Pictured.java:51\n",
+            "Pictured.java:50\n",
             "S0      running\n",
             "S1      running\n",
             "S2      down\n",
