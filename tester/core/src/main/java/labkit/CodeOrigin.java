@@ -44,6 +44,7 @@ public enum CodeOrigin {
 
   private static final List<String> LIBRARIES =
       List.of(
+          "com.deque.",
           "com.ethlo.",
           "com.fasterxml.",
           "com.google.",
