@@ -61,7 +61,7 @@ final class LastEvents {
   /** The operations that the checker's explanation mentions, or else the unanswered ones. */
   private final Set<Integer> operations = new HashSet<>();
 
-  /** The shards whose moves are shown: the one in the violation, or those of the operations. */
+  /** The shards whose moves are shown: the violation's shard, or the operations' shards. */
   private final Set<Integer> shards = new HashSet<>();
 
   private final Optional<CommandConflict> conflict;

@@ -20,7 +20,7 @@ function drawTimeline() {
 function startDrawn() {
   drawn = pane.drawn = {
     boxes: [], // the places of items, the topmost last
-    segments: [], // those of messages
+    segments: [], // message segments
     operations: 0,
     marks: 0,
     marksLeftOut: 0,

@@ -5,7 +5,7 @@ const AXIS = 20;
 const STRIP = 15; // height of a band of the network
 const SHORTEST_MICROS = 50;
 
-/** The range and sizes. `height` is that of the current pane, and `whole` that of the canvas. */
+/** The range and sizes. `height` is the current pane's, and `whole` is the canvas's. */
 const view = { fromMicros: 0, toMicros: 1, width: 1, whole: 1, height: 1 };
 
 const xOf = (micros) => GUTTER + (micros - view.fromMicros) * view.scale;
