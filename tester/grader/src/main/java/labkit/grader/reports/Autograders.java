@@ -85,7 +85,7 @@ public final class Autograders {
       Path to)
       throws IOException {
     boolean isReexport = host == Host.PRAIRIELEARN && Files.exists(to.resolve(INFO));
-    requireOnly(to, isReexport ? PRAIRIELEARN_FILES : Set.of());
+    requireNoOtherFiles(to, isReexport ? PRAIRIELEARN_FILES : Set.of());
     Files.createDirectories(to);
     for (String file : host.files) {
       if (isReexport && file.equals(QUESTION) && Files.exists(to.resolve(file))) {
@@ -137,7 +137,7 @@ public final class Autograders {
     Files.writeString(question, Files.readString(question).replace("PACKAGES", names));
   }
 
-  private static void requireOnly(Path folder, Set<String> allowed) throws IOException {
+  private static void requireNoOtherFiles(Path folder, Set<String> allowed) throws IOException {
     if (Files.exists(folder)) {
       try (Stream<Path> entries = Files.list(folder)) {
         if (!entries.allMatch(entry -> allowed.contains(entry.getFileName().toString()))) {

@@ -24,7 +24,7 @@ import labkit.grader.marks.TestResult;
 import labkit.runner.UsageException;
 
 /**
- * Knows which parts each submission in a class has not implemented. A test that fails because its
+ * Records which parts each submission in a class has not implemented. A test that fails because its
  * own part or a prerequisite is missing is no evidence of a bug.
  */
 public final class ClassCode {

@@ -24,7 +24,7 @@ public final class FeedbackView {
   private static final int MAX_MESSAGE_LENGTH = 2000;
   private static final int MAX_SKIP_REASON_LENGTH = 400;
 
-  /** Results from earlier versions say this even about tests that passed. */
+  /** Results from earlier versions include this phrase even for tests that passed. */
   private static final Pattern LEGACY_EXCUSE =
       Pattern.compile("mistakes of an earlier part fail (it|them), too");
 

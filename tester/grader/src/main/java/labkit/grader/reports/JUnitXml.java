@@ -54,7 +54,7 @@ final class JUnitXml {
     writeAttribute("time", seconds(result.cost().cpuSeconds()));
     for (TestResult test : result.tests()) {
       boolean hasFailed = test.failed() > 0;
-      String outcome = FeedbackText.outcome(test); // includes the number of runs not made
+      String outcome = FeedbackText.outcome(test); // mentions any runs that are still missing
       startTestCase(test.part(), test.name());
       if (!test.hasPassed()) {
         writeProblem(

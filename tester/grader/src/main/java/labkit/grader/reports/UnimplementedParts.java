@@ -127,7 +127,7 @@ final class UnimplementedParts {
           public Void visitMethod(MethodTree method, Void argument) {
             int start = (int) positions.getStartPosition(unit, method);
             int end = (int) positions.getEndPosition(unit, method);
-            boolean isConstructor = method.getReturnType() == null; // all parts share it
+            boolean isConstructor = method.getReturnType() == null; // every part changes it
             if (method.getBody() != null && !isConstructor && 0 <= start && start < end) {
               methods.put(
                   "%s %s %d".formatted(file, method.getName(), method.getParameters().size()),

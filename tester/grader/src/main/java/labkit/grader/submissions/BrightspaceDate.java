@@ -62,9 +62,9 @@ final class BrightspaceDate {
     return text.toLowerCase(Locale.ROOT).replaceAll("[\\s\\h]+", " ");
   }
 
-  private static Stream<String> amPmMarkers(int which) {
+  private static Stream<String> amPmMarkers(int amOrPm) {
     return LANGUAGES.stream()
-        .map(language -> normalize(new DateFormatSymbols(language).getAmPmStrings()[which]));
+        .map(language -> normalize(new DateFormatSymbols(language).getAmPmStrings()[amOrPm]));
   }
 
   /** Matches any of these strings, unless it is part of a longer word or number. */
@@ -101,7 +101,7 @@ final class BrightspaceDate {
       int day = Integer.parseInt(numbers.removeFirst());
       return Optional.of(
           LocalDateTime.of(Integer.parseInt(year), month, day, 0, 0)
-              .plusMinutes(minutes(String.join("", numbers), rest))
+              .plusMinutes(minutesSinceMidnight(String.join("", numbers), rest))
               .toString());
     } catch (DateTimeException | NumberFormatException | NoSuchElementException _) {
       return Optional.empty();
@@ -109,7 +109,7 @@ final class BrightspaceDate {
   }
 
   /** Converts a time such as 612 to minutes since midnight. */
-  private static int minutes(String time, String text) {
+  private static int minutesSinceMidnight(String time, String text) {
     int number = Integer.parseInt(time);
     boolean isAfternoon = AFTERNOON.matcher(text).find();
     int hour = number / 100;

@@ -23,12 +23,12 @@ public final class FileNames {
   /** The last element of the path. */
   public static String of(Path path) {
     String uriPath = uriPath(path);
-    return decoded(uriPath.substring(uriPath.lastIndexOf('/') + 1));
+    return decode(uriPath.substring(uriPath.lastIndexOf('/') + 1));
   }
 
   /** Always uses forward slashes. */
   static String relativePath(Path folder, Path file) {
-    return decoded(uriPath(file).substring(uriPath(folder).length() + 1));
+    return decode(uriPath(file).substring(uriPath(folder).length() + 1));
   }
 
   static String displayPath(Path path) {
@@ -63,9 +63,9 @@ public final class FileNames {
     return path.toAbsolutePath().normalize().toUri().getRawPath().replaceFirst("/+$", "");
   }
 
-  private static String decoded(String uriPath) {
+  private static String decode(String uriPath) {
     String escaped = uriPath.replace("+", "%2B");
     byte[] bytes = URLDecoder.decode(escaped, ISO_8859_1).getBytes(ISO_8859_1);
-    return SourceText.of(bytes).text(); // also decodes Windows-1252 names
+    return SourceText.of(bytes).text(); // also decodes names in Windows-1252
   }
 }

@@ -37,7 +37,7 @@ final class FileSelection {
   }
 
   /** Throws if there are no files to grade, or if it is ambiguous which ones count. */
-  Submission asSubmission(String id, String name, Path origin) throws SubmissionRejectedException {
+  Submission toSubmission(String id, String name, Path origin) throws SubmissionRejectedException {
     SortedMap<String, Source> files = new SourceRoots(content, notes).files();
     notes.addAll(content.problems());
     removeKitCopies(files);
@@ -83,9 +83,9 @@ final class FileSelection {
     return SourceText.of(Objects.requireNonNull(files.get(file.toString())).bytes()).text();
   }
 
-  private void note(List<String> paths, String what) {
+  private void note(List<String> paths, String message) {
     if (!paths.isEmpty()) {
-      notes.add(what + ": " + SourceNames.abbreviate(paths));
+      notes.add(message + ": " + SourceNames.abbreviate(paths));
     }
   }
 

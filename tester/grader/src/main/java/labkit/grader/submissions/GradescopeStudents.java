@@ -31,29 +31,29 @@ final class GradescopeStudents {
     List<Student> students = new ArrayList<>();
     boolean inSubmitters = false;
     for (String line : SourceText.of(file).text().lines().toList()) {
-      Matcher found = FOLDER.matcher(line);
-      if (found.matches()) {
+      Matcher matcher = FOLDER.matcher(line);
+      if (matcher.matches()) {
         students = new ArrayList<>();
-        all.put(found.group(1), students);
+        all.put(matcher.group(1), students);
         continue;
       }
       if (OTHER_FIELD.matcher(line).matches()) {
         inSubmitters = line.contains("submitters:");
       }
-      found = FIELD.matcher(line);
-      if (inSubmitters && found.matches()) {
+      matcher = FIELD.matcher(line);
+      if (inSubmitters && matcher.matches()) {
         Student before =
-            found.group("first") == null && !students.isEmpty()
+            matcher.group("first") == null && !students.isEmpty()
                 ? students.removeLast()
                 : new Student("", "", "");
-        students.add(with(before, found.group("name"), unquoted(found.group("value"))));
+        students.add(withField(before, matcher.group("name"), unquote(matcher.group("value"))));
       }
     }
     all.values().removeIf(List::isEmpty);
     return all;
   }
 
-  private static Student with(Student student, String field, String value) {
+  private static Student withField(Student student, String field, String value) {
     return switch (field) {
       case "name" -> new Student(value, student.number(), student.email());
       case "sid" -> new Student(student.name(), value, student.email());
@@ -62,7 +62,7 @@ final class GradescopeStudents {
   }
 
   /** Undoes YAML's quoting and character escapes. */
-  private static String unquoted(String value) {
+  private static String unquote(String value) {
     if (value.startsWith("'") && value.endsWith("'") && value.length() > 1) {
       return value.substring(1, value.length() - 1).replace("''", "'");
     }
@@ -71,11 +71,11 @@ final class GradescopeStudents {
     }
     return Pattern.compile("\\\\(?:u([0-9A-Fa-f]{4})|x([0-9A-Fa-f]{2})|(.))")
         .matcher(value.substring(1, value.length() - 1))
-        .replaceAll(found -> {
-          String code = found.group(1) == null ? found.group(2) : found.group(1);
+        .replaceAll(matcher -> {
+          String code = matcher.group(1) == null ? matcher.group(2) : matcher.group(1);
           return Matcher.quoteReplacement(
               code == null
-                  ? String.valueOf(found.group(3))
+                  ? String.valueOf(matcher.group(3))
                   : Character.toString(Integer.parseInt(code, 16)));
         });
   }

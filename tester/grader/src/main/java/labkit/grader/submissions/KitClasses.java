@@ -104,7 +104,7 @@ public final class KitClasses {
         List.of(folder.resolve("tests").toAbsolutePath(), classes.toAbsolutePath()));
   }
 
-  /** A worker's class path for each Raft; empty if the submission's classes are missing. */
+  /** A worker's class path for each choice of Raft; empty if the submission is not compiled. */
   public Map<RaftChoice, String> classPaths(Path folder, Set<RaftChoice> rafts) {
     Map<RaftChoice, String> classPaths = new EnumMap<>(RaftChoice.class);
     for (RaftChoice raft : rafts) {

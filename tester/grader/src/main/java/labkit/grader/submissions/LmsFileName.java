@@ -77,59 +77,59 @@ record LmsFileName(
 
   /** Returns empty if the name follows no known LMS's pattern. */
   static Optional<LmsFileName> parse(String name, boolean isCanvas) {
-    Matcher found = MOODLE.matcher(name);
-    if (found.matches()) {
-      boolean isReceipt = !found.group("type").equals("file");
-      String number = group(found, "number");
-      String student = "moodle " + (number.isEmpty() ? found.group("name") : number);
-      return Optional.of(of(found, student, "", isReceipt));
+    Matcher match = MOODLE.matcher(name);
+    if (match.matches()) {
+      boolean isReceipt = !match.group("type").equals("file");
+      String number = groupOrEmpty(match, "number");
+      String student = "moodle " + (number.isEmpty() ? match.group("name") : number);
+      return Optional.of(of(match, student, "", isReceipt));
     }
-    found = BLACKBOARD.matcher(name);
-    if (found.matches()) {
-      String before = found.group("before");
-      String file = group(found, "file");
+    match = BLACKBOARD.matcher(name);
+    if (match.matches()) {
+      String before = match.group("before");
+      String file = groupOrEmpty(match, "file");
       String user = before.substring(before.lastIndexOf('_') + 1);
       return Optional.of(
-          new LmsFileName(before, user, "", found.group("attempt"), file, file.isEmpty(), false));
+          new LmsFileName(before, user, "", match.group("attempt"), file, file.isEmpty(), false));
     }
-    found = BRIGHTSPACE.matcher(name);
-    if (found.matches()) {
-      String student = "brightspace %s %s".formatted(found.group("number"), found.group("name"));
+    match = BRIGHTSPACE.matcher(name);
+    if (match.matches()) {
+      String student = "brightspace %s %s".formatted(match.group("number"), match.group("name"));
       // Attempts that cannot be ordered are merged into one.
-      String attempt = BrightspaceDate.sortKey(found.group("date")).orElse("");
-      return Optional.of(of(found, student, attempt, false));
+      String attempt = BrightspaceDate.sortKey(match.group("date")).orElse("");
+      return Optional.of(of(match, student, attempt, false));
     }
-    found = CANVAS.matcher(name);
-    return isCanvas && found.matches() ? Optional.of(ofCanvas(found)) : Optional.empty();
+    match = CANVAS.matcher(name);
+    return isCanvas && match.matches() ? Optional.of(fromCanvasMatch(match)) : Optional.empty();
   }
 
-  private static LmsFileName of(Matcher found, String student, String attempt, boolean isReceipt) {
+  private static LmsFileName of(Matcher match, String student, String attempt, boolean isReceipt) {
     return new LmsFileName(
         student,
-        found.group("name"),
-        group(found, "number"),
+        match.group("name"),
+        groupOrEmpty(match, "number"),
         attempt,
-        group(found, "file"),
+        groupOrEmpty(match, "file"),
         isReceipt,
         false);
   }
 
-  private static LmsFileName ofCanvas(Matcher found) {
-    boolean isReceipt = found.group("upload") == null;
-    boolean isLate = found.group("late") != null || found.group("lateName") != null;
-    String file = group(found, "file");
-    if (found.group("anonymous") == null) {
-      String number = found.group("number");
+  private static LmsFileName fromCanvasMatch(Matcher match) {
+    boolean isReceipt = match.group("upload") == null;
+    boolean isLate = match.group("late") != null || match.group("lateName") != null;
+    String file = groupOrEmpty(match, "file");
+    if (match.group("anonymous") == null) {
+      String number = match.group("number");
       String student = "canvas " + number;
-      return new LmsFileName(student, found.group("name"), number, "", file, isReceipt, isLate);
+      return new LmsFileName(student, match.group("name"), number, "", file, isReceipt, isLate);
     }
-    String code = found.group("code");
+    String code = match.group("code");
     String student = "canvas " + code.replaceAll("[A-Z]", "^$0"); // keys are compared ignoring case
     return new LmsFileName(student, "anon", code, "", file, isReceipt, isLate);
   }
 
-  private static String group(Matcher found, String group) {
-    return Optional.ofNullable(found.group(group)).orElse("");
+  private static String groupOrEmpty(Matcher match, String group) {
+    return Optional.ofNullable(match.group(group)).orElse("");
   }
 
   /**

@@ -11,7 +11,7 @@ public final class MachineException extends Exception {
     super(cause.getMessage(), cause);
   }
 
-  MachineException(Isolation level, String why, String advice) {
-    super("isolation %s does not work on this machine: %s; %s".formatted(level, why, advice));
+  MachineException(Isolation isolation, String why, String advice) {
+    super("isolation %s does not work on this machine: %s; %s".formatted(isolation, why, advice));
   }
 }

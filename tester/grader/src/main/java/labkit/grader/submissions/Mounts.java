@@ -28,7 +28,7 @@ final class Mounts {
 
   /** Maps a path to the source of its mount: the path itself or a readable copy. */
   interface Source {
-    Path of(Path path) throws IOException;
+    Path sourceFor(Path path) throws IOException;
   }
 
   Mounts(Set<String> supportedOptions, ProcessLimits limits, Source source) {
@@ -82,7 +82,7 @@ final class Mounts {
   void addReadOnly(List<Path> paths) throws IOException {
     for (Path path : paths) {
       Path absolute = path.toAbsolutePath().normalize();
-      bind("--ro-bind", source.of(absolute), absolute);
+      bind("--ro-bind", source.sourceFor(absolute), absolute);
     }
   }
 

@@ -31,7 +31,7 @@ public record ProcessLimits(
     return new ProcessLimits(heapMb, 1024, 64, 3600, 256);
   }
 
-  /** For one server or clerk in an audit, where all of them share one user's process limit. */
+  /** For one server or clerk process in an audit. They all share one user's process limit. */
   public static ProcessLimits ofNode() {
     return new ProcessLimits(128, 4096, 64, 600, 64);
   }

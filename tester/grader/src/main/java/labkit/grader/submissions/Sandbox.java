@@ -53,7 +53,7 @@ public abstract sealed class Sandbox implements AutoCloseable
       Executors.newSingleThreadExecutor(
           Thread.ofPlatform().daemon().name("starts sandboxes").factory());
 
-  private final Isolation level;
+  private final Isolation isolation;
 
   /** The folder that holds all of this sandbox's files. */
   final Path home;
@@ -61,8 +61,8 @@ public abstract sealed class Sandbox implements AutoCloseable
   /** The user that processes run as; empty if it is this JVM's user. */
   final Optional<SandboxUser> user;
 
-  Sandbox(Isolation level, Path home, Optional<SandboxUser> user) {
-    this.level = level;
+  Sandbox(Isolation isolation, Path home, Optional<SandboxUser> user) {
+    this.isolation = isolation;
     this.home = home;
     this.user = user;
   }
@@ -89,8 +89,8 @@ public abstract sealed class Sandbox implements AutoCloseable
    *
    * @throws MachineException if this machine does not support the isolation level
    */
-  public static Sandbox open(Isolation level) throws MachineException, IOException {
-    return switch (level) {
+  public static Sandbox open(Isolation isolation) throws MachineException, IOException {
+    return switch (isolation) {
       case BOX -> probeOrClose(BubblewrapSandbox.open(BubblewrapSandbox.BWRAP));
       case UID -> probeOrClose(OtherUserSandbox.open());
       case NONE -> new None();
@@ -202,12 +202,12 @@ public abstract sealed class Sandbox implements AutoCloseable
     try {
       if (!process.waitFor(PROBE_TIMEOUT_SECONDS, TimeUnit.SECONDS)) {
         String why = "a test command did not finish within %d s".formatted(PROBE_TIMEOUT_SECONDS);
-        throw new MachineException(level, why, advice(why));
+        throw new MachineException(isolation, why, advice(why));
       }
       if (process.exitValue() != 0) {
         byte[] error = process.getErrorStream().readNBytes(MAX_ERROR_BYTES);
         String why = new String(error, StandardCharsets.UTF_8).strip().replaceAll("\\s+", " ");
-        throw new MachineException(level, why, advice(why));
+        throw new MachineException(isolation, why, advice(why));
       }
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();

@@ -58,7 +58,7 @@ final class SandboxUser implements AutoCloseable {
   }
 
   /** Reserves a free user id until it is closed or this process exits. Requires root. */
-  static SandboxUser acquire(Isolation level) throws MachineException, IOException {
+  static SandboxUser acquire(Isolation isolation) throws MachineException, IOException {
     Files.createDirectories(
         LOCKS, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
     for (int id = FIRST_UID; id < FIRST_UID + UID_COUNT; id++) {
@@ -76,7 +76,7 @@ final class SandboxUser implements AutoCloseable {
       }
     }
     throw new MachineException(
-        level,
+        isolation,
         "all " + UID_COUNT + " sandbox user IDs are in use",
         "wait for other grading runs to finish");
   }
@@ -95,7 +95,7 @@ final class SandboxUser implements AutoCloseable {
         "--");
   }
 
-  /** Not recursive: a folder's contents keep their owner. */
+  /** Makes this user the file's owner. A folder's contents keep their owner. */
   void takeOwnership(Path file) throws IOException {
     Files.setAttribute(file, "unix:uid", id);
     Files.setAttribute(file, "unix:gid", id);

@@ -67,7 +67,7 @@ record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit) impleme
     }
   }
 
-  /** Runs a JVM, and removes {@code strippedPath} from the file names in its output. */
+  /** Runs a JVM, and removes the prefix {@code strippedPath} from the paths in its output. */
   Result run(List<String> arguments, List<Path> readOnly, Path strippedPath) throws IOException {
     List<String> command = new ArrayList<>();
     // The shell merges stderr into stdout, which keeps their lines in order.
@@ -91,7 +91,7 @@ record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit) impleme
     try {
       CompletableFuture<String> output =
           CompletableFuture.supplyAsync(
-              () -> read(process.getInputStream()).replace(strippedPath + "/", ""),
+              () -> readOutput(process.getInputStream()).replace(strippedPath + "/", ""),
               reading -> Thread.ofPlatform().daemon().name("reads output").start(reading));
       String why = awaitExit(process);
       int status = why.isEmpty() ? process.exitValue() : Result.STOPPED;
@@ -112,7 +112,7 @@ record SandboxedProgram(Sandbox sandbox, Path folder, Duration cpuLimit) impleme
    * Keeps the start of the output and drains the rest, so that the program never blocks. Replaces
    * control characters, because javac quotes lines from the submission.
    */
-  private static String read(InputStream in) {
+  private static String readOutput(InputStream in) {
     try {
       byte[] kept = in.readNBytes(MAX_OUTPUT_BYTES - TRUNCATION_NOTICE.length());
       boolean isTruncated = in.transferTo(OutputStream.nullOutputStream()) > 0;

@@ -33,7 +33,7 @@ public final class SandboxedVerifier {
   /** Verifies the classes, accepting the extra names that the plan allows this submission. */
   VerifierResult verify(Path classes, List<String> allowed) throws IOException {
     Result result = run(classes, allowed);
-    if (!isFinished(result)) {
+    if (!hasSummaryLine(result)) {
       requireWorkingVerifier();
     }
     return switch (result.status()) {
@@ -48,7 +48,7 @@ public final class SandboxedVerifier {
     };
   }
 
-  private static boolean isFinished(Result result) {
+  private static boolean hasSummaryLine(Result result) {
     return result.output().lines().anyMatch(line -> line.startsWith(SUMMARY_PREFIX));
   }
 
@@ -60,7 +60,7 @@ public final class SandboxedVerifier {
     Path emptyFolder = sandbox.newFolder();
     try {
       Result result = run(emptyFolder, List.of());
-      if (!isFinished(result)) {
+      if (!hasSummaryLine(result)) {
         throw new IOException(
             "the verifier does not work, even on an empty submission: " + result.output().strip());
       }

@@ -81,7 +81,7 @@ final class SourceRoots {
         return root.files();
       }
     }
-    return merged(mavenRoots.isEmpty() ? roots : mavenRoots);
+    return merge(mavenRoots.isEmpty() ? roots : mavenRoots);
   }
 
   private Root root(String path) {
@@ -99,7 +99,7 @@ final class SourceRoots {
   // ---- Several source roots
 
   /** Takes each package from the most recent root that has it. */
-  private SortedMap<String, Source> merged(List<Root> roots) throws SubmissionRejectedException {
+  private SortedMap<String, Source> merge(List<Root> roots) throws SubmissionRejectedException {
     List<Root> inOrder =
         roots.stream()
             .sorted(

@@ -46,12 +46,12 @@ final class SubmissionContent {
   private final Set<String> packages;
   private final SortedMap<String, Source> sources = new TreeMap<>();
   private final SortedMap<String, byte[]> archives = new TreeMap<>();
-  private final Set<String> opened = new TreeSet<>();
-  private final Map<String, String> unreadable = new TreeMap<>();
+  private final Set<String> openedArchives = new TreeSet<>();
+  private final Map<String, String> badArchives = new TreeMap<>();
   private final SortedSet<String> javaTxtFiles = new TreeSet<>();
-  private long bytes;
+  private long sourceBytes;
   private long archiveBytes;
-  private int entries;
+  private int entryCount;
 
   /** Takes the labs' packages, in the order in which messages should list them. */
   SubmissionContent(Set<String> packages) {
@@ -109,12 +109,12 @@ final class SubmissionContent {
 
   /** Adds an entry. Opens it only if it is a source or an archive. */
   void add(String path, Kind kind, long time, IOSupplier<InputStream> opener) throws IOException {
-    if (++entries > MAX_ENTRIES) {
+    if (++entryCount > MAX_ENTRIES) {
       throw tooManyEntries(MAX_ENTRIES);
     }
     boolean isSource = path.endsWith(".java");
     if (kind == Kind.FILE && ArchiveReader.isUnsupportedArchive(path)) {
-      unreadable.put(path, "was ignored, because only zip and tar archives are supported");
+      badArchives.put(path, "was ignored, because only zip and tar archives are supported");
     }
     if (kind == Kind.FILE && JAVA_TXT.matcher(path).matches()) {
       javaTxtFiles.add(path);
@@ -155,8 +155,8 @@ final class SubmissionContent {
       throw new SubmissionRejectedException("contains " + SubmissionNames.quoted(path) + " twice");
     }
     byte[] read = read(opener, MAX_FILE_BYTES + 1);
-    bytes += read.length;
-    if (bytes > MAX_BYTES) {
+    sourceBytes += read.length;
+    if (sourceBytes > MAX_BYTES) {
       throw tooLarge();
     }
     sources.put(path, new Source(read, time));
@@ -165,7 +165,7 @@ final class SubmissionContent {
   private void addArchive(String path, IOSupplier<InputStream> opener) throws IOException {
     byte[] read = read(opener, (int) (MAX_BYTES - archiveBytes) + 1);
     if (archiveBytes + read.length > MAX_BYTES) {
-      unreadable.put(path, "is too large");
+      badArchives.put(path, "is too large");
     } else {
       archiveBytes += read.length;
       archives.put(path, read);
@@ -205,10 +205,10 @@ final class SubmissionContent {
     String prefix = path + "/";
     try {
       ArchiveReader.read(path, () -> new SeekableInMemoryByteChannel(packed), this, prefix);
-      opened.add(prefix);
+      openedArchives.add(prefix);
     } catch (SubmissionRejectedException e) {
       FileNames.filesUnder(path, sources).clear();
-      unreadable.put(path, String.valueOf(e.getMessage()));
+      badArchives.put(path, String.valueOf(e.getMessage()));
     }
   }
 
@@ -241,7 +241,7 @@ final class SubmissionContent {
 
   /** The innermost archive that contains a path, with a trailing slash; empty if none does. */
   String archiveOf(String path) {
-    return opened.stream()
+    return openedArchives.stream()
         .filter(path::startsWith)
         .max(Comparator.comparingInt(String::length))
         .orElse("");
@@ -258,7 +258,7 @@ final class SubmissionContent {
                   SubmissionNames.quoted(javaTxtFiles.first()),
                   more == 0 ? " was" : " and %d more like it were".formatted(more)));
     }
-    unreadable.forEach((path, why) -> problems.add(SubmissionNames.quoted(path) + " " + why));
+    badArchives.forEach((path, why) -> problems.add(SubmissionNames.quoted(path) + " " + why));
     if (!archives.isEmpty()) {
       problems.add(
           SubmissionNames.quoted(archives.firstKey())

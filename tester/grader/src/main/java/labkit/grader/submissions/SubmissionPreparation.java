@@ -172,7 +172,7 @@ public final class SubmissionPreparation {
     return all;
   }
 
-  /** Returns an error if a method is too large to take the calls that instrumentation adds. */
+  /** Instruments executor tasks. Returns an error if a method is too large for the added calls. */
   private static List<String> instrumentTasks(Path classes) throws IOException {
     try {
       TaskCalls.watch(classes, List.of());

@@ -27,7 +27,7 @@ import labkit.grader.marks.StudentsFile.Student;
  */
 final class SubmissionReader {
 
-  private static final Pattern GRADESCOPE = Pattern.compile("submission_(\\d+)");
+  private static final Pattern GRADESCOPE_FOLDER = Pattern.compile("submission_(\\d+)");
 
   private final Predicate<String> hasResults;
 
@@ -67,7 +67,7 @@ final class SubmissionReader {
     this.hasResults = hasResults;
     boolean isCanvas = submissions.isCanvasExport();
     for (SubmissionEntry entry : submissions.entries()) {
-      Upload upload = toUpload(entry, isCanvas, submissions.gradescope());
+      Upload upload = toUpload(entry, isCanvas, submissions.submitters());
       String student = upload.name().studentKey().toLowerCase(Locale.ROOT);
       byStudent.computeIfAbsent(student, _ -> new ArrayList<>()).add(upload);
     }
@@ -107,7 +107,7 @@ final class SubmissionReader {
   private static Upload toUpload(
       SubmissionEntry entry, boolean isCanvas, Map<String, List<Student>> gradescope) {
     List<Student> group = gradescope.get(entry.name());
-    Matcher folder = GRADESCOPE.matcher(entry.name());
+    Matcher folder = GRADESCOPE_FOLDER.matcher(entry.name());
     if (group != null && folder.matches()) {
       String names = group.stream().map(Student::name).collect(Collectors.joining(", "));
       LmsFileName name =
@@ -130,16 +130,16 @@ final class SubmissionReader {
 
   /** Maps each student to an id, keeping a legacy id if results are stored under it. */
   Map<String, String> ids() {
-    Map<String, String> plain = new HashMap<>();
+    Map<String, String> base = new HashMap<>();
     Map<String, String> stored = new HashMap<>();
     byStudent.forEach((student, uploads) -> {
-      plain.put(student, id(uploads.getFirst().name()));
+      base.put(student, id(uploads.getFirst().name()));
       legacyIds(uploads).filter(hasResults).findFirst().ifPresent(id -> stored.put(student, id));
     });
     Map<String, String> ids = new TreeMap<>();
-    plain.forEach((student, id) -> {
+    base.forEach((student, id) -> {
       String unique =
-          isUniqueIgnoringCase(id, plain.values()) ? id : SubmissionNames.distinctId(id, student);
+          isUniqueIgnoringCase(id, base.values()) ? id : SubmissionNames.distinctId(id, student);
       String legacy = stored.getOrDefault(student, unique);
       boolean keepsLegacyId =
           !hasResults.test(unique) && isUniqueIgnoringCase(legacy, stored.values());
@@ -213,7 +213,7 @@ final class SubmissionReader {
         }
         each.entry().reader().readInto(content, isAlone ? "" : each.path());
       }
-      Submission read = new FileSelection(content).asSubmission(id, name.name(), source);
+      Submission read = new FileSelection(content).toSubmission(id, name.name(), source);
       return name.isLate() ? read.withNote("the LMS marked this submission as late") : read;
     } catch (SubmissionRejectedException e) {
       return refused(id, name.name(), source, "the submission " + e.getMessage());

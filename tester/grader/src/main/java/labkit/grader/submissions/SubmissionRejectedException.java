@@ -2,7 +2,7 @@ package labkit.grader.submissions;
 
 import java.io.IOException;
 
-/** A submission is refused. The message completes a sentence that starts "the submission". */
+/** Refuses a submission. The message completes a sentence that starts with "the submission". */
 final class SubmissionRejectedException extends IOException {
 
   private static final long serialVersionUID = 1;

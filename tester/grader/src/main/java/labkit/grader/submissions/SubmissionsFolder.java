@@ -28,11 +28,11 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
  * nothing but such a zip or folder, that one is opened instead.
  *
  * @param entries sorted by name
- * @param gradescope maps each submission folder to its students, in a Gradescope export
+ * @param submitters maps each submission folder to its students, in a Gradescope export
  * @param zip stays open until the entries have been read
  */
 record SubmissionsFolder(
-    List<SubmissionEntry> entries, Map<String, List<Student>> gradescope, Optional<ZipFile> zip)
+    List<SubmissionEntry> entries, Map<String, List<Student>> submitters, Optional<ZipFile> zip)
     implements Closeable {
 
   /** What hosted autograders call the single submission that they grade. */
@@ -54,7 +54,7 @@ record SubmissionsFolder(
     boolean isSingleSubmission =
         found.entries.stream().anyMatch(it -> it.isFolder() && labs.contains(it.name()));
     return isSingleSubmission
-        ? new SubmissionsFolder(List.of(SubmissionEntry.of(source)), found.gradescope, found.zip)
+        ? new SubmissionsFolder(List.of(SubmissionEntry.of(source)), found.submitters, found.zip)
         : found;
   }
 
@@ -173,7 +173,7 @@ record SubmissionsFolder(
     List<SubmissionEntry> submissions = submissions();
     long clones =
         submissions.stream().filter(it -> Files.isDirectory(it.source().resolve(".git"))).count();
-    return !gradescope.isEmpty()
+    return !submitters.isEmpty()
         || clones > 1
         || (!submissions.isEmpty()
             && submissions.stream()

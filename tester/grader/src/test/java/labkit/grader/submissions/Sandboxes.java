@@ -4,16 +4,16 @@ import java.io.IOException;
 import labkit.grader.marks.Isolation;
 import org.junit.jupiter.api.Assumptions;
 
-/** Opens sandboxes for tests, and skips the test if this machine does not support the level. */
+/** Opens sandboxes for tests, and skips a test if this machine lacks the isolation level. */
 public final class Sandboxes {
 
   private Sandboxes() {}
 
-  public static Sandbox openOrSkip(Isolation level) throws IOException {
+  public static Sandbox openOrSkip(Isolation isolation) throws IOException {
     try {
-      return Sandbox.open(level);
+      return Sandbox.open(isolation);
     } catch (MachineException e) {
-      Assumptions.abort("so boxes are not tested: " + e.getMessage());
+      Assumptions.abort("skipping sandbox test: " + e.getMessage());
       throw new IllegalStateException(e);
     }
   }
