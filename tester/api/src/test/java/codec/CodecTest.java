@@ -25,7 +25,7 @@ import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
-/** What travels where the declared type tells it: format and way back. */
+/** Tests the JSON format and round trips of values whose declared type determines their class. */
 class CodecTest {
 
   enum Color {
@@ -75,14 +75,14 @@ class CodecTest {
       Optional<Entry> some,
       Optional<Entry> none) {}
 
-  static final class Arrays3 {
+  static final class ArrayFields {
     int[] ints = {1, -2};
     String[][] strings = {{"a"}, {}};
     byte[] bytes = {0, -1, 127};
     List<String>[] lists;
 
     @SuppressWarnings({"unchecked", "rawtypes"})
-    Arrays3() {
+    ArrayFields() {
       lists = new List[] {List.of("x")};
     }
   }
@@ -105,7 +105,7 @@ class CodecTest {
   record UsesGeneric(Generic<String> text, Generic<Integer> number) {}
 
   @Test
-  void scalarsComeBackExactly() {
+  void roundTripsScalarsExactly() {
     Scalars scalars =
         new Scalars(
             true,
@@ -122,27 +122,28 @@ class CodecTest {
             new UUID(1, 2),
             BigInteger.TWO.pow(100),
             new BigDecimal("1.10"));
-    assertThat(copy(scalars)).isEqualTo(scalars);
+    assertThat(roundTrip(scalars)).isEqualTo(scalars);
   }
 
-  record Fractions(double a, double b, double c, float d, Double e) {}
+  record FloatingPoints(double a, double b, double c, float d, Double e) {}
 
   @Test
-  void fractionsThatAreNoNumbersInJsonComeBackToo() {
-    Fractions fractions =
-        new Fractions(Double.NaN, Double.NEGATIVE_INFINITY, -0.0, Float.POSITIVE_INFINITY, 1e300);
-    assertThat(copy(fractions)).isEqualTo(fractions);
+  void roundTripsSpecialFloatingPointValues() {
+    FloatingPoints values =
+        new FloatingPoints(
+            Double.NaN, Double.NEGATIVE_INFINITY, -0.0, Float.POSITIVE_INFINITY, 1e300);
+    assertThat(roundTrip(values)).isEqualTo(values);
   }
 
   @Test
-  void isPlainJson() {
+  void encodesAsPlainJson() {
     Args args = new Args(3, List.of(new Entry(2, "x<y")), null);
     assertThat(json(args)).isEqualTo("{\"term\":3,\"entries\":[{\"term\":2,\"command\":\"x<y\"}]}");
-    assertThat(copy(args)).isEqualTo(args);
+    assertThat(roundTrip(args)).isEqualTo(args);
   }
 
   @Test
-  void containersComeBackAsDeclared() {
+  void decodesContainersAsTheirDeclaredTypes() {
     Containers containers =
         new Containers(
             new LinkedHashSet<>(List.of(3, 1, 2)),
@@ -156,82 +157,82 @@ class CodecTest {
             new HashMap<>(Map.of("l", List.of(1, 2))),
             Optional.of(new Entry(2, "b")),
             Optional.empty());
-    Containers copy = copy(containers);
+    Containers copy = roundTrip(containers);
     assertThat(copy)
         .usingRecursiveComparison()
         .ignoringFields("collection", "deque")
         .isEqualTo(containers);
     assertThat(copy.collection()).containsExactly(1L);
     assertThat(copy.deque()).containsExactly("x", "y");
-    assertThat(copy.set()).containsExactly(3, 1, 2); // in the order of the original
+    assertThat(copy.set()).containsExactly(3, 1, 2); // insertion order is preserved
     assertThat(json(containers))
         .contains("\"map\":{\"k\":{", "\"numbered\":[[7,\"seven\"]]", "\"none\":[]");
   }
 
   @Test
-  void nullsInContainersComeBack() {
+  void roundTripsNullElements() {
     Args args = new Args(1, Arrays.asList(new Entry(1, "a"), null), null);
-    assertThat(copy(args)).isEqualTo(args);
+    assertThat(roundTrip(args)).isEqualTo(args);
   }
 
   @Test
-  void arraysComeBackAndBytesAreBase64() {
-    Arrays3 arrays = new Arrays3();
-    Arrays3 copy = copy(arrays);
+  void roundTripsArraysAndEncodesBytesAsBase64() {
+    ArrayFields arrays = new ArrayFields();
+    ArrayFields copy = roundTrip(arrays);
     assertThat(copy).usingRecursiveComparison().isEqualTo(arrays);
     assertThat(json(arrays)).contains("\"bytes\":\"AP9/\"", "\"ints\":[1,-2]");
   }
 
   @Test
-  void objectsTravelWithAllFieldsButStaticAndTransientOnes() {
+  void skipsOnlyStaticAndTransientFields() {
     Mutable mutable = new Mutable();
     mutable.inherited = 9;
     mutable.scratch = 7;
     mutable.names.add("a");
     mutable.note = null;
-    Mutable copy = copy(mutable);
+    Mutable copy = roundTrip(mutable);
     assertThat(copy.inherited).isEqualTo(9);
     assertThat(copy.names).containsExactly("a").isNotSameAs(mutable.names);
     assertThat(copy.note).isNull();
-    assertThat(copy.scratch).isEqualTo(6); // as its constructor made it
+    assertThat(copy.scratch).isEqualTo(6); // the initializer's value
     assertThat(json(mutable)).doesNotContain("shared");
   }
 
   @Test
-  void recursiveTypesTravel() {
+  void roundTripsRecursiveTypes() {
     Node node = new Node(1, new Node(2, null, List.of()), List.of(new Node(3, null, List.of())));
-    assertThat(copy(node)).isEqualTo(node);
+    assertThat(roundTrip(node)).isEqualTo(node);
   }
 
   @Test
-  void genericComponentsTravelTagged() {
+  void tagsGenericComponents() {
     UsesGeneric generic = new UsesGeneric(new Generic<>("a"), new Generic<>(1));
-    assertThat(copy(generic)).isEqualTo(generic);
+    assertThat(roundTrip(generic)).isEqualTo(generic);
     assertThat(json(generic))
         .isEqualTo("{\"text\":{\"value\":\"a\"},\"number\":{\"value\":{\"Integer\":1}}}");
   }
 
   @Test
-  void localAndPrivateRecordsTravel() {
+  void roundTripsLocalRecords() {
     record Local(int n) {}
-    assertThat(copy(new Local(4))).isEqualTo(new Local(4));
+    assertThat(roundTrip(new Local(4))).isEqualTo(new Local(4));
   }
 
   @Test
   void aCopySharesNothing() {
     List<Entry> entries = new ArrayList<>(List.of(new Entry(1, "a")));
-    Args copy = copy(new Args(1, entries, null));
+    Args copy = roundTrip(new Args(1, entries, null));
     assertThat(copy.entries().getFirst()).isNotSameAs(entries.getFirst());
     entries.clear();
     assertThat(copy.entries()).hasSize(1);
   }
 
   @Test
-  void scalarsAndContainersTravelAlone() {
-    assertThat(copy("text")).isEqualTo("text");
-    assertThat(copy(42)).isEqualTo(42);
+  void roundTripsTopLevelScalarsAndContainers() {
+    assertThat(roundTrip("text")).isEqualTo("text");
+    assertThat(roundTrip(42)).isEqualTo(42);
     assertThat(Codec.decode(Codec.encode(42), int.class)).isEqualTo(42);
-    assertThat(copy(Color.GREEN)).isEqualTo(Color.GREEN);
+    assertThat(roundTrip(Color.GREEN)).isEqualTo(Color.GREEN);
     Object list = Codec.decode(Codec.encode(List.of(1, "a")), List.class);
     assertThat(list).isEqualTo(List.of(1, "a"));
     Map<String, Long> map = Map.of("a", 1L);
@@ -239,16 +240,16 @@ class CodecTest {
     assertThat(hashMap).isInstanceOf(HashMap.class).isEqualTo(map);
     Object set = Codec.decode(Codec.encode(Set.of(1)), Set.class);
     assertThat(set).isEqualTo(Set.of(1));
-    assertThat(copy(new byte[] {1, 2})).containsExactly(1, 2);
+    assertThat(roundTrip(new byte[] {1, 2})).containsExactly(1, 2);
   }
 
   @Test
-  void partsMayComeInAnyOrder() {
+  void acceptsFieldsInAnyOrder() {
     assertThat(decode("{\"command\":\"a\",\"term\":1}", Entry.class)).isEqualTo(new Entry(1, "a"));
   }
 
   @Test
-  void malformedInputIsAnErrorOfOneLine() {
+  void reportsMalformedInputInOneLine() {
     assertUndecodable("{\"term\":1,\"command\":\"a\"", Entry.class, "End of input");
     assertUndecodable("", Entry.class, "End of input");
     assertUndecodable("null", Entry.class, "null");
@@ -263,7 +264,7 @@ class CodecTest {
   }
 
   @Test
-  void aValueOfAnotherTypeIsAnError() {
+  void rejectsAValueOfAnotherType() {
     byte[] entry = Codec.encode(new Entry(1, "a"));
     assertThatThrownBy(() -> Codec.decode(entry, Args.class))
         .isInstanceOf(IllegalArgumentException.class)
@@ -279,7 +280,7 @@ class CodecTest {
   }
 
   @Test
-  void aRecordsOwnCheckIsHeeded() {
+  void runsARecordsConstructorChecks() {
     assertUndecodable("{\"n\":0}", Positive.class, "n must be positive");
   }
 
@@ -300,7 +301,7 @@ class CodecTest {
   }
 
   @SuppressWarnings("unchecked")
-  static <T> T copy(T value) {
+  static <T> T roundTrip(T value) {
     Class<?> type = value instanceof Enum<?> e ? e.getDeclaringClass() : value.getClass();
     return (T) Codec.decode(Codec.encode(value), type);
   }

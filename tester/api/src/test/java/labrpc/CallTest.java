@@ -10,16 +10,16 @@ import java.util.Optional;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicInteger;
-import labrpc.OneServer.Ping;
-import labrpc.OneServer.Pong;
+import labrpc.SingleServerNetwork.Ping;
+import labrpc.SingleServerNetwork.Pong;
 import org.junit.jupiter.api.Test;
 
-/** Calls on a reliable network, its controls and its counters. */
+/** Tests calls, connections and counters on a reliable network. */
 class CallTest {
 
   record Names(List<String> names) {}
 
-  /** Keeps what it gets, and returns it. */
+  /** Stores each request, and returns it as the reply. */
   static final class Keeper {
     final List<Names> kept = new ArrayList<>();
 
@@ -29,10 +29,10 @@ class CallTest {
     }
   }
 
-  private final OneServer net = new OneServer(new Echo());
+  private final SingleServerNetwork net = new SingleServerNetwork(new Echo());
 
   @Test
-  void bringsTheReplyBack() {
+  void returnsTheReply() {
     assertThat(net.ping(7)).contains(new Pong(7));
   }
 
@@ -66,7 +66,7 @@ class CallTest {
 
   @Test
   void servesManyCallersAtOnce() {
-    AtomicInteger right = new AtomicInteger();
+    AtomicInteger correctReplies = new AtomicInteger();
     try (ExecutorService callers = Executors.newVirtualThreadPerTaskExecutor()) {
       for (int caller = 0; caller < 16; caller++) {
         ClientEnd end = net.connectedEnd("e" + caller);
@@ -74,13 +74,13 @@ class CallTest {
         callers.execute(() -> {
           for (int n = first; n < first + 500; n++) {
             if (end.call("Echo.ping", new Ping(n), Pong.class).equals(Optional.of(new Pong(n)))) {
-              right.incrementAndGet();
+              correctReplies.incrementAndGet();
             }
           }
         });
       }
     }
-    assertThat(right).hasValue(16 * 500);
+    assertThat(correctReplies).hasValue(16 * 500);
     assertThat(net.network.totalRpcs()).isEqualTo(16 * 500);
     assertThat(net.network.rpcCount("s")).isEqualTo(16 * 500);
   }
@@ -95,8 +95,8 @@ class CallTest {
   }
 
   @Test
-  void countsARequestThatReachesNobody() {
-    OneServer net = new OneServer(givingUpAfter(0), new Echo());
+  void countsAnUndeliveredRequest() {
+    SingleServerNetwork net = new SingleServerNetwork(givingUpAfter(0), new Echo());
     net.network.enable("e", false);
     assertThat(net.ping(1)).isEmpty();
     assertThat(net.network.totalRpcs()).isEqualTo(1);
@@ -118,7 +118,7 @@ class CallTest {
 
   @Test
   void startsReliableWithEndsDisabled() {
-    OneServer net = new OneServer(givingUpAfter(0), new Echo());
+    SingleServerNetwork net = new SingleServerNetwork(givingUpAfter(0), new Echo());
     assertThat(net.network.isReliable()).isTrue();
     ClientEnd end = net.network.makeEnd("new");
     net.network.connect("new", "s");
@@ -128,7 +128,7 @@ class CallTest {
   }
 
   @Test
-  void goesWhereTheEndIsConnectedNow() {
+  void followsTheEndsCurrentConnection() {
     net.network.addServer("t", net.server(new Echo()));
     net.ping(1);
     net.network.connect("e", "t");
@@ -147,7 +147,7 @@ class CallTest {
   }
 
   @Test
-  void rejectsControlsOfAnEndThatDoesNotExist() {
+  void rejectsConfiguringAnUnknownEnd() {
     Network network = net.network;
     assertThatThrownBy(() -> network.connect("x", "s"))
         .isInstanceOf(IllegalArgumentException.class)

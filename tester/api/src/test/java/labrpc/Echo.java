@@ -2,10 +2,10 @@ package labrpc;
 
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import labrpc.OneServer.Ping;
-import labrpc.OneServer.Pong;
+import labrpc.SingleServerNetwork.Ping;
+import labrpc.SingleServerNetwork.Pong;
 
-/** Answers with the number it gets, and notes it. */
+/** Echoes each request's number, and records it. */
 class Echo {
 
   final Queue<Integer> arrived = new ConcurrentLinkedQueue<>();

@@ -5,23 +5,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 import codec.Codec;
 import java.time.Duration;
 import java.util.Random;
-import labrpc.OneServer.Ping;
-import labrpc.OneServer.Pong;
+import labrpc.SingleServerNetwork.Ping;
+import labrpc.SingleServerNetwork.Pong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/**
- * What the course's network does not do: duplicates, cuts in one direction, and what comes late.
- */
+/** Tests the faults that the course's network lacks: duplicates, one-way loss and late delivery. */
 @Timeout(120)
 class ExtraFaultsTest {
 
   private final Echo echo = new Echo();
-  private OneServer net = new OneServer(echo);
+  private SingleServerNetwork net = new SingleServerNetwork(echo);
 
   @Test
-  void oneRequestInTenArrivesTwiceIfAskedFor() throws Exception {
-    net = new OneServer(new Random(2026), echo);
+  void duplicatesOneRequestInTenWhenEnabled() throws Exception {
+    net = new SingleServerNetwork(new Random(2026), echo);
     net.network.duplicating(true);
     int calls = 1000;
     for (int i = 0; i < calls; i++) {
@@ -33,7 +31,7 @@ class ExtraFaultsTest {
   }
 
   @Test
-  void noRequestArrivesTwiceOtherwise() throws Exception {
+  void duplicatesNothingByDefault() throws Exception {
     for (int i = 0; i < 100; i++) {
       assertThat(net.ping(i)).isPresent();
     }
@@ -42,8 +40,8 @@ class ExtraFaultsTest {
   }
 
   @Test
-  void anEndThatLosesRequestsIsNotHeard() {
-    net = new OneServer(new Random(1), echo);
+  void dropsAnEndsRequests() {
+    net = new SingleServerNetwork(new Random(1), echo);
     net.network.loseRequests("e", true);
     assertThat(net.ping(1)).isEmpty();
     assertThat(echo.arrived).isEmpty();
@@ -53,7 +51,7 @@ class ExtraFaultsTest {
   }
 
   @Test
-  void anEndThatLosesRepliesIsHeardButDoesNotHear() {
+  void dropsAnEndsRepliesButDeliversItsRequests() {
     net.network.loseReplies("e", true);
     assertThat(net.ping(1)).isEmpty();
     assertThat(echo.arrived).containsExactly(1);
@@ -63,10 +61,10 @@ class ExtraFaultsTest {
   }
 
   @Test
-  void aReplyThatIsHeldBackComesThoughItsServerIsGone() throws Exception {
+  void deliversAHeldReplyAfterItsServerIsDeleted() throws Exception {
     net.network.holdReplies("e", Duration.ofMillis(300));
     long start = System.nanoTime();
-    OneServer.BackgroundCall call = net.pingInBackground(1);
+    SingleServerNetwork.BackgroundCall call = net.pingInBackground(1);
     while (echo.arrived.isEmpty()) {
       Thread.sleep(1);
     }
@@ -77,7 +75,7 @@ class ExtraFaultsTest {
   }
 
   @Test
-  void aRequestCanComeLateAndNobodyHearsTheReply() throws Exception {
+  void deliversALateRequestAndDiscardsTheReply() throws Exception {
     net.network.arrivesLate("c", "s", "Echo.ping", Codec.encode(new Ping(7)));
     net.joinHandlers();
     assertThat(echo.arrived).containsExactly(7);

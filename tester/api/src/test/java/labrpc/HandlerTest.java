@@ -5,13 +5,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.locks.ReentrantLock;
-import labrpc.OneServer.BackgroundCall;
-import labrpc.OneServer.Ping;
-import labrpc.OneServer.Pong;
+import labrpc.SingleServerNetwork.BackgroundCall;
+import labrpc.SingleServerNetwork.Ping;
+import labrpc.SingleServerNetwork.Pong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What a handler is, what is said about a call that finds none, and what a failing one does. */
+/** Tests which methods count as RPC handlers, and how missing or failing handlers are reported. */
 @Timeout(120)
 class HandlerTest {
 
@@ -45,7 +45,7 @@ class HandlerTest {
 
   record WithLock(ReentrantLock mutex) {}
 
-  private final OneServer net = new OneServer(new Mixed());
+  private final SingleServerNetwork net = new SingleServerNetwork(new Mixed());
 
   @Test
   void anUnknownServiceListsTheServices() {
@@ -65,22 +65,22 @@ class HandlerTest {
   }
 
   @Test
-  void aMethodThatIsNoHandlerIsToldWhy() {
-    assertWhyNot("hidden", "not public");
-    assertWhyNot("start", ": Object;");
-    assertWhyNot("two", " 2 ");
-    assertWhyNot("number", ": int;");
-    assertWhyNot("shared", "static");
+  void explainsWhyAMethodIsNotAHandler() {
+    assertNotAHandler("hidden", "not public");
+    assertNotAHandler("start", ": Object;");
+    assertNotAHandler("two", " 2 ");
+    assertNotAHandler("number", ": int;");
+    assertNotAHandler("shared", "static");
   }
 
-  private void assertWhyNot(String method, String why) {
+  private void assertNotAHandler(String method, String why) {
     assertThatThrownBy(() -> net.end.call("Echo." + method, new Ping(1), Pong.class))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContainingAll(why, Handler.SHAPE);
   }
 
   @Test
-  void wrongTypesAreToldToTheCaller() {
+  void reportsMismatchedTypesToTheCaller() {
     assertThatThrownBy(() -> net.end.call("Echo.ping", new Pong(1), Pong.class))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageMatching("Echo.ping .*[$]Ping.*[$]Pong");
@@ -90,14 +90,14 @@ class HandlerTest {
   }
 
   @Test
-  void aReplyThatCannotTravelIsToldToTheCaller() {
+  void reportsAnUnserializableReplyToTheCaller() {
     assertThatThrownBy(() -> net.end.call("Echo.lock", new Ping(1), WithLock.class))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContaining("WithLock.mutex: java.util.concurrent.locks.ReentrantLock ");
   }
 
   @Test
-  void anObjectWithoutHandlersIsNoService() {
+  void rejectsAServiceWithoutHandlers() {
     assertThatThrownBy(() -> Service.of("thing", new Object()))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContainingAll("java.lang.Object", Handler.SHAPE);
@@ -114,14 +114,14 @@ class HandlerTest {
   }
 
   @Test
-  void twoHandlersOfOneNameAreAnError() {
+  void rejectsOverloadedHandlers() {
     assertThatThrownBy(() -> Service.of(new Overloaded()))
         .isInstanceOf(IllegalArgumentException.class)
         .hasMessageContainingAll(Overloaded.class.getName(), "ping");
   }
 
   @Test
-  void twoServicesOfOneNameAreAnError() {
+  void rejectsDuplicateServiceNames() {
     Server server = new Server().addService(Service.of(new Echo()));
     assertThatThrownBy(() -> server.addService(Service.of(new Echo())))
         .isInstanceOf(IllegalArgumentException.class)
@@ -150,8 +150,8 @@ class HandlerTest {
   }
 
   @Test
-  void whatAHandlerThrowsLeavesItsThreadWithTheStudentsFrames() throws Exception {
-    OneServer failing = new OneServer(new Failing());
+  void rethrowsAHandlersExceptionWithItsOriginalStackTrace() throws Exception {
+    SingleServerNetwork failing = new SingleServerNetwork(new Failing());
     assertThat(failing.ping(1)).isEmpty();
     failing.joinHandlers();
     assertThat(failing.uncaught).hasSize(1);
@@ -169,7 +169,7 @@ class HandlerTest {
 
   @Test
   void aHandlerThatReturnsNullFails() throws Exception {
-    OneServer failing = new OneServer(new ReturnsNull());
+    SingleServerNetwork failing = new SingleServerNetwork(new ReturnsNull());
     assertThat(failing.ping(1)).isEmpty();
     failing.joinHandlers();
     assertThat(failing.uncaught).hasSize(1);
@@ -179,9 +179,9 @@ class HandlerTest {
   }
 
   @Test
-  void whatAHandlerThrowsAfterItsServerWasDeletedIsNoError() throws Exception {
+  void ignoresAHandlerExceptionAfterItsServerIsDeleted() throws Exception {
     SlowEcho slow = new SlowEcho();
-    OneServer crashed = new OneServer(slow);
+    SingleServerNetwork crashed = new SingleServerNetwork(slow);
     BackgroundCall call = crashed.pingInBackground(1);
     slow.running.await();
     crashed.network.deleteServer("s");
@@ -192,9 +192,9 @@ class HandlerTest {
   }
 
   @Test
-  void anInterruptOfAHandlerWhoseServerLivesIsAnError() throws Exception {
+  void reportsAnInterruptedHandlerOnALiveServer() throws Exception {
     SlowEcho slow = new SlowEcho();
-    OneServer alive = new OneServer(slow);
+    SingleServerNetwork alive = new SingleServerNetwork(slow);
     BackgroundCall call = alive.pingInBackground(1);
     slow.running.await();
     alive.handlerThreads.forEach(Thread::interrupt);
@@ -203,7 +203,7 @@ class HandlerTest {
     assertThat(alive.uncaught).hasSize(1).first().isInstanceOf(InterruptedException.class);
   }
 
-  /** Fails with an Error after its server was deleted, as an assertion of the tester would. */
+  /** Throws an Error when the test allows it, as a failed check in the tester would. */
   static final class Asserting {
     final CountDownLatch running = new CountDownLatch(1);
     final CountDownLatch mayFail = new CountDownLatch(1);
@@ -216,9 +216,9 @@ class HandlerTest {
   }
 
   @Test
-  void anErrorIsNeverHidden() throws Exception {
+  void reportsAnErrorEvenAfterItsServerIsDeleted() throws Exception {
     Asserting asserting = new Asserting();
-    OneServer crashed = new OneServer(asserting);
+    SingleServerNetwork crashed = new SingleServerNetwork(asserting);
     BackgroundCall call = crashed.pingInBackground(1);
     asserting.running.await();
     crashed.network.deleteServer("s");

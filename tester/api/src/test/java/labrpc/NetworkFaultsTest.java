@@ -9,8 +9,8 @@ import java.util.function.IntSupplier;
 import org.junit.jupiter.api.Test;
 
 /**
- * The numbers of the network, counted. The seed is fixed, so no run differs from another; the
- * bounds are six standard deviations wide, so that nearly any other seed would do as well.
+ * Checks the distributions of the network's losses and delays. The seed is fixed, so the tests are
+ * deterministic. The bounds are six standard deviations, so almost any other seed would pass too.
  */
 class NetworkFaultsTest {
 
@@ -34,26 +34,26 @@ class NetworkFaultsTest {
   }
 
   @Test
-  void delaysARequestBy0To26MsEvenly() {
-    assertEven(faults::requestDelayMs, 27);
+  void requestDelayIsUniformFrom0To26Ms() {
+    assertUniform(faults::requestDelayMs, 27);
   }
 
   @Test
-  void givesUpOnAnUnreachableServerAfter0To99MsEvenly() {
-    assertEven(faults::unreachableDelayMs, 100);
+  void unreachableDelayIsUniformFrom0To99Ms() {
+    assertUniform(faults::unreachableDelayMs, 100);
   }
 
   @Test
-  void givesUpAfter0To6999MsEvenlyWithLongDelays() {
+  void longUnreachableDelayIsUniformFrom0To6999Ms() {
     int[] perSecond = new int[7];
     for (int i = 0; i < DRAWS; i++) {
-      perSecond[faults.unreachableLongDelayMs() / 1000]++; // out of bounds: fails
+      perSecond[faults.unreachableLongDelayMs() / 1000]++; // throws if out of range
     }
-    assertEven(perSecond);
+    assertUniform(perSecond);
   }
 
   @Test
-  void holdsAReplyBackFor200To2199MsTheShorterTheLikelier() {
+  void replyDelayIs200To2199MsAndSkewedLow() {
     double sum = 0;
     for (int i = 0; i < DRAWS; ) {
       int ms = faults.heldBackMs();
@@ -63,7 +63,7 @@ class NetworkFaultsTest {
         i++;
       }
     }
-    // An even draw of an even draw below 2000: mean 499.75, standard deviation below 500.
+    // A uniform draw up to a uniform draw below 2000: mean 499.75, standard deviation below 500.
     assertThat(sum / DRAWS).isCloseTo(699.75, within(6 * 500 / Math.sqrt(DRAWS)));
   }
 
@@ -75,15 +75,15 @@ class NetworkFaultsTest {
     assertNear(hits, rate);
   }
 
-  private static void assertEven(IntSupplier draw, int values) {
+  private static void assertUniform(IntSupplier draw, int values) {
     int[] counts = new int[values];
     for (int i = 0; i < DRAWS; i++) {
-      counts[draw.getAsInt()]++; // out of bounds: fails
+      counts[draw.getAsInt()]++; // throws if out of range
     }
-    assertEven(counts);
+    assertUniform(counts);
   }
 
-  private static void assertEven(int[] counts) {
+  private static void assertUniform(int[] counts) {
     for (int count : counts) {
       assertNear(count, 1.0 / counts.length);
     }

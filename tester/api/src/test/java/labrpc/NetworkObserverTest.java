@@ -10,16 +10,16 @@ import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
-import labrpc.OneServer.BackgroundCall;
+import labrpc.SingleServerNetwork.BackgroundCall;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** What an observer of the network is told of each call. */
+/** Tests the events that a {@link NetworkObserver} receives for each call. */
 @Timeout(120)
 class NetworkObserverTest {
 
-  /** Writes all of it down. */
-  private static final class Notes implements NetworkObserver {
+  /** Records each event as a line of text. */
+  private static final class RecordingObserver implements NetworkObserver {
 
     final List<String> lines = new CopyOnWriteArrayList<>();
 
@@ -61,39 +61,40 @@ class NetworkObserverTest {
   private static final String SENT = "1 sent by e to s: Echo.ping {\"n\":1}";
   private static final String ANSWERED = "1 answered by s: {\"n\":1}";
 
-  private final Notes notes = new Notes();
+  private final RecordingObserver observer = new RecordingObserver();
 
-  private OneServer observed(Random random, Object receiver) {
-    return new OneServer(random, receiver, notes);
+  private SingleServerNetwork observed(Random random, Object receiver) {
+    return new SingleServerNetwork(random, receiver, observer);
   }
 
   @Test
-  void aCallIsSentDeliveredAnsweredAndArrives() {
+  void reportsEachStageOfASuccessfulCall() {
     assertThat(observed(new ScriptedRandom(), new Echo()).ping(1)).isPresent();
-    assertThat(notes.lines).containsExactly(SENT, "1 delivered to s", ANSWERED, "1 arrived at e");
+    assertThat(observer.lines)
+        .containsExactly(SENT, "1 delivered to s", ANSWERED, "1 arrived at e");
   }
 
   @Test
-  void aCallThatReachesNobodyIsLostAtOnce() {
-    OneServer net = observed(givingUpAfter(0), new Echo());
+  void reportsAnUnreachableServer() {
+    SingleServerNetwork net = observed(givingUpAfter(0), new Echo());
     net.network.enable("e", false);
     assertThat(net.ping(1)).isEmpty();
-    assertThat(notes.lines).containsExactly(SENT, "1 lost by e: UNREACHABLE");
+    assertThat(observer.lines).containsExactly(SENT, "1 lost by e: UNREACHABLE");
   }
 
   @Test
-  void aRequestOrAReplyGetsLost() {
+  void distinguishesLostRequestsFromLostReplies() {
     AtomicInteger draws = new AtomicInteger();
-    // The first draw is below the rate of loss, and of the next call the second one.
+    // Loses the first call's request, and the second call's reply.
     ScriptedRandom random =
         new ScriptedRandom()
             .on(REQUEST_DELAY, 0)
             .on(LOSS_OR_UNREACHABLE_DELAY, () -> draws.getAndIncrement() == 1 ? 99 : 0);
-    OneServer net = observed(random, new Echo());
+    SingleServerNetwork net = observed(random, new Echo());
     net.network.reliable(false);
     assertThat(net.ping(1)).isEmpty();
     assertThat(net.ping(1)).isEmpty();
-    assertThat(notes.lines)
+    assertThat(observer.lines)
         .containsExactly(
             "UNRELIABLE true",
             SENT,
@@ -105,64 +106,64 @@ class NetworkObserverTest {
   }
 
   @Test
-  void aCallWhoseWayIsCutIsLostOnceAndForAll() throws Exception {
+  void reportsADisconnectedCallAsLostOnce() throws Exception {
     SlowEcho slow = new SlowEcho();
-    OneServer net = observed(new ScriptedRandom(), slow);
+    SingleServerNetwork net = observed(new ScriptedRandom(), slow);
     BackgroundCall call = net.pingInBackground(1);
     slow.running.await();
     net.network.enable("e", false);
     assertThat(call.result()).isEmpty();
-    assertThat(notes.lines).containsExactly(SENT, "1 delivered to s", "1 lost by e: CUT");
-    slow.mayEnd.countDown();
+    assertThat(observer.lines).containsExactly(SENT, "1 delivered to s", "1 lost by e: CUT");
+    slow.mayReturn.countDown();
   }
 
   @Test
-  void aHandlerThatThrowsIsNoLossOfTheNetworks() {
+  void distinguishesHandlerFailuresFromNetworkLoss() {
     assertThat(observed(new ScriptedRandom(), new HandlerTest.Failing()).ping(1)).isEmpty();
-    assertThat(notes.lines)
+    assertThat(observer.lines)
         .containsExactly(SENT, "1 delivered to s", "1 lost by e: HANDLER_FAILED");
   }
 
   @Test
-  void aReplyThatIsHeldBackIsToldWhenItArrives() throws Exception {
-    OneServer net = observed(ScriptedRandom.holdingBack(100), new Echo());
-    BackgroundCall call = answeredCall(net);
+  void reportsAHeldReplyWhenItArrives() throws Exception {
+    SingleServerNetwork net = observed(ScriptedRandom.holdingBack(100), new Echo());
+    BackgroundCall call = callWithHeldReply(net);
     net.network.deleteServer("s");
-    assertThat(notes.lines)
+    assertThat(observer.lines)
         .containsExactly("LONG_REORDERING true", SENT, "1 delivered to s", ANSWERED);
     assertThat(call.result()).isPresent();
-    assertThat(notes.lines).last().isEqualTo("1 arrived at e");
+    assertThat(observer.lines).last().isEqualTo("1 arrived at e");
   }
 
   @Test
-  void aReplyThatIsHeldBackIsLostWhenNobodyWaitsForItAnyMore() throws Exception {
-    Random forEver = ScriptedRandom.holdingBack(Integer.MAX_VALUE / 2);
-    BackgroundCall call = answeredCall(observed(forEver, new Echo()));
+  void reportsAHeldReplyAsLostIfItsCallerIsInterrupted() throws Exception {
+    Random forever = ScriptedRandom.holdingBack(Integer.MAX_VALUE / 2);
+    BackgroundCall call = callWithHeldReply(observed(forever, new Echo()));
     call.thread().interrupt();
     assertThat(call.result()).isEmpty();
-    assertThat(notes.lines).last().isEqualTo("1 lost by e: CUT");
+    assertThat(observer.lines).last().isEqualTo("1 lost by e: CUT");
   }
 
-  /** A call whose reply the network holds back. */
-  private BackgroundCall answeredCall(OneServer net) throws InterruptedException {
+  /** Starts a call, and returns once the network is holding its reply. */
+  private BackgroundCall callWithHeldReply(SingleServerNetwork net) throws InterruptedException {
     net.network.longReordering(true);
     BackgroundCall call = net.pingInBackground(1);
-    while (!notes.lines.contains(ANSWERED)) {
+    while (!observer.lines.contains(ANSWERED)) {
       Thread.sleep(5);
     }
     return call;
   }
 
   @Test
-  void whatTheNetworkIsToldIsToldOnce() {
-    Network network = new Network(new ScriptedRandom(), notes);
+  void reportsASettingOnlyWhenItChanges() {
+    Network network = new Network(new ScriptedRandom(), observer);
     network.reliable(true);
     network.longReordering(true);
     network.longReordering(true);
     network.longReordering(false);
     network.longDelays(true);
     network.duplicating(true);
-    assertThat(notes.lines)
+    assertThat(observer.lines)
         .containsExactly(
             "LONG_REORDERING true",
             "LONG_REORDERING false",

@@ -6,14 +6,14 @@ import java.util.Random;
 import java.util.function.IntSupplier;
 
 /**
- * Answers {@code nextInt(bound)} as it was told for that bound, so that a test decides what the
- * network does. Any other draw is an error: a reliable network draws nothing.
+ * Returns a scripted value for each bound of {@code nextInt(bound)}, so that a test controls what
+ * the network does. Any unscripted draw fails the test.
  */
 final class ScriptedRandom extends Random {
 
   private static final long serialVersionUID = 1;
 
-  /** The bounds of the draws that {@link NetworkFaults} makes. */
+  /** Each of {@link NetworkFaults}' draws is identified by its bound. */
   static final int REQUEST_DELAY = 27;
 
   static final int LOSS_OR_UNREACHABLE_DELAY = 100;
@@ -21,33 +21,33 @@ final class ScriptedRandom extends Random {
   static final int HOLD_BACK = 3;
   static final int HOLD_BACK_SPREAD = 2000;
 
-  private final transient Map<Integer, IntSupplier> answers = new HashMap<>();
+  private final transient Map<Integer, IntSupplier> draws = new HashMap<>();
 
-  /** A caller that reaches nobody gives up after this time. */
+  /** A call to an unreachable server fails after this delay. */
   static ScriptedRandom givingUpAfter(int ms) {
     return new ScriptedRandom().on(LOSS_OR_UNREACHABLE_DELAY, ms);
   }
 
-  /** Each reply is held back for so long, after the 200 ms that all are. */
+  /** Each reply is held back for this long, on top of the 200 ms minimum. */
   static ScriptedRandom holdingBack(int ms) {
     return new ScriptedRandom().on(HOLD_BACK, 1).on(HOLD_BACK_SPREAD, 0).on(1, ms);
   }
 
-  ScriptedRandom on(int bound, IntSupplier answer) {
-    answers.put(bound, answer);
+  ScriptedRandom on(int bound, IntSupplier draw) {
+    draws.put(bound, draw);
     return this;
   }
 
-  ScriptedRandom on(int bound, int answer) {
-    return on(bound, () -> answer);
+  ScriptedRandom on(int bound, int draw) {
+    return on(bound, () -> draw);
   }
 
   @Override
   public int nextInt(int bound) {
-    IntSupplier answer = answers.get(bound);
-    if (answer == null) {
-      throw new AssertionError("nobody expected a draw below " + bound);
+    IntSupplier draw = draws.get(bound);
+    if (draw == null) {
+      throw new AssertionError("unscripted draw with bound " + bound);
     }
-    return answer.getAsInt();
+    return draw.getAsInt();
   }
 }

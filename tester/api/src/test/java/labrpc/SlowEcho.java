@@ -1,18 +1,18 @@
 package labrpc;
 
 import java.util.concurrent.CountDownLatch;
-import labrpc.OneServer.Ping;
-import labrpc.OneServer.Pong;
+import labrpc.SingleServerNetwork.Ping;
+import labrpc.SingleServerNetwork.Pong;
 
-/** Answers when the test says so. */
+/** An echo handler that blocks until the test lets it return. */
 final class SlowEcho {
 
   final CountDownLatch running = new CountDownLatch(1);
-  final CountDownLatch mayEnd = new CountDownLatch(1);
+  final CountDownLatch mayReturn = new CountDownLatch(1);
 
   public Pong ping(Ping ping) throws InterruptedException {
     running.countDown();
-    mayEnd.await();
+    mayReturn.await();
     return new Pong(ping.n());
   }
 }

@@ -15,24 +15,24 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CountDownLatch;
-import labrpc.OneServer.BackgroundCall;
-import labrpc.OneServer.Pong;
+import labrpc.SingleServerNetwork.BackgroundCall;
+import labrpc.SingleServerNetwork.Pong;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Loss, delay and reordering. Of times only lower bounds are checked: a machine can be slow. */
+/** Tests loss, delay and reordering. Times have only lower bounds, since a machine can be slow. */
 @Timeout(120)
 class UnreliableTest {
 
   private static final int LOST = 9;
   private static final int ARRIVES = 10;
 
-  private final CountDownLatch isDrawing = new CountDownLatch(1);
-  private final CountDownLatch mayGoOn = new CountDownLatch(1);
+  private final CountDownLatch drawStarted = new CountDownLatch(1);
+  private final CountDownLatch drawMayFinish = new CountDownLatch(1);
 
   @Test
   void losesRequestsAndReplies() throws Exception {
-    OneServer net = new OneServer(new Random(2026), new Echo());
+    SingleServerNetwork net = new SingleServerNetwork(new Random(2026), new Echo());
     net.network.reliable(false);
     int calls = 3000;
     List<BackgroundCall> pings = new ArrayList<>();
@@ -43,7 +43,7 @@ class UnreliableTest {
     for (BackgroundCall ping : pings) {
       answered += ping.result().isPresent() ? 1 : 0;
     }
-    // Nine in ten requests arrive, and nine in ten of their replies; six standard deviations.
+    // 90% of requests arrive, and 90% of their replies. The bounds are six standard deviations.
     assertThat(net.network.rpcCount("s")).isBetween(2700 - 99, 2700 + 99);
     assertThat(answered).isBetween(2430 - 129, 2430 + 129);
     assertThat(net.network.totalRpcs()).isEqualTo(calls);
@@ -51,14 +51,14 @@ class UnreliableTest {
 
   @Test
   void aLostRequestNeverReachesTheServer() {
-    OneServer net = unreliable(LOST);
+    SingleServerNetwork net = unreliable(LOST);
     assertThat(net.ping(1)).isEmpty();
     assertThat(net.network.rpcCount("s")).isZero();
   }
 
   @Test
   void aLostReplyLeavesTheRequestExecuted() {
-    OneServer net = unreliable(ARRIVES, LOST);
+    SingleServerNetwork net = unreliable(ARRIVES, LOST);
     long before = net.network.totalBytes();
     assertThat(net.ping(1)).isEmpty();
     assertThat(net.network.rpcCount("s")).isEqualTo(1);
@@ -67,7 +67,7 @@ class UnreliableTest {
 
   @Test
   void delaysTheRequest() {
-    OneServer net = unreliable(ARRIVES, ARRIVES);
+    SingleServerNetwork net = unreliable(ARRIVES, ARRIVES);
     long start = System.nanoTime();
     assertThat(net.ping(1)).contains(new Pong(1));
     assertThat(elapsed(start)).isGreaterThanOrEqualTo(Duration.ofMillis(26));
@@ -75,38 +75,38 @@ class UnreliableTest {
 
   @Test
   void holdsRepliesBackSoThatOthersOvertakeThem() throws Exception {
-    // The first reply is held back until a second call has come and gone.
+    // The first reply is held back until a second call has completed.
     Iterator<Integer> holds = List.of(1, 2).iterator();
     ScriptedRandom random =
         ScriptedRandom.holdingBack(0)
             .on(HOLD_BACK, holds::next)
             .on(HOLD_BACK_SPREAD, this::pausedDraw);
-    OneServer net = new OneServer(random, new Echo());
+    SingleServerNetwork net = new SingleServerNetwork(random, new Echo());
     net.network.longReordering(true);
     long start = System.nanoTime();
     BackgroundCall first = net.pingInBackground(1);
-    isDrawing.await();
+    drawStarted.await();
     assertThat(net.ping(2)).contains(new Pong(2));
     assertThat(first.task().isDone()).isFalse();
-    mayGoOn.countDown();
+    drawMayFinish.countDown();
     assertThat(first.result()).contains(new Pong(1));
     assertThat(elapsed(start)).isGreaterThanOrEqualTo(Duration.ofMillis(200));
   }
 
-  // What is held back is in the network: neither its server nor its way is needed any more.
+  // A held reply is already in the network, so it needs neither its server nor its link.
 
   @Test
-  void aReplyThatIsHeldBackArrivesAlthoughItsWayIsCut() throws Exception {
-    OneServer net = holdingBack(150);
-    BackgroundCall ping = callThatIsHeldBack(net);
+  void aHeldReplyArrivesAfterItsEndIsDisabled() throws Exception {
+    SingleServerNetwork net = holdingBack(150);
+    BackgroundCall ping = callWithHeldReply(net);
     net.network.enable("e", false);
     assertThat(ping.result()).contains(new Pong(1));
   }
 
   @Test
-  void aReplyThatIsHeldBackArrivesAlthoughItsServerHasDied() throws Exception {
-    OneServer net = holdingBack(150);
-    BackgroundCall ping = callThatIsHeldBack(net);
+  void aHeldReplyArrivesAfterItsServerDies() throws Exception {
+    SingleServerNetwork net = holdingBack(150);
+    BackgroundCall ping = callWithHeldReply(net);
     net.handlerThreads.forEach(Thread::interrupt);
     net.network.deleteServer("s");
     net.network.addServer("s", net.server(new Echo()));
@@ -114,39 +114,39 @@ class UnreliableTest {
   }
 
   @Test
-  void aReplyThatIsHeldBackEndsWithTheEndThatWaitsForIt() throws Exception {
-    OneServer net = holdingBack(Integer.MAX_VALUE / 2);
-    BackgroundCall ping = callThatIsHeldBack(net);
+  void deletingTheEndDropsAHeldReply() throws Exception {
+    SingleServerNetwork net = holdingBack(Integer.MAX_VALUE / 2);
+    BackgroundCall ping = callWithHeldReply(net);
     net.network.deleteEnd("e");
     assertThat(ping.result()).isEmpty();
   }
 
   @Test
-  void aReplyThatIsHeldBackEndsWithTheNetwork() throws Exception {
-    OneServer net = holdingBack(Integer.MAX_VALUE / 2);
-    BackgroundCall ping = callThatIsHeldBack(net);
+  void cleanupEndsACallWithAHeldReply() throws Exception {
+    SingleServerNetwork net = holdingBack(Integer.MAX_VALUE / 2);
+    BackgroundCall ping = callWithHeldReply(net);
     net.network.cleanup();
     assertThatThrownBy(ping::result).hasCauseInstanceOf(NetworkClosedException.class);
   }
 
-  private OneServer holdingBack(int ms) {
-    mayGoOn.countDown();
+  private SingleServerNetwork holdingBack(int ms) {
+    drawMayFinish.countDown();
     Random random = ScriptedRandom.holdingBack(ms).on(HOLD_BACK_SPREAD, this::pausedDraw);
-    OneServer net = new OneServer(random, new Echo());
+    SingleServerNetwork net = new SingleServerNetwork(random, new Echo());
     net.network.longReordering(true);
     return net;
   }
 
-  private BackgroundCall callThatIsHeldBack(OneServer net) throws InterruptedException {
+  private BackgroundCall callWithHeldReply(SingleServerNetwork net) throws InterruptedException {
     BackgroundCall ping = net.pingInBackground(1);
-    isDrawing.await();
+    drawStarted.await();
     net.joinHandlers();
     return ping;
   }
 
   @Test
   void takesUpTo99MsToGiveUp() {
-    OneServer net = new OneServer(givingUpAfter(99), new Echo());
+    SingleServerNetwork net = new SingleServerNetwork(givingUpAfter(99), new Echo());
     net.network.deleteServer("s");
     long start = System.nanoTime();
     assertThat(net.ping(1)).isEmpty();
@@ -155,7 +155,8 @@ class UnreliableTest {
 
   @Test
   void drawsFromLongDelaysWhenTheyAreOn() {
-    OneServer net = new OneServer(new ScriptedRandom().on(UNREACHABLE_LONG_DELAY, 120), new Echo());
+    SingleServerNetwork net =
+        new SingleServerNetwork(new ScriptedRandom().on(UNREACHABLE_LONG_DELAY, 120), new Echo());
     net.network.longDelays(true);
     net.network.enable("e", false);
     long start = System.nanoTime();
@@ -165,20 +166,21 @@ class UnreliableTest {
 
   @Test
   void givesUpSoonOnADeletedEndEvenWithLongDelays() {
-    OneServer net = new OneServer(givingUpAfter(3), new Echo());
+    SingleServerNetwork net = new SingleServerNetwork(givingUpAfter(3), new Echo());
     net.network.longDelays(true);
     net.network.deleteEnd("e");
-    assertThat(net.ping(1)).isEmpty(); // a long delay would be a draw that nobody expects
+    assertThat(net.ping(1))
+        .isEmpty(); // drawing a long delay would fail, because it is not scripted
   }
 
   @Test
   void deliversARequestInTransitAlthoughTheEndIsDisabled() throws Exception {
-    OneServer net = withSlowRequests(new Echo());
+    SingleServerNetwork net = withSlowRequests(new Echo());
     BackgroundCall ping = net.pingInBackground(1);
-    isDrawing.await();
+    drawStarted.await();
     net.network.enable("e", false);
-    assertThat(ping.result()).isEmpty(); // at once: the request is still under way
-    mayGoOn.countDown();
+    assertThat(ping.result()).isEmpty(); // returns at once, with the request still in flight
+    drawMayFinish.countDown();
     net.joinHandlers();
     assertThat(net.network.rpcCount("s")).isEqualTo(1);
   }
@@ -187,44 +189,44 @@ class UnreliableTest {
   void deliversNoRequestToAServerThatWasDeletedMeanwhile() throws Exception {
     Echo old = new Echo();
     Echo successor = new Echo();
-    OneServer net = withSlowRequests(old);
+    SingleServerNetwork net = withSlowRequests(old);
     BackgroundCall ping = net.pingInBackground(1);
-    isDrawing.await();
+    drawStarted.await();
     net.network.deleteServer("s");
     net.network.addServer("s", net.server(successor));
     assertThat(ping.result()).isEmpty();
-    mayGoOn.countDown();
+    drawMayFinish.countDown();
     net.joinHandlers();
     assertThat(old.arrived).isEmpty();
     assertThat(successor.arrived).isEmpty();
   }
 
-  /** Requests are under way until the test lets them arrive. */
-  private OneServer withSlowRequests(Object receiver) {
+  /** Requests stay in flight until the test lets them arrive. */
+  private SingleServerNetwork withSlowRequests(Object receiver) {
     ScriptedRandom random =
         new ScriptedRandom()
             .on(REQUEST_DELAY, this::pausedDraw)
             .on(LOSS_OR_UNREACHABLE_DELAY, ARRIVES);
-    OneServer net = new OneServer(random, receiver);
+    SingleServerNetwork net = new SingleServerNetwork(random, receiver);
     net.network.reliable(false);
     return net;
   }
 
-  /** An unreliable network whose messages fare like this, one after another. */
-  private static OneServer unreliable(Integer... fates) {
-    Iterator<Integer> next = List.of(fates).iterator();
+  /** An unreliable network in which successive messages are {@link #LOST} or {@link #ARRIVES}. */
+  private static SingleServerNetwork unreliable(Integer... lossDraws) {
+    Iterator<Integer> next = List.of(lossDraws).iterator();
     ScriptedRandom random =
         new ScriptedRandom().on(REQUEST_DELAY, 26).on(LOSS_OR_UNREACHABLE_DELAY, () -> next.next());
-    OneServer net = new OneServer(random, new Echo());
+    SingleServerNetwork net = new SingleServerNetwork(random, new Echo());
     net.network.reliable(false);
     return net;
   }
 
-  /** Draws 0 when the test lets it. Until then the message stays in the network. */
+  /** Blocks until the test allows it, which keeps the message in flight, and then returns 0. */
   private int pausedDraw() {
-    isDrawing.countDown();
+    drawStarted.countDown();
     try {
-      mayGoOn.await();
+      drawMayFinish.await();
     } catch (InterruptedException e) {
       throw new AssertionError(e);
     }

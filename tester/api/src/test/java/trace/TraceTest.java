@@ -9,10 +9,10 @@ import org.junit.jupiter.api.Test;
 
 class TraceTest {
 
-  /** Wants one topic, and remembers what it is told. */
+  /** Enables one topic, and records the messages that it receives. */
   private static final class Listener extends Probe {
 
-    final List<String> heard = new ArrayList<>();
+    final List<String> messages = new ArrayList<>();
 
     @Override
     public boolean wants(String topic) {
@@ -21,7 +21,7 @@ class TraceTest {
 
     @Override
     public void logged(String topic, String text) {
-      heard.add(topic + ": " + text);
+      messages.add(topic + ": " + text);
     }
 
     @Override
@@ -31,65 +31,65 @@ class TraceTest {
 
     @Override
     public void annotated(String text) {
-      heard.add("note: " + text);
+      messages.add("note: " + text);
     }
   }
 
-  /** Must not become text. */
-  private static final class Costly {
+  /** Fails the test if it is ever converted to a string. */
+  private static final class MustNotBeFormatted {
 
     @Override
     public String toString() {
-      throw new AssertionError("nobody wants to read this");
+      throw new AssertionError("a disabled message was formatted");
     }
   }
 
   private final Listener listener = new Listener();
-  private final Probe before = Probe.installed();
+  private final Probe originalProbe = Probe.installed();
 
-  private void listen() {
+  private void installListener() {
     Probe.install(listener);
   }
 
   @AfterEach
-  void putBack() {
-    Probe.install(before);
+  void restoreProbe() {
+    Probe.install(originalProbe);
   }
 
   @Test
-  void saysOnlyWhatIsWanted() {
-    listen();
+  void logsOnlyEnabledTopics() {
+    installListener();
     Trace.log("election", "%d of %d votes", 2, 3);
     Trace.log("append", "sent");
-    assertThat(listener.heard).containsExactly("election: 2 of 3 votes");
+    assertThat(listener.messages).containsExactly("election: 2 of 3 votes");
     assertThat(Trace.isOn("election")).isTrue();
     assertThat(Trace.isOn("append")).isFalse();
   }
 
   @Test
-  void makesNoTextOfWhatNobodyWants() {
-    listen();
-    Trace.log("append", "%s", new Costly());
+  void neverFormatsDisabledMessages() {
+    installListener();
+    Trace.log("append", "%s", new MustNotBeFormatted());
     Probe.install(new Probe() {});
-    Trace.log("election", "%s", new Costly());
-    Trace.annotate("%s", new Costly());
-    assertThat(listener.heard).isEmpty();
+    Trace.log("election", "%s", new MustNotBeFormatted());
+    Trace.annotate("%s", new MustNotBeFormatted());
+    assertThat(listener.messages).isEmpty();
   }
 
   @Test
-  void aTextWithoutArgumentsIsNoFormat() {
-    listen();
+  void treatsAMessageWithoutArgumentsLiterally() {
+    installListener();
     Trace.log("election", "100% of the votes");
     Trace.annotate("100% of the votes");
-    assertThat(listener.heard)
+    assertThat(listener.messages)
         .containsExactly("election: 100% of the votes", "note: 100% of the votes");
   }
 
   @Test
-  void aWrongFormatIsShownAsItIs() {
-    listen();
+  void showsAnInvalidFormatWithItsArguments() {
+    installListener();
     Trace.log("election", "%d votes", "two");
     Trace.annotate("%d votes", "two");
-    assertThat(listener.heard).hasSize(2).allMatch(line -> line.contains("%d votes [two] ("));
+    assertThat(listener.messages).hasSize(2).allMatch(line -> line.contains("%d votes [two] ("));
   }
 }

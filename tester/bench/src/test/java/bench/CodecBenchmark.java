@@ -12,13 +12,13 @@ import org.openjdk.jmh.annotations.OutputTimeUnit;
 import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.State;
 
-/** An AppendEntries with ten Puts in it, as the reference solution sends it. */
+/** Encodes and decodes an AppendEntries with ten Puts, like one that the reference sends. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.AverageTime)
 @OutputTimeUnit(TimeUnit.MICROSECONDS)
 public class CodecBenchmark {
 
-  /** The message; the real one is raft's own business. */
+  /** A copy of the reference's message type, which is private to package raft. */
   public record AppendEntries(
       int term,
       int leaderId,
@@ -27,16 +27,15 @@ public class CodecBenchmark {
       List<Entry> entries,
       int leaderCommit) {}
 
-  /** An entry of the log. */
+  /** A log entry. */
   public record Entry(int term, Object command) {}
 
-  /** What an RSM wraps an operation in. */
+  /** An operation, wrapped with an id as the RSM does. */
   public record Wrapped(long id, Object command) {}
 
   private final AppendEntries message;
   private final byte[] encoded;
 
-  /** Makes the message. */
   public CodecBenchmark() {
     Codec.register(Wrapped.class, PutArgs.class);
     List<Entry> entries =
@@ -48,13 +47,11 @@ public class CodecBenchmark {
     encoded = Codec.encode(message);
   }
 
-  /** To bytes. */
   @Benchmark
   public byte[] encode() {
     return Codec.encode(message);
   }
 
-  /** And back. */
   @Benchmark
   public AppendEntries decode() {
     return Codec.decode(encoded, AppendEntries.class);

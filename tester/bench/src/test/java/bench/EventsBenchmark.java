@@ -24,17 +24,17 @@ import labkit.simulator.SimulationOptions;
 import org.junit.jupiter.api.Test;
 
 /**
- * What it costs to look at a test: all tests of a lab, simulated with the same seeds, without
- * events as a sweep runs them, with monitors that are shown each event, and with all that a picture
- * needs besides, in turn. In a simulation nothing waits, so this is all work; in real time the
- * tests mostly wait.
+ * Measures the cost of recording events. It simulates all tests of a lab on the same seeds at each
+ * level of {@link Traces}, from no events, as in a sweep, to everything that a timeline needs.
+ *
+ * <p>A simulation never waits, so these ratios are the worst case. Real-time tests mostly wait.
  */
 public final class EventsBenchmark {
 
   private static final int WARM_UP_SEEDS = 1;
   private static final int SEEDS = 3;
 
-  private static final List<Traces> WAYS =
+  private static final List<Traces> TRACE_LEVELS =
       List.of(Traces.NONE, Traces.WATCHED, Traces.SKETCHED, Traces.KEPT);
 
   private final PrintStream out = System.out;
@@ -55,7 +55,7 @@ public final class EventsBenchmark {
     System.setOut(new PrintStream(OutputStream.nullOutputStream()));
   }
 
-  /** Takes the lab's name and its test class, and whether to begin with the head of the table. */
+  /** The arguments are the lab's name, its test class, and any third one to print the header. */
   public static void main(String[] arguments) throws Exception {
     EventsBenchmark benchmark = new EventsBenchmark(arguments[1]);
     if (arguments.length > 2) {
@@ -63,23 +63,24 @@ public final class EventsBenchmark {
           "| lab | CPU s without events | watched | ratio | sketched | ratio | all kept | ratio |");
       benchmark.out.println("| --- | ---: | ---: | ---: | ---: | ---: | ---: | ---: |");
     }
-    benchmark.row(arguments[0]);
+    benchmark.printRow(arguments[0]);
     Runtime.getRuntime().halt(0);
   }
 
-  private void row(String lab) {
+  private void printRow(String lab) {
     for (int seed = 1; seed <= WARM_UP_SEEDS; seed++) {
-      for (Traces way : WAYS) {
-        allTests(seed, way);
+      for (Traces level : TRACE_LEVELS) {
+        timeAllTests(seed, level);
       }
     }
     Map<Traces, List<Double>> seconds = new EnumMap<>(Traces.class);
     for (int i = 0; i < SEEDS; i++) {
-      for (int j = 0; j < WAYS.size(); j++) {
-        Traces way = WAYS.get((i + j) % WAYS.size()); // none shall always come after the same one
+      for (int j = 0; j < TRACE_LEVELS.size(); j++) {
+        Traces level =
+            TRACE_LEVELS.get((i + j) % TRACE_LEVELS.size()); // rotate the order for fairness
         seconds
-            .computeIfAbsent(way, _ -> new ArrayList<>())
-            .add(allTests(WARM_UP_SEEDS + 1 + i, way));
+            .computeIfAbsent(level, _ -> new ArrayList<>())
+            .add(timeAllTests(WARM_UP_SEEDS + 1 + i, level));
       }
     }
     List<Double> without = Objects.requireNonNull(seconds.get(Traces.NONE));
@@ -92,29 +93,29 @@ public final class EventsBenchmark {
         lab,
         mean(without),
         mean(watched),
-        ratio(watched, without),
+        medianRatio(watched, without),
         mean(sketched),
-        ratio(sketched, without),
+        medianRatio(sketched, without),
         mean(kept),
-        ratio(kept, without));
+        medianRatio(kept, without));
   }
 
   private static double mean(List<Double> values) {
     return values.stream().mapToDouble(Double::doubleValue).average().orElseThrow();
   }
 
-  /** The median of the seeds' ratios. */
-  private static double ratio(List<Double> some, List<Double> others) {
-    return IntStream.range(0, some.size())
-        .mapToDouble(seed -> some.get(seed) / others.get(seed))
+  /** The median of the per-seed ratios. */
+  private static double medianRatio(List<Double> numerators, List<Double> denominators) {
+    return IntStream.range(0, numerators.size())
+        .mapToDouble(seed -> numerators.get(seed) / denominators.get(seed))
         .sorted()
-        .skip(some.size() / 2)
+        .skip(numerators.size() / 2)
         .findFirst()
         .orElseThrow();
   }
 
-  /** In seconds of all processors, so that it does not matter what else the machine does. */
-  private double allTests(long seed, Traces traces) {
+  /** Returns CPU seconds rather than wall time, so that other load on the machine matters less. */
+  private double timeAllTests(long seed, Traces traces) {
     RunSettings settings = new RunSettings(seed, Set.of(), traces);
     long start = cpuNanos();
     for (String test : tests) {

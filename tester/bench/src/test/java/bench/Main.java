@@ -9,23 +9,22 @@ import org.openjdk.jmh.runner.options.OptionsBuilder;
 import org.openjdk.jmh.runner.options.TimeValue;
 import org.openjdk.jmh.runner.options.VerboseMode;
 
-/** Measures and prints the tables of docs/performance.md. */
+/** {@code make kit-bench}: measures RPCs, the codec and Put latency for docs/performance.md. */
 public final class Main {
 
   private static final int NO_SNAPSHOTS = -1;
-  private static final int SNAPSHOTS = 1000;
+  private static final int SNAPSHOT_THRESHOLD = 1000;
 
   private Main() {}
 
-  /** Takes no arguments. */
   public static void main(String[] args) throws Throwable {
-    smallThings();
-    operations();
-    growth();
+    printMicrobenchmarks();
+    printPutLatency();
+    printLatencyGrowth();
     Runtime.getRuntime().halt(0);
   }
 
-  private static void smallThings() throws Exception {
+  private static void printMicrobenchmarks() throws Exception {
     Options options =
         new OptionsBuilder()
             .include("bench\\.(Rpc|Codec)Benchmark")
@@ -37,11 +36,11 @@ public final class Main {
             .verbosity(VerboseMode.SILENT)
             .build();
     Collection<RunResult> results = new Runner(options).run();
-    line("| what | measured | +- | unit |");
-    line("| --- | ---: | ---: | --- |");
+    printLine("| what | measured | +- | unit |");
+    printLine("| --- | ---: | ---: | --- |");
     for (RunResult result : results) {
       String callers = result.getParams().getParam("callers");
-      line(
+      printLine(
           "| %s | %,.1f | %,.1f | %s |",
           result.getParams().getBenchmark().replace("bench.", "")
               + (callers == null
@@ -51,39 +50,39 @@ public final class Main {
           result.getPrimaryResult().getScoreError(),
           result.getPrimaryResult().getScoreUnit());
     }
-    line("");
+    printLine("");
   }
 
-  private static void operations() throws Throwable {
-    line("| a Put as in | servers | us | two bare round trips, us | ratio |");
-    line("| --- | ---: | ---: | ---: | ---: |");
+  private static void printPutLatency() throws Throwable {
+    printLine("| a Put as in | servers | us | two bare round trips, us | ratio |");
+    printLine("| --- | ---: | ---: | ---: | ---: |");
     for (int servers : new int[] {3, 5}) {
       print(OperationBenchmark.measure("TestSpeed4B", servers, NO_SNAPSHOTS));
-      print(OperationBenchmark.measure("TestSpeed4C", servers, SNAPSHOTS));
+      print(OperationBenchmark.measure("TestSpeed4C", servers, SNAPSHOT_THRESHOLD));
     }
-    line("");
+    printLine("");
   }
 
   private static void print(OperationBenchmark.Result result) {
-    line(
+    printLine(
         "| %s | %d | %.1f | %.1f | %.2f |",
         result.title(),
         result.servers(),
         result.operationUs(),
-        result.floorUs(),
-        result.operationUs() / result.floorUs());
+        result.baselineUs(),
+        result.operationUs() / result.baselineUs());
   }
 
-  private static void growth() throws Throwable {
-    double[] blocks = OperationBenchmark.growth(3);
-    line("| Puts since the start, no snapshots | us for each |");
-    line("| --- | ---: |");
+  private static void printLatencyGrowth() throws Throwable {
+    double[] blocks = OperationBenchmark.measureGrowth(3);
+    printLine("| Puts since the start, no snapshots | us for each |");
+    printLine("| --- | ---: |");
     for (int i = 0; i < blocks.length; i++) {
-      line("| %,d to %,d | %.1f |", i * 1000, (i + 1) * 1000, blocks[i]);
+      printLine("| %,d to %,d | %.1f |", i * 1000, (i + 1) * 1000, blocks[i]);
     }
   }
 
-  private static void line(String format, Object... args) {
+  private static void printLine(String format, Object... args) {
     System.out.println(String.format(Locale.ROOT, format, args));
   }
 }

@@ -20,13 +20,13 @@ import labrpc.Service;
 import raft.Persister;
 
 /**
- * How long a Clerk's Put takes on a whole cluster, and how long the same would take if replication
- * cost nothing but its messages: two round trips, clerk to leader and leader to follower.
+ * Measures the latency of a Put on a whole cluster, against a baseline of two bare round trips:
+ * from clerk to leader, and from leader to follower.
  */
 final class OperationBenchmark {
 
   private static final int NO_SNAPSHOTS = -1;
-  private static final int BLOCK = 1000;
+  private static final int CALLS_PER_BLOCK = 1000;
   private static final int WARM_UP_BLOCKS = 20;
   private static final int BLOCKS = 11;
   private static final int GROWTH_BLOCKS = 10;
@@ -34,18 +34,18 @@ final class OperationBenchmark {
   private OperationBenchmark() {}
 
   /**
-   * One line of the table.
+   * One row of the table.
    *
-   * @param title the test that does the same
-   * @param operationUs microseconds of a Put
-   * @param floorUs microseconds of two bare round trips, measured in turn with the Puts
+   * @param title the lab test with the same workload
+   * @param operationUs microseconds per Put
+   * @param baselineUs microseconds for two bare round trips
    */
-  record Result(String title, int servers, double operationUs, double floorUs) {}
+  record Result(String title, int servers, double operationUs, double baselineUs) {}
 
-  /** Measures Puts with that many servers; the median of blocks, in turn with the floor. */
+  /** Alternates blocks of Puts with blocks of the baseline, and returns the medians. */
   static Result measure(String title, int servers, int maxRaftState) throws Throwable {
     List<Double> operations = new ArrayList<>();
-    List<Double> floors = new ArrayList<>();
+    List<Double> baselines = new ArrayList<>();
     TestRun.execute(
         title,
         RunSettings.withAnySeed(),
@@ -54,27 +54,27 @@ final class OperationBenchmark {
           Relay relay = new Relay();
           onVirtualThread(() -> {
             for (int block = 0; block < WARM_UP_BLOCKS; block++) {
-              puts.block();
-              relay.block();
+              puts.timeBlock();
+              relay.timeBlock();
             }
             for (int block = 0; block < BLOCKS; block++) {
-              operations.add(puts.block());
-              floors.add(relay.block());
+              operations.add(puts.timeBlock());
+              baselines.add(relay.timeBlock());
             }
           });
         });
-    return new Result(title, servers, median(operations), median(floors));
+    return new Result(title, servers, median(operations), median(baselines));
   }
 
-  /** Microseconds of a Put in each block of a thousand, on a fresh cluster without snapshots. */
-  static double[] growth(int servers) throws Throwable {
+  /** Microseconds per Put in each successive block, on a fresh cluster without snapshots. */
+  static double[] measureGrowth(int servers) throws Throwable {
     double[] blocks = new double[GROWTH_BLOCKS];
     TestRun.execute(
         "growth",
         RunSettings.withAnySeed(),
         () -> {
           Puts puts = new Puts(servers, NO_SNAPSHOTS);
-          onVirtualThread(() -> Arrays.setAll(blocks, _ -> puts.block()));
+          onVirtualThread(() -> Arrays.setAll(blocks, _ -> puts.timeBlock()));
         });
     return blocks;
   }
@@ -96,13 +96,13 @@ final class OperationBenchmark {
     return values.get(values.size() / 2);
   }
 
-  private static double microseconds(Runnable block) {
+  private static double microsPerCall(Runnable block) {
     long begin = System.nanoTime();
     block.run();
-    return (System.nanoTime() - begin) / 1e3 / BLOCK;
+    return (System.nanoTime() - begin) / 1e3 / CALLS_PER_BLOCK;
   }
 
-  /** A clerk that puts, one after another, as TestSpeed4B does. */
+  /** A clerk that sends Puts sequentially, as TestSpeed4B does. */
   private static final class Puts {
 
     private final Clerk clerk;
@@ -116,7 +116,7 @@ final class OperationBenchmark {
               (peers, me, disk) -> startServer(peers, me, disk, maxRaftState));
       cluster.servers().startAll();
       clerk = new Clerk(cluster.makeClerkEnds().ends());
-      clerk.get("k"); // Now there is a leader.
+      clerk.get("k"); // waits for a leader
     }
 
     private static Replica startServer(
@@ -125,9 +125,9 @@ final class OperationBenchmark {
       return new Replica(List.of(Service.of(server), Service.of(server.raft())), server::kill);
     }
 
-    double block() {
-      return microseconds(() -> {
-        for (int i = 0; i < BLOCK; i++) {
+    double timeBlock() {
+      return microsPerCall(() -> {
+        for (int i = 0; i < CALLS_PER_BLOCK; i++) {
           if (clerk.put("k", Long.toString(version), version) != Err.OK) {
             throw new IllegalStateException("the leader has changed; measure again");
           }
@@ -137,7 +137,7 @@ final class OperationBenchmark {
     }
   }
 
-  /** Two servers: the first passes what it gets on to the second, which answers. */
+  /** The baseline: one server forwards each request to a second server, which replies. */
   private static final class Relay {
 
     private final ClientEnd end;
@@ -152,17 +152,17 @@ final class OperationBenchmark {
       return new Replica(List.of(Service.of("Relay", new Handlers(peers.get(1)))), () -> {});
     }
 
-    double block() {
+    double timeBlock() {
       PutArgs put = new PutArgs("k", "1000", 1000);
-      return microseconds(() -> {
-        for (int i = 0; i < BLOCK; i++) {
+      return microsPerCall(() -> {
+        for (int i = 0; i < CALLS_PER_BLOCK; i++) {
           var _ = end.call("Relay.pass", put, PutReply.class).orElseThrow();
         }
       });
     }
   }
 
-  /** What the two servers of a {@link Relay} do. */
+  /** The RPC handlers of a {@link Relay}. */
   public static final class Handlers {
 
     private final ClientEnd second;
@@ -171,12 +171,12 @@ final class OperationBenchmark {
       this.second = second;
     }
 
-    /** On the first server. */
+    /** Runs on the first server. */
     public PutReply pass(PutArgs args) {
       return second.call("Relay.answer", args, PutReply.class).orElseThrow();
     }
 
-    /** On the second server. */
+    /** Runs on the second server. */
     public PutReply answer(PutArgs args) {
       return new PutReply(Err.OK);
     }

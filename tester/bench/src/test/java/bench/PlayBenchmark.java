@@ -14,7 +14,7 @@ import labkit.runner.execution.ScriptRunner.ScriptRun;
 import labkit.script.ScriptFile;
 import labkit.timeline.RunSummary;
 
-/** The time from a changed script to the data of the page. */
+/** Measures the time from an edit of a playground script until the page's data is written. */
 final class PlayBenchmark {
 
   private static final int ROUNDS = 15;
@@ -35,7 +35,7 @@ final class PlayBenchmark {
       }
     }
     Files.delete(data);
-    System.exit(0); // the simulator's threads go on
+    System.exit(0); // don't wait for the simulator's threads
   }
 
   private static void measure(ScriptRunner raft, Path data, int servers, int seconds)
@@ -69,7 +69,7 @@ final class PlayBenchmark {
         Files.size(data) >> 10);
   }
 
-  /** All threads, since a run has threads of its own. */
+  /** Sums over all threads, because a simulated run uses several. */
   private static long cpuNanos() {
     ThreadMXBean threads = ManagementFactory.getThreadMXBean();
     long all = 0;

@@ -20,8 +20,8 @@ import labkit.simulator.SimulationOptions;
 import org.junit.jupiter.api.Test;
 
 /**
- * What it costs to look for races: the processor time of the tests of a lab, with the same seeds,
- * in a JVM that does not look for them and then in one that does.
+ * Measures the CPU cost of race detection. It is started twice on the same lab and seeds: first
+ * without the detector, to store a baseline, and then with it, to print the comparison.
  */
 public final class RacesBenchmark {
 
@@ -31,7 +31,6 @@ public final class RacesBenchmark {
 
   private RacesBenchmark() {}
 
-  /** What one JVM has needed. */
   private record Measured(double seconds, long switches, long hash) {
 
     static Measured read(Path file) throws IOException {
@@ -45,9 +44,7 @@ public final class RacesBenchmark {
     }
   }
 
-  /**
-   * Takes the lab's name, its test class, and a file for what the first of the two has measured.
-   */
+  /** The arguments are the lab's name, its test class, and the file for the baseline. */
   public static void main(String[] arguments) throws Exception {
     PrintStream out = System.out;
     Path file = Path.of(arguments[2]);
@@ -83,13 +80,12 @@ public final class RacesBenchmark {
     return run(testClass, tests, WARM_UP_SEEDS, WARM_UP_SEEDS + SEEDS);
   }
 
-  private static Measured run(String testClass, List<String> tests, int after, int last) {
-    OperatingSystemMXBean machine =
-        ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-    long start = machine.getProcessCpuTime();
+  private static Measured run(String testClass, List<String> tests, int seedOffset, int lastSeed) {
+    OperatingSystemMXBean os = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
+    long start = os.getProcessCpuTime();
     long switches = 0;
     long hash = 0;
-    for (int seed = after + 1; seed <= last; seed++) {
+    for (int seed = seedOffset + 1; seed <= lastSeed; seed++) {
       for (String test : tests) {
         RunSettings settings = new RunSettings(seed, Set.of(), Traces.NONE);
         Simulation.Outcome outcome =
@@ -104,6 +100,6 @@ public final class RacesBenchmark {
         hash = 31 * hash + outcome.hash();
       }
     }
-    return new Measured((machine.getProcessCpuTime() - start) / NANOS_PER_S, switches, hash);
+    return new Measured((os.getProcessCpuTime() - start) / NANOS_PER_S, switches, hash);
   }
 }

@@ -18,40 +18,33 @@ import org.openjdk.jmh.annotations.Scope;
 import org.openjdk.jmh.annotations.Setup;
 import org.openjdk.jmh.annotations.State;
 
-/**
- * Calls on a reliable network, from as many callers, each on a virtual thread as a student's
- * callers are.
- */
+/** Measures RPC throughput on a reliable network. Callers use virtual threads, as in the labs. */
 @State(Scope.Benchmark)
 @BenchmarkMode(Mode.Throughput)
 @OutputTimeUnit(TimeUnit.SECONDS)
 public class RpcBenchmark {
 
-  /** Calls of an invocation, divided among the callers. */
+  /** The calls per JMH invocation, divided among the callers. */
   private static final int CALLS = 16_000;
 
-  /** A message. */
   public record Ping(int number) {}
 
-  /** Its answer. */
   public record Pong(int number) {}
 
-  /** The server's handler. */
   public static final class Echo {
 
-    /** Answers. */
     public Pong echo(Ping ping) {
       return new Pong(ping.number());
     }
   }
 
-  /** How many callers there are at once. */
+  /** The number of concurrent callers. */
   @Param({"1", "16"})
   public int callers;
 
   private ClientEnd end = new Network(new Random(1)).makeEnd("unused");
 
-  /** Makes a network with one server. */
+  /** Creates a network with one server. */
   @Setup(Level.Trial)
   public void open() {
     Network network = new Network(new Random(1));
@@ -61,7 +54,6 @@ public class RpcBenchmark {
     network.enable("end", true);
   }
 
-  /** All callers call side by side. */
   @Benchmark
   @OperationsPerInvocation(CALLS)
   public void call() throws InterruptedException {

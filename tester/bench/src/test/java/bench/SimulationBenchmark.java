@@ -23,45 +23,44 @@ import labkit.simulator.SimulationOptions;
 import org.junit.jupiter.api.Test;
 
 /**
- * How fast the course's tests of a lab are simulated, on one core, warm: each test once for each
- * seed. Runs in a JVM that can simulate, one for each lab.
+ * Measures how fast a lab's course tests are simulated on one core, after warm-up. Each lab gets
+ * its own JVM, which must have the simulator's agent.
  */
 public final class SimulationBenchmark {
 
-  /** Whether to measure as late in a long sweep, whose JVM optimizes fully. */
-  private static final boolean IS_LONG = Boolean.getBoolean("bench.long");
+  /** Whether to measure the steady state of a long sweep, whose JVM uses the full JIT. */
+  private static final boolean IS_LONG_SWEEP = Boolean.getBoolean("bench.long");
 
-  private static final int WARM_UP_SEEDS = IS_LONG ? 25 : 3;
+  private static final int WARM_UP_SEEDS = IS_LONG_SWEEP ? 25 : 3;
   private static final int SEEDS = 20;
   private static final int[] MEMORY_AFTER_SEEDS = {100, 1000};
   private static final double NANOS_PER_S = 1e9;
 
   private final PrintStream out = System.out;
   private final List<LabMethod> tests = new ArrayList<>();
-  private final Map<String, List<Double>> cpuOfTests = new TreeMap<>();
+  private final Map<String, List<Double>> cpuByTest = new TreeMap<>();
   private long nextSeed = 1;
 
-  /** A test, and its class. */
   private record LabMethod(String testClass, String name) {}
 
   private SimulationBenchmark(String testClass) throws ClassNotFoundException {
-    add(Class.forName(testClass, false, getClass().getClassLoader()));
+    addTests(Class.forName(testClass, false, getClass().getClassLoader()));
     Simulation.prepare(testClass, SimulatedTest.class.getName());
     System.setOut(new PrintStream(OutputStream.nullOutputStream()));
   }
 
-  /** Takes the lab's name and its test class, and whether to begin with the head of the table. */
+  /** The arguments are the lab's name, its test class, and any third one to print the header. */
   public static void main(String[] arguments) throws Exception {
     SimulationBenchmark benchmark = new SimulationBenchmark(arguments[1]);
-    if (arguments.length > 2 && !IS_LONG) {
-      benchmark.head();
+    if (arguments.length > 2 && !IS_LONG_SWEEP) {
+      benchmark.printHeader();
     }
-    benchmark.row(arguments[0] + (IS_LONG ? ", long" : ""));
+    benchmark.printRow(arguments[0] + (IS_LONG_SWEEP ? ", long" : ""));
     Runtime.getRuntime().halt(0);
   }
 
-  /** Adds the course's tests of a class, and of those that always run after it. */
-  private void add(Class<?> testClass) {
+  /** Adds the course's tests from this class and from those that its {@link LabTest} includes. */
+  private void addTests(Class<?> testClass) {
     Arrays.stream(testClass.getDeclaredMethods())
         .filter(method -> method.isAnnotationPresent(Test.class))
         .filter(method -> !method.isAnnotationPresent(PlaysScript.class))
@@ -70,31 +69,31 @@ public final class SimulationBenchmark {
         .sorted()
         .forEach(name -> tests.add(new LabMethod(testClass.getName(), name)));
     for (Class<?> included : testClass.getAnnotation(LabTest.class).with()) {
-      add(included);
+      addTests(included);
     }
   }
 
   private record Measured(double virtualS, double cpuS, long switches) {}
 
-  private void head() {
+  private void printHeader() {
     out.println(
         "| lab | tests | virtual s for a seed | CPU s for a seed | most CPU s for a test | virtual"
             + " s/CPU s | switches/CPU s | heap after 100 and 1,000 runs, MB |");
     out.println("| --- | ---: | ---: | ---: | --- | ---: | ---: | ---: |");
   }
 
-  private void row(String lab) {
+  private void printRow(String lab) {
     for (int i = 0; i < WARM_UP_SEEDS; i++) {
-      allTests();
+      runAllTests();
     }
-    cpuOfTests.clear();
-    List<Measured> each = new ArrayList<>();
+    cpuByTest.clear();
+    List<Measured> measurements = new ArrayList<>();
     for (int i = 0; i < SEEDS; i++) {
-      each.add(allTests());
+      measurements.add(runAllTests());
     }
-    double virtualS = each.stream().mapToDouble(Measured::virtualS).average().orElseThrow();
-    double switches = each.stream().mapToLong(Measured::switches).average().orElseThrow();
-    double cpuS = median(each.stream().map(Measured::cpuS).toList());
+    double virtualS = measurements.stream().mapToDouble(Measured::virtualS).average().orElseThrow();
+    double switches = measurements.stream().mapToLong(Measured::switches).average().orElseThrow();
+    double cpuS = median(measurements.stream().map(Measured::cpuS).toList());
     out.printf(
         Locale.ROOT,
         "| %s | %d | %,.1f | %.2f | %s | %,.0f | %,.0f | %s |%n",
@@ -102,25 +101,25 @@ public final class SimulationBenchmark {
         tests.size(),
         virtualS,
         cpuS,
-        slowest(),
+        slowestTest(),
         virtualS / cpuS,
         switches / cpuS,
-        memory());
+        measureHeap());
   }
 
-  private static double median(List<Double> figures) {
-    return figures.stream().sorted().skip(figures.size() / 2).findFirst().orElseThrow();
+  private static double median(List<Double> values) {
+    return values.stream().sorted().skip(values.size() / 2).findFirst().orElseThrow();
   }
 
-  /** The test with the largest median. */
-  private String slowest() {
-    return cpuOfTests.entrySet().stream()
+  /** The median CPU time and name of the slowest test. */
+  private String slowestTest() {
+    return cpuByTest.entrySet().stream()
         .max(Comparator.comparingDouble(test -> median(test.getValue())))
         .map(test -> String.format(Locale.ROOT, "%.2f %s", median(test.getValue()), test.getKey()))
         .orElseThrow();
   }
 
-  private Measured allTests() {
+  private Measured runAllTests() {
     long seed = nextSeed++;
     double virtualS = 0;
     long switches = 0;
@@ -128,7 +127,7 @@ public final class SimulationBenchmark {
     for (LabMethod test : tests) {
       long begin = cpuNanos();
       Simulation.Outcome outcome = run(test, seed);
-      cpuOfTests
+      cpuByTest
           .computeIfAbsent(test.name, _ -> new ArrayList<>())
           .add((cpuNanos() - begin) / NANOS_PER_S);
       virtualS += outcome.virtualTime().toNanos() / NANOS_PER_S;
@@ -137,7 +136,7 @@ public final class SimulationBenchmark {
     return new Measured(virtualS, (cpuNanos() - start) / NANOS_PER_S, switches);
   }
 
-  /** Of the whole process: the JIT compiler's and the collector's, too. */
+  /** For the whole process, including the JIT compiler and the garbage collector. */
   private static long cpuNanos() {
     return ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class).getProcessCpuTime();
   }
@@ -155,15 +154,15 @@ public final class SimulationBenchmark {
     return outcome;
   }
 
-  private LabMethod shortest() {
+  private LabMethod shortestTest() {
     return tests.stream()
         .min(Comparator.comparingLong(test -> run(test, nextSeed).switches()))
         .orElseThrow();
   }
 
-  /** A short test again and again: what is left after it must not grow. */
-  private String memory() {
-    LabMethod shortest = shortest();
+  /** Repeats a short test many times. The heap must not grow, or runs are leaking memory. */
+  private String measureHeap() {
+    LabMethod shortest = shortestTest();
     List<String> used = new ArrayList<>();
     int runs = 0;
     for (int goal : MEMORY_AFTER_SEEDS) {

@@ -15,10 +15,11 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * How long students wait: from the archive to the first failing test, from an edit to the first
- * line of a test, and from a save to the verdict of {@code -watch}.
+ * Measures how long students wait: from unzipping to the first failing test, from an edit to a
+ * test's first line, and from a save to the verdict of {@code -watch}.
  *
- * <p>Arguments: zips of handouts, which take turns, so that an earlier release can be compared.
+ * <p>The arguments are handout zips. They are measured alternately, so that an earlier release can
+ * be compared fairly.
  */
 public final class StartBenchmark {
 
@@ -27,11 +28,11 @@ public final class StartBenchmark {
   private static final String RUN = "make RUN='-run ^TestBasic4A$' rsm1";
   private static final String WATCH = "exec sh lab rsm1 -watch -run '^TestBasic4A$'";
   private static final String FIRST_LINE = "=== RUN";
-  private static final Path PLACE = Path.of("target", "start-bench").toAbsolutePath();
+  private static final Path ROOT = Path.of("target", "start-bench").toAbsolutePath();
 
   private final Path zip;
   private final Map<String, List<Double>> seconds = new LinkedHashMap<>();
-  private Path folder = PLACE;
+  private Path folder = ROOT;
 
   private StartBenchmark(Path zip) {
     this.zip = zip;
@@ -47,44 +48,44 @@ public final class StartBenchmark {
     }
     for (StartBenchmark handout : handouts) {
       System.out.println("\n" + handout.zip + ", seconds: median (minimum to maximum)");
-      handout.seconds.forEach((what, all) -> System.out.println("  " + describe(what, all)));
+      handout.seconds.forEach((label, all) -> System.out.println("  " + describe(label, all)));
     }
   }
 
-  private static String describe(String what, List<Double> all) {
+  private static String describe(String label, List<Double> all) {
     List<Double> sorted = all.stream().sorted().toList();
     return String.format(
         Locale.ROOT,
         "%-45s %5.2f (%.2f to %.2f)",
-        what,
+        label,
         sorted.get(sorted.size() / 2),
         sorted.getFirst(),
         sorted.getLast());
   }
 
   private void measure(int round) throws IOException, InterruptedException {
-    Path place = PLACE.resolve(round + "-" + Integer.toHexString(zip.hashCode()));
-    delete(place);
-    Files.createDirectories(place);
-    folder = place;
-    time("archive to the first failing test", unpack() + " && " + RUN, "--- FAIL");
-    folder = place.resolve("raft-labs");
-    typed(RUN).waitFor();
+    Path scratch = ROOT.resolve(round + "-" + Integer.toHexString(zip.hashCode()));
+    delete(scratch);
+    Files.createDirectories(scratch);
+    folder = scratch;
+    time("archive to the first failing test", unpackCommand() + " && " + RUN, "--- FAIL");
+    folder = scratch.resolve("raft-labs");
+    startShell(RUN).waitFor();
     awaitCaches();
     time("nothing edited, to the first line of a test", RUN, FIRST_LINE);
     edit();
     time("an edit, to the first line of a test", RUN, FIRST_LINE);
     if (Files.exists(folder.resolve("lab"))) {
-      watch();
+      timeWatch();
     }
-    delete(place);
+    delete(scratch);
   }
 
-  private String unpack() {
+  private String unpackCommand() {
     return "unzip -q '" + zip.toAbsolutePath() + "' && cd raft-labs";
   }
 
-  /** The first run records caches in the background, which would disturb the next ones. */
+  /** The first run records JVM caches in the background, which would slow down the next runs. */
   private void awaitCaches() throws InterruptedException {
     Thread.sleep(1000);
     while (Files.exists(folder.resolve("target/recording"))) {
@@ -97,45 +98,45 @@ public final class StartBenchmark {
         folder.resolve("src/main/java/rsm/Rsm.java"), "// edited\n", StandardOpenOption.APPEND);
   }
 
-  private void watch() throws IOException, InterruptedException {
-    Process watch = typed(WATCH);
+  private void timeWatch() throws IOException, InterruptedException {
+    Process watch = startShell(WATCH);
     BufferedReader out = watch.inputReader(StandardCharsets.UTF_8);
     awaitLine(out, "FAIL: ");
-    Thread.sleep(2000); // as long as somebody needs to read
+    Thread.sleep(2000); // roughly the time it takes to read the failure
     edit();
     long start = System.nanoTime();
     awaitLine(out, "--- FAIL");
-    add("a save, to the verdict of -watch", start);
-    end(watch);
+    recordTime("a save, to the verdict of -watch", start);
+    terminate(watch);
   }
 
-  private void time(String what, String command, String line)
+  private void time(String label, String command, String line)
       throws IOException, InterruptedException {
     long start = System.nanoTime();
-    Process process = typed(command);
+    Process process = startShell(command);
     awaitLine(process.inputReader(StandardCharsets.UTF_8), line);
-    add(what, start);
-    end(process);
+    recordTime(label, start);
+    terminate(process);
   }
 
-  private void add(String what, long start) {
+  private void recordTime(String label, long start) {
     seconds
-        .computeIfAbsent(what, _ -> new ArrayList<>())
+        .computeIfAbsent(label, _ -> new ArrayList<>())
         .add((System.nanoTime() - start) / NANOS_PER_S);
   }
 
-  private static void awaitLine(BufferedReader out, String begin) throws IOException {
+  private static void awaitLine(BufferedReader out, String prefix) throws IOException {
     for (String line = out.readLine(); line != null; line = out.readLine()) {
-      if (line.startsWith(begin)) {
+      if (line.startsWith(prefix)) {
         return;
       }
     }
-    throw new IllegalStateException("no line begins with " + begin);
+    throw new IllegalStateException("no line begins with " + prefix);
   }
 
-  private Process typed(String command) throws IOException {
+  private Process startShell(String command) throws IOException {
     ProcessBuilder builder = new ProcessBuilder("sh", "-c", command).directory(folder.toFile());
-    // What was typed after the make that runs this benchmark is not for the handout.
+    // The handout's make must not inherit variables from the make that runs this benchmark.
     builder
         .environment()
         .keySet()
@@ -143,16 +144,16 @@ public final class StartBenchmark {
     return builder.redirectError(ProcessBuilder.Redirect.DISCARD).start();
   }
 
-  private static void end(Process process) throws InterruptedException {
+  private static void terminate(Process process) throws InterruptedException {
     List<ProcessHandle> all = process.descendants().toList();
     all.forEach(ProcessHandle::destroy);
     process.destroy();
     process.waitFor();
   }
 
-  private static void delete(Path place) throws IOException {
-    if (Files.exists(place)) {
-      try (Stream<Path> files = Files.walk(place)) {
+  private static void delete(Path scratch) throws IOException {
+    if (Files.exists(scratch)) {
+      try (Stream<Path> files = Files.walk(scratch)) {
         for (Path file : files.sorted(Comparator.reverseOrder()).toList()) {
           Files.delete(file);
         }

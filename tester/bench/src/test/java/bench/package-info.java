@@ -1,9 +1,10 @@
 /**
- * What {@code make bench} measures, see docs/performance.md.
+ * The benchmarks behind {@code make bench} and docs/performance.md. Each has a target in
+ * build/bench.mk. Those that need package-private access live in the packages that they measure.
  *
- * <p>Reading order: {@link bench.Main} (runs all and prints the tables), {@link bench.RpcBenchmark}
- * and {@link bench.CodecBenchmark} (small things, by JMH), {@link bench.OperationBenchmark} (a
- * Clerk's Put on a whole cluster, beside the floor that the network sets).
+ * <p>Start with {@link bench.Main}, which runs the JMH microbenchmarks {@link bench.RpcBenchmark}
+ * and {@link bench.CodecBenchmark}, and then {@link bench.OperationBenchmark} on a whole cluster.
+ * {@link bench.SimulationBenchmark} measures the simulator.
  */
 @NullMarked
 package bench;

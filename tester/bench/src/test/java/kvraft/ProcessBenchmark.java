@@ -16,8 +16,8 @@ import labkit.cluster.TestRun;
 import labkit.events.Traces;
 
 /**
- * What it costs that servers are processes: how long a restart takes while clients go on, and an
- * operation when the processes have warmed up.
+ * Measures the cost of running servers as processes: the time for a restart under load, and the
+ * latency of a Put before and after warm-up.
  */
 public final class ProcessBenchmark {
 
@@ -26,8 +26,8 @@ public final class ProcessBenchmark {
 
   private static final int RESTARTS = 25;
 
-  /** As long as the tests leave a server dead, at least. */
-  private static final int DEAD_MS = 700;
+  /** The shortest time for which the lab tests leave a server down. */
+  private static final int DOWNTIME_MS = 700;
 
   private static final int PUTS = 20_000;
 
@@ -40,16 +40,16 @@ public final class ProcessBenchmark {
     switch (arguments[0]) {
       case "restarts" -> {
         System.out.println("| ms | least | median | most |\n| --- | ---: | ---: | ---: |");
-        for (Which which : List.of(Which.NONE, Which.SERVERS)) {
-          run(which, () -> restart(which));
+        for (Which mode : List.of(Which.NONE, Which.SERVERS)) {
+          run(mode, () -> measureRestarts(mode));
         }
       }
       case "puts" -> {
         System.out.println(
             "| ms for a Put | of the first %,d | of %,d |\n| --- | ---: | ---: |"
                 .formatted(FIRST_PUTS, PUTS));
-        for (Which which : List.of(Which.NONE, Which.SERVERS)) {
-          run(which, () -> put(which));
+        for (Which mode : List.of(Which.NONE, Which.SERVERS)) {
+          run(mode, () -> measurePuts(mode));
         }
       }
       default -> throw new IllegalArgumentException(arguments[0]);
@@ -57,17 +57,17 @@ public final class ProcessBenchmark {
     Runtime.getRuntime().halt(0);
   }
 
-  private static void run(Which which, TestRun.Body body) throws Throwable {
-    RunSettings settings = new RunSettings(1, Set.of(), Traces.KEPT, ProcessMode.of(which));
+  private static void run(Which mode, TestRun.Body body) throws Throwable {
+    RunSettings settings = new RunSettings(1, Set.of(), Traces.KEPT, ProcessMode.of(mode));
     TestRun.execute(TEST_CLASS, "benchmark", settings, body);
   }
 
-  private static String name(Which which) {
-    return which == Which.NONE ? "in one JVM" : "as processes";
+  private static String name(Which mode) {
+    return mode == Which.NONE ? "in one JVM" : "as processes";
   }
 
-  /** Of five servers one crashes, and comes back while a client goes on with the rest. */
-  private static void restart(Which which) throws Exception {
+  /** Repeatedly crashes and restarts one of five servers while a client keeps sending Puts. */
+  private static void measureRestarts(Which mode) throws Exception {
     KvCluster kv = new KvCluster(KvServer::new, Clerk::new, 5, Net.RELIABLE, NO_LIMIT);
     AtomicBoolean stop = new AtomicBoolean();
     RecordedClerk clerk = kv.makeClerk();
@@ -77,7 +77,7 @@ public final class ProcessBenchmark {
     for (int i = 0; i < RESTARTS; i++) {
       int server = random.nextInt(5);
       kv.servers().crash(server);
-      Thread.sleep(DEAD_MS);
+      Thread.sleep(DOWNTIME_MS);
       long begin = System.nanoTime();
       kv.servers().start(server);
       starts.add((System.nanoTime() - begin) / 1e6);
@@ -88,7 +88,7 @@ public final class ProcessBenchmark {
     System.out.printf(
         Locale.ROOT,
         "| a restart, %s | %.1f | %.1f | %.1f |%n",
-        name(which),
+        name(mode),
         starts.getFirst(),
         starts.get(RESTARTS / 2),
         starts.getLast());
@@ -103,10 +103,10 @@ public final class ProcessBenchmark {
     return version;
   }
 
-  private static void put(Which which) {
+  private static void measurePuts(Which mode) {
     KvCluster kv = new KvCluster(KvServer::new, Clerk::new, 3, Net.RELIABLE, NO_LIMIT);
     RecordedClerk clerk = kv.makeClerk();
-    clerk.get("k"); // now there is a leader
+    clerk.get("k"); // waits for a leader
     long begin = System.nanoTime();
     double first = 0;
     for (int version = 0; version < PUTS; version++) {
@@ -118,6 +118,6 @@ public final class ProcessBenchmark {
       }
     }
     double all = (System.nanoTime() - begin) / 1e6 / PUTS;
-    System.out.printf(Locale.ROOT, "| %s | %.3f | %.3f |%n", name(which), first, all);
+    System.out.printf(Locale.ROOT, "| %s | %.3f | %.3f |%n", name(mode), first, all);
   }
 }

@@ -13,14 +13,14 @@ import java.util.TreeMap;
 import labkit.FileTree;
 
 /**
- * Makes texts, and counts their words in one thread: {@code make words-bench} compares that with
- * the workers of the solution.
+ * The single-threaded baseline for {@code make words-bench}. Given a folder and a size in MB, it
+ * generates texts there. Given only the folder, it counts their words.
  */
 final class WordsBenchmark {
 
-  private static final int BOOK = 20_000_000;
-  private static final int WORDS = 60_000;
-  private static final int WORDS_IN_LINE = 12;
+  private static final int BOOK_BYTES = 20_000_000;
+  private static final int VOCABULARY_SIZE = 60_000;
+  private static final int WORDS_PER_LINE = 12;
 
   private WordsBenchmark() {}
 
@@ -33,22 +33,22 @@ final class WordsBenchmark {
     }
   }
 
-  /** As in real texts, the n-th word is n times as rare as the first one. */
+  /** Word frequencies follow Zipf's law, as they do in real text. */
   private static void write(Path folder, long size) throws IOException {
     Files.createDirectories(folder);
     Random random = new Random(1);
     List<String> words = new ArrayList<>();
-    for (int i = 0; i < WORDS; i++) {
+    for (int i = 0; i < VOCABULARY_SIZE; i++) {
       words.add(
           Long.toString(random.nextLong(1L << (10 + random.nextInt(25))), 26)
               .replaceAll("[0-9]", "e"));
     }
-    for (long written = 0; written < size; written += BOOK) {
+    for (long written = 0; written < size; written += BOOK_BYTES) {
       try (Writer book = Files.newBufferedWriter(folder.resolve("book-" + written + ".txt"))) {
         int letters = 0;
-        for (int i = 1; letters < Math.min(BOOK, size - written); i++) {
-          String word = words.get((int) Math.pow(WORDS, random.nextDouble()) - 1);
-          book.append(word).append(i % WORDS_IN_LINE == 0 ? '\n' : ' ');
+        for (int i = 1; letters < Math.min(BOOK_BYTES, size - written); i++) {
+          String word = words.get((int) Math.pow(VOCABULARY_SIZE, random.nextDouble()) - 1);
+          book.append(word).append(i % WORDS_PER_LINE == 0 ? '\n' : ' ');
           letters += word.length() + 1;
         }
       }

@@ -21,30 +21,30 @@ import ownlab.KitCopy;
 class BuildTest {
 
   private static final String BUILD = "make target/kit.jar";
-  private static final String BUILDING = "Building the kit";
+  private static final String BUILD_NOTICE = "Building the kit";
 
   @TempDir private static Path folder;
 
   private static KitCopy kit;
-  private static TypedCommand.Printed firstBuilds;
+  private static TypedCommand.Printed concurrentBuilds;
 
   @BeforeAll
   static void startTwoBuildsAtOnce() throws Exception {
-    kit = KitCopy.in(folder);
+    kit = KitCopy.create(folder);
     Files.writeString(folder.resolve("src/main/java/raft/Log.java"), "package raft; class Log {");
-    firstBuilds = kit.run("{ %1$s & %1$s && wait $!; }".formatted(BUILD));
+    concurrentBuilds = kit.run("{ %1$s & %1$s && wait $!; }".formatted(BUILD));
   }
 
   @Test
-  void aBrokenSolutionDoesNotStopTheBuild() throws Exception {
-    assertThat(firstBuilds.status()).as(firstBuilds.text()).isZero();
-    assertThat(entries()).contains("raft/RaftPeer.class").doesNotContain("raft/Raft.class");
+  void buildsDespiteABrokenSolution() throws Exception {
+    assertThat(concurrentBuilds.status()).as(concurrentBuilds.text()).isZero();
+    assertThat(jarEntries()).contains("raft/RaftPeer.class").doesNotContain("raft/Raft.class");
     assertThat(kit.run("make SIM=1 raft1").text()).contains("Log.java:1: error");
   }
 
   @Test
   void theSecondOfTwoBuildsWaitsForTheFirst() {
-    assertThat(firstBuilds.text()).containsOnlyOnce(BUILDING);
+    assertThat(concurrentBuilds.text()).containsOnlyOnce(BUILD_NOTICE);
   }
 
   @Test
@@ -73,14 +73,14 @@ class BuildTest {
     Files.writeString(script, "elect S0\n");
     Files.writeString(source, "package labkit.grader; class Added {}");
     build();
-    assertThat(entries()).contains("scripts/raft/added.play");
+    assertThat(jarEntries()).contains("scripts/raft/added.play");
 
     Files.delete(script);
     Files.writeString(source, "package labkit.grader; class Added { class Older {} }");
     Files.setLastModifiedTime(source, FileTime.fromMillis(0));
     build();
 
-    assertThat(entries())
+    assertThat(jarEntries())
         .contains("labkit/grader/Added$Older.class")
         .doesNotContain("scripts/raft/added.play");
   }
@@ -91,7 +91,7 @@ class BuildTest {
     return printed.text();
   }
 
-  private static List<String> entries() throws IOException {
+  private static List<String> jarEntries() throws IOException {
     try (ZipFile jar = new ZipFile(folder.resolve("target/kit.jar").toFile())) {
       return jar.stream().map(ZipEntry::getName).toList();
     }

@@ -20,43 +20,44 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The table of docs/architecture.md: which part of the project may import which. */
+/** Enforces the dependency order in docs/architecture.md: which packages may import which. */
 @Tag("long")
 class LayersTest {
 
-  private static final JavaClasses CLASSES = Sources.classes();
+  private static final JavaClasses CLASSES = SourceRoots.classes();
 
   /**
-   * A part, and what it may use beside itself, the JDK and JSpecify's annotations. "Libraries"
-   * stands for all of them. Two dots include the packages below.
+   * A package pattern and the packages that it may use, besides itself, the JDK and JSpecify.
+   * "Libraries" stands for every third-party library. A trailing {@code ..} includes subpackages.
    */
-  record Layer(List<Path> roots, String part, List<String> mayUse) {
+  record Layer(List<Path> roots, String packagePattern, List<String> allowed) {
 
-    static Layer of(List<Path> roots, String line) {
+    static Layer parse(List<Path> roots, String line) {
       String[] words = line.strip().split(" +");
       return new Layer(roots, words[0], List.of(words).subList(1, words.length));
     }
 
     boolean contains(JavaClass javaClass) {
-      return resideInAnyPackage(part).test(javaClass) && Sources.isIn(roots, javaClass);
+      return resideInAnyPackage(packagePattern).test(javaClass)
+          && SourceRoots.isIn(roots, javaClass);
     }
 
-    ArchRule rule(DescribedPredicate<JavaClass> who) {
+    ArchRule rule(DescribedPredicate<JavaClass> subjects) {
       return classes()
-          .that(who)
+          .that(subjects)
           .should()
           .onlyDependOnClassesThat(describe("%s may use".formatted(this), this::mayUse));
     }
 
     private boolean mayUse(JavaClass used) {
-      return resideInAnyPackage(part, "java..", "org.jspecify.annotations").test(used)
-          || resideInAnyPackage(mayUse.toArray(String[]::new)).test(used)
-          || (mayUse.contains("Libraries") && !Sources.isOfProject(used));
+      return resideInAnyPackage(packagePattern, "java..", "org.jspecify.annotations").test(used)
+          || resideInAnyPackage(allowed.toArray(String[]::new)).test(used)
+          || (allowed.contains("Libraries") && !SourceRoots.isProjectClass(used));
     }
 
     @Override
     public String toString() {
-      return part;
+      return packagePattern;
     }
   }
 
@@ -76,7 +77,7 @@ class LayersTest {
       shardkv..      labrpc codec trace raft rsm kvsrv kvraft.rpc
       """;
 
-  /** Each part uses only parts above it. */
+  /** Each line is a {@link Layer}: a package pattern, followed by what it may use. */
   private static final String TESTER =
       """
       labkit               labrpc.json
@@ -104,7 +105,7 @@ class LayersTest {
       runner               labkit.runner
       """;
 
-  /** Tests that students get must not need other parts of the tester. */
+  /** The labs' tests go to students, so they must not depend on the rest of the tester. */
   private static final String TESTS =
       """
       mr..      Libraries labkit.cluster.. labkit.processes.remote labkit.events labkit labrpc codec raft
@@ -117,105 +118,111 @@ class LayersTest {
 
   static List<Layer> layers() {
     return Stream.of(
-            MAIN.lines().map(line -> Layer.of(Sources.MAIN, line)),
-            TESTER.lines().map(line -> Layer.of(Sources.TESTER, line)),
-            TESTS.lines().map(line -> Layer.of(Sources.TESTS, line)))
+            MAIN.lines().map(line -> Layer.parse(SourceRoots.MAIN, line)),
+            TESTER.lines().map(line -> Layer.parse(SourceRoots.TESTER, line)),
+            TESTS.lines().map(line -> Layer.parse(SourceRoots.TESTS, line)))
         .flatMap(layers -> layers)
         .toList();
   }
 
   @ParameterizedTest
   @MethodSource("layers")
-  void aPartUsesOnlyWhatItsLineNames(Layer layer) {
-    layer.rule(describe(layer.part, layer::contains)).check(CLASSES);
+  void eachLayerUsesOnlyItsAllowedDependencies(Layer layer) {
+    layer.rule(describe(layer.packagePattern, layer::contains)).check(CLASSES);
   }
 
   @ParameterizedTest
   @MethodSource("layers")
-  void theRuleOfAPartCanFail(Layer layer) {
-    assertThat(fails(layer.rule(type(LayersTest.class)))).isTrue();
+  void eachLayerRuleCanFail(Layer layer) {
+    assertThat(isViolated(layer.rule(type(LayersTest.class)))).isTrue();
   }
 
   @Test
-  void noPackagesOfTheTesterUseEachOther() {
+  void testerPackagesHaveNoCycles() {
     slices()
         .matching("labkit.(**)")
         .should()
         .beFreeOfCycles()
-        .check(CLASSES.that(describe("are the tester's", it -> Sources.isIn(Sources.TESTER, it))));
+        .check(
+            CLASSES.that(
+                describe(
+                    "belong to the tester", type -> SourceRoots.isIn(SourceRoots.TESTER, type))));
   }
 
   @Test
-  void everyClassOfTheTesterBelongsToAPart() {
-    assertThat(CLASSES.stream().filter(type -> Sources.isIn(Sources.TESTER, type)))
+  void everyTesterClassBelongsToALayer() {
+    assertThat(CLASSES.stream().filter(type -> SourceRoots.isIn(SourceRoots.TESTER, type)))
         .allMatch(type -> layers().stream().anyMatch(layer -> layer.contains(type)));
   }
 
-  /** The loops of users' code take virtual time: a run that is watched would be another run. */
+  /** Loops in user code take virtual time, so an observer that called one would change the run. */
   @Test
-  void whatWatchesARunCallsNoCodeOfUsers() {
+  void observersNeverCallUserCode() {
     classes()
         .that(resideInAnyPackage("labkit.events..", "labkit.timeline..", "labkit.monitors.."))
-        .and(describe("are code", LayersTest::isCodeOfTheTester))
+        .and(describe("are tester code", LayersTest::isTesterCode))
         .should()
-        .onlyDependOnClassesThat(describe("take no time", LayersTest::takesNoTime))
+        .onlyDependOnClassesThat(describe("take no virtual time", LayersTest::takesNoVirtualTime))
         .check(CLASSES);
   }
 
-  private static boolean takesNoTime(JavaClass used) {
+  private static boolean takesNoVirtualTime(JavaClass used) {
     JavaClass type = used.getBaseComponentType();
     return type.isPrimitive() || CodeOrigin.of(type.getName()) != CodeOrigin.USER;
   }
 
-  /** They are on the boot class path, where there are no libraries. */
+  /** The hooks are on the boot class path, which has no libraries. */
   @Test
-  void whatRewrittenClassesCallNeedsTheJdkAlone() {
+  void simulatorHooksDependOnlyOnTheJdk() {
     classes()
         .that(resideInAnyPackage("labkit.simulator.hooks"))
-        .and(describe("are code", LayersTest::isCodeOfTheTester))
+        .and(describe("are tester code", LayersTest::isTesterCode))
         .should()
         .onlyDependOnClassesThat(resideInAnyPackage("java..", "jdk..", "labkit.simulator.hooks"))
         .check(CLASSES);
   }
 
-  private static boolean isCodeOfTheTester(JavaClass type) {
-    return Sources.isIn(Sources.TESTER, type) && !type.getSimpleName().equals("package-info");
+  private static boolean isTesterCode(JavaClass type) {
+    return SourceRoots.isIn(SourceRoots.TESTER, type)
+        && !type.getSimpleName().equals("package-info");
   }
 
-  /** A solution may have packages of its own, which lab tests and tester do not know. */
+  /** A solution may add packages that the lab tests and the tester know nothing about. */
   @Test
-  void otherPackagesOfASolutionUseNeitherTesterNorLibraries() {
-    Layer.of(Sources.MAIN, "none labrpc codec trace mr raft rsm kvraft.. kvsrv shardkv..")
+  void extraSolutionPackagesUseNeitherTesterNorLibraries() {
+    Layer.parse(SourceRoots.MAIN, "none labrpc codec trace mr raft rsm kvraft.. kvsrv shardkv..")
         .rule(
             describe(
                 "a solution's own package",
                 type ->
-                    Sources.isIn(Sources.MAIN, type)
+                    SourceRoots.isIn(SourceRoots.MAIN, type)
                         && layers().stream().noneMatch(layer -> layer.contains(type))))
         .allowEmptyShould(true)
         .check(CLASSES);
   }
 
   @Test
-  void theKitUsesNoFileOfTheStudent() {
-    kitUsesNoFileOfTheStudent(
+  void kitNeverDependsOnStudentCode() {
+    noStudentCodeRule(
             describe(
-                "the kit's",
+                "belong to the kit",
                 type ->
-                    Sources.isIn(Sources.TESTER, type)
-                        || (Sources.isIn(Sources.MAIN, type) && !Sources.isStudents(type))))
+                    SourceRoots.isIn(SourceRoots.TESTER, type)
+                        || (SourceRoots.isIn(SourceRoots.MAIN, type)
+                            && !SourceRoots.isStudentCode(type))))
         .check(CLASSES);
-    assertThat(fails(kitUsesNoFileOfTheStudent(type(classNamed("rsm.RsmTest"))))).isTrue();
+    assertThat(isViolated(noStudentCodeRule(type(classNamed("rsm.RsmTest"))))).isTrue();
   }
 
-  private static ArchRule kitUsesNoFileOfTheStudent(DescribedPredicate<JavaClass> kit) {
+  private static ArchRule noStudentCodeRule(DescribedPredicate<JavaClass> kit) {
     return classes()
         .that(kit)
         .should()
-        .onlyDependOnClassesThat(describe("not the student's", used -> !Sources.isStudents(used)));
+        .onlyDependOnClassesThat(
+            describe("are not student code", used -> !SourceRoots.isStudentCode(used)));
   }
 
-  private static boolean fails(ArchRule rule) {
+  private static boolean isViolated(ArchRule rule) {
     return rule.evaluate(CLASSES).hasViolation();
   }
 

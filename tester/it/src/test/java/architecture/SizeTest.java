@@ -13,13 +13,13 @@ import java.util.stream.Stream;
 import labkit.TesterSources;
 import org.junit.jupiter.api.Test;
 
-/** A package that has grown too large for one idea is divided. */
+/** Limits the size of a package, so that one that outgrows a single idea gets split. */
 class SizeTest {
 
   private static final long MAX_LINES = 4_500;
 
   @Test
-  void noPackageOfTheTesterHasMoreLines() throws IOException {
+  void noTesterPackageExceedsTheLineLimit() throws IOException {
     Map<String, Long> lines = new TreeMap<>();
     for (Path root : TesterSources.roots()) {
       linesByPackage(root).forEach((name, count) -> lines.merge(name, count, Long::sum));
@@ -29,7 +29,7 @@ class SizeTest {
         .allSatisfy((name, found) -> assertThat(found).as(name).isLessThanOrEqualTo(MAX_LINES));
   }
 
-  /** Those of Java, of the files in a folder itself. */
+  /** Counts the lines of Java in each package, excluding its subpackages. */
   private static Map<String, Long> linesByPackage(Path root) throws IOException {
     try (Stream<Path> files = Files.walk(root)) {
       return files
@@ -38,11 +38,11 @@ class SizeTest {
               Collectors.groupingBy(
                   file -> root.relativize(file.getParent()).toString(),
                   TreeMap::new,
-                  Collectors.summingLong(SizeTest::lines)));
+                  Collectors.summingLong(SizeTest::countLines)));
     }
   }
 
-  private static long lines(Path file) {
+  private static long countLines(Path file) {
     try (Stream<String> lines = Files.lines(file)) {
       return lines.count();
     } catch (IOException e) {

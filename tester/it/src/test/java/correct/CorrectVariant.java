@@ -6,66 +6,67 @@ import java.util.function.Predicate;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import mistakes.EditedSolution;
 import mistakes.LabSweep;
-import mistakes.Unfinished;
+import mistakes.PartialSolutions;
+import mistakes.PatchedSolution;
 
 /**
- * A solution that is correct and differs from the reference.
+ * A correct solution that differs from the reference.
  *
- * @param tests those that it must pass, if it is not finished
+ * @param tests matches the tests that it must pass: all of them, unless it lacks some parts
  */
-record CorrectVariant(EditedSolution solution, Pattern tests) {
+record CorrectVariant(PatchedSolution solution, Pattern tests) {
 
-  private static final Pattern ALL = Pattern.compile("");
+  private static final Pattern ALL_TESTS = Pattern.compile("");
 
-  /** What it changes, and so which labs can notice it. */
+  /** The layer that a variant changes, which determines the labs that can notice it. */
   enum Layer {
-    JOBS(List.of("mr"), List.of()),
+    MAP_REDUCE(List.of("mr"), List.of()),
     SINGLE_SERVER(List.of("kvsrv1", "lock1"), List.of()),
     RAFT(List.of("raft1"), List.of("rsm1", "kvraft1", "torture4")),
     SERVICE(List.of("rsm1", "kvraft1"), List.of("torture4")),
     SHARDS(List.of("shardkv"), List.of("torture5"));
 
-    private final List<String> own;
-    private final List<String> others;
+    private final List<String> directLabs;
+    private final List<String> dependentLabs;
 
-    Layer(List<String> own, List<String> others) {
-      this.own = own;
-      this.others = others;
+    Layer(List<String> directLabs, List<String> dependentLabs) {
+      this.directLabs = directLabs;
+      this.dependentLabs = dependentLabs;
     }
 
-    /** The targets of make that test just this. */
-    List<String> ownLabs() {
-      return own;
+    /** The make targets that test this layer directly. */
+    List<String> directLabs() {
+      return directLabs;
     }
 
-    /** The targets of make whose tests it must pass. */
-    List<String> labs() {
-      return Stream.concat(own.stream(), others.stream()).toList();
+    /** The direct targets, followed by those that build on this layer. */
+    List<String> allLabs() {
+      return Stream.concat(directLabs.stream(), dependentLabs.stream()).toList();
     }
   }
 
-  static CorrectVariant of(EditedSolution solution) {
-    return new CorrectVariant(solution, ALL);
+  static CorrectVariant of(PatchedSolution solution) {
+    return new CorrectVariant(solution, ALL_TESTS);
   }
 
-  /** The reference without the parts that follow this one, which must pass the tests up to it. */
-  static CorrectVariant after(String part) {
-    return new CorrectVariant(Unfinished.after(part), Unfinished.testsUpTo(part));
+  /** The reference without the parts after this one. It must pass the tests up to this part. */
+  static CorrectVariant implementedThrough(String part) {
+    return new CorrectVariant(
+        PartialSolutions.implementedThrough(part), PartialSolutions.testsUpTo(part));
   }
 
-  boolean isFinished() {
-    return tests.equals(ALL);
+  boolean isComplete() {
+    return tests.equals(ALL_TESTS);
   }
 
   Layer layer() {
     Set<String> packages =
-        solution.changes().stream()
-            .map(change -> change.file().substring(0, change.file().indexOf('/')))
+        solution.patches().stream()
+            .map(patch -> patch.file().substring(0, patch.file().indexOf('/')))
             .collect(Collectors.toSet());
     if (packages.contains("mr")) {
-      return Layer.JOBS;
+      return Layer.MAP_REDUCE;
     }
     if (packages.contains("kvsrv")) {
       return Layer.SINGLE_SERVER;
@@ -76,14 +77,10 @@ record CorrectVariant(EditedSolution solution, Pattern tests) {
     return packages.equals(Set.of("raft")) ? Layer.RAFT : Layer.SERVICE;
   }
 
-  /**
-   * Runs tests of some labs.
-   *
-   * @param wanted only those whose names match
-   */
-  LabSweep run(List<String> labs, Pattern wanted, int lastSeed) {
-    Predicate<String> chosen = wanted.asPredicate().and(tests.asPredicate());
-    return LabSweep.of(solution, labs, chosen, lastSeed);
+  /** Runs the variant on these labs' tests whose names match the filter. */
+  LabSweep run(List<String> labs, Pattern testFilter, int lastSeed) {
+    Predicate<String> chosen = testFilter.asPredicate().and(tests.asPredicate());
+    return LabSweep.run(solution, labs, chosen, lastSeed);
   }
 
   @Override

@@ -3,20 +3,21 @@ package correct;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
-import mistakes.Catalogue;
-import mistakes.Change;
-import mistakes.EditedSolution;
-import mistakes.Unfinished;
+import mistakes.Catalog;
+import mistakes.PartialSolutions;
+import mistakes.Patch;
+import mistakes.PatchedSolution;
 
-/** All variants, in the order in which the command runs them. */
+/** Lists the correct variants, in the order in which {@code make correct-variants} runs them. */
 public final class CorrectVariants {
 
   private CorrectVariants() {}
 
   static List<CorrectVariant> all() {
     return Stream.of(
-            Catalogue.variants().stream().map(CorrectVariant::of),
-            Stream.of("2A", "3A", "3B", "3C", "4B", "5A", "5B").map(CorrectVariant::after),
+            Catalog.variants().stream().map(CorrectVariant::of),
+            Stream.of("2A", "3A", "3B", "3C", "4B", "5A", "5B")
+                .map(CorrectVariant::implementedThrough),
             Stream.of(withoutFastBacktracking()))
         .flatMap(variants -> variants)
         .toList();
@@ -24,20 +25,20 @@ public final class CorrectVariants {
 
   /** A Raft after Part 3B that backtracks as Figure 2 does, one entry per rejection. */
   static CorrectVariant withoutFastBacktracking() {
-    List<Change> changes = new ArrayList<>(Unfinished.after("3B").changes());
-    changes.add(
-        new Change("raft/Leader.java", "max(backUp(args, reply),", "max(args.prevLogIndex(),"));
+    List<Patch> patches = new ArrayList<>(PartialSolutions.implementedThrough("3B").patches());
+    patches.add(
+        new Patch("raft/Leader.java", "max(backUp(args, reply),", "max(args.prevLogIndex(),"));
     return new CorrectVariant(
-        EditedSolution.ofReference("after-3b-backtracks-by-one", changes),
-        Unfinished.testsUpTo("3B"));
+        PatchedSolution.ofReference("after-3b-backtracks-by-one", patches),
+        PartialSolutions.testsUpTo("3B"));
   }
 
   /**
-   * The changes of the reference that make the variant of that title.
+   * The patches that turn the reference into the variant with this title.
    *
-   * @throws IllegalArgumentException if there is none
+   * @throws IllegalArgumentException if there is no such variant
    */
-  public static List<Change> changesOf(String title) {
-    return EditedSolution.named(title, Catalogue.variants()).changes();
+  public static List<Patch> patchesOf(String title) {
+    return PatchedSolution.named(title, Catalog.variants()).patches();
   }
 }

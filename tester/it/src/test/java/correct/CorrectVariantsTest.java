@@ -15,12 +15,13 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * The edits fit the reference, and the contract tests pass: these are the kit's own, so they are
- * the first to ask for too much. {@code make correct-variants} runs all tests.
+ * Every variant passes the contract and script tests. The kit adds these to the course's tests, so
+ * they are the most likely to demand too much. {@code make correct-variants} runs all tests.
  */
 class CorrectVariantsTest {
 
-  private static final Pattern OWN_TESTS = Pattern.compile("^Test(Contract|Script)");
+  private static final Pattern CONTRACT_AND_SCRIPT_TESTS =
+      Pattern.compile("^Test(Contract|Script)");
   private static final int LAST_SEED = 3;
 
   static List<CorrectVariant> all() {
@@ -28,7 +29,7 @@ class CorrectVariantsTest {
   }
 
   @Test
-  void theirChangesFitTheReference(@TempDir Path folder) throws IOException {
+  void everyPatchApplies(@TempDir Path folder) throws IOException {
     for (CorrectVariant variant : all()) {
       assertThat(variant.solution().write(folder)).isNotEmpty();
     }
@@ -43,15 +44,16 @@ class CorrectVariantsTest {
     assertThat(sweep.failed()).isEmpty();
   }
 
-  static Stream<CorrectVariant> finished() {
-    return all().stream().filter(CorrectVariant::isFinished);
+  static Stream<CorrectVariant> completeVariants() {
+    return all().stream().filter(CorrectVariant::isComplete);
   }
 
   @Tag("long")
   @ParameterizedTest
-  @MethodSource("finished")
-  void passesTheKitsOwnTests(CorrectVariant variant) {
-    LabSweep sweep = variant.run(variant.layer().ownLabs(), OWN_TESTS, LAST_SEED);
+  @MethodSource("completeVariants")
+  void passesContractAndScriptTests(CorrectVariant variant) {
+    LabSweep sweep =
+        variant.run(variant.layer().directLabs(), CONTRACT_AND_SCRIPT_TESTS, LAST_SEED);
     assertThat(sweep.runs()).isGreaterThan(5 * LAST_SEED);
     assertThat(sweep.failed()).isEmpty();
   }

@@ -3,15 +3,15 @@ package correct;
 import java.util.List;
 import java.util.regex.Pattern;
 import mistakes.LabSweep;
-import mistakes.Options;
+import mistakes.TableOptions;
 
 /**
- * Runs all variants, or those that the arguments name, on all tests of their labs, and prints a
- * table in Markdown. Ends with status 1 if any test has failed.
+ * {@code make correct-variants}: runs each variant on all tests of its labs and prints a Markdown
+ * table. Exits with status 1 if any test fails.
  */
 final class VariantTable {
 
-  private static final String HEAD =
+  private static final String HEADER =
       "| variant | runs | failures | CPU s |\n| --- | ---: | ---: | ---: |";
 
   private static final int LAST_SEED = 5;
@@ -19,17 +19,17 @@ final class VariantTable {
   private VariantTable() {}
 
   public static void main(String[] arguments) throws Exception {
-    Options.run(arguments, VariantTable::print);
+    TableOptions.run(arguments, VariantTable::print);
   }
 
-  private static int print(Options options) throws Exception {
+  private static int print(TableOptions options) throws Exception {
     Pattern tests = Pattern.compile(options.tests().orElse(""));
     int lastSeed = options.lastSeed().orElse(LAST_SEED);
-    System.out.println(HEAD);
+    System.out.println(HEADER);
     List<LabSweep> sweeps =
         options.printRows(
-            options.chosen(CorrectVariants.all()),
-            variant -> variant.run(variant.layer().labs(), tests, lastSeed),
+            options.select(CorrectVariants.all()),
+            variant -> variant.run(variant.layer().allLabs(), tests, lastSeed),
             VariantTable::row);
     if (sweeps.stream().allMatch(sweep -> sweep.runs() == 0)) {
       throw new IllegalArgumentException("no test matches " + tests);
@@ -43,7 +43,7 @@ final class VariantTable {
         "| `%s`: %s | %d | %d | %d |"
             .formatted(
                 sweep.solution(),
-                sweep.solution().sentence(),
+                sweep.solution().description(),
                 sweep.runs(),
                 sweep.failed().size(),
                 sweep.cpu().toSeconds()));

@@ -1,9 +1,9 @@
 /**
- * Solutions that are right and differ from the reference: no test may fail them.
+ * Correct solutions that differ from the reference. No test may fail them.
  *
- * <p>The text files describe them, as those of package {@code mistakes} do. {@link
- * correct.CorrectVariants} lists them; {@code make correct-variants} runs them on all tests, {@link
- * correct.CorrectVariantsTest} on a few.
+ * <p>They are defined in the same format as the mutants in {@code mistakes}. Start with {@link
+ * correct.CorrectVariants}, which lists them. {@link correct.VariantTable} runs them on all tests,
+ * and {@link correct.CorrectVariantsTest} on a few.
  */
 @NullMarked
 package correct;

@@ -12,60 +12,60 @@ import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A handout that was committed, and the workflow that GitHub runs in a clone of it. */
+/** Commits and clones a handout, then runs the steps of its GitHub workflow in the clone. */
 class CloneTest {
 
   private static final Pattern STEP = Pattern.compile("(?m)^ +- run: (.*)$");
 
-  /** What templates for Java, Gradle, Maven and Python ignore, and lists of one's own. */
-  private static final String IGNORED =
+  /** Patterns from the usual Java, Gradle, Maven and Python .gitignore files, and a few others. */
+  private static final String IGNORE_PATTERNS =
       "build/\n**/build/\nlib/\nbin/\n*.jar\n*.class\n*.log\n.vscode/\n.*\ndocs/\n/lab\n";
 
-  private static Repository clone;
+  private static HandoutCopy clone;
 
   @BeforeAll
-  static void isCommittedWhereMuchIsIgnored() {
-    Repository course = Repository.whole().copy("course");
+  static void commitAndCloneWithIgnoreRules() {
+    HandoutCopy course = HandoutCopy.shared().copy("course");
     String git =
         "git -c user.name=ada -c user.email=ada@example.org -c core.excludesFile=../ignored";
-    Repository.Printed committed =
-        course.type(
+    HandoutCopy.Output committed =
+        course.run(
             "printf '%s' >../ignored && cp ../ignored ../.gitignore && git init -q .. && "
-                    .formatted(IGNORED)
+                    .formatted(IGNORE_PATTERNS)
                 + git
                 + " add . && "
                 + git
                 + " commit -qm Labs && rm -rf ../../clone && git clone -q .. ../../clone");
     assertThat(committed.status()).as(committed.err()).isZero();
-    clone = Repository.at("clone");
+    clone = HandoutCopy.at("clone");
   }
 
   @Test
-  void hasAllFiles() {
-    assertThat(clone.files()).containsAll(Repository.whole().files());
+  void cloneHasEveryFile() {
+    assertThat(clone.files()).containsAll(HandoutCopy.shared().files());
   }
 
   @Test
   @Tag("long")
-  void isRedForWhatAGraderRefuses() throws IOException {
+  void workflowFailsOnCodeThatTheGraderRefuses() throws IOException {
     Path file = clone.folder().resolve("src/main/java/raft/Stops.java");
     Files.writeString(file, "package raft; class Stops { void now() { System.exit(0); } }");
-    Repository.Printed printed = clone.type(steps().getFirst());
+    HandoutCopy.Output output = clone.run(workflowSteps().getFirst());
     Files.delete(file);
-    assertThat(printed.status()).isEqualTo(1);
-    assertThat(printed.out() + printed.err()).contains("raft/Stops.java:1: java.lang.System.exit ");
+    assertThat(output.status()).isEqualTo(1);
+    assertThat(output.out() + output.err()).contains("raft/Stops.java:1: java.lang.System.exit ");
   }
 
   @Tag("long")
   @Test
-  void isGreenWhenAllIsSolved() throws IOException {
+  void workflowPassesOnTheReference() throws IOException {
     clone.withReference();
-    for (String step : steps()) {
-      assertThat(clone.type("SOME_SEEDS=1 " + step).status()).as(step).isZero();
+    for (String step : workflowSteps()) {
+      assertThat(clone.run("SOME_SEEDS=1 " + step).status()).as(step).isZero();
     }
   }
 
-  private static List<String> steps() throws IOException {
+  private static List<String> workflowSteps() throws IOException {
     return STEP.matcher(Files.readString(clone.folder().resolve(".github/workflows/ci.yml")))
         .results()
         .map((MatchResult step) -> step.group(1))

@@ -12,54 +12,54 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What the students' documents show is what a student sees: each of their commands is run. */
+/** Runs every command in the students' documents, and compares its output with the text. */
 @Tag("long")
 @Tag("soak")
 class DocumentsTest {
 
-  private static final Repository ALL_LABS = Repository.make("documents", "PARTS='1 2 3 4 5'");
+  private static final HandoutCopy ALL_LABS = HandoutCopy.build("documents", "PARTS='1 2 3 4 5'");
 
-  private static final String MISTAKE = "mistake ";
+  private static final String MUTANT_PREFIX = "mistake ";
 
-  /** By the solution in them. */
-  private static final Map<String, Repository> HANDOUTS = new HashMap<>();
+  /** Cached by the solution that they contain. */
+  private static final Map<String, HandoutCopy> HANDOUTS = new HashMap<>();
 
   static List<Transcript> transcripts() throws IOException {
     List<Transcript> transcripts = new ArrayList<>();
     for (Path file : ALL_LABS.files()) {
       if (file.toString().endsWith(".md")) {
-        transcripts.addAll(Transcript.in(ALL_LABS.folder().resolve(file)));
+        transcripts.addAll(Transcript.readAll(ALL_LABS.folder().resolve(file)));
       }
     }
-    return transcripts.stream().filter(transcript -> !transcript.with().isEmpty()).toList();
+    return transcripts.stream().filter(transcript -> !transcript.solution().isEmpty()).toList();
   }
 
   @ParameterizedTest
   @MethodSource("transcripts")
   void printsWhatTheDocumentShows(Transcript transcript) throws IOException {
-    List<String> printed = handoutWith(transcript.with()).type(transcript.typed()).out();
+    List<String> printed = handoutWith(transcript.solution()).run(transcript.fastCommand()).out();
 
-    assertThat(transcript.shows(printed))
+    assertThat(transcript.matches(printed))
         .withFailMessage(
             "%s prints something else (- in the document, + printed):%n%s",
-            transcript, String.join("\n", transcript.difference(printed)))
+            transcript, String.join("\n", transcript.diff(printed)))
         .isTrue();
   }
 
-  private static Repository handoutWith(String solution) throws IOException {
-    Repository known = HANDOUTS.get(solution);
-    if (known != null) {
-      return known;
+  private static HandoutCopy handoutWith(String solution) throws IOException {
+    HandoutCopy cached = HANDOUTS.get(solution);
+    if (cached != null) {
+      return cached;
     }
-    Repository made = ALL_LABS.copy("documents-" + solution.replace(' ', '-'));
+    HandoutCopy handout = ALL_LABS.copy("documents-" + solution.replace(' ', '-'));
     if (solution.equals("reference")) {
-      made.withReference();
-    } else if (solution.startsWith(MISTAKE)) {
-      made.withMistake(solution.substring(MISTAKE.length()));
+      handout.withReference();
+    } else if (solution.startsWith(MUTANT_PREFIX)) {
+      handout.withMutant(solution.substring(MUTANT_PREFIX.length()));
     } else if (!solution.equals("skeleton")) {
       throw new IllegalArgumentException("there is no solution " + solution);
     }
-    HANDOUTS.put(solution, made);
-    return made;
+    HANDOUTS.put(solution, handout);
+    return handout;
   }
 }

@@ -21,21 +21,22 @@ import ownlab.KitCopy;
 @Tag("long")
 class EditorsTest {
 
-  private static final Path SERVER = Path.of("target", "language-server");
-  private static final Set<String> NOT_FOR_CODE = Set.of("lib/hooks.jar", "lib/kit-sources.jar");
-  private static final Repository HANDOUT = Repository.make("editors", "PARTS=4");
+  private static final Path LANGUAGE_SERVER = Path.of("target", "language-server");
+  private static final Set<String> NON_CLASS_PATH_JARS =
+      Set.of("lib/hooks.jar", "lib/kit-sources.jar");
+  private static final HandoutCopy HANDOUT = HandoutCopy.build("editors", "PARTS=4");
 
-  // As IntelliJ IDEA reads pom.xml.
+  // IntelliJ IDEA takes its configuration from pom.xml, so Maven stands in for it.
   @Test
   void mavenRunsATest() throws IOException {
-    Repository.Printed printed =
-        HANDOUT.withReference().type("mvn -o -B test -Dtest='RsmTest#TestBasic4A'");
-    assertThat(printed.out()).anyMatch(line -> line.contains("Tests run: 1, Failures: 0"));
-    assertThat(printed.status()).isZero();
+    HandoutCopy.Output output =
+        HANDOUT.withReference().run("mvn -o -B test -Dtest='RsmTest#TestBasic4A'");
+    assertThat(output.out()).anyMatch(line -> line.contains("Tests run: 1, Failures: 0"));
+    assertThat(output.status()).isZero();
   }
 
   @Test
-  void vsCodeImportsItWithAllLibraries() throws Exception {
+  void vsCodeImportsAHandoutWithAllLibraries() throws Exception {
     assumeLanguageServer();
     Path project = HANDOUT.folder().toRealPath();
     Map<String, Object> settings =
@@ -43,7 +44,7 @@ class EditorsTest {
             .fromJson(
                 Files.readString(project.resolve(".vscode/settings.json")), new TypeToken<>() {});
 
-    try (var server = new LanguageServerProcess(SERVER, project, settings)) {
+    try (var server = new LanguageServerProcess(LANGUAGE_SERVER, project, settings)) {
       String classPath =
           String.valueOf(
               server.execute(
@@ -51,7 +52,8 @@ class EditorsTest {
                   project.toUri().toString(),
                   "{\"scope\":\"test\"}"));
       assertThat(HANDOUT.files())
-          .filteredOn(file -> file.startsWith("lib") && !NOT_FOR_CODE.contains(file.toString()))
+          .filteredOn(
+              file -> file.startsWith("lib") && !NON_CLASS_PATH_JARS.contains(file.toString()))
           .hasSizeGreaterThan(10)
           .allMatch(file -> classPath.contains(file.toString()));
     }
@@ -61,11 +63,11 @@ class EditorsTest {
   @Test
   void vsCodeImportsTheCheckoutWithoutErrors(@TempDir Path folder) throws Exception {
     assumeLanguageServer();
-    Path checkout = KitCopy.in(folder.toRealPath()).folder();
+    Path checkout = KitCopy.create(folder.toRealPath()).folder();
     Files.writeString(
         checkout.resolve("tester/it/src/test/java/Planted.java"), "class Planted { Missing it; }");
 
-    try (var server = new LanguageServerProcess(SERVER, checkout, Map.of())) {
+    try (var server = new LanguageServerProcess(LANGUAGE_SERVER, checkout, Map.of())) {
       assertThat(server.errors()).singleElement().asString().contains("Planted.java");
       assertThat(String.valueOf(server.execute("java.project.getAll")))
           .contains("tester/api", "tester/labs", "tester/it");

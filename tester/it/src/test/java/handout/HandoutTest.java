@@ -30,43 +30,43 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** The handout has what students need, and nothing that they must not see. */
 class HandoutTest {
 
-  /** As in src/main/java. */
-  private static final int SOURCE_ROOT_NAMES = 3;
+  /** The number of path elements in src/main/java. */
+  private static final int SOURCE_ROOT_DEPTH = 3;
 
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)]+)\\)");
 
-  // ---- What is in it
+  // ---- Contents
 
   @Tag("long")
   @Test
-  void isTheSameEachTime() throws IOException {
-    Path first = Repository.whole().zip();
+  void zipIsReproducible() throws IOException {
+    Path first = HandoutCopy.shared().zip();
     for (String zone : List.of("Asia/Tokyo", "America/Lima")) {
-      Path second = Repository.make("elsewhere", "PARTS='3 4'", "TZ=" + zone).zip();
+      Path second = HandoutCopy.build("elsewhere", "PARTS='3 4'", "TZ=" + zone).zip();
       assertThat(Files.mismatch(first, second)).isEqualTo(-1);
     }
   }
 
-  // A Raft is compiled for it.
+  // This handout includes a compiled Raft.
   @Tag("long")
   @Test
-  void isTheSameEachTimeWithoutLab3() throws IOException {
-    Path first = Repository.make("here", "PARTS=4", "TZ=Asia/Tokyo").zip();
-    Path second = Repository.make("elsewhere", "PARTS=4", "TZ=America/Lima").zip();
+  void zipIsReproducibleWithoutLab3() throws IOException {
+    Path first = HandoutCopy.build("here", "PARTS=4", "TZ=Asia/Tokyo").zip();
+    Path second = HandoutCopy.build("elsewhere", "PARTS=4", "TZ=America/Lima").zip();
     assertThat(Files.mismatch(first, second)).isEqualTo(-1);
   }
 
   @Test
-  void hasTheContractsTheSkeletonsAndTheTestsAsTheyAreHere() throws IOException {
-    Repository handout = Repository.whole();
+  void copiesContractsSkeletonsAndTestsUnchanged() throws IOException {
+    HandoutCopy handout = HandoutCopy.shared();
     List<Path> unchanged = new ArrayList<>();
-    contracts().stream().filter(HandoutTest::isInALab).forEach(unchanged::add);
-    KitFiles.tests().stream().filter(HandoutTest::isInALab).forEach(unchanged::add);
+    contracts().stream().filter(HandoutTest::isInDefaultLabs).forEach(unchanged::add);
+    KitFiles.tests().stream().filter(HandoutTest::isInDefaultLabs).forEach(unchanged::add);
     for (Path file : unchanged) {
       assertThat(handout.folder().resolve(file)).hasSameBinaryContentAs(file);
     }
     List<Path> skeletons =
-        FileTree.files(Lab.SKELETONS).stream().filter(HandoutTest::isInALab).toList();
+        FileTree.files(Lab.SKELETONS).stream().filter(HandoutTest::isInDefaultLabs).toList();
     for (Path skeleton : skeletons) {
       Path file = Lab.MAIN.resolve(Lab.SKELETONS.relativize(skeleton));
       assertThat(handout.folder().resolve(file)).hasSameBinaryContentAs(skeleton);
@@ -75,21 +75,18 @@ class HandoutTest {
         .hasSize(unchanged.size() + skeletons.size());
   }
 
-  /**
-   * Whether a file belongs to Lab 3 or 4, which a handout has unless others are chosen, or is
-   * imported by one.
-   */
-  private static boolean isInALab(Path file) {
-    String packageName = file.getName(SOURCE_ROOT_NAMES).toString();
+  /** Whether a file belongs to the default labs, 3 and 4, or is imported by them. */
+  private static boolean isInDefaultLabs(Path file) {
+    String packageName = file.getName(SOURCE_ROOT_DEPTH).toString();
     return List.of("raft", "rsm", "kvraft").contains(packageName)
         || file.endsWith("kvsrv/VersionedStore.java");
   }
 
   @Test
   void hasTheCompiledKitWithItsSourcesAndWithoutTheGrader() throws IOException {
-    List<String> sources = entries("kit-sources.jar");
+    List<String> sources = jarEntries("kit-sources.jar");
     assertThat(sources).contains("labkit/runner/Main.java", "labrpc/ClientEnd.java");
-    List<String> classes = entries("kit.jar");
+    List<String> classes = jarEntries("kit.jar");
     assertThat(classes).contains("labkit/runner/Main.class", "raft/ApplyMsg.class");
     for (String entry : Stream.concat(sources.stream(), classes.stream()).toList()) {
       assertThat(entry)
@@ -100,31 +97,31 @@ class HandoutTest {
   }
 
   @Test
-  void itsJarsDoNotTellWhenTheyWereBuilt() throws IOException {
+  void jarsHaveFixedTimestamps() throws IOException {
     for (String jar : List.of("kit.jar", "kit-sources.jar", "hooks.jar")) {
-      try (JarFile file = new JarFile(Repository.whole().folder().resolve("lib", jar).toFile())) {
+      try (JarFile file = new JarFile(HandoutCopy.shared().folder().resolve("lib", jar).toFile())) {
         assertThat(file.stream().map(entry -> entry.getTimeLocal().getYear())).containsOnly(2025);
       }
     }
   }
 
-  private static List<String> entries(String jar) throws IOException {
-    try (JarFile file = new JarFile(Repository.whole().folder().resolve("lib", jar).toFile())) {
+  private static List<String> jarEntries(String jar) throws IOException {
+    try (JarFile file = new JarFile(HandoutCopy.shared().folder().resolve("lib", jar).toFile())) {
       return file.stream().map(ZipEntry::getName).toList();
     }
   }
 
   @Test
   void hasFewFiles() {
-    assertThat(Repository.whole().files())
+    assertThat(HandoutCopy.shared().files())
         .filteredOn(file -> !file.startsWith("scripts"))
         .hasSizeLessThanOrEqualTo(120);
   }
 
   @Test
-  void whatIsExecutableHereIsSoInTheZip() throws IOException {
-    Path folder = Repository.whole().folder();
-    try (ZipFile zip = ZipFile.builder().setPath(Repository.whole().zip()).get()) {
+  void zipPreservesExecutableBits() throws IOException {
+    Path folder = HandoutCopy.shared().folder();
+    try (ZipFile zip = ZipFile.builder().setPath(HandoutCopy.shared().zip()).get()) {
       assertThat(Collections.list(zip.getEntries()))
           .allSatisfy(entry ->
               assertThat(entry.getUnixMode())
@@ -139,14 +136,14 @@ class HandoutTest {
 
   @Test
   void hasTheScriptsOfItsLabs() {
-    assertThat(Repository.whole().files())
+    assertThat(HandoutCopy.shared().files())
         .filteredOn(file -> file.startsWith("scripts"))
         .hasSizeGreaterThan(10)
         .allMatch(file -> List.of("raft", "rsm", "kvraft").contains(file.getName(1).toString()));
   }
 
   @Test
-  void hasNothingElse() {
+  void hasNoUnexpectedFiles() {
     String expected =
         """
         README.md LICENSE THIRD-PARTY-NOTICES.md Makefile pom.xml lab lab.cmd
@@ -166,7 +163,7 @@ class HandoutTest {
         lib/junit-jupiter-params.jar lib/junit-platform-commons.jar lib/junit-platform-engine.jar
         lib/junit-platform-launcher.jar
         """;
-    assertThat(Repository.whole().files())
+    assertThat(HandoutCopy.shared().files())
         .filteredOn(file -> !file.startsWith("src") && !file.startsWith("scripts"))
         .filteredOn(file -> !file.startsWith("docs/pictures"))
         .map(file -> file.toString().replaceFirst("-[0-9.]+jar$", ".jar"))
@@ -176,29 +173,29 @@ class HandoutTest {
   @ParameterizedTest
   @ValueSource(strings = {"3 4", "2", "5"})
   @Tag("long")
-  void hasNoLineOfTheReference(String parts) throws IOException {
-    Repository handout =
+  void leaksNoLineOfTheReference(String parts) throws IOException {
+    HandoutCopy handout =
         parts.equals("3 4")
-            ? Repository.whole()
-            : Repository.make("lines", "PARTS='" + parts + "'");
+            ? HandoutCopy.shared()
+            : HandoutCopy.build("lines", "PARTS='" + parts + "'");
     ReferenceLines reference = referenceLines();
     for (Path file : handout.files()) {
-      assertThat(reference.in(handout.folder().resolve(file))).as(file.toString()).isEmpty();
+      assertThat(reference.leakedIn(handout.folder().resolve(file))).as(file.toString()).isEmpty();
     }
   }
 
   @Test
-  void wouldNoticeALineOfTheReference() throws IOException {
+  void leakCheckDetectsReferenceLines() throws IOException {
     ReferenceLines reference = referenceLines();
     assertThat(reference.size()).isGreaterThan(400);
     for (String file : List.of("raft/Raft.java", "rsm/Rsm.java", "kvraft/Clerk.java")) {
-      assertThat(reference.in(Lab.MAIN.resolve(file))).hasSizeGreaterThan(10);
+      assertThat(reference.leakedIn(Lab.MAIN.resolve(file))).hasSizeGreaterThan(10);
     }
   }
 
   @Test
   void hasOnlyThePicturesThatItsPagesShow() throws IOException {
-    Repository handout = Repository.whole();
+    HandoutCopy handout = HandoutCopy.shared();
     StringBuilder pages = new StringBuilder();
     for (Path file : handout.files()) {
       if (file.toString().endsWith(".md")) {
@@ -213,7 +210,7 @@ class HandoutTest {
 
   @Test
   void noticesListExactlyTheShippedLibraries() throws IOException {
-    Repository handout = Repository.whole();
+    HandoutCopy handout = HandoutCopy.shared();
     List<String> shipped =
         handout.files().stream()
             .filter(file -> file.startsWith("lib"))
@@ -229,7 +226,7 @@ class HandoutTest {
 
   @Test
   void aHandoutWithAGivenRaftHasOnlyItsOwnLabPage() throws IOException {
-    Repository handout = Repository.make("pages", "PARTS=4");
+    HandoutCopy handout = HandoutCopy.build("pages", "PARTS=4");
     assertThat(handout.files())
         .map(Path::toString)
         .filteredOn(file -> file.startsWith("docs/lab"))
@@ -242,11 +239,11 @@ class HandoutTest {
   }
 
   @Test
-  void linksLeadSomewhere() throws IOException {
-    assertLinksResolve(Repository.whole());
+  void allLinksResolve() throws IOException {
+    assertLinksResolve(HandoutCopy.shared());
   }
 
-  private static void assertLinksResolve(Repository handout) throws IOException {
+  private static void assertLinksResolve(HandoutCopy handout) throws IOException {
     for (Path file : handout.files()) {
       if (!file.toString().endsWith(".md")) {
         continue;
@@ -266,16 +263,16 @@ class HandoutTest {
   }
 
   @Test
-  void readmeTellsHowToMoveOnesWorkToANewerHandout() throws IOException {
-    Repository old = Repository.whole().copy("old").withReference();
-    Repository newer = Repository.whole().copy("new");
+  void readmeUpgradeCommandsKeepTheStudentsWork() throws IOException {
+    HandoutCopy old = HandoutCopy.shared().copy("old").withReference();
+    HandoutCopy newer = HandoutCopy.shared().copy("new");
     Path bundled = Path.of("scripts", "raft", "figure-8.play");
     Files.writeString(old.folder().resolve(bundled), "# an outdated version");
     Files.writeString(old.folder().resolve("scripts/mine.play"), "elect S0");
     for (String line : Files.readAllLines(newer.folder().resolve("README.md"))) {
       if (line.startsWith("cp ")) {
         // Some versions of cp -n report a skipped file in their exit status.
-        newer.type(
+        newer.run(
             line.replace("OLD", old.folder().toAbsolutePath().toString())
                 .replace("NEW", newer.folder().toAbsolutePath().toString()));
       }
@@ -286,44 +283,44 @@ class HandoutTest {
         .hasSameBinaryContentAs(Lab.MAIN.resolve("raft/Raft.java"));
   }
 
-  // ---- A teacher's choices
+  // ---- Instructor's options
 
   @Tag("long")
   @Test
-  void withoutLab3ThereIsACompiledRaftToBuildOn() throws IOException {
-    Repository handout = Repository.make("lab4", "PARTS=4");
+  void shipsACompiledRaftWithoutLab3() throws IOException {
+    HandoutCopy handout = HandoutCopy.build("lab4", "PARTS=4");
     assertThat(handout.folder().resolve("src/main/java/raft/Raft.java")).doesNotExist();
     try (JarFile jar = new JarFile(handout.folder().resolve("lib/raft.jar").toFile())) {
       assertThat(jar.getEntry("raft/Raft.class")).isNotNull();
     }
-    assertThat(handout.type("make SIM=1 SEED=1 RUN='-run TestBasicAgree3B' raft1").out())
+    assertThat(handout.run("make SIM=1 SEED=1 RUN='-run TestBasicAgree3B' raft1").out())
         .contains("PASS");
-    assertThat(handout.type("make SIM=1 SEED=1 RUN='-run TestBasic4A' rsm1").out())
+    assertThat(handout.run("make SIM=1 SEED=1 RUN='-run TestBasic4A' rsm1").out())
         .anyMatch(line -> line.endsWith("expected 0 instead of 0"));
 
-    // A Raft of one's own comes before the one in lib/: here one that elects nobody.
+    // A student's own Raft overrides the one in lib/. This one never elects a leader.
     Files.copy(
         Lab.SKELETONS.resolve("raft/Raft.java"),
         handout.folder().resolve("src/main/java/raft/Raft.java"));
-    assertThat(handout.type("make SIM=1 SEED=1 RUN='-run TestInitialElection3A' raft1").out())
+    assertThat(handout.run("make SIM=1 SEED=1 RUN='-run TestInitialElection3A' raft1").out())
         .anyMatch(line -> line.endsWith("Fatal: expected one leader, got none"));
   }
 
   @Tag("long")
   @Test
-  void withoutLab4ThereIsOnlyRaft() throws IOException {
-    Repository handout = Repository.make("lab3", "PARTS=3");
-    assertThat(handout.type("make").out()).noneMatch(line -> line.contains("rsm1"));
-    assertThat(handout.type("make rsm1").status()).isNotZero();
-    assertThat(handout.type("make SIM=1 RUN='-run TestInitialElection3A' raft1").out())
+  void omitsLab4TargetsWithoutLab4() throws IOException {
+    HandoutCopy handout = HandoutCopy.build("lab3", "PARTS=3");
+    assertThat(handout.run("make").out()).noneMatch(line -> line.contains("rsm1"));
+    assertThat(handout.run("make rsm1").status()).isNotZero();
+    assertThat(handout.run("make SIM=1 RUN='-run TestInitialElection3A' raft1").out())
         .anyMatch(line -> line.endsWith("Fatal: expected one leader, got none"));
   }
 
   @Tag("long")
   @Test
-  void aTeachersOwnRaftIsTheOneThatIsShipped() throws IOException {
-    Repository handout = Repository.make("own", "RAFT=src/skeleton/java");
-    assertThat(handout.type("make SIM=1 RAFT=lib/raft.jar RUN='-run InitialElection' raft1").out())
+  void shipsTheInstructorsOwnRaft() throws IOException {
+    HandoutCopy handout = HandoutCopy.build("own", "RAFT=src/skeleton/java");
+    assertThat(handout.run("make SIM=1 RAFT=lib/raft.jar RUN='-run InitialElection' raft1").out())
         .anyMatch(line -> line.endsWith("Fatal: expected one leader, got none"));
   }
 
@@ -335,13 +332,13 @@ class HandoutTest {
     "RAFT=docs, RAFT=docs",
     "PARTS=4 RAFT=none.jar, RAFT=none.jar",
   })
-  void refusesWhatItCannotMake(String variables, String message) {
-    Repository.Printed refusal = Repository.tryToMake("refused", variables);
+  void rejectsInvalidVariables(String variables, String message) {
+    HandoutCopy.Output refusal = HandoutCopy.tryToBuild("refused", variables);
     assertThat(refusal.status()).isEqualTo(2);
     assertThat(refusal.err()).contains(message);
   }
 
-  // ---- steps
+  // ---- Helpers
 
   private static ReferenceLines referenceLines() throws IOException {
     List<Path> kit = new ArrayList<>();
@@ -367,7 +364,7 @@ class HandoutTest {
         .toList();
   }
 
-  /** What GitHub makes of headings. */
+  /** The anchors that GitHub generates for a page's headings. */
   private static Set<String> anchors(String markdown) {
     Set<String> anchors = new HashSet<>();
     markdown
@@ -376,9 +373,9 @@ class HandoutTest {
         .map(line -> line.replaceFirst("^#+ *", "").toLowerCase(Locale.ROOT))
         .map(line -> line.replaceAll("[^\\w -]", "").replace(' ', '-'))
         .forEach(anchor -> {
-          int same = 0; // a heading that comes again gets a number
-          while (!anchors.add(same == 0 ? anchor : anchor + "-" + same)) {
-            same++;
+          int duplicates = 0; // a repeated heading gets a numeric suffix
+          while (!anchors.add(duplicates == 0 ? anchor : anchor + "-" + duplicates)) {
+            duplicates++;
           }
         });
     return anchors;

@@ -12,8 +12,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /**
- * Which JDK {@code build/jdk} chooses. The JDKs are folders without a JVM, and their releases later
- * than any that may be on this machine.
+ * Tests how {@code build/jdk} chooses a JDK. The JDKs are fakes, with release numbers higher than
+ * that of any real JDK on this machine.
  */
 class JdkChoiceTest {
 
@@ -23,123 +23,123 @@ class JdkChoiceTest {
   @TempDir Path folder;
 
   @BeforeEach
-  void aProjectForRelease900() throws IOException {
+  void createProjectForRelease900() throws IOException {
     FileTree.copy(Path.of("build/jdk"), folder.resolve("build/jdk"));
     Files.writeString(
         folder.resolve("pom.xml"), "<maven.compiler.release>900</maven.compiler.release>\n");
   }
 
   @Test
-  void theReleaseOfThePomComesBeforeALaterOneOnThePath() throws IOException {
-    onPath(jdk("elsewhere", 901, HOTSPOT));
-    Path wanted = jdk("home/.jdks/wanted", 900, HOTSPOT);
-    assertThat(chosen("")).isEqualTo(wanted);
+  void prefersThePomsReleaseToANewerJdkOnThePath() throws IOException {
+    putOnPath(createJdk("elsewhere", 901, HOTSPOT));
+    Path wanted = createJdk("home/.jdks/wanted", 900, HOTSPOT);
+    assertThat(chosenJdk("")).isEqualTo(wanted);
   }
 
   @Test
-  void theOneOnThePathComesBeforeOthersOfItsRelease() throws IOException {
-    Path onPath = jdk("elsewhere", 900, HOTSPOT);
-    onPath(onPath);
-    jdk("home/.jdks/other", 900, HOTSPOT);
-    assertThat(chosen("")).isEqualTo(onPath);
+  void prefersTheJdkOnThePathWithinARelease() throws IOException {
+    Path onPath = createJdk("elsewhere", 900, HOTSPOT);
+    putOnPath(onPath);
+    createJdk("home/.jdks/other", 900, HOTSPOT);
+    assertThat(chosenJdk("")).isEqualTo(onPath);
   }
 
   @Test
-  void aLaterOneWillDoIfThereIsNoOther() throws IOException {
-    Path onPath = jdk("elsewhere", 902, HOTSPOT);
-    onPath(onPath);
-    jdk("home/.jdks/later", 901, HOTSPOT);
-    jdk("home/.jdks/old", 899, HOTSPOT);
-    assertThat(chosen("")).isEqualTo(onPath);
+  void fallsBackToANewerRelease() throws IOException {
+    Path onPath = createJdk("elsewhere", 902, HOTSPOT);
+    putOnPath(onPath);
+    createJdk("home/.jdks/later", 901, HOTSPOT);
+    createJdk("home/.jdks/old", 899, HOTSPOT);
+    assertThat(chosenJdk("")).isEqualTo(onPath);
   }
 
   @Test
-  void javaHomeIsTheUsersChoice() throws IOException {
-    jdk("home/.jdks/wanted", 900, HOTSPOT);
-    Path later = jdk("elsewhere", 901, HOTSPOT);
-    assertThat(chosen(later.toString())).isEqualTo(later);
+  void honorsJavaHome() throws IOException {
+    createJdk("home/.jdks/wanted", 900, HOTSPOT);
+    Path later = createJdk("elsewhere", 901, HOTSPOT);
+    assertThat(chosenJdk(later.toString())).isEqualTo(later);
   }
 
   @Test
-  void aChangedJavaHomeIsNoticed() throws IOException {
-    Path usual = jdk("home/.jdks/usual", 900, HOTSPOT);
-    Path other = jdk("elsewhere", 901, HOTSPOT);
-    assertThat(chosen("")).isEqualTo(usual);
-    assertThat(chosen(other.toString())).isEqualTo(other);
-    assertThat(chosen("")).isEqualTo(usual);
+  void noticesAChangedJavaHome() throws IOException {
+    Path usual = createJdk("home/.jdks/usual", 900, HOTSPOT);
+    Path other = createJdk("elsewhere", 901, HOTSPOT);
+    assertThat(chosenJdk("")).isEqualTo(usual);
+    assertThat(chosenJdk(other.toString())).isEqualTo(other);
+    assertThat(chosenJdk("")).isEqualTo(usual);
   }
 
   @Test
-  void whatWasFoundIsRemembered() throws IOException {
-    Path usual = jdk("home/.jdks/usual", 900, HOTSPOT);
-    assertThat(chosen("")).isEqualTo(usual);
-    onPath(jdk("installed-later", 900, HOTSPOT));
-    assertThat(chosen("")).isEqualTo(usual);
+  void cachesItsChoice() throws IOException {
+    Path usual = createJdk("home/.jdks/usual", 900, HOTSPOT);
+    assertThat(chosenJdk("")).isEqualTo(usual);
+    putOnPath(createJdk("installed-later", 900, HOTSPOT));
+    assertThat(chosenJdk("")).isEqualTo(usual);
   }
 
   @Test
-  void aDeletedJdkIsForgotten() throws IOException {
-    Path first = jdk("home/.jdks/first", 900, HOTSPOT);
-    Path later = jdk("home/.jdks/later", 901, HOTSPOT);
-    assertThat(chosen("")).isEqualTo(first);
+  void forgetsADeletedJdk() throws IOException {
+    Path first = createJdk("home/.jdks/first", 900, HOTSPOT);
+    Path later = createJdk("home/.jdks/later", 901, HOTSPOT);
+    assertThat(chosenJdk("")).isEqualTo(first);
     FileTree.delete(first);
-    assertThat(chosen("")).isEqualTo(later);
+    assertThat(chosenJdk("")).isEqualTo(later);
   }
 
   @Test
-  void aJdkWithoutHotspotIsPassedOver() throws IOException {
-    Path openj9 = jdk("elsewhere", 900, OPENJ9);
-    Path usual = jdk("home/.jdks/usual", 900, HOTSPOT);
-    assertThat(look(openj9.toString()).err())
+  void skipsAJdkWithoutHotspot() throws IOException {
+    Path openj9 = createJdk("elsewhere", 900, OPENJ9);
+    Path usual = createJdk("home/.jdks/usual", 900, HOTSPOT);
+    assertThat(runScript(openj9.toString()).err())
         .contains(
             "The JVM of %s is OpenJ9, and the kit needs HotSpot. Using %s instead.\n"
                 .formatted(openj9, usual));
-    assertThat(chosen(openj9.toString())).isEqualTo(usual);
+    assertThat(chosenJdk(openj9.toString())).isEqualTo(usual);
   }
 
   @Test
-  void aJdkWithoutHotspotIsNotEnough() throws IOException {
-    Path openj9 = jdk("home/.jdks/semeru", 900, OPENJ9);
-    assertThat(look("").err().strip())
+  void failsIfNoJdkHasHotspot() throws IOException {
+    Path openj9 = createJdk("home/.jdks/semeru", 900, OPENJ9);
+    assertThat(runScript("").err().strip())
         .isEqualTo(
             "The JVM of %s is OpenJ9, and the kit needs HotSpot. No JDK 900 or newer was found:"
                     .formatted(openj9)
                 + " install one (say, from adoptium.net) or set JAVA_HOME to it");
   }
 
-  // ---- steps
+  // ---- Helpers
 
-  private Path chosen(String javaHome) {
-    List<String> printed = look(javaHome).out();
+  private Path chosenJdk(String javaHome) {
+    List<String> printed = runScript(javaHome).out();
     assertThat(printed).hasSize(1);
     return Path.of(printed.getFirst());
   }
 
-  private Repository.Printed look(String javaHome) {
-    return Repository.type(
+  private HandoutCopy.Output runScript(String javaHome) {
+    return HandoutCopy.run(
         folder,
         "HOME='%1$s/home' PATH='%1$s/bin':\"$PATH\" JAVA_HOME='%2$s' sh build/jdk"
             .formatted(folder, javaHome));
   }
 
-  /** A folder that looks like a JDK. */
-  private Path jdk(String name, int release, String more) throws IOException {
+  /** Creates a folder that looks like a JDK. */
+  private Path createJdk(String name, int release, String extraProperty) throws IOException {
     Path jdk = folder.resolve(name);
-    executable(jdk.resolve("bin/javac"), "");
+    writeExecutable(jdk.resolve("bin/javac"), "");
     Files.writeString(
-        jdk.resolve("release"), "JAVA_VERSION=\"%d.0.1\"%n%s%n".formatted(release, more));
+        jdk.resolve("release"), "JAVA_VERSION=\"%d.0.1\"%n%s%n".formatted(release, extraProperty));
     return jdk;
   }
 
-  private void onPath(Path jdk) throws IOException {
-    program("java", "echo '    java.home = %s' >&2%n".formatted(jdk));
+  private void putOnPath(Path jdk) throws IOException {
+    writeProgram("java", "echo '    java.home = %s' >&2%n".formatted(jdk));
   }
 
-  private void program(String name, String script) throws IOException {
-    executable(folder.resolve("bin").resolve(name), "#!/bin/sh\n" + script);
+  private void writeProgram(String name, String script) throws IOException {
+    writeExecutable(folder.resolve("bin").resolve(name), "#!/bin/sh\n" + script);
   }
 
-  private static void executable(Path file, String text) throws IOException {
+  private static void writeExecutable(Path file, String text) throws IOException {
     Files.writeString(FileTree.withParents(file), text);
     assertThat(file.toFile().setExecutable(true)).isTrue();
   }

@@ -15,24 +15,24 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The program in a handout, started as students start it. */
+/** Starts a handout's {@code lab} program in each of the ways that students do. */
 @Tag("long")
 class LabProgramTest {
 
-  private static final Duration PATIENCE = Duration.ofMinutes(2);
-  private static final String BASIC = "-run ^TestBasic4A$ rsm1";
+  private static final Duration TIMEOUT = Duration.ofMinutes(2);
+  private static final String BASIC_TEST = "-run ^TestBasic4A$ rsm1";
 
-  @TempDir private Path outside;
+  @TempDir private Path scratch;
 
   @Test
   void needsNothingButAJdk() throws Exception {
-    Repository handout = Repository.whole().copy("jdk-only");
+    HandoutCopy handout = HandoutCopy.shared().copy("jdk-only");
     ProcessBuilder builder =
         ChildProcess.of(
             List.of(java(), "-jar", "lib/kit.jar", "SIM=1", "SEED=1", "rsm1", "-run", "4A"));
     builder.environment().clear();
-    builder.environment().putAll(Map.of("AOT", "", "PATH", outside.toString()));
-    Path out = outside.resolve("out");
+    builder.environment().putAll(Map.of("AOT", "", "PATH", scratch.toString()));
+    Path out = scratch.resolve("out");
     Process process =
         builder
             .directory(handout.folder().toFile())
@@ -45,18 +45,18 @@ class LabProgramTest {
         .contains("replay: java -jar lib/kit.jar SIM=1 SEED=1 ");
   }
 
-  /** Paths are those of the user's folder, and what is printed can be typed there. */
+  /** Paths are relative to the user's folder, and the replay command works from there. */
   @Test
   void canBeCalledFromAnotherFolder() throws Exception {
-    Repository handout = Repository.whole().copy("away");
-    handout.type("mkdir -p other && cp -R src/main/java other/mine");
+    HandoutCopy handout = HandoutCopy.shared().copy("away");
+    handout.run("mkdir -p other && cp -R src/main/java other/mine");
     String replay = "";
     for (String command : List.of("../lab SOLUTION=mine SIM=1 SEED=1 rsm1 -run Basic4A", "")) {
-      String typed = command.isEmpty() ? replay : command;
-      Repository.Printed printed = handout.type("cd other && " + typed);
-      assertThat(printed.out()).anyMatch(line -> line.contains("expected 0 instead of 0"));
+      String commandLine = command.isEmpty() ? replay : command;
+      HandoutCopy.Output output = handout.run("cd other && " + commandLine);
+      assertThat(output.out()).anyMatch(line -> line.contains("expected 0 instead of 0"));
       replay =
-          printed.out().stream()
+          output.out().stream()
               .filter(line -> line.contains(" replay: "))
               .findFirst()
               .orElseThrow()
@@ -69,31 +69,31 @@ class LabProgramTest {
   }
 
   @Test
-  void makeAndLabDoTheSame() {
-    Repository handout = Repository.whole().copy("same");
+  void makeAndLabBehaveTheSame() {
+    HandoutCopy handout = HandoutCopy.shared().copy("same");
     for (String command : List.of("make", "./lab", "build/lab")) {
-      Repository.Printed printed =
-          handout.type(command + " SIM=1 SEED=1 RUN='-run ^TestBasic4A$' rsm1");
-      assertThat(printed.out()).contains("=== RUN   TestBasic4A", "FAIL");
-      assertThat(printed.status()).isEqualTo(command.equals("make") ? 2 : 1);
+      HandoutCopy.Output output =
+          handout.run(command + " SIM=1 SEED=1 RUN='-run ^TestBasic4A$' rsm1");
+      assertThat(output.out()).contains("=== RUN   TestBasic4A", "FAIL");
+      assertThat(output.status()).isEqualTo(command.equals("make") ? 2 : 1);
     }
-    assertThat(handout.type("./lab help").out()).isEqualTo(handout.type("make").out());
-    assertThat(handout.type("./lab rsm2").err()).contains("rsm2", "./lab help");
+    assertThat(handout.run("./lab help").out()).isEqualTo(handout.run("make").out());
+    assertThat(handout.run("./lab rsm2").err()).contains("rsm2", "./lab help");
   }
 
   @Test
-  void anEditedFileOfTheKitIsNamed() throws IOException {
-    Repository handout = Repository.whole().copy("edited");
+  void notesAnEditedKitFile() throws IOException {
+    HandoutCopy handout = HandoutCopy.shared().copy("edited");
     Path contract = Path.of("src/main/java/raft/ApplyMsg.java");
     Files.writeString(handout.folder().resolve(contract), Files.readString(contract) + "// mine\n");
-    assertThat(handout.type("./lab SIM=1 SEED=1 " + BASIC).err())
+    assertThat(handout.run("./lab SIM=1 SEED=1 " + BASIC_TEST).err())
         .contains("note: " + contract + " ");
   }
 
   @Test
   void watchRunsAgainAfterEachSave() throws Exception {
-    Repository handout = Repository.whole().copy("watched");
-    Path out = outside.resolve("out");
+    HandoutCopy handout = HandoutCopy.shared().copy("watched");
+    Path out = scratch.resolve("out");
     ProcessBuilder builder =
         ChildProcess.of(List.of("sh", "lab", "rsm1", "-watch", "-run", "Basic4A"));
     Process process =
@@ -117,6 +117,6 @@ class LabProgramTest {
   }
 
   private static void awaitText(Path file, String text) {
-    await().atMost(PATIENCE).until(() -> Files.readString(file, UTF_8).contains(text));
+    await().atMost(TIMEOUT).until(() -> Files.readString(file, UTF_8).contains(text));
   }
 }

@@ -25,29 +25,29 @@ import org.eclipse.lsp4j.jsonrpc.services.JsonRequest;
 import org.eclipse.lsp4j.services.LanguageClient;
 import org.eclipse.lsp4j.services.LanguageServer;
 
-/** Eclipse's language server, started and asked as VS Code does when it opens a folder. */
+/** Starts the Eclipse Java language server and talks to it as VS Code does. */
 final class LanguageServerProcess implements LanguageClient, AutoCloseable {
 
   private final Process process;
   private final JavaLanguageServer server;
-  private final CompletableFuture<Void> isReady = new CompletableFuture<>();
+  private final CompletableFuture<Void> ready = new CompletableFuture<>();
 
   private final Path log;
 
-  /** The request with which VS Code has the server compile everything. */
+  /** Adds the request that VS Code sends to build all projects. */
   interface JavaLanguageServer extends LanguageServer {
     @JsonRequest("java/buildWorkspace")
     CompletableFuture<Object> buildWorkspace(boolean fromScratch);
   }
 
-  /** What the server does at the moment. */
+  /** A status notification from the server. */
   record Status(String type, String message) {}
 
   /**
    * Opens a project, and waits until it is imported.
    *
-   * @param home the folder of the server
-   * @param settings of the editor
+   * @param home where the server is installed
+   * @param settings the editor's settings
    */
   LanguageServerProcess(Path home, Path project, Map<String, Object> settings) throws IOException {
     Path workspace = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "workspace-");
@@ -68,7 +68,9 @@ final class LanguageServerProcess implements LanguageClient, AutoCloseable {
                     workspace.toString()))
             .redirectError(ProcessBuilder.Redirect.DISCARD)
             .start();
-    process.onExit().thenRun(() -> isReady.completeExceptionally(new IOException("it has ended")));
+    process
+        .onExit()
+        .thenRun(() -> ready.completeExceptionally(new IOException("the server has exited")));
     var launcher =
         Launcher.createLauncher(
             this, JavaLanguageServer.class, process.getInputStream(), process.getOutputStream());
@@ -81,7 +83,7 @@ final class LanguageServerProcess implements LanguageClient, AutoCloseable {
         Map.of("settings", settings, "workspaceFolders", List.of(folder)));
     server.initialize(parameters).join();
     server.initialized(new InitializedParams());
-    isReady.join();
+    ready.join();
   }
 
   private static Path launcher(Path home) throws IOException {
@@ -116,12 +118,12 @@ final class LanguageServerProcess implements LanguageClient, AutoCloseable {
     process.destroyForcibly();
   }
 
-  // ---- What the server tells
+  // ---- Messages from the server
 
   @JsonNotification("language/status")
   public void status(Status status) {
     if (status.type().equals("ServiceReady")) {
-      isReady.complete(null);
+      ready.complete(null);
     }
   }
 

@@ -10,24 +10,24 @@ import java.util.List;
 import java.util.Set;
 import java.util.regex.Pattern;
 import labkit.Lab;
-import mistakes.WrongSolution;
+import mistakes.SolutionSources;
 
-/** The lines of code that make up the reference solution: none of them may get to students. */
+/** The distinctive lines of the reference solution, none of which may leak into a handout. */
 final class ReferenceLines {
 
-  /** Shorter ones are everybody's: {@code lock.lock();}. */
-  private static final int SHORTEST = 16;
+  /** Shorter lines, such as {@code lock.lock();}, could come from any program. */
+  private static final int MIN_LENGTH = 16;
 
-  private static final Pattern NO_CODE = Pattern.compile("(import |package |\\*|/\\*|//|@).*");
+  private static final Pattern NOT_CODE = Pattern.compile("(import |package |\\*|/\\*|//|@).*");
 
-  /** What the contracts demand, or whoever keeps an argument in a field. */
+  /** Signatures that the contracts dictate, and routine field declarations and assignments. */
   private static final Pattern DECLARATION =
       Pattern.compile(
           "(public (final class |[\\w.<>\\[\\]]+ \\w+\\(|\\w+\\().*"
               + "|(private final )?[\\w.<>]+ \\w+[,;]|this\\.(\\w+) = (List\\.copyOf\\()?\\4\\)?;)");
 
-  /** What the skeletons give away, since it would teach nobody anything to find it. */
-  private static final Set<String> GIVEN =
+  /** Boilerplate that the skeletons provide on purpose. */
+  private static final Set<String> IN_SKELETON =
       Set.of(
           "StateMachine stateMachine) {",
           "private boolean killed;",
@@ -46,42 +46,40 @@ final class ReferenceLines {
 
   private final Set<String> lines = new HashSet<>();
 
-  /**
-   * Those of the reference, without the lines of these files of the kit: they give nothing away.
-   */
-  ReferenceLines(List<Path> kit) throws IOException {
-    Set<String> everybodys = new HashSet<>();
-    for (Path file : kit) {
-      everybodys.addAll(stripped(file));
+  /** Collects the reference's lines, except those that also occur in these public kit files. */
+  ReferenceLines(List<Path> kitFiles) throws IOException {
+    Set<String> publicLines = new HashSet<>();
+    for (Path file : kitFiles) {
+      publicLines.addAll(strippedLines(file));
     }
-    for (Path file : WrongSolution.studentsFiles()) {
+    for (Path file : SolutionSources.studentFiles()) {
       Files.readAllLines(Lab.MAIN.resolve(file)).stream()
           .map(String::strip)
-          .filter(line -> isOwn(line) && !everybodys.contains(line))
+          .filter(line -> isDistinctive(line) && !publicLines.contains(line))
           .forEach(lines::add);
     }
   }
 
-  private static boolean isOwn(String line) {
-    return line.length() >= SHORTEST
-        && !NO_CODE.matcher(line).matches()
+  private static boolean isDistinctive(String line) {
+    return line.length() >= MIN_LENGTH
+        && !NOT_CODE.matcher(line).matches()
         && !DECLARATION.matcher(line).matches()
-        && !GIVEN.contains(line);
+        && !IN_SKELETON.contains(line);
   }
 
   int size() {
     return lines.size();
   }
 
-  /** Those that stand in a file. */
-  List<String> in(Path file) throws IOException {
-    List<String> found = new ArrayList<>(stripped(file));
+  /** The reference's lines that occur in this file. */
+  List<String> leakedIn(Path file) throws IOException {
+    List<String> found = new ArrayList<>(strippedLines(file));
     found.retainAll(lines);
     return found;
   }
 
-  /** Whatever a file is: a class file has no such lines. */
-  private static List<String> stripped(Path file) throws IOException {
+  /** Decodes as ISO 8859-1, so that binary files can be read too. */
+  private static List<String> strippedLines(Path file) throws IOException {
     return Files.readString(file, StandardCharsets.ISO_8859_1).lines().map(String::strip).toList();
   }
 }

@@ -36,27 +36,27 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** What students begin with fits the contracts, compiles without a word, and fails every test. */
+/** The starter code matches the contracts, compiles without warnings, and fails every test. */
 @Tag("long")
 class SkeletonTest {
 
-  private static final Pattern REGION =
+  private static final Pattern PLACEHOLDER =
       Pattern.compile(
           ".*// Your (data|code|initialization code) here"
               + "(, if desired| \\([2-5][A-D](, [2-5][A-D])*\\))?[.:].*");
 
-  private static final String LINE_OF_A_SCRIPT = "|[a-z0-9-]+\\.play:\\d+: .*";
+  private static final String OR_SCRIPT_FAILURE = "|[a-z0-9-]+\\.play:\\d+: .*";
 
-  // Built from nothing, as a student does.
-  private static final Repository HANDOUT = Repository.make("skeleton", "PARTS='1 2 3 4 5'");
+  // A fresh handout, so that the first command builds everything, as it does for a student.
+  private static final HandoutCopy HANDOUT = HandoutCopy.build("skeleton", "PARTS='1 2 3 4 5'");
 
   @TempDir private Path folder;
 
   @BeforeAll
-  static void buildsFromNothing() {
-    Repository.Printed printed = HANDOUT.type("make SIM=1 SEED=1 RUN='-run TestBasic4B' kvraft1");
-    assertThat(printed.err()).startsWith("make: ***"); // the rest of the output is the tests'
-    assertThat(printed.out())
+  static void buildFromScratch() {
+    HandoutCopy.Output output = HANDOUT.run("make SIM=1 SEED=1 RUN='-run TestBasic4B' kvraft1");
+    assertThat(output.err()).startsWith("make: ***"); // all other output goes to stdout
+    assertThat(output.out())
         .anyMatch(line -> line.startsWith("seed 1: Fatal: Wrong error ErrWrongLeader"));
   }
 
@@ -75,15 +75,15 @@ class SkeletonTest {
   })
   void failsEveryTestWithItsLabsMessage(String lab, String testClass, String messages)
       throws ClassNotFoundException {
-    Repository.Printed printed = HANDOUT.type("make SIM=1 SEED=1 " + lab);
+    HandoutCopy.Output output = HANDOUT.run("make SIM=1 SEED=1 " + lab);
 
-    Map<String, List<String>> tests = linesByTest(printed.out());
+    Map<String, List<String>> tests = linesByTest(output.out());
     assertThat(tests.keySet()).containsExactlyInAnyOrderElementsOf(testsOf(testClass));
     Pattern message =
         Pattern.compile(
             " *seed 1: (Fatal|\\w+\\.java:\\d+): ("
                 + messages.replace("<comma>", ",")
-                + LINE_OF_A_SCRIPT
+                + OR_SCRIPT_FAILURE
                 + ")");
     tests.forEach((test, lines) ->
         assertThat(lines)
@@ -91,7 +91,7 @@ class SkeletonTest {
             .anyMatch(line -> message.matcher(line).matches())
             .anyMatch(line -> line.startsWith("--- FAIL: " + test))
             .noneMatch(line -> line.contains("Exception") || line.contains("... Passed")));
-    assertThat(printed.status()).isEqualTo(2); // make's, for a command that has failed
+    assertThat(output.status()).isEqualTo(2); // make's status for a failed command
   }
 
   private static Map<String, List<String>> linesByTest(List<String> out) {
@@ -108,9 +108,9 @@ class SkeletonTest {
   }
 
   private static List<String> testsOf(String testClass) throws ClassNotFoundException {
-    Class<?> course = Class.forName(testClass);
-    LabTest labTest = Objects.requireNonNull(course.getAnnotation(LabTest.class));
-    return Stream.concat(Stream.of(course), Stream.of(labTest.with()))
+    Class<?> mainClass = Class.forName(testClass);
+    LabTest labTest = Objects.requireNonNull(mainClass.getAnnotation(LabTest.class));
+    return Stream.concat(Stream.of(mainClass), Stream.of(labTest.with()))
         .flatMap(type -> Arrays.stream(type.getDeclaredMethods()))
         .filter(method -> method.isAnnotationPresent(Test.class))
         .map(Method::getName)
@@ -118,18 +118,18 @@ class SkeletonTest {
   }
 
   @ParameterizedTest
-  @MethodSource("contracts")
-  void hasThePublicContractOfTheReference(String name) throws IOException, ClassNotFoundException {
-    try (URLClassLoader students = studentsClasses()) {
-      Class<?> skeleton = students.loadClass(name);
+  @MethodSource("contractImplementations")
+  void hasTheSamePublicApiAsTheReference(String name) throws IOException, ClassNotFoundException {
+    try (URLClassLoader loader = skeletonLoader()) {
+      Class<?> skeleton = loader.loadClass(name);
       Class<?> reference = Class.forName(name);
       assertThat(skeleton.getClassLoader()).isNotSameAs(reference.getClassLoader());
-      assertThat(contract(skeleton)).isEqualTo(contract(reference));
+      assertThat(publicApi(skeleton)).isEqualTo(publicApi(reference));
     }
   }
 
-  /** How a class is declared, and what its interfaces and the tester call. */
-  private static List<String> contract(Class<?> type) {
+  /** A class's modifiers, interfaces, public constructors and interface methods. */
+  private static List<String> publicApi(Class<?> type) {
     List<String> interfaceMethods =
         Arrays.stream(type.getInterfaces())
             .flatMap(contract -> Arrays.stream(contract.getMethods()))
@@ -147,8 +147,8 @@ class SkeletonTest {
         .toList();
   }
 
-  /** The skeletons that implement an interface. */
-  static List<String> contracts() throws IOException {
+  /** The skeleton classes that implement an interface. */
+  static List<String> contractImplementations() throws IOException {
     List<String> names = new ArrayList<>();
     for (Path file : FileTree.files(Lab.SKELETONS)) {
       if (Files.readString(file).contains(" implements ")) {
@@ -159,8 +159,8 @@ class SkeletonTest {
     return names;
   }
 
-  /** Without the reference, which this test has on its class path. */
-  private URLClassLoader studentsClasses() throws IOException {
+  /** Loads the skeletons in isolation, because the reference is on this test's class path. */
+  private URLClassLoader skeletonLoader() throws IOException {
     assertThat(compile()).isEmpty();
     List<URL> urls = new ArrayList<>(List.of(url(folder), url(Path.of("target", "kit.jar"))));
     for (Path entry : KitJar.classPath()) {
@@ -199,11 +199,11 @@ class SkeletonTest {
   }
 
   @Test
-  void marksWhatIsToBeDoneInOneWay() throws IOException {
+  void usesOneFormatForPlaceholders() throws IOException {
     for (Path file : FileTree.files(Lab.SKELETONS)) {
       assertThat(Files.readAllLines(file).stream().filter(line -> line.contains("// Your")))
           .isNotEmpty()
-          .allMatch(line -> REGION.matcher(line).matches());
+          .allMatch(line -> PLACEHOLDER.matcher(line).matches());
     }
   }
 }

@@ -13,32 +13,31 @@ import org.assertj.core.util.diff.Delta;
 import org.assertj.core.util.diff.DiffUtils;
 
 /**
- * A command in a document, with what it prints: a block of "console" code that begins with {@code
- * $}. A comment before it says with which solution it is run, or why it is not:
+ * A command and its output in a document: a "console" code block that starts with {@code $}. A
+ * comment before the block says which solution to run it on, or why it is not run:
  *
  * <pre>{@code
  * <!-- with: skeleton -->               or: reference, mistake NAME
- * <!-- with: reference, simulated -->   in real time it takes long, and prints the same lines
+ * <!-- with: reference, simulated -->   slow in real time, and prints the same lines
  * <!-- not run: REASON -->
  * }</pre>
  *
- * <p>Numbers and the widths of columns do not matter. A line of three dots stands for lines left
- * out.
+ * <p>Numbers and column widths are ignored. A line of three dots matches any number of lines.
  *
- * @param place the document and the line, as {@code guide.md:12}
- * @param with the solution; empty if it is not run
+ * @param location the document and line, such as {@code guide.md:12}
+ * @param solution the solution to run the command on; empty if it is not run
  */
 record Transcript(
-    String place, String with, boolean isSimulated, String command, List<String> lines) {
+    String location, String solution, boolean isSimulated, String command, List<String> lines) {
 
   private static final Pattern FENCE = Pattern.compile("\\s*```(\\w*)\\s*");
   private static final Pattern COMMENT =
       Pattern.compile("\\s*<!-- (?:with: ([^,]+)(, simulated)?|not run: .+) -->\\s*");
-  private static final String LEFT_OUT = "...";
+  private static final String ELLIPSIS = "...";
 
   /**
-   * What passes with some seeds passes with one: that many seeds pass is for {@code make simulated}
-   * to show.
+   * The reference runs with only one seed here. Checking many seeds is the job of {@code make
+   * simulated}.
    */
   private static final String REFERENCE = "reference";
 
@@ -46,14 +45,14 @@ record Transcript(
 
   private static final Pattern SEEDS = Pattern.compile("\\bSEEDS=\\d+-\\d+\\b");
 
-  /** Of a line that a test prints in real time; a simulated run has none. */
+  /** The timestamp on a line that a test logs in real time. Simulated runs print no dates. */
   private static final Pattern DATE =
       Pattern.compile("^\\d{4}/\\d\\d/\\d\\d \\d\\d:\\d\\d:\\d\\d ");
 
-  /** Any number of them is as good as one: how many seeds, which servers. */
+  /** A number or a list of numbers, such as seeds or servers. Any such list matches any other. */
   private static final Pattern NUMBERS = Pattern.compile("\\d+(\\.\\d+)?(, \\d+(\\.\\d+)?)*");
 
-  /** Nor do the names of a run's choices. */
+  /** The ids of a run's faults and delays, which are ignored too. */
   private static final Pattern CHOICES = Pattern.compile("\\bONLY=[0-9A-Z,]+");
 
   Transcript {
@@ -61,11 +60,11 @@ record Transcript(
   }
 
   /**
-   * Reads those of a document.
+   * Reads all transcripts in a document.
    *
    * @throws IllegalArgumentException if a block does not say how it is run
    */
-  static List<Transcript> in(Path document) throws IOException {
+  static List<Transcript> readAll(Path document) throws IOException {
     List<Transcript> transcripts = new ArrayList<>();
     List<String> all = Files.readAllLines(document);
     for (int i = 0; i < all.size(); i++) {
@@ -76,8 +75,8 @@ record Transcript(
           end++;
         }
         if (fence.group(1).equals("console")) {
-          String place = document.getFileName() + ":" + (i + 1);
-          transcripts.add(of(place, i == 0 ? "" : all.get(i - 1), all.subList(i + 1, end)));
+          String location = document.getFileName() + ":" + (i + 1);
+          transcripts.add(parse(location, i == 0 ? "" : all.get(i - 1), all.subList(i + 1, end)));
         }
         i = end;
       }
@@ -85,77 +84,78 @@ record Transcript(
     return transcripts;
   }
 
-  private static Transcript of(String place, String before, List<String> block) {
-    Matcher comment = COMMENT.matcher(before);
+  private static Transcript parse(String location, String previousLine, List<String> block) {
+    Matcher comment = COMMENT.matcher(previousLine);
     if (!comment.matches() || !block.getFirst().startsWith("$ ")) {
       throw new IllegalArgumentException(
-          place + ": a comment must say with what the command is run, and $ must begin it");
+          location + ": a comment must say with what the command is run, and $ must begin it");
     }
-    String with = comment.group(1) == null ? "" : comment.group(1).strip();
+    String solution = comment.group(1) == null ? "" : comment.group(1).strip();
     String command = block.getFirst().substring(2);
     return new Transcript(
-        place, with, comment.group(2) != null, command, block.subList(1, block.size()));
+        location, solution, comment.group(2) != null, command, block.subList(1, block.size()));
   }
 
-  /** The command as it is typed for a test: one that prints the same in less time. */
-  String typed() {
+  /** A version of the command that prints the same output in less time. */
+  String fastCommand() {
     String simulated =
         isSimulated
             ? command
                 .replaceFirst("^make ", "make SIM=1 ")
-                // Tests that run scripts are left out in real time.
+                // Real-time runs skip the script tests.
                 .replaceFirst("RUN=\"", "RUN=\"-skip TestScript ")
             : command;
-    return with.equals(REFERENCE) ? SEEDS.matcher(simulated).replaceFirst(ONE_SEED) : simulated;
+    return solution.equals(REFERENCE) ? SEEDS.matcher(simulated).replaceFirst(ONE_SEED) : simulated;
   }
 
-  /** Whether this is what the command prints, too. */
-  boolean shows(List<String> printed) {
+  /** Whether the actual output matches this transcript. */
+  boolean matches(List<String> printed) {
     String pattern =
         lines.stream()
-            .map(line -> isLeftOut(line) ? "(?s:.*\n)?" : Pattern.quote(plain(line) + "\n"))
+            .map(line -> isEllipsis(line) ? "(?s:.*\n)?" : Pattern.quote(normalize(line) + "\n"))
             .collect(Collectors.joining());
     return printed.stream()
-        .map(line -> plain(line) + "\n")
+        .map(line -> normalize(line) + "\n")
         .collect(Collectors.joining())
         .matches(pattern);
   }
 
-  /** Where it is not what the command prints, for a reader: - in the document, + printed. */
-  List<String> difference(List<String> printed) {
+  /** A readable diff, with - for the document's lines and + for the actual output. */
+  List<String> diff(List<String> printed) {
     List<String> difference = new ArrayList<>();
-    for (Delta<String> delta : DiffUtils.diff(plain(lines), plain(printed)).getDeltas()) {
-      List<String> shown = part(lines, delta.getOriginal());
-      if (shown.isEmpty() || !shown.stream().allMatch(Transcript::isLeftOut)) {
+    for (Delta<String> delta : DiffUtils.diff(normalize(lines), normalize(printed)).getDeltas()) {
+      List<String> shown = linesOf(lines, delta.getOriginal());
+      if (shown.isEmpty() || !shown.stream().allMatch(Transcript::isEllipsis)) {
         difference.add("line %d of the output:".formatted(delta.getRevised().getPosition() + 1));
         shown.forEach(line -> difference.add("- " + line));
-        part(printed, delta.getRevised()).forEach(line -> difference.add("+ " + line));
+        linesOf(printed, delta.getRevised()).forEach(line -> difference.add("+ " + line));
       }
     }
     return difference;
   }
 
-  private static List<String> part(List<String> lines, Chunk<String> chunk) {
+  private static List<String> linesOf(List<String> lines, Chunk<String> chunk) {
     return lines.subList(chunk.getPosition(), chunk.getPosition() + chunk.size());
   }
 
-  private static boolean isLeftOut(String line) {
-    return line.strip().equals(LEFT_OUT);
+  private static boolean isEllipsis(String line) {
+    return line.strip().equals(ELLIPSIS);
   }
 
-  private static List<String> plain(List<String> lines) {
-    return lines.stream().map(Transcript::plain).toList();
+  private static List<String> normalize(List<String> lines) {
+    return lines.stream().map(Transcript::normalize).toList();
   }
 
-  private static String plain(String line) {
-    String named = CHOICES.matcher(line).replaceAll("ONLY=#");
-    String timed = DATE.matcher(named).replaceAll("0s ");
-    String alike = NUMBERS.matcher(timed).replaceAll("#").replaceAll("\\s+", " ").strip();
-    return alike.replace("# seed ", "# seeds ");
+  private static String normalize(String line) {
+    String withoutChoices = CHOICES.matcher(line).replaceAll("ONLY=#");
+    String withoutDates = DATE.matcher(withoutChoices).replaceAll("0s ");
+    String withoutNumbers =
+        NUMBERS.matcher(withoutDates).replaceAll("#").replaceAll("\\s+", " ").strip();
+    return withoutNumbers.replace("# seed ", "# seeds ");
   }
 
   @Override
   public String toString() {
-    return place + " " + command;
+    return location + " " + command;
   }
 }

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Transcripts are compared as they should be. A bar separates lines here. */
+/** Tests how transcripts are parsed and compared. In the test data, a bar separates lines. */
 class TranscriptTest {
 
   private static final String SHOWN = "=== RUN   TestA|...|--- PASS: TestA (2.16s)|PASS";
@@ -20,10 +20,10 @@ class TranscriptTest {
   @TempDir private Path folder;
 
   @Test
-  void theCommandIsTypedInAFasterForm() throws IOException {
+  void rewritesTheCommandToRunFaster() throws IOException {
     Transcript transcript = transcript("<!-- with: reference, simulated -->", SHOWN);
-    assertThat(transcript.typed()).isEqualTo("make SIM=1 SEEDS=2 rsm1");
-    assertThat(transcript.with()).isEqualTo("reference");
+    assertThat(transcript.fastCommand()).isEqualTo("make SIM=1 SEEDS=2 rsm1");
+    assertThat(transcript.solution()).isEqualTo("reference");
   }
 
   @ParameterizedTest
@@ -35,21 +35,20 @@ class TranscriptTest {
     "TestA    20 seeds  20 passed  0.7 s, TestA  1 seed  1 passed  0.1 s, true",
     "TestA    20 seeds  20 passed  0.7 s, TestA  1 seed  1 FAILED  0.1 s, false",
   })
-  void numbersDoNotMatterAndWordsDo(String shown, String printed, boolean isSame)
-      throws IOException {
-    assertThat(transcript("<!-- with: reference -->", shown).shows(lines(printed)))
+  void ignoresNumbersButNotWords(String shown, String printed, boolean isSame) throws IOException {
+    assertThat(transcript("<!-- with: reference -->", shown).matches(lines(printed)))
         .isEqualTo(isSame);
   }
 
   @Test
-  void aDifferenceIsShownLineByLine() throws IOException {
+  void showsALineByLineDiff() throws IOException {
     List<String> printed = lines("=== RUN TestA|x|y|--- PASS: TestA (7s)|FAIL");
-    assertThat(transcript("<!-- with: reference -->", SHOWN).difference(printed))
+    assertThat(transcript("<!-- with: reference -->", SHOWN).diff(printed))
         .containsExactly("line 5 of the output:", "- PASS", "+ FAIL");
   }
 
   @Test
-  void aBlockMustSayHowItIsRun() {
+  void rejectsABlockWithoutAComment() {
     assertThatThrownBy(() -> transcript("Some text", SHOWN))
         .hasMessageContaining("a comment must say");
   }
@@ -60,6 +59,6 @@ class TranscriptTest {
 
   private Transcript transcript(String comment, String shown) throws IOException {
     List<String> text = lines(comment + "|```console|$ make SEEDS=1-20 rsm1|" + shown + "|```");
-    return Transcript.in(Files.write(folder.resolve("a.md"), text)).getFirst();
+    return Transcript.readAll(Files.write(folder.resolve("a.md"), text)).getFirst();
   }
 }

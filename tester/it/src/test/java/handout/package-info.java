@@ -1,10 +1,9 @@
 /**
- * What students get, looked at as they do: the handout is made, unpacked, built and run.
+ * Tests the handout from a student's point of view, by building it and running commands in it.
  *
- * <p>Reading order: {@link handout.Repository} (a student's copy, and the commands typed there),
- * {@link handout.HandoutTest} (what is in it), {@link handout.SkeletonTest} (what students begin
- * with), {@link handout.Transcript} and {@link handout.DocumentsTest} (what their documents show is
- * what happens).
+ * <p>Start with {@link handout.HandoutCopy}, which does both. {@link handout.HandoutTest} checks
+ * the handout's contents, and {@link handout.SkeletonTest} the starter code. {@link
+ * handout.DocumentsTest} checks each {@link handout.Transcript} in the students' documents.
  */
 @NullMarked
 package handout;

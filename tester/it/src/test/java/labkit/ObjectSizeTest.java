@@ -13,16 +13,16 @@ import org.junit.jupiter.api.Test;
 
 class ObjectSizeTest {
 
-  private static final String LONG = "x".repeat(1_000);
+  private static final String LONG_STRING = "x".repeat(1_000);
 
   @Test
-  void aValueInAServerCountsOnce() {
+  void countsASharedValueOnce() {
     KvServer server = new KvServer();
     long before = ObjectSize.ofAllBelow(server);
-    server.put(new PutArgs("a", LONG, 0));
+    server.put(new PutArgs("a", LONG_STRING, 0));
     long one = ObjectSize.ofAllBelow(server) - before;
     assertThat(one).isBetween(1_000L, 1_200L);
-    server.put(new PutArgs("b", LONG, 0));
+    server.put(new PutArgs("b", LONG_STRING, 0));
     assertThat(ObjectSize.ofAllBelow(server) - before).isLessThan(one + 200);
     server.put(new PutArgs("a", "", 1));
     server.put(new PutArgs("b", "", 1));
@@ -30,25 +30,24 @@ class ObjectSizeTest {
   }
 
   @Test
-  void whatIsBelowCollectionsCounts() {
+  void countsTheContentsOfCollections() {
     Map<String, Object> map = new HashMap<>();
     long empty = ObjectSize.ofAllBelow(map);
-    map.put("list", new ArrayList<>(List.of(new AtomicReference<>(new String[] {LONG}))));
+    map.put("list", new ArrayList<>(List.of(new AtomicReference<>(new String[] {LONG_STRING}))));
     assertThat(ObjectSize.ofAllBelow(map) - empty).isBetween(1_000L, 1_300L);
     map.put("bytes", new byte[5_000]);
     assertThat(ObjectSize.ofAllBelow(map) - empty).isBetween(6_000L, 6_400L);
   }
 
-  /** It refers to itself. */
   @Test
-  void aCycleEnds() {
+  void terminatesOnACycle() {
     List<Object> list = new ArrayList<>();
     list.add(new Object[] {list});
     assertThat(ObjectSize.ofAllBelow(list)).isPositive();
   }
 
   @Test
-  void whatTheKitSharesWithAServerDoesNotCount() {
+  void ignoresObjectsSharedWithTheKit() {
     long alone = ObjectSize.ofAllBelow(new Object[1]);
     Object[] withThread = {Thread.currentThread()};
     assertThat(ObjectSize.ofAllBelow(withThread)).isEqualTo(alone);

@@ -13,7 +13,8 @@ class BrokenMonitorsTest {
 
   @Test
   void mutationTestingFailsIfAMonitorThrows() {
-    try (TestProcess process = new TestProcess(Optional.empty(), BrokenMonitors.class.getName())) {
+    try (SimulationWorker process =
+        new SimulationWorker(Optional.empty(), BrokenMonitors.class.getName())) {
       assertThatThrownBy(() -> process.run("TestFails", 1))
           .hasMessageStartingWith(GuardedMonitors.NOTE);
     }

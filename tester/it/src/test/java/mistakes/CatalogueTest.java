@@ -15,43 +15,44 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** The text files are right, their changes fit the solutions, and the documents agree with them. */
+/** The catalog parses, its patches apply, and the docs agree with it. */
 class CatalogueTest {
 
-  private static final Pattern ROW = Pattern.compile("(?m)(?<=^\\| `)[a-z0-9-]+(?=` \\|)");
+  private static final Pattern MUTANT_IN_TABLE =
+      Pattern.compile("(?m)(?<=^\\| `)[a-z0-9-]+(?=` \\|)");
 
   @TempDir private Path folder;
 
-  // Also in a solution without the parts that come later.
+  // A mutant's patches must also apply to a solution that lacks the later parts.
   @Test
-  void eachChangeFitsItsSolution() {
-    for (EditedSolution mistake : Catalogue.mistakes()) {
-      assertThat(mistake.changes()).as(mistake.title()).isNotEmpty();
-      assertFits(mistake);
-      assertFits(Unfinished.atItsPart(mistake));
+  void everyPatchApplies() {
+    for (PatchedSolution mutant : Catalog.mutants()) {
+      assertThat(mutant.patches()).as(mutant.title()).isNotEmpty();
+      assertPatchesApply(mutant);
+      assertPatchesApply(PartialSolutions.withoutLaterParts(mutant));
     }
-    Catalogue.unfinished().forEach(CatalogueTest::assertFits);
+    Catalog.unfinished().forEach(CatalogueTest::assertPatchesApply);
   }
 
-  private static void assertFits(EditedSolution solution) {
-    for (Change change : solution.changes()) {
-      assertThat(solution.source(Path.of(change.file()))).as(change.place()).isNotEmpty();
+  private static void assertPatchesApply(PatchedSolution solution) {
+    for (Patch patch : solution.patches()) {
+      assertThat(solution.source(Path.of(patch.file()))).as(patch.location()).isNotEmpty();
     }
   }
 
   @Test
-  void theDocumentsNameMistakesThatExistAndTheirNumber() throws IOException {
-    List<EditedSolution> all = Catalogue.mistakes();
+  void docsNameExistingMutantsAndTheCorrectCount() throws IOException {
+    List<PatchedSolution> all = Catalog.mutants();
     String document = Files.readString(Path.of("docs", "mistakes.md"));
-    assertThat(ROW.matcher(document).results().map(MatchResult::group))
+    assertThat(MUTANT_IN_TABLE.matcher(document).results().map(MatchResult::group))
         .hasSizeGreaterThan(10)
-        .allSatisfy(name -> assertThat(EditedSolution.named(name, all)).isNotNull());
+        .allSatisfy(name -> assertThat(PatchedSolution.named(name, all)).isNotNull());
     String number = all.size() + " mutants";
     assertThat(Path.of("docs", "internals", "mistakes.md")).content().contains(number);
     assertThat(Path.of("README.md")).content().contains(number);
   }
 
-  private static final String LINES =
+  private static final String SAMPLE_FILE =
       """
       # The votes.
 
@@ -71,22 +72,22 @@ class CatalogueTest {
       """;
 
   @Test
-  void aFileIsReadAsItsFormatSays() throws IOException {
-    List<EditedSolution> all = read(LINES);
+  void parsesAnEntry() throws IOException {
+    List<PatchedSolution> all = read(SAMPLE_FILE);
     assertThat(all).hasSize(1);
-    EditedSolution read = all.getFirst();
-    assertThat(read.title()).isEqualTo("no-vote");
-    assertThat(read.sentence()).isEqualTo("a server never votes, so nobody is elected");
-    assertThat(read.base()).isEqualTo(Base.MONITORS);
-    assertThat(read.finder().lab().testClass()).isEqualTo("raft.RaftTest");
-    assertThat(read.finder().seed()).isEqualTo(3);
-    assertThat(read.finder().verdict(suspicion(ViolationKind.VOTE_DENIED_WITHOUT_REASON)))
-        .contains(Finder.Verdict.NAMES);
-    assertThat(read.finder().verdict(suspicion(ViolationKind.SILENT_LEADER))).isEmpty();
-    assertThat(read.finder().verdict("Fatal: no leader")).contains(Finder.Verdict.NEAR);
-    assertThat(read.finder().verdict("deadlock")).isEmpty();
-    assertThat(read.changes())
-        .extracting(change -> change.applyTo("if (canVote) { vote(); } persist();"))
+    PatchedSolution mutant = all.getFirst();
+    assertThat(mutant.title()).isEqualTo("no-vote");
+    assertThat(mutant.description()).isEqualTo("a server never votes, so nobody is elected");
+    assertThat(mutant.base()).isEqualTo(BaseSolution.MONITORS);
+    assertThat(mutant.detector().lab().testClass()).isEqualTo("raft.RaftTest");
+    assertThat(mutant.detector().seed()).isEqualTo(3);
+    assertThat(mutant.detector().labelOf(suspicion(ViolationKind.VOTE_DENIED_WITHOUT_REASON)))
+        .contains(Detector.Label.NAMES);
+    assertThat(mutant.detector().labelOf(suspicion(ViolationKind.SILENT_LEADER))).isEmpty();
+    assertThat(mutant.detector().labelOf("Fatal: no leader")).contains(Detector.Label.NEAR);
+    assertThat(mutant.detector().labelOf("deadlock")).isEmpty();
+    assertThat(mutant.patches())
+        .extracting(patch -> patch.applyTo("if (canVote) { vote(); } persist();"))
         .containsExactly(
             "if (canVote) { } persist();",
             "if (canVote) { vote(); } log.append(entry);\n persist();");
@@ -104,9 +105,9 @@ class CatalogueTest {
     "file: raft/Raft.java, '', 9, the lines below it belong to no file:",
     "'  persist();', '+ persist();', 13, this change of raft/Raft.java only adds: where?",
   })
-  void aWrongLineIsReportedWithItsNumber(String right, String wrong, int line, String message) {
-    assertThat(LINES).contains(right);
-    assertThatThrownBy(() -> read(LINES.replace(right, wrong)))
+  void reportsAnInvalidLineWithItsNumber(String valid, String invalid, int line, String message) {
+    assertThat(SAMPLE_FILE).contains(valid);
+    assertThatThrownBy(() -> read(SAMPLE_FILE.replace(valid, invalid)))
         .hasMessage("%s:%d: %s".formatted(folder.resolve("votes.txt"), line, message));
   }
 
@@ -114,26 +115,26 @@ class CatalogueTest {
     return "suspicious: " + kind.headline("S2");
   }
 
-  private List<EditedSolution> read(String lines) throws IOException {
+  private List<PatchedSolution> read(String lines) throws IOException {
     Path file = Files.writeString(folder.resolve("votes.txt"), lines);
-    return SolutionFile.read(file, Catalogue.bases());
+    return CatalogFile.read(file, Catalog.bases());
   }
 
   @Test
-  void aChangeThatDoesNotFitIsReportedWithItsPlace() {
-    Change change = new Change("raft/X.java", "a b", "c", "votes.txt:7");
-    assertThat(change.applyTo("x a\n  b y")).isEqualTo("x c y");
-    assertThatThrownBy(() -> change.applyTo("a b a b"))
+  void reportsTheLocationOfAPatchThatDoesNotApply() {
+    Patch patch = new Patch("raft/X.java", "a b", "c", "votes.txt:7");
+    assertThat(patch.applyTo("x a\n  b y")).isEqualTo("x c y");
+    assertThatThrownBy(() -> patch.applyTo("a b a b"))
         .hasMessage("votes.txt:7: raft/X.java must have this text exactly once:\na b");
   }
 
   @Test
-  void aCopyHasNoAssertions() throws IOException {
+  void stripsAssertionsFromCopies() throws IOException {
     String source = "a();\n  assert x > 0\n      : \"x is \" + x;\n  b(); // assert it\n";
-    assertThat(EditedSolution.withoutAssertions(source))
+    assertThat(PatchedSolution.withoutAssertions(source))
         .isEqualTo("a();\n\n\n  b(); // assert it\n");
-    for (Path file : WrongSolution.studentsFiles()) {
-      assertThat(EditedSolution.of(Base.REFERENCE).source(file))
+    for (Path file : SolutionSources.studentFiles()) {
+      assertThat(PatchedSolution.of(BaseSolution.REFERENCE).source(file))
           .as(file.toString())
           .doesNotContainPattern("\\bassert\\b");
     }

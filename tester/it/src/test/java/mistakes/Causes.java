@@ -6,74 +6,80 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import labkit.runner.workers.WorkerSetup.Search;
-import mistakes.Hunt.Found;
+import mistakes.MutantSearch.Detection;
 
 /**
- * Lets each mistake fail and prints, in Markdown, what a student reads then: the first line of a
- * sweep, what was said of that line, and the choices that the failure takes. The solution lacks all
- * parts after the one whose test finds the mistake, as that of a student would.
+ * {@code make causes}: prints a Markdown table of what a student reads when each mutant fails. It
+ * shows the report's first line, that line's label, and the number of faults and delays before and
+ * after minimization. Like a student's solution, each mutant lacks the parts after the one that
+ * catches it.
  */
 final class Causes {
 
-  private static final String HEAD =
+  private static final String HEADER =
       "| mistake | first line | it | choices | left | CPU s |\n"
           + "| --- | --- | --- | ---: | ---: | ---: |";
 
-  private static final Pattern CHOICES = Pattern.compile("(?<= of )[0-9,]+(?= events)");
-  private static final Pattern LEFT = Pattern.compile("[0-9,]+(?= of [0-9,]+ events)");
+  private static final Pattern TOTAL_CHOICES = Pattern.compile("(?<= of )[0-9,]+(?= events)");
+  private static final Pattern REMAINING_CHOICES = Pattern.compile("[0-9,]+(?= of [0-9,]+ events)");
 
-  /** So few that each can be read. */
-  private static final Pattern FEW =
+  /** Matches if minimization left few enough faults and delays to list them all. */
+  private static final Pattern FEW_CHOICES =
       Pattern.compile("^why: the failure (needs only|does not depend)");
 
   private Causes() {}
 
   public static void main(String[] arguments) throws Exception {
-    Options.run(arguments, Causes::print);
+    TableOptions.run(arguments, Causes::print);
   }
 
-  private static int print(Options options) throws Exception {
-    System.out.println(HEAD);
-    List<Hunt> hunts =
-        options.printRows(options.mistakes(), mistake -> hunt(mistake, options), Causes::row);
-    List<Hunt> failed = hunts.stream().filter(hunt -> hunt.found().isPresent()).toList();
+  private static int print(TableOptions options) throws Exception {
+    System.out.println(HEADER);
+    List<MutantSearch> searches =
+        options.printRows(
+            options.selectedMutants(), mutant -> search(mutant, options), Causes::row);
+    List<MutantSearch> failed =
+        searches.stream().filter(search -> search.detection().isPresent()).toList();
     System.out.printf(
         "%nof %d failures %d take five choices or fewer; %s%n",
         failed.size(),
-        failed.stream().filter(hunt -> first(hunt.found(), FEW).isPresent()).count(),
-        failed.stream().collect(Collectors.groupingBy(Hunt::verdict, Collectors.counting())));
+        failed.stream()
+            .filter(search -> findInMinimization(search.detection(), FEW_CHOICES).isPresent())
+            .count(),
+        failed.stream().collect(Collectors.groupingBy(MutantSearch::label, Collectors.counting())));
     return 0;
   }
 
-  private static Hunt hunt(EditedSolution mistake, Options options) {
-    return Hunt.of(
-        options.isFinished ? mistake : Unfinished.atItsPart(mistake),
-        new Hunt.Plan(
+  private static MutantSearch search(PatchedSolution mutant, TableOptions options) {
+    return MutantSearch.run(
+        options.useCompleteSolutions ? mutant : PartialSolutions.withoutLaterParts(mutant),
+        new MutantSearch.Plan(
             Optional.empty(),
-            mistake.finder().seed(),
-            options.lastSeed.orElse(Hunt.LAST_SEED),
+            mutant.detector().seed(),
+            options.lastSeed.orElse(MutantSearch.LAST_SEED),
             0,
-            options.isWhyAsked ? Search.ASKED : Search.IF_CHEAP));
+            options.minimizeThoroughly ? Search.ASKED : Search.IF_CHEAP));
   }
 
-  private static String row(Hunt hunt) {
-    return hunt.found()
+  private static String row(MutantSearch search) {
+    return search
+        .detection()
         .map(found ->
             "| `%s` | %s | %s | %s | %s | %s |"
                 .formatted(
-                    hunt.mistake(),
+                    search.mutant(),
                     found.firstLine().replace("|", "\\|"),
-                    hunt.verdict(),
-                    first(hunt.found(), CHOICES).orElse(""),
-                    first(hunt.found(), LEFT).orElse(""),
-                    Hunt.seconds(hunt.cpu())))
-        .orElseGet(() -> "| `%s` | nothing failed | | | | |".formatted(hunt.mistake()));
+                    search.label(),
+                    findInMinimization(search.detection(), TOTAL_CHOICES).orElse(""),
+                    findInMinimization(search.detection(), REMAINING_CHOICES).orElse(""),
+                    MutantSearch.seconds(search.cpu())))
+        .orElseGet(() -> "| `%s` | nothing failed | | | | |".formatted(search.mutant()));
   }
 
-  /** What the first line about the choices says. */
-  private static Optional<String> first(Optional<Found> found, Pattern pattern) {
+  /** The first match in the summary line of the minimization. */
+  private static Optional<String> findInMinimization(Optional<Detection> found, Pattern pattern) {
     return found.stream()
-        .flatMap(it -> it.choices().stream().limit(1))
+        .flatMap(detection -> detection.minimization().stream().limit(1))
         .flatMap(line -> pattern.matcher(line).results())
         .map(MatchResult::group)
         .findFirst();

@@ -12,23 +12,21 @@ import labkit.grader.marks.TestList;
 import labkit.grader.marks.TestPower;
 import org.junit.jupiter.api.Test;
 
-/**
- * No known mistake gets full marks with the default plan; {@link MarksTable} measures the marks.
- */
+/** No mutant earns full points under the default plan. {@link MarksTable} measures the grades. */
 class DefaultPlanTest {
 
-  private static final double MAX_SHARE = 0.9;
+  private static final double FAILURE_MULTIPLIER = 0.9;
   private static final List<String> LABS = List.of("1", "2", "3", "4", "5");
 
   @Test
-  void thePlanFindsEachMistakeThatWasMeasured() throws IOException {
+  void hasEnoughSeedsForEveryMeasuredMutant() throws IOException {
     Plan plan = DefaultPlan.of(TestList.read(), LABS);
-    List<EditedSolution> mistakes = Catalogue.mistakes();
+    List<PatchedSolution> mutants = Catalog.mutants();
     assertThat(TestPower.all())
         .hasSizeGreaterThan(100)
         .allSatisfy(power -> {
-          Finder finder = EditedSolution.named(power.mistake(), mistakes).finder();
-          assertThat(TestList.isScript(power.test()) || power.test().equals(finder.test()))
+          Detector detector = PatchedSolution.named(power.mistake(), mutants).detector();
+          assertThat(TestList.isScript(power.test()) || power.test().equals(detector.test()))
               .as(power.toLine())
               .isTrue();
           assertThat(plan.test(power.test()).orElseThrow().seeds())
@@ -38,28 +36,30 @@ class DefaultPlanTest {
   }
 
   @Test
-  void aPlanWithManySeedsHasTheSeedsThatFindKnownMistakes() throws IOException {
+  void includesTheFirstFailingSeedOfEveryMutant() throws IOException {
     Plan plan = DefaultPlan.of(TestList.read(), LABS, DefaultPlan.DEFAULT_SEEDS);
-    assertThat(Catalogue.mistakes())
-        .filteredOn(mistake -> mistake.finder().isFailure())
+    assertThat(Catalog.mutants())
+        .filteredOn(mutant -> mutant.detector().failsWithoutRaceDetection())
         .hasSizeGreaterThan(100)
-        .allSatisfy(mistake ->
-            assertThat(plan.test(mistake.finder().test()))
-                .as(mistake.title())
+        .allSatisfy(mutant ->
+            assertThat(plan.test(mutant.detector().test()))
+                .as(mutant.title())
                 .hasValueSatisfying(test -> {
                   assertThat(test.points()).isPositive();
-                  assertThat(test.seeds()).isGreaterThanOrEqualTo(mistake.finder().seed());
+                  assertThat(test.seeds()).isGreaterThanOrEqualTo(mutant.detector().seed());
                 }));
   }
 
   @Test
   void aFailureCostsATenthOfEachPart() throws IOException {
     Plan plan = DefaultPlan.of(TestList.read(), LABS, DefaultPlan.DEFAULT_SEEDS);
-    assertThat(plan.parts()).extracting(LabPart::failureMultiplier).containsOnly(MAX_SHARE);
+    assertThat(plan.parts())
+        .extracting(LabPart::failureMultiplier)
+        .containsOnly(FAILURE_MULTIPLIER);
   }
 
   @Test
-  void theExampleOfAnExtensionIsNotInThePlan() throws IOException {
+  void omitsTheSampleExtensionUnlessRequested() throws IOException {
     TestList tests = TestList.read();
     assertThat(DefaultPlan.of(tests, List.of("5"), 1).parts())
         .extracting(LabPart::name)
@@ -67,7 +67,7 @@ class DefaultPlanTest {
     assertThat(DefaultPlan.of(tests, List.of("5D"), 1).parts()).hasSize(1);
   }
 
-  // Else a part could get points although all of its tests that count fail.
+  // Otherwise a part could earn points even though every test that counts has failed.
   @Test
   void eachPartHasTestsThatAlwaysCountAndNeedThePart() throws IOException {
     Plan plan = DefaultPlan.of(TestList.read(), LABS, DefaultPlan.DEFAULT_SEEDS);

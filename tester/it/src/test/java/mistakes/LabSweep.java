@@ -15,17 +15,17 @@ import labkit.runner.workers.WorkerSetup.Races;
 import labkit.runner.workers.WorkerSetup.Search;
 
 /**
- * The tests of some labs on a solution that should pass all of them, each simulated with several
- * seeds.
+ * The result of simulating some labs' tests on several seeds, for a solution that should pass them
+ * all.
  *
- * @param runs how many tests and seeds were run
- * @param cpu what they cost, without the start of processes
+ * @param runs the number of tests times the number of seeds
+ * @param cpu the CPU time of the runs, excluding process startup
  */
-public record LabSweep(EditedSolution solution, int runs, List<Failed> failed, Duration cpu) {
+public record LabSweep(PatchedSolution solution, int runs, List<Failed> failed, Duration cpu) {
 
   private static final Path COPIES = Path.of("target", "correct");
 
-  /** So many seeds of a lab take minutes. */
+  /** From this many seeds on, a lab takes minutes, so a better JIT compiler pays off. */
   private static final int MANY_SEEDS = 20;
 
   public LabSweep {
@@ -33,10 +33,10 @@ public record LabSweep(EditedSolution solution, int runs, List<Failed> failed, D
   }
 
   /**
-   * A test that has failed.
+   * A failed run.
    *
-   * @param lines what a sweep shows of it
-   * @param replay the command that runs it again
+   * @param lines the summary that a sweep would print
+   * @param replay the command that reproduces the failure
    */
   public record Failed(String test, int seed, List<String> lines, String replay) {
 
@@ -46,27 +46,27 @@ public record LabSweep(EditedSolution solution, int runs, List<Failed> failed, D
   }
 
   /**
-   * Compiles a solution and runs the tests, whatever fails.
+   * Compiles a solution and runs the tests, continuing after failures.
    *
-   * @param targets of make, such as raft1
-   * @param tests those with these names
-   * @param lastSeed each test runs with the seeds from 1 to this one
+   * @param targets make targets, such as raft1
+   * @param tests selects tests by name
+   * @param lastSeed each test runs on seeds 1 through this one
    */
-  public static LabSweep of(
-      EditedSolution solution, List<String> targets, Predicate<String> tests, int lastSeed) {
+  public static LabSweep run(
+      PatchedSolution solution, List<String> targets, Predicate<String> tests, int lastSeed) {
     Path copy = COPIES.resolve(solution.title());
     List<String> command =
-        TestProcess.command(Optional.of(solution.compileIn(copy)), Races.IGNORED);
+        SimulationWorker.command(Optional.of(solution.compileIn(copy)), Races.IGNORED);
     int runs = 0;
     List<Failed> failed = new ArrayList<>();
     Duration cpu = Duration.ZERO;
     for (String target : targets) {
-      Lab lab = LabRun.lab(target);
-      try (TestProcess process =
-          new TestProcess(
+      Lab lab = RunnerProcess.lab(target);
+      try (SimulationWorker process =
+          new SimulationWorker(
               lastSeed >= MANY_SEEDS ? WorkerCommand.with(Jit.LIGHT, command) : command,
               lab.testClass(),
-              TestProcess.simulation(Races.IGNORED, "", Search.NONE))) {
+              SimulationWorker.simulation(Races.IGNORED, "", Search.NONE))) {
         for (String test : process.tests().stream().filter(tests).toList()) {
           for (int seed = 1; seed <= lastSeed; seed++) {
             runs++;
@@ -87,7 +87,7 @@ public record LabSweep(EditedSolution solution, int runs, List<Failed> failed, D
     return new ReplayLine(
             lab.name(),
             lab.testClass(),
-            List.of("SOLUTION=" + EditedSolution.sourcesIn(copy), "SIM=1"),
+            List.of("SOLUTION=" + PatchedSolution.sourcesIn(copy), "SIM=1"),
             "-run '^" + test + "$'")
         .with(seed, "");
   }

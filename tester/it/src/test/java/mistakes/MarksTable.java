@@ -12,12 +12,12 @@ import labkit.grader.marks.TestList;
 import labkit.grader.submissions.KitClasses;
 
 /**
- * Prints the share of each part's points that the default plan gives to known mistakes, to right
- * solutions, to unfinished ones and to the skeleton. Continues earlier measurements.
+ * {@code make marks-of-mistakes}: prints the share of each part's points that the default plan
+ * gives to mutants, correct solutions, partial solutions and the skeleton. Reuses earlier runs.
  */
 final class MarksTable {
 
-  /** A mistake that earns more than this share of its part is hardly noticed. */
+  /** A mutant that earns more than this share of its part is not penalized enough. */
   private static final double MAX_SHARE = 0.9;
 
   private static final String NONE = "none";
@@ -25,67 +25,68 @@ final class MarksTable {
   private MarksTable() {}
 
   public static void main(String[] arguments) throws Exception {
-    Options.run(arguments, MarksTable::print);
+    TableOptions.run(arguments, MarksTable::print);
   }
 
-  private static int print(Options options) throws Exception {
-    List<EditedSolution> solutions = new ArrayList<>(Catalogue.bases());
-    Catalogue.unfinished().stream()
-        .filter(solution -> solution.base() == Base.REFERENCE)
+  private static int print(TableOptions options) throws Exception {
+    List<PatchedSolution> solutions = new ArrayList<>(Catalog.bases());
+    Catalog.unfinished().stream()
+        .filter(solution -> solution.base() == BaseSolution.REFERENCE)
         .forEach(solutions::add);
-    solutions.addAll(Catalogue.otherMistakes());
+    solutions.addAll(Catalog.nonRaceMutants());
     TestList testList = TestList.read();
     Plan plan = DefaultPlan.of(testList, List.of("2", "3", "4", "5"), DefaultPlan.DEFAULT_SEEDS);
-    String kit = KitClasses.open().hash();
+    String kitHash = KitClasses.open().hash();
     int lastSeed = options.lastSeed.orElse(1);
     List<String> parts = options.tests.stream().flatMap(all -> Stream.of(all.split(","))).toList();
-    System.out.println(head(plan));
-    List<MeasuredMarks> all =
+    System.out.println(header(plan));
+    List<MeasuredGrades> all =
         options.printRows(
-            options.chosen(solutions),
+            options.select(solutions),
             solution -> {
-              MeasuredMarks marks =
-                  MeasuredMarks.of(solution, plan, testList, kit, lastSeed, parts);
+              MeasuredGrades grades =
+                  MeasuredGrades.measure(solution, plan, testList, kitHash, lastSeed, parts);
               System.err.println(solution + ": measured");
-              return marks;
+              return grades;
             },
-            marks -> row(marks, plan));
-    String unnoticed = titles(all, MarksTable::isUnnoticed);
-    String punished = titles(all, MarksTable::isPunished);
+            grades -> row(grades, plan));
+    String underpenalized = titles(all, MarksTable::isUnderpenalized);
+    String wronglyPenalized = titles(all, MarksTable::isWronglyPenalized);
     System.out.printf(
         "%n%d solutions; mistakes above 90 %% of their part: %s; right solutions below 100 %%: %s%n",
-        all.size(), unnoticed, punished);
-    return unnoticed.equals(NONE) && punished.equals(NONE) ? 0 : 1;
+        all.size(), underpenalized, wronglyPenalized);
+    return underpenalized.equals(NONE) && wronglyPenalized.equals(NONE) ? 0 : 1;
   }
 
-  private static boolean isUnnoticed(MeasuredMarks marks) {
-    return marks.solution().finder().isFailure() && marks.ofItsPart() > MAX_SHARE;
+  private static boolean isUnderpenalized(MeasuredGrades grades) {
+    return grades.solution().detector().failsWithoutRaceDetection()
+        && grades.shareOfMutatedPart() > MAX_SHARE;
   }
 
-  private static boolean isPunished(MeasuredMarks marks) {
-    EditedSolution solution = marks.solution();
-    return solution.changes().isEmpty()
-        && solution.base() != Base.SKELETON
-        && marks.shares().values().stream().anyMatch(share -> share < 1);
+  private static boolean isWronglyPenalized(MeasuredGrades grades) {
+    PatchedSolution solution = grades.solution();
+    return solution.patches().isEmpty()
+        && solution.base() != BaseSolution.SKELETON
+        && grades.shares().values().stream().anyMatch(share -> share < 1);
   }
 
-  private static String titles(List<MeasuredMarks> all, Predicate<MeasuredMarks> which) {
+  private static String titles(List<MeasuredGrades> all, Predicate<MeasuredGrades> filter) {
     List<String> titles =
-        all.stream().filter(which).map(marks -> marks.solution().title()).toList();
+        all.stream().filter(filter).map(grades -> grades.solution().title()).toList();
     return titles.isEmpty() ? NONE : String.join(", ", titles);
   }
 
-  private static String head(Plan plan) {
+  private static String header(Plan plan) {
     String names = plan.parts().stream().map(LabPart::name).collect(Collectors.joining(" | "));
     return "| solution | %s | runs |%n| --- |%s"
         .formatted(names, " ---: |".repeat(plan.parts().size() + 1));
   }
 
-  private static String row(MeasuredMarks marks, Plan plan) {
+  private static String row(MeasuredGrades grades, Plan plan) {
     String cells =
         plan.parts().stream()
-            .map(part -> marks.cell(part.name()))
+            .map(part -> grades.cell(part.name()))
             .collect(Collectors.joining(" | "));
-    return "| `%s` | %s | %d |".formatted(marks.solution(), cells, marks.runs());
+    return "| `%s` | %s | %d |".formatted(grades.solution(), cells, grades.runs());
   }
 }

@@ -18,31 +18,31 @@ import labkit.grader.marks.RunJournal;
 import labkit.runner.workers.TaskResult;
 
 /**
- * The runs of one solution, in a journal like the grader's, so that the next measurement continues
- * with them. They are made without a sandbox, with the seeds 1, 2 and so on.
+ * Caches one solution's runs in a grader journal, so that a measurement can be resumed. The runs
+ * use no sandbox, and seeds 1, 2 and so on.
  *
- * <p>Threading: one thread.
+ * <p>Not thread-safe.
  */
 final class MeasuredRuns implements AutoCloseable {
 
   private static final Path HOME = Path.of("target", "marks-of-mistakes");
 
-  private final EditedSolution solution;
+  private final PatchedSolution solution;
   private final GradingIdentity identity;
   private final RunJournal journal;
   private final Path folder;
-  private final Map<Lab, TestProcess> processes = new HashMap<>();
+  private final Map<Lab, SimulationWorker> processes = new HashMap<>();
   private Optional<Path> classes = Optional.empty();
   private Optional<JournalWriter> writer = Optional.empty();
 
   /**
-   * Reads the journal of a solution, which is compiled only if runs are missing.
+   * Reads the solution's journal. The solution is compiled only if a run is missing.
    *
-   * @param kit the hash of the kit, whose other versions have runs of their own
+   * @param kitHash runs from other versions of the kit are ignored
    */
-  MeasuredRuns(EditedSolution solution, String kit) throws IOException {
+  MeasuredRuns(PatchedSolution solution, String kitHash) throws IOException {
     this.solution = solution;
-    identity = new GradingIdentity(solution.hash(), "", kit, "");
+    identity = new GradingIdentity(solution.hash(), "", kitHash, "");
     folder = HOME.resolve(solution.title());
     journal = RunJournal.read(folder, identity, Isolation.NONE);
   }
@@ -51,18 +51,18 @@ final class MeasuredRuns implements AutoCloseable {
     return journal;
   }
 
-  /** The run of a test with a seed, which is made if it is not in the journal. */
+  /** Returns the cached run, or else runs the test and journals the result. */
   CompletedRun run(Lab lab, String test, int seed) throws IOException {
     RunKey key = new RunKey(test, RaftChoice.OWN, seed);
-    Optional<CompletedRun> before = journal.find(key);
-    if (before.isPresent()) {
-      return before.get();
+    Optional<CompletedRun> cached = journal.find(key);
+    if (cached.isPresent()) {
+      return cached.get();
     }
     if (classes.isEmpty()) {
       classes = Optional.of(solution.compile());
     }
-    TestProcess process =
-        processes.computeIfAbsent(lab, _ -> new TestProcess(classes, lab.testClass()));
+    SimulationWorker process =
+        processes.computeIfAbsent(lab, _ -> new SimulationWorker(classes, lab.testClass()));
     Duration start = process.cpu();
     TaskResult result = process.run(test, seed);
     Duration cpu = process.cpu().minus(start);
@@ -79,7 +79,7 @@ final class MeasuredRuns implements AutoCloseable {
 
   @Override
   public void close() throws IOException {
-    processes.values().forEach(TestProcess::close);
+    processes.values().forEach(SimulationWorker::close);
     if (writer.isPresent()) {
       writer.get().close();
     }

@@ -14,15 +14,15 @@ import labkit.grader.marks.TestPower;
 import labkit.runner.workers.WorkerSetup.Search;
 
 /**
- * Measures how often each known mistake fails a script or its test, and writes the file from which
- * the grader's default plan takes its numbers of seeds.
+ * {@code make power}: measures how often each mutant fails a script or its own test, and writes the
+ * file from which the default grading plan derives its seed counts.
  */
 final class PowerTable {
 
   private static final Path FILE =
       Path.of("tester/grader/src/main/resources/labkit/grader/marks/power.txt");
 
-  private static final List<String> HEAD =
+  private static final List<String> HEADER =
       List.of(
           "# How often known mistakes fail a script, or else the test that is to find them: TEST FAILED of SEEDS MISTAKE.",
           "# Written by `make power`.");
@@ -33,56 +33,59 @@ final class PowerTable {
   private PowerTable() {}
 
   public static void main(String[] arguments) throws Exception {
-    Options.run(arguments, PowerTable::measure);
+    TableOptions.run(arguments, PowerTable::measure);
   }
 
-  private static int measure(Options options) throws IOException {
+  private static int measure(TableOptions options) throws IOException {
     List<String> lines = new ArrayList<>(TestPower.all().stream().map(TestPower::toLine).toList());
-    for (EditedSolution mistake : options.mistakes()) {
-      if (mistake.finder().isFailure()) {
-        String line = measure(mistake, options.counted.orElse(SEEDS)).toLine();
+    for (PatchedSolution mutant : options.selectedMutants()) {
+      if (mutant.detector().failsWithoutRaceDetection()) {
+        String line = measure(mutant, options.seedsToCount.orElse(SEEDS)).toLine();
         System.out.println(line);
-        lines.removeIf(other -> other.endsWith(" " + mistake));
+        lines.removeIf(other -> other.endsWith(" " + mutant));
         lines.add(line);
-        // After each, as this takes long.
-        Files.write(FILE, Stream.concat(HEAD.stream(), lines.stream().sorted()).toList());
+        // Save after each mutant, because a full measurement takes a long time.
+        Files.write(FILE, Stream.concat(HEADER.stream(), lines.stream().sorted()).toList());
       }
     }
     return 0;
   }
 
   /**
-   * The script that always fails, since it is the cheapest; else the test that is known to fail.
-   * Most mistakes fail each run of that, which a few seeds show.
+   * Prefers a script that always catches the mutant, since scripts are the cheapest tests.
+   * Otherwise measures the mutant's own test, and stops early if the first few seeds all fail.
    */
-  private static TestPower measure(EditedSolution mistake, int seeds) throws IOException {
+  private static TestPower measure(PatchedSolution mutant, int seeds) throws IOException {
     int few = Math.min(FEW_SEEDS, seeds);
-    Optional<String> script = scriptThatAlwaysFails(mistake, few);
+    Optional<String> script = scriptThatAlwaysFails(mutant, few);
     if (script.isPresent()) {
-      return new TestPower(script.get(), few, few, mistake.title());
+      return new TestPower(script.get(), few, few, mutant.title());
     }
-    TestPower power = ofItsTest(mistake, few);
-    return power.failed() < power.runs() ? ofItsTest(mistake, seeds) : power;
+    TestPower power = measureDetectingTest(mutant, few);
+    return power.failed() < power.runs() ? measureDetectingTest(mutant, seeds) : power;
   }
 
-  private static TestPower ofItsTest(EditedSolution mistake, int seeds) {
-    Hunt hunt = Hunt.of(mistake, new Hunt.Plan(Optional.empty(), 1, seeds, seeds, Search.NONE));
-    return new TestPower(mistake.finder().test(), hunt.failing().orElse(0), seeds, mistake.title());
+  private static TestPower measureDetectingTest(PatchedSolution mutant, int seeds) {
+    MutantSearch search =
+        MutantSearch.run(
+            mutant, new MutantSearch.Plan(Optional.empty(), 1, seeds, seeds, Search.NONE));
+    return new TestPower(
+        mutant.detector().test(), search.failingSeeds().orElse(0), seeds, mutant.title());
   }
 
-  /** Looks among the scripts of the labs in the package whose test finds the mistake. */
-  private static Optional<String> scriptThatAlwaysFails(EditedSolution mistake, int seeds)
+  /** Searches the scripts of the labs in the same package as the mutant's own test. */
+  private static Optional<String> scriptThatAlwaysFails(PatchedSolution mutant, int seeds)
       throws IOException {
-    Path classes = mistake.compile();
-    String itsPackage = mistake.finder().lab().testPackage();
+    Path classes = mutant.compile();
+    String testPackage = mutant.detector().lab().testPackage();
     List<String> testClasses =
         Lab.all().stream()
-            .filter(lab -> lab.testPackage().equals(itsPackage) && !lab.isTorture())
+            .filter(lab -> lab.testPackage().equals(testPackage) && !lab.isTorture())
             .map(Lab::testClass)
             .distinct()
             .toList();
     for (String testClass : testClasses) {
-      try (TestProcess process = new TestProcess(Optional.of(classes), testClass)) {
+      try (SimulationWorker process = new SimulationWorker(Optional.of(classes), testClass)) {
         Optional<String> found =
             process.tests().stream()
                 .filter(TestList::isScript)

@@ -7,8 +7,8 @@ import labkit.Lab;
 import labkit.runner.workers.TaskResult;
 
 /**
- * Prints the hash of each simulated run of the reference. A change that only rearranges the kit
- * leaves the output as it is, and so the replay lines that users have kept.
+ * {@code make hashes}: prints the hash of each simulated run of the reference. If a refactoring
+ * leaves this output unchanged, users' saved replay commands still work.
  */
 final class RunHashes {
 
@@ -17,10 +17,10 @@ final class RunHashes {
   private RunHashes() {}
 
   public static void main(String[] arguments) throws Exception {
-    Options.run(arguments, RunHashes::print);
+    TableOptions.run(arguments, RunHashes::print);
   }
 
-  private static int print(Options options) throws Exception {
+  private static int print(TableOptions options) throws Exception {
     int lastSeed = options.lastSeed.orElse(LAST_SEED);
     options.printRows(
         Lab.all().stream().map(Lab::testClass).distinct().toList(),
@@ -29,10 +29,10 @@ final class RunHashes {
     return 0;
   }
 
-  /** A line for each test and seed. */
+  /** One line for each test and seed. */
   static List<String> lines(String testClass, int lastSeed) {
     List<String> lines = new ArrayList<>();
-    try (TestProcess process = new TestProcess(Optional.empty(), testClass)) {
+    try (SimulationWorker process = new SimulationWorker(Optional.empty(), testClass)) {
       for (String test : process.tests()) {
         for (int seed = 1; seed <= lastSeed; seed++) {
           TaskResult run = process.run(test, seed);

@@ -6,55 +6,60 @@ import java.util.function.Predicate;
 import labkit.Lab;
 import labkit.runner.execution.Failure;
 
-/** Prints, in Markdown, whether the script of a failure shows the same mistake as its test. */
+/**
+ * {@code make scripts-of-mistakes}: prints a Markdown table of whether the script generated from
+ * each mutant's failure reproduces that failure.
+ */
 final class ScriptsOfMistakes {
 
   private ScriptsOfMistakes() {}
 
-  private record Row(EditedSolution mistake, FailureScript script) {}
+  private record Row(PatchedSolution mutant, ReproScriptCheck check) {}
 
   public static void main(String[] arguments) throws Exception {
-    Options.run(arguments, ScriptsOfMistakes::print);
+    TableOptions.run(arguments, ScriptsOfMistakes::print);
   }
 
-  private static int print(Options options) throws Exception {
+  private static int print(TableOptions options) throws Exception {
     System.out.println("| mistake | lines | the script | in the reference |");
     System.out.println("| --- | ---: | --- | --- |");
     List<Row> rows =
         options.printRows(
-            options.mistakes().stream().filter(it -> it.finder().isFailure()).toList(),
-            mistake -> new Row(mistake, FailureScript.of(mistake)),
-            ScriptsOfMistakes::line);
+            options.selectedMutants().stream()
+                .filter(mutant -> mutant.detector().failsWithoutRaceDetection())
+                .toList(),
+            mutant -> new Row(mutant, ReproScriptCheck.run(mutant)),
+            ScriptsOfMistakes::format);
     System.out.println();
-    for (Lab lab : rows.stream().map(row -> row.mistake.finder().lab()).distinct().toList()) {
-      List<Row> ofLab =
-          rows.stream().filter(row -> row.mistake.finder().lab().equals(lab)).toList();
+    for (Lab lab : rows.stream().map(row -> row.mutant.detector().lab()).distinct().toList()) {
+      List<Row> labRows =
+          rows.stream().filter(row -> row.mutant.detector().lab().equals(lab)).toList();
       System.out.printf(
           Locale.ROOT,
           "%s: of %d scripts %d fail, %d of them as the test has failed%n",
           lab.name(),
-          ofLab.size(),
-          count(ofLab, script -> script.again().isPresent()),
-          count(ofLab, FailureScript::isSame));
+          labRows.size(),
+          count(labRows, check -> check.inMutant().isPresent()),
+          count(labRows, ReproScriptCheck::reproducesFailure));
     }
-    return count(rows, script -> script.inReference().isPresent()) == 0 ? 0 : 1;
+    return count(rows, check -> check.inReference().isPresent()) == 0 ? 0 : 1;
   }
 
-  private static long count(List<Row> rows, Predicate<FailureScript> which) {
-    return rows.stream().map(Row::script).filter(which).count();
+  private static long count(List<Row> rows, Predicate<ReproScriptCheck> filter) {
+    return rows.stream().map(Row::check).filter(filter).count();
   }
 
-  private static String line(Row row) {
-    FailureScript script = row.script;
+  private static String format(Row row) {
+    ReproScriptCheck check = row.check;
     String result =
-        script.isSame()
+        check.reproducesFailure()
             ? "fails as the test"
-            : script.again().map(Failure::likeness).map("fails: "::concat).orElse("passes");
+            : check.inMutant().map(Failure::likeness).map("fails: "::concat).orElse("passes");
     return "| `%s` | %d | %s | %s |"
         .formatted(
-            row.mistake.title(),
-            script.lines(),
+            row.mutant.title(),
+            check.actionCount(),
             result.replace("|", "\\|"),
-            script.inReference().map(Failure::summary).orElse("passes"));
+            check.inReference().map(Failure::summary).orElse("passes"));
   }
 }

@@ -24,79 +24,79 @@ import org.junit.jupiter.params.provider.ValueSource;
 import released.Release;
 
 /**
- * The scripts that come with the kit: correct solutions pass them, and each fails in its first run
- * on the mistake that it is about.
+ * Correct solutions pass the bundled scripts, and each script catches its target mutant on the
+ * first seed.
  */
 class ScriptsTest {
 
   private static final Path SCRIPTS = Path.of("scripts");
 
-  /** A script and the title of its mistake. */
-  record About(String script, String mistake) {
+  /** A script, and the title of the mutant that it is meant to catch. */
+  record ScriptTarget(String script, String mutant) {
 
-    /** How the name of its test begins. */
-    String test() {
+    String testNamePrefix() {
       String name = script.substring(script.indexOf('/') + 1);
       return "TestScript" + CaseUtils.toCamelCase(name, true, '-');
     }
   }
 
-  private static final List<About> MISTAKES =
+  private static final List<ScriptTarget> TARGETS =
       List.of(
-          new About("kvsrv/lock-in-doubt", "lock-waits-for-itself"),
-          new About("kvsrv/lost-reply", "resend-is-ok"),
-          new About("kvsrv/released-in-doubt", "release-until-ok"),
-          new About("raft/figure-8", "old-term-committed"),
-          new About("raft/figure-7", "previous-term-unchecked"),
-          new About("raft/forgotten-vote", "vote-not-persisted"),
-          new About("raft/installed-snapshot", "installed-not-saved"),
-          new About("raft/late-snapshot", "snapshot-goes-back"),
-          new About("raft/late-answer", "snapshot-counts-for-the-newest"),
-          new About("raft/late-vote", "old-votes"),
-          new About("raft/minority", "committed-by-a-minority"),
-          new About("raft/old-answer", "reply-of-an-earlier-leadership"),
-          new About("raft/old-entries", "log-always-truncated"),
-          new About("raft/old-leader", "conflicts-kept"),
-          new About("raft/second-try", "candidate-asks-late"),
-          new About("raft/shorter-log", "vote-for-shorter-log"),
-          new About("raft/split-vote", "candidate-tries-once"),
-          new About("raft/vote-and-snapshot", "vote-lost-with-a-snapshot"),
-          new About("rsm/lost-office", "nobody-watches"),
-          new About("rsm/overwritten", "reply-by-index"),
-          new About("kvraft/stale-read", "local-get"),
-          new About("kvraft/paused-leader", "lease-too-long"),
-          new About("kvraft/duplicate-put", "retry-not-maybe"),
-          new About("kvraft/lost-leadership", "reply-by-index"),
-          new About("kvraft/restart-from-snapshot", "versions-not-in-snapshot"),
-          new About("kvraft/two-writers", "version-not-compared"),
-          new About("shardkv/cut-off-leader", "install-answered-too-early"),
-          new About("shardkv/frozen-shard", "frozen-takes-puts"),
-          new About("shardkv/stopped-controller", "unfinished-change-left"));
+          new ScriptTarget("kvsrv/lock-in-doubt", "lock-waits-for-itself"),
+          new ScriptTarget("kvsrv/lost-reply", "resend-is-ok"),
+          new ScriptTarget("kvsrv/released-in-doubt", "release-until-ok"),
+          new ScriptTarget("raft/figure-8", "old-term-committed"),
+          new ScriptTarget("raft/figure-7", "previous-term-unchecked"),
+          new ScriptTarget("raft/forgotten-vote", "vote-not-persisted"),
+          new ScriptTarget("raft/installed-snapshot", "installed-not-saved"),
+          new ScriptTarget("raft/late-snapshot", "snapshot-goes-back"),
+          new ScriptTarget("raft/late-answer", "snapshot-counts-for-the-newest"),
+          new ScriptTarget("raft/late-vote", "old-votes"),
+          new ScriptTarget("raft/minority", "committed-by-a-minority"),
+          new ScriptTarget("raft/old-answer", "reply-of-an-earlier-leadership"),
+          new ScriptTarget("raft/old-entries", "log-always-truncated"),
+          new ScriptTarget("raft/old-leader", "conflicts-kept"),
+          new ScriptTarget("raft/second-try", "candidate-asks-late"),
+          new ScriptTarget("raft/shorter-log", "vote-for-shorter-log"),
+          new ScriptTarget("raft/split-vote", "candidate-tries-once"),
+          new ScriptTarget("raft/vote-and-snapshot", "vote-lost-with-a-snapshot"),
+          new ScriptTarget("rsm/lost-office", "nobody-watches"),
+          new ScriptTarget("rsm/overwritten", "reply-by-index"),
+          new ScriptTarget("kvraft/stale-read", "local-get"),
+          new ScriptTarget("kvraft/paused-leader", "lease-too-long"),
+          new ScriptTarget("kvraft/duplicate-put", "retry-not-maybe"),
+          new ScriptTarget("kvraft/lost-leadership", "reply-by-index"),
+          new ScriptTarget("kvraft/restart-from-snapshot", "versions-not-in-snapshot"),
+          new ScriptTarget("kvraft/two-writers", "version-not-compared"),
+          new ScriptTarget("shardkv/cut-off-leader", "install-answered-too-early"),
+          new ScriptTarget("shardkv/frozen-shard", "frozen-takes-puts"),
+          new ScriptTarget("shardkv/stopped-controller", "unfinished-change-left"));
 
-  static Stream<About> mistakes() {
-    return MISTAKES.stream();
+  static Stream<ScriptTarget> targets() {
+    return TARGETS.stream();
   }
 
   @Test
-  void eachIsAboutAMistake() throws IOException {
+  void everyScriptTargetsAMutant() throws IOException {
     try (Stream<Path> files = Files.walk(SCRIPTS)) {
       assertThat(
               files.filter(Files::isRegularFile).map(file -> SCRIPTS.relativize(file).toString()))
           .containsExactlyInAnyOrderElementsOf(
-              mistakes().map(about -> about.script + ".play").toList());
+              targets().map(target -> target.script + ".play").toList());
     }
   }
 
   @Test
-  void eachIsATest() throws IOException {
+  void everyScriptHasATest() throws IOException {
     TestList tests = TestList.read();
     List<String> names =
         tests.parts().stream().flatMap(part -> tests.tests(part).stream()).toList();
-    assertThat(MISTAKES)
-        .allSatisfy(about -> assertThat(names).anyMatch(name -> name.startsWith(about.test())));
+    assertThat(TARGETS)
+        .allSatisfy(
+            target -> assertThat(names).anyMatch(name -> name.startsWith(target.testNamePrefix())));
   }
 
-  /** The packages of the labs that have scripts, which are also the folders of these. */
+  /** The lab packages that have scripts. Each has a folder of the same name under scripts/. */
   static List<String> packages() throws IOException {
     return Lab.all().stream()
         .map(Lab::testPackage)
@@ -109,7 +109,7 @@ class ScriptsTest {
   @MethodSource("packages")
   @Tag("long")
   void theReferencePasses(String lab) throws Exception {
-    try (TestProcess process = TestProcess.ofScripts(Optional.empty(), lab, "")) {
+    try (SimulationWorker process = SimulationWorker.forScripts(Optional.empty(), lab, "")) {
       List<TaskResult> results = new ArrayList<>();
       for (ScriptFile script : ScriptFile.find(SCRIPTS.resolve(lab), lab)) {
         for (int seed = 1; seed <= 3; seed++) {
@@ -120,29 +120,30 @@ class ScriptsTest {
     }
   }
 
-  // The other scripts are as slow, so only the long test has them.
+  // One case for the quick suite. The long suite runs them all.
   @Test
-  void oneFindsItsMistake() throws Exception {
-    findsItsMistake(new About("raft/figure-8", "old-term-committed"));
+  void figure8CatchesItsMutant() throws Exception {
+    catchesItsMutant(new ScriptTarget("raft/figure-8", "old-term-committed"));
   }
 
   @Tag("long")
   @ParameterizedTest
-  @MethodSource("mistakes")
-  void findsItsMistake(About about) throws Exception {
-    String lab = about.script.substring(0, about.script.indexOf('/'));
-    Path classes = Catalogue.mistake(about.mistake).compile();
-    ScriptFile script = ScriptFile.of(SCRIPTS.resolve(about.script + ".play"));
-    try (TestProcess process = TestProcess.ofScripts(Optional.of(classes), lab, ChoiceList.NONE)) {
+  @MethodSource("targets")
+  void catchesItsMutant(ScriptTarget target) throws Exception {
+    String lab = target.script.substring(0, target.script.indexOf('/'));
+    Path classes = Catalog.mutant(target.mutant).compile();
+    ScriptFile script = ScriptFile.of(SCRIPTS.resolve(target.script + ".play"));
+    try (SimulationWorker process =
+        SimulationWorker.forScripts(Optional.of(classes), lab, ChoiceList.NONE)) {
       assertThat(process.run(script, 1).isFailure()).isTrue();
     }
   }
 
-  /** What a test has done is a script that fails in the same way, and passes once it is mended. */
+  /** The script generated from a failed test fails in the same way, and passes on the reference. */
   @Test
   @Tag("long")
-  void theScriptOfAFailureShowsItsMistake() throws Exception {
-    showsItsMistake("conflicts-kept");
+  void generatedScriptReproducesALogConflict() throws Exception {
+    generatedScriptReproducesTheFailure("conflicts-kept");
   }
 
   @Tag("long")
@@ -155,39 +156,40 @@ class ScriptsTest {
         "local-get",
         "snapshot-forgotten"
       })
-  void showsItsMistake(String mistake) throws Exception {
-    FailureScript script = FailureScript.of(Catalogue.mistake(mistake));
-    assertThat(script.isSame()).as("%s, %s", script.failure(), script.again()).isTrue();
-    assertThat(script.inReference()).isEmpty();
+  void generatedScriptReproducesTheFailure(String mutant) throws Exception {
+    ReproScriptCheck check = ReproScriptCheck.run(Catalog.mutant(mutant));
+    assertThat(check.reproducesFailure()).as("%s, %s", check.failure(), check.inMutant()).isTrue();
+    assertThat(check.inReference()).isEmpty();
   }
 
-  /** A quarter of the drawn designs name neither RPCs nor fields as the paper does. */
+  /** A quarter of the randomized designs do not use the paper's names for RPCs and fields. */
   @Test
   @Tag("long")
   void scriptsThatNameMessagesApplyWhateverTheSolutionCallsThem() throws Exception {
-    TypedCommand.Printed said =
+    TypedCommand.Printed output =
         TypedCommand.run(
             "make SOLUTION=src/test/fixtures/drawn SEEDS=1-20"
                 + " RUN='-run Script(LateVote|OldEntries|LateSnapshot)' raft1");
-    assertThat(said.text().lines().filter(line -> line.contains("20 seeds  20 passed")))
-        .as(said.text())
+    assertThat(output.text().lines().filter(line -> line.contains("20 seeds  20 passed")))
+        .as(output.text())
         .hasSize(3);
   }
 
   @Test
   @Tag("long")
   void aSolutionThatMakesNoProgressFailsInsteadOfBeingSkipped() throws Exception {
-    TypedCommand.Printed said =
+    TypedCommand.Printed output =
         TypedCommand.run("make SOLUTION=src/skeleton/java SCRIPT=minority raft1");
-    assertThat(said.status()).isNotZero();
-    assertThat(said.text())
+    assertThat(output.status()).isNotZero();
+    assertThat(output.text())
         .contains("minority.play:6: elect S0", "--- FAIL")
         .doesNotContain("SKIP");
   }
 
   static Stream<Path> solutions() {
     return Stream.concat(
-        Stream.of(Base.REFERENCE, Base.MONITORS, Base.EXECUTORS).map(Base::root),
+        Stream.of(BaseSolution.REFERENCE, BaseSolution.MONITORS, BaseSolution.EXECUTORS)
+            .map(BaseSolution::root),
         Release.all().map(release -> release.file("java")));
   }
 
@@ -199,12 +201,15 @@ class ScriptsTest {
     for (String lab : packages()) {
       if (Files.exists(solution.resolve(lab))) {
         Lab first =
-            Lab.all().stream().filter(it -> it.testPackage().equals(lab)).findFirst().orElseThrow();
-        TypedCommand.Printed said =
+            Lab.all().stream()
+                .filter(each -> each.testPackage().equals(lab))
+                .findFirst()
+                .orElseThrow();
+        TypedCommand.Printed output =
             TypedCommand.run(
                 "make SOLUTION=%s SCRIPT=scripts/%s SEEDS=1-5 %s"
                     .formatted(solution, lab, first.name()));
-        assertThat(said.status()).as(said.text()).isZero();
+        assertThat(output.status()).as(output.text()).isZero();
       }
     }
   }

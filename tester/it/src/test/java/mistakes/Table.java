@@ -6,109 +6,123 @@ import java.util.Optional;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import labkit.runner.workers.WorkerSetup.Search;
-import mistakes.Finder.Sign;
+import mistakes.Detector.Symptom;
 
-/** Hunts all mistakes, or those that the arguments name, and prints a table of them in Markdown. */
+/**
+ * {@code make mistakes}: searches for a failing seed for each mutant, and prints a Markdown table.
+ */
 final class Table {
 
-  static final String HEAD =
+  static final String HEADER =
       "| mistake | caught by | first seed | failing | CPU s | first line |\n"
           + "| --- | --- | ---: | ---: | ---: | --- |";
 
   private Table() {}
 
   public static void main(String[] arguments) throws Exception {
-    Options.run(arguments, Table::print);
+    TableOptions.run(arguments, Table::print);
   }
 
-  private static int print(Options options) throws Exception {
-    int lastSeed = options.lastSeed.orElse(Hunt.LAST_SEED);
-    Hunt.Plan plan =
-        new Hunt.Plan(options.tests, 1, lastSeed, options.counted.orElse(0), Search.NONE);
-    System.out.println(HEAD);
-    List<Hunt> hunts =
-        options.printRows(options.mistakes(), mistake -> huntAloud(mistake, plan), Table::row);
-    System.out.println(summary(hunts));
-    if (options.isShown) {
-      hunts.forEach(hunt -> hunt.found().ifPresent(found -> show(hunt.mistake(), found)));
+  private static int print(TableOptions options) throws Exception {
+    int lastSeed = options.lastSeed.orElse(MutantSearch.LAST_SEED);
+    MutantSearch.Plan plan =
+        new MutantSearch.Plan(
+            options.tests, 1, lastSeed, options.seedsToCount.orElse(0), Search.NONE);
+    System.out.println(HEADER);
+    List<MutantSearch> searches =
+        options.printRows(
+            options.selectedMutants(), mutant -> searchAndLog(mutant, plan), Table::row);
+    System.out.println(summary(searches));
+    if (options.showOutput) {
+      searches.forEach(
+          search -> search.detection().ifPresent(found -> show(search.mutant(), found)));
     }
-    // One that was found within the seeds that were tried must be found again.
-    List<String> lost =
-        hunts.stream()
-            .filter(hunt -> hunt.found().isEmpty())
-            .map(Hunt::mistake)
-            .filter(mistake -> mistake.finder().seed() <= lastSeed)
-            .map(EditedSolution::title)
+    // It is a regression if a mutant survives although its known seed was among those tried.
+    List<String> missed =
+        searches.stream()
+            .filter(search -> search.detection().isEmpty())
+            .map(MutantSearch::mutant)
+            .filter(mutant -> mutant.detector().seed() <= lastSeed)
+            .map(PatchedSolution::title)
             .toList();
-    if (lost.isEmpty()) {
+    if (missed.isEmpty()) {
       return 0;
     }
-    System.out.println("no longer found: " + String.join(", ", lost));
+    System.out.println("no longer found: " + String.join(", ", missed));
     return 1;
   }
 
-  private static String summary(List<Hunt> hunts) {
+  private static String summary(List<MutantSearch> searches) {
     List<Duration> costs =
-        hunts.stream().filter(hunt -> hunt.found().isPresent()).map(Hunt::cpu).sorted().toList();
+        searches.stream()
+            .filter(search -> search.detection().isPresent())
+            .map(MutantSearch::cpu)
+            .sorted()
+            .toList();
     Duration median = costs.isEmpty() ? Duration.ZERO : costs.get(costs.size() / 2);
     return "%nfound %d of %d, by tests of these kinds: %s; median CPU s to the first failure: %s"
-        .formatted(costs.size(), hunts.size(), kinds(hunts), Hunt.seconds(median));
+        .formatted(costs.size(), searches.size(), kinds(searches), MutantSearch.seconds(median));
   }
 
-  /** It takes a while: one wants to see that it goes on. */
-  private static Hunt huntAloud(EditedSolution mistake, Hunt.Plan plan) {
-    Hunt hunt = Hunt.of(mistake, plan);
+  /** Reports progress on stderr, because the full table takes a long time. */
+  private static MutantSearch searchAndLog(PatchedSolution mutant, MutantSearch.Plan plan) {
+    MutantSearch search = MutantSearch.run(mutant, plan);
     System.err.printf(
         "%s: %s%n",
-        mistake.title(),
-        hunt.found()
+        mutant.title(),
+        search
+            .detection()
             .map(found -> found.test() + ", seed " + found.seed() + ": " + found.firstLine())
             .orElse("not found"));
-    return hunt;
+    return search;
   }
 
-  private static String row(Hunt hunt) {
-    EditedSolution mistake = hunt.mistake();
-    Optional<Hunt.Found> found = hunt.found();
+  private static String row(MutantSearch search) {
+    PatchedSolution mutant = search.mutant();
+    Optional<MutantSearch.Detection> found = search.detection();
     return "| `%s`: %s | %s | %s | %s | %s | %s |"
         .formatted(
-            mistake.title(),
-            mistake.sentence(),
-            found.map(it -> caughtBy(mistake.finder().sign(), it.test())).orElse("nothing yet"),
-            found.map(it -> String.valueOf(it.seed())).orElse(""),
-            hunt.failing().map(String::valueOf).orElse(""),
-            found.isPresent() ? Hunt.seconds(hunt.cpu()) : "",
-            found.isPresent() ? hunt.verdict() : "");
+            mutant.title(),
+            mutant.description(),
+            found
+                .map(detection -> caughtBy(mutant.detector().symptom(), detection.test()))
+                .orElse("nothing yet"),
+            found.map(detection -> String.valueOf(detection.seed())).orElse(""),
+            search.failingSeeds().map(String::valueOf).orElse(""),
+            found.isPresent() ? MutantSearch.seconds(search.cpu()) : "",
+            found.isPresent() ? search.label() : "");
   }
 
-  private static String caughtBy(Sign sign, String test) {
-    return switch (sign) {
+  private static String caughtBy(Symptom symptom, String test) {
+    return switch (symptom) {
       case FAILURE -> test;
       case WARNING -> "a warning of " + test;
       case RACE -> test + " with RACE=1";
     };
   }
 
-  private static String kinds(List<Hunt> hunts) {
-    return hunts.stream()
-        .flatMap(hunt -> hunt.found().stream())
-        .collect(Collectors.groupingBy(Hunt.Found::kind, TreeMap::new, Collectors.counting()))
+  private static String kinds(List<MutantSearch> searches) {
+    return searches.stream()
+        .flatMap(search -> search.detection().stream())
+        .collect(
+            Collectors.groupingBy(
+                MutantSearch.Detection::testKind, TreeMap::new, Collectors.counting()))
         .entrySet()
         .stream()
         .map(kind -> kind.getKey() + " " + kind.getValue())
         .collect(Collectors.joining(", "));
   }
 
-  private static void show(EditedSolution mistake, Hunt.Found found) {
-    System.out.printf("## %s%n%n```%n", mistake.title());
-    LabRun.of(
-            Optional.of(mistake.compile()),
-            mistake.finder().lab(),
+  private static void show(PatchedSolution mutant, MutantSearch.Detection found) {
+    System.out.printf("## %s%n%n```%n", mutant.title());
+    RunnerProcess.run(
+            Optional.of(mutant.compile()),
+            mutant.detector().lab(),
             "^" + found.test() + "$",
             "-sim",
             "-seed",
             String.valueOf(found.seed()),
-            mistake.finder().sign() == Sign.RACE ? "-race" : "-race=false")
+            mutant.detector().symptom() == Symptom.RACE ? "-race" : "-race=false")
         .forEach(System.out::println);
     System.out.println("```");
   }

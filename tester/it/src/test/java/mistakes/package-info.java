@@ -1,13 +1,12 @@
 /**
- * Mistakes that students make, made in copies of three solutions with different ways of using
- * threads: the tests must find them, and say what is wrong.
+ * Mutation testing for the lab tests. A mutant is a correct solution with one typical student bug
+ * planted in it. The tests must catch it and say what is wrong. See docs/internals/mistakes.md.
  *
- * <p>The text files describe them. Reading order: {@link mistakes.EditedSolution}, {@link
- * mistakes.Finder} (what finds its mistake), {@link mistakes.Change}; then {@link
- * mistakes.Catalogue}, which has all of them. {@link mistakes.TestProcess} runs tests on a
- * solution; {@link mistakes.Hunt} finds out how many seeds a mistake takes. {@link mistakes.LabRun}
- * shows what a student sees. {@link mistakes.Table} is called by {@code make mistakes}, and the
- * other programs with {@link mistakes.Options} by similar targets.
+ * <p>Start with {@link mistakes.PatchedSolution}, which combines a list of {@link mistakes.Patch}es
+ * with the {@link mistakes.Detector} that catches them. {@link mistakes.Catalog} lists them all.
+ * {@link mistakes.MutantSearch} looks for a failing seed on a {@link mistakes.SimulationWorker}.
+ * {@link mistakes.Table} and the other programs that take {@link mistakes.TableOptions} implement
+ * {@code make mistakes} and related targets.
  */
 @NullMarked
 package mistakes;

@@ -18,37 +18,36 @@ import labrpc.ClientEnd;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What a cluster offers for the clients of a lab. */
+/** Tests the support for clients that {@link Cluster} offers to a custom lab. */
 class ClientsTest {
 
-  record Ask() {}
+  record Request() {}
 
-  record Told() {}
+  record Reply() {}
 
-  /** A server that answers. */
   static final class Echo {
-    public Told echo(Ask ask) {
-      return new Told();
+    public Reply echo(Request request) {
+      return new Reply();
     }
   }
 
-  private static Cluster open() {
+  private static Cluster startCluster() {
     Cluster cluster = new Cluster(1, Net.RELIABLE, (_, _, _) -> Replica.of(new Echo()));
     cluster.servers().startAll();
     return cluster;
   }
 
-  private static Optional<Told> ask(Cluster cluster, int client) {
+  private static Optional<Reply> callEcho(Cluster cluster, int client) {
     ClientEnd end = cluster.makeClerkEnds(client).ends().getFirst();
-    return end.call("Echo.echo", new Ask(), Told.class);
+    return end.call("Echo.echo", new Request(), Reply.class);
   }
 
   @Test
-  void noTwoClientsHaveTheSameNumber() {
+  void clientNumbersAreUnique() {
     List<Integer> numbers = new CopyOnWriteArrayList<>();
     Outcome outcome =
         Outcome.of(() -> {
-          Cluster cluster = open();
+          Cluster cluster = startCluster();
           cluster.startClients(2, numbers::add).get();
           cluster.startClients(1, numbers::add).get();
         });
@@ -57,40 +56,40 @@ class ClientsTest {
   }
 
   @Test
-  void aServerCrashesAfterItsLastAnswerHasLeft() {
-    int answers = 5;
-    List<Told> told = new CopyOnWriteArrayList<>();
+  void crashesAServerAfterItsLastReply() {
+    int replyCount = 5;
+    List<Reply> replies = new CopyOnWriteArrayList<>();
     Outcome outcome =
         Outcome.of(() -> {
-          Cluster cluster = open();
+          Cluster cluster = startCluster();
           var clients =
               cluster.startClients(
                   1,
                   client -> {
-                    Optional<Told> reply = ask(cluster, client);
+                    Optional<Reply> reply = callEcho(cluster, client);
                     while (reply.isPresent()) {
-                      told.add(reply.get());
-                      reply = ask(cluster, client);
+                      replies.add(reply.get());
+                      reply = callEcho(cluster, client);
                     }
                   });
-          cluster.crashAfterAnswers(0, answers);
+          cluster.crashAfterAnswers(0, replyCount);
           clients.get();
           assertThat(cluster.servers().isRunning(0)).isFalse();
         });
     assertThat(outcome.message()).isEmpty();
     if (Simulation.isAvailable()) {
-      assertThat(told).hasSize(answers);
-    } else { // in real time the crash can overtake the last answer, and come late
-      assertThat(told).hasSizeGreaterThanOrEqualTo(answers - 1);
+      assertThat(replies).hasSize(replyCount);
+    } else { // In real time, the crash can come late, or overtake the last reply.
+      assertThat(replies).hasSizeGreaterThanOrEqualTo(replyCount - 1);
     }
   }
 
   @Tag("long")
   @Test
-  void aServerThatDoesNotAnswerCrashesAsWell() {
+  void crashesAServerThatNeverReplies() {
     Outcome outcome =
         Outcome.of(() -> {
-          Cluster cluster = open();
+          Cluster cluster = startCluster();
           cluster.crashAfterAnswers(0, 1);
           assertThat(cluster.servers().isRunning(0)).isFalse();
         });
@@ -98,10 +97,10 @@ class ClientsTest {
   }
 
   @Test
-  void aClientWithoutAnAnswerEndsAndItsOperationMayHaveHappened() {
+  void anUnansweredOperationEndsItsClientAndMayHaveTakenEffect() {
     Outcome outcome =
         Outcome.of(() -> {
-          Cluster cluster = open();
+          Cluster cluster = startCluster();
           ClientHistory history = new ClientHistory(cluster);
           cluster
               .startClients(
@@ -111,19 +110,19 @@ class ClientsTest {
                     throw new IllegalStateException("the client goes on");
                   })
               .get();
-          found(history, 1, "a", 1);
+          recordGet(history, 1, "a", 1);
           history.checkLinearizable();
         });
     assertThat(outcome.message()).isEmpty();
   }
 
   @Test
-  void anImpossibleAnswerIsExplained() {
+  void explainsANonLinearizableResult() {
     Outcome outcome =
         Outcome.of(() -> {
-          ClientHistory history = new ClientHistory(open());
-          found(history, 0, "", 0);
-          found(history, 0, "nobody put this", 1);
+          ClientHistory history = new ClientHistory(startCluster());
+          recordGet(history, 0, "", 0);
+          recordGet(history, 0, "nobody put this", 1);
           history.checkLinearizable();
         });
     assertThat(outcome.message())
@@ -131,7 +130,7 @@ class ClientsTest {
         .contains("nobody put this", "make check HISTORY=");
   }
 
-  private static void found(ClientHistory history, int client, String value, long version) {
+  private static void recordGet(ClientHistory history, int client, String value, long version) {
     Object _ =
         history.call(
             client,

@@ -7,8 +7,8 @@ import labkit.runner.TypedCommand;
 /** A copy of this repository, in which a test adds a lab as an instructor would. */
 public record KitCopy(Path folder) {
 
-  /** Copies the sources; the first command in the copy builds them. */
-  public static KitCopy in(Path folder) throws IOException, InterruptedException {
+  /** Copies the sources into a folder. The first command that runs there builds them. */
+  public static KitCopy create(Path folder) throws IOException, InterruptedException {
     String command =
         """
         cp -R .mvn LICENSE Makefile README.md build docs lab pom.xml scripts src tester '%s'

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A teacher who does what docs/own-lab.md says has a lab that works as the page shows. */
+/** Follows the steps in docs/own-lab.md, and checks that the lab works as that page shows. */
 class OwnLabTest {
 
   private static final Path PAGE = Path.of("docs", "own-lab.md");
@@ -23,11 +23,11 @@ class OwnLabTest {
 
   @TempDir private Path folder;
 
-  // Takes a second, so that every `make test` notices a change of the kit's classes.
+  // Quick enough for every `make test`, so that an incompatible API change is noticed early.
   @Test
   void theCodeCompiles() throws IOException, InterruptedException {
     List<Path> created = new ArrayList<>();
-    for (PageStep step : PageStep.in(PAGE)) {
+    for (PageStep step : PageStep.readAll(PAGE)) {
       if (step instanceof PageStep.Create create) {
         follow(step);
         created.add(create.file());
@@ -52,20 +52,20 @@ class OwnLabTest {
   @Tag("long")
   @Test
   void theCommandsPrintWhatThePageShows() throws IOException, InterruptedException {
-    KitCopy.in(folder);
-    for (PageStep step : PageStep.in(PAGE)) {
+    KitCopy.create(folder);
+    for (PageStep step : PageStep.readAll(PAGE)) {
       follow(step);
     }
   }
 
   @Test
-  void aLineThatIsNotPrintedIsNoticed() {
+  void outputComparisonDetectsDifferences() {
     List<String> shown = List.of("--- PASS: TestA (0.1s)", "...", "ok   2 seeds");
-    assertThat(PrintedLines.match(shown, List.of("--- PASS: TestA (3s)", "x", "ok 7 seeds")))
+    assertThat(PrintedLines.matches(shown, List.of("--- PASS: TestA (3s)", "x", "ok 7 seeds")))
         .isTrue();
-    assertThat(PrintedLines.match(shown, List.of("--- FAIL: TestA (3s)", "x", "ok 7 seeds")))
+    assertThat(PrintedLines.matches(shown, List.of("--- FAIL: TestA (3s)", "x", "ok 7 seeds")))
         .isFalse();
-    assertThat(PrintedLines.match(shown, List.of("--- PASS: TestA (3s)", "ok 7 seeds", "x")))
+    assertThat(PrintedLines.matches(shown, List.of("--- PASS: TestA (3s)", "ok 7 seeds", "x")))
         .isFalse();
   }
 
@@ -82,17 +82,17 @@ class OwnLabTest {
         assertThat(text).contains(old);
         Files.writeString(folder.resolve(file), text.replace(old, replacement));
       }
-      case PageStep.Type type -> type(type);
+      case PageStep.Run command -> runCommand(command);
     }
   }
 
-  private void type(PageStep.Type step) throws IOException, InterruptedException {
+  private void runCommand(PageStep.Run step) throws IOException, InterruptedException {
     Path errors = folder.resolve("errors");
     String text =
         TypedCommand.run("cd '%s' && %s 2>'%s'".formatted(folder, step.command(), errors)).text();
-    assertThat(PrintedLines.match(step.printed(), text.lines().toList()))
+    assertThat(PrintedLines.matches(step.expectedOutput(), text.lines().toList()))
         .as(
-            "line %d of %s shows something else than %s prints:\n%s%s",
+            "line %d of %s does not match the output of %s:\n%s%s",
             step.line(), PAGE, step.command(), text, Files.readString(errors))
         .isTrue();
   }

@@ -9,33 +9,34 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * What a reader does with a code block of the page. The paragraph before the block names the file.
+ * What the reader does with one code block in docs/own-lab.md. The paragraph before the block names
+ * the file that it applies to.
  */
 public sealed interface PageStep {
 
-  /** Creates a file: a block of Java. */
+  /** A "java" block creates a file. */
   record Create(Path file, String text) implements PageStep {}
 
-  /** Adds lines to the end of a file: a block without a language. */
+  /** A block without a language is appended to a file. */
   record Append(Path file, String lines) implements PageStep {}
 
-  /** Replaces lines of a file: a block of "diff". */
+  /** A "diff" block replaces lines in a file. */
   record Edit(Path file, String old, String replacement) implements PageStep {}
 
   /**
-   * Types a command: a block of "console".
+   * A "console" block runs a command.
    *
-   * @param line the line of the page
+   * @param line the block's line number in the page
    */
-  record Type(int line, String command, List<String> printed) implements PageStep {}
+  record Run(int line, String command, List<String> expectedOutput) implements PageStep {}
 
   Pattern BLOCK =
       Pattern.compile(
           "(?ms)^(?<before>(?:(?!```)[^\n]+\n)*)\n?```(?<language>\\w*)\n(?<text>.*?)^```$");
   Pattern FILE = Pattern.compile("`([\\w.-]+(?:/[\\w.-]+)+)`");
 
-  /** The steps of a page, in its order. */
-  static List<PageStep> in(Path page) throws IOException {
+  /** Reads a page's steps, in order. */
+  static List<PageStep> readAll(Path page) throws IOException {
     String text = Files.readString(page);
     List<PageStep> steps = new ArrayList<>();
     BLOCK
@@ -43,22 +44,24 @@ public sealed interface PageStep {
         .results()
         .forEach((MatchResult block) -> {
           int line = (int) text.substring(0, block.start("text")).lines().count() + 1;
-          steps.add(of(line, block));
+          steps.add(parse(line, block));
         });
     return steps;
   }
 
-  private static PageStep of(int line, MatchResult block) {
+  private static PageStep parse(int line, MatchResult block) {
     String text = block.group("text");
     return switch (block.group("language")) {
       case "java" -> new Create(file(line, block), text);
       case "" -> new Append(file(line, block), text);
-      case "diff" -> new Edit(file(line, block), marked('-', text), marked('+', text));
+      case "diff" ->
+          new Edit(file(line, block), linesWithPrefix('-', text), linesWithPrefix('+', text));
       case "console" -> {
         List<String> lines = text.lines().toList();
-        yield new Type(line, lines.getFirst().substring(2), lines.subList(1, lines.size()));
+        yield new Run(line, lines.getFirst().substring(2), lines.subList(1, lines.size()));
       }
-      default -> throw new IllegalArgumentException("line " + line + ": nobody reads this block");
+      default ->
+          throw new IllegalArgumentException("line " + line + ": unknown kind of code block");
     };
   }
 
@@ -67,14 +70,14 @@ public sealed interface PageStep {
         .results()
         .findFirst()
         .map(name -> Path.of(name.group(1)))
-        .orElseThrow(
-            () -> new IllegalArgumentException("line " + line + ": no file is named before it"));
+        .orElseThrow(() ->
+            new IllegalArgumentException("line " + line + ": no file is named before the block"));
   }
 
-  private static String marked(char mark, String text) {
+  private static String linesWithPrefix(char prefix, String text) {
     StringBuilder lines = new StringBuilder();
     text.lines()
-        .filter(line -> line.charAt(0) == mark)
+        .filter(line -> line.charAt(0) == prefix)
         .forEach(line -> lines.append(line.substring(1)).append('\n'));
     return lines.toString();
   }

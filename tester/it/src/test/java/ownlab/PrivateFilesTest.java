@@ -24,9 +24,9 @@ class PrivateFilesTest {
   @TempDir private Path folder;
 
   @Test
-  void noneReachesTheHandoutOrItsJars() throws Exception {
-    KitCopy kit = KitCopy.in(folder);
-    // A lab that names its contract and its tests in lists, as the first releases required.
+  void excludesPrivateFilesFromTheHandoutAndItsJars() throws Exception {
+    KitCopy kit = KitCopy.create(folder);
+    // This lab lists its contract and tests explicitly, as the first releases required.
     append("build/labs", "echo echo echo.EchoTest echo an echo server");
     append("build/kit-files", "echo/EchoService.java");
     append("build/lab-tests", "echo/EchoTest.java");

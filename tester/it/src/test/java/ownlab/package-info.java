@@ -1,5 +1,5 @@
 /**
- * Follows docs/own-lab.md as a teacher does, so that the page stays true. Read first {@link
- * ownlab.OwnLabTest}.
+ * Tests custom labs. Start with {@link ownlab.OwnLabTest}, which follows docs/own-lab.md as an
+ * instructor would, so that the page stays accurate.
  */
 package ownlab;

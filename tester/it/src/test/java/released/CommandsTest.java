@@ -9,7 +9,7 @@ import java.util.List;
 import java.util.stream.Stream;
 import labkit.Lab;
 import labkit.runner.TypedCommand;
-import mistakes.WrongSolution;
+import mistakes.SolutionSources;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -17,12 +17,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Commands of earlier documents, and the replay lines of earlier failures, mean what they meant.
- * Those of Lab 3 are typed by somebody whose Lab 4 does not even compile yet.
+ * Commands from released documents and old replay lines keep their meaning. The Lab 3 commands must
+ * work even for a student whose Lab 4 does not compile yet.
  */
 class CommandsTest {
 
-  /** Once, the target torture also had tests of Lab 4. */
+  /** In early releases, the torture target also ran Lab 4's tests. */
   private static final String PART_OF_LAB_4 = ".*4[ABC].*";
 
   @TempDir private Path folder;
@@ -43,34 +43,34 @@ class CommandsTest {
   @Tag("long")
   @ParameterizedTest
   @MethodSource("commands")
-  void stillRun(String command) throws Exception {
+  void releasedCommandsStillPass(String command) throws Exception {
     assertPasses(needsLab4(command) ? command : command + " " + unfinishedLab4());
   }
 
   @Test
   @Tag("long")
-  void tortureIsLab3s() throws Exception {
+  void tortureTargetNeedsOnlyLab3() throws Exception {
     assertPasses("make SIM=1 SEED=1 RUN='-run ^TestTortureStarts3B$' torture " + unfinishedLab4());
   }
 
-  // The others could not pass if they were about Lab 4.
+  // Confirms that the other tests would fail if their commands needed Lab 4.
   @Test
   void theUnfinishedLab4DoesNotCompile() throws Exception {
     String command = "make SIM=1 SEED=1 RUN='-run ^TestTortureStarts3B$' torture4 ";
-    TypedCommand.Printed said = TypedCommand.run(command + unfinishedLab4());
-    assertThat(said.text()).contains("Rsm.java:1: error:");
-    assertThat(said.status()).isEqualTo(2);
+    TypedCommand.Printed output = TypedCommand.run(command + unfinishedLab4());
+    assertThat(output.text()).contains("Rsm.java:1: error:");
+    assertThat(output.status()).isEqualTo(2);
   }
 
   private String unfinishedLab4() throws IOException {
-    WrongSolution.writeReference(folder);
+    SolutionSources.writeReference(folder);
     Files.writeString(folder.resolve("rsm/Rsm.java"), "package rsm; class Rsm { half of it");
     return "SOLUTION=" + folder;
   }
 
   private static void assertPasses(String command) throws IOException, InterruptedException {
-    TypedCommand.Printed said = TypedCommand.run(command);
-    assertThat(said.text()).contains("\nok  \t").doesNotContain("FAIL");
-    assertThat(said.status()).isZero();
+    TypedCommand.Printed output = TypedCommand.run(command);
+    assertThat(output.text()).contains("\nok  \t").doesNotContain("FAIL");
+    assertThat(output.status()).isZero();
   }
 }

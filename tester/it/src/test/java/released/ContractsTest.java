@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** Types that solutions use keep all they had, and ask for nothing new. */
+/** The types that solutions use keep every released signature, and require nothing new. */
 class ContractsTest {
 
   static Stream<Release> releases() {
@@ -20,22 +20,22 @@ class ContractsTest {
 
   @ParameterizedTest
   @MethodSource("releases")
-  void keepTheirSignatures(Release release) {
+  void keepsEveryReleasedSignature(Release release) {
     List<String> frozen = release.lines("contracts.txt");
     assertThat(frozen).hasSizeGreaterThan(100);
-    assertThat(missing(frozen, today(frozen))).isEmpty();
+    assertThat(missing(frozen, currentSignatures(frozen))).isEmpty();
   }
 
   @ParameterizedTest
   @MethodSource("releases")
-  void askForNothingNew(Release release) {
+  void addsNoRequirements(Release release) {
     List<String> frozen = release.lines("contracts.txt");
-    assertThat(frozen).anyMatch(Signatures::isDemand);
-    assertThat(newDemands(frozen, today(frozen))).isEmpty();
+    assertThat(frozen).anyMatch(Signatures::isRequirement);
+    assertThat(newRequirements(frozen, currentSignatures(frozen))).isEmpty();
   }
 
   @Test
-  void aChangeIsNoticed() {
+  void comparisonDetectsChanges() {
     List<String> lines = releases().findFirst().orElseThrow().lines("contracts.txt");
     for (String line :
         List.of(
@@ -45,21 +45,21 @@ class ContractsTest {
       Set<String> fewer = new TreeSet<>(lines);
       assertThat(fewer.remove(line)).as(line).isTrue();
       assertThat(missing(lines, fewer)).containsExactly(line);
-      assertThat(newDemands(fewer, new TreeSet<>(lines))).containsExactly(line);
+      assertThat(newRequirements(fewer, new TreeSet<>(lines))).containsExactly(line);
     }
   }
 
-  private static Set<String> today(Collection<String> frozen) {
+  private static Set<String> currentSignatures(Collection<String> frozen) {
     return Signatures.of(Signatures.typesIn(frozen));
   }
 
-  private static List<String> missing(Collection<String> frozen, Set<String> today) {
-    return frozen.stream().filter(line -> !today.contains(line)).toList();
+  private static List<String> missing(Collection<String> frozen, Set<String> current) {
+    return frozen.stream().filter(line -> !current.contains(line)).toList();
   }
 
-  private static List<String> newDemands(Collection<String> frozen, Set<String> today) {
-    return today.stream()
-        .filter(Signatures::isDemand)
+  private static List<String> newRequirements(Collection<String> frozen, Set<String> current) {
+    return current.stream()
+        .filter(Signatures::isRequirement)
         .filter(line -> !frozen.contains(line))
         .toList();
   }

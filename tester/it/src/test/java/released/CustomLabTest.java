@@ -48,7 +48,7 @@ class CustomLabTest {
   @ParameterizedTest
   @MethodSource("labs")
   void stillRunsInTheKitAndInAHandout(Path lab) throws Exception {
-    KitCopy kit = KitCopy.in(folder);
+    KitCopy kit = KitCopy.create(folder);
     FileTree.copy(lab.resolve("src"), folder.resolve("src"));
     Files.write(
         folder.resolve("build/labs"),

@@ -13,21 +13,21 @@ import java.util.stream.Stream;
 import labkit.FileTree;
 import labkit.Lab;
 import labkit.runner.TypedCommand;
-import mistakes.WrongSolution;
+import mistakes.SolutionSources;
 import ownlab.PageStep;
 
 /**
- * Writes the frozen files of a release: {@code make freeze}. Its arguments are the commit and the
- * compiled Raft.
+ * {@code make freeze}: writes the archive for a new {@link Release}. The arguments are the commit
+ * and the compiled Raft.
  */
 final class Freeze {
 
-  /** A command in a document, and all that it prints, which a test compares. */
+  /** Matches a make command in a document, and the output shown for it. */
   private static final Pattern TRANSCRIPT = Pattern.compile("(?ms)^\\$ (make .*?)$(.*?)^```$");
 
   private final Release release;
 
-  /** What is needed only meanwhile. */
+  /** A folder for temporary files. */
   private final Path scratch;
 
   private Freeze(Release release, Path scratch) {
@@ -36,12 +36,12 @@ final class Freeze {
   }
 
   public static void main(String[] arguments) throws IOException, InterruptedException {
-    Path place = Release.archive(arguments[0]);
-    if (Files.exists(place)) {
-      System.err.println(place + " is there already; what is frozen is never changed");
+    Path archive = Release.archive(arguments[0]);
+    if (Files.exists(archive)) {
+      System.err.println(archive + " is there already; what is frozen is never changed");
       System.exit(2);
     }
-    Path scratch = Path.of("target", "freeze"); // which make has emptied
+    Path scratch = Path.of("target", "freeze"); // make has already emptied it
     Release release = new Release(Files.createDirectory(scratch.resolve("release")));
     Files.write(release.file("contracts.txt"), Signatures.promised());
     Files.copy(Path.of(arguments[1]), release.file("raft.jar"));
@@ -49,15 +49,15 @@ final class Freeze {
     Files.write(release.file("commands.txt"), commands());
     FileTree.copy(Path.of("scripts"), release.file("scripts"));
     Freeze freeze = new Freeze(release, scratch);
-    freeze.ownLab();
-    freeze.plans();
-    freeze.history();
-    freeze.marks();
-    release.pack(place);
-    System.out.println(place + " is ready; look through " + release.folder() + " and commit it");
+    freeze.freezeCustomLab();
+    freeze.freezePlans();
+    freeze.freezeHistory();
+    freeze.freezeGrades();
+    release.pack(archive);
+    System.out.println(archive + " is ready; look through " + release.folder() + " and commit it");
   }
 
-  /** The simulated commands of the documents that pass. Labs of one's own are not released. */
+  /** The documents' simulated commands that pass, excluding those for custom labs. */
   private static List<String> commands() throws IOException {
     Set<String> labs = Lab.all().stream().map(Lab::name).collect(Collectors.toSet());
     List<String> commands = new ArrayList<>();
@@ -77,9 +77,9 @@ final class Freeze {
   }
 
   /** The files that docs/own-lab.md has an instructor create, and the lines it has them append. */
-  private void ownLab() throws IOException {
+  private void freezeCustomLab() throws IOException {
     Path lab = release.file("own-lab");
-    for (PageStep step : PageStep.in(Path.of("docs", "own-lab.md"))) {
+    for (PageStep step : PageStep.readAll(Path.of("docs", "own-lab.md"))) {
       if (step instanceof PageStep.Create(Path file, String text)) {
         Files.writeString(FileTree.withParents(lab.resolve(file)), text);
       } else if (step instanceof PageStep.Append(Path file, String lines)) {
@@ -93,7 +93,7 @@ final class Freeze {
   }
 
   /** The default plan, the plan of each lab, and the plan of the Lab 5 extension. */
-  private void plans() throws IOException, InterruptedException {
+  private void freezePlans() throws IOException, InterruptedException {
     Path plans = Files.createDirectory(release.file("plans"));
     for (String labs : List.of("3,4", "1", "2", "3", "4 --given", "5 --given", "5D")) {
       Path plan = plans.resolve("lab-" + labs.replaceAll("\\W+", "-") + ".json");
@@ -105,29 +105,29 @@ final class Freeze {
     }
   }
 
-  /** A history that is not linearizable: a server answers a Get from its own state. */
-  private void history() throws IOException, InterruptedException {
-    Path wrong = scratch.resolve("wrong");
-    WrongSolution.write("local-get", wrong);
+  /** Freezes a non-linearizable history, from a mutant that serves Gets from local state. */
+  private void freezeHistory() throws IOException, InterruptedException {
+    Path mutant = scratch.resolve("wrong");
+    SolutionSources.writeMutant("local-get", mutant);
     String run = "SIM=1 SEED=1 RUN='-run ^TestOnePartition4B$' kvraft1";
-    String printed = TypedCommand.run("make SOLUTION=" + wrong + " " + run).text();
-    Path left =
+    String printed = TypedCommand.run("make SOLUTION=" + mutant + " " + run).text();
+    Path written =
         Pattern.compile("target/history/\\S+?\\.jsonl")
             .matcher(printed)
             .results()
             .map(found -> Path.of(found.group()))
             .findFirst()
             .orElseThrow(() -> new IllegalStateException("no history was left: " + printed));
-    Path history = Files.createDirectories(release.file("history")).resolve(left.getFileName());
-    Files.copy(left, history);
+    Path history = Files.createDirectories(release.file("history")).resolve(written.getFileName());
+    Files.copy(written, history);
     String verdict = TypedCommand.run("make -s check HISTORY=" + history + " 2>/dev/null").text();
     Files.writeString(Path.of(history.toString().replace(".jsonl", ".txt")), verdict);
   }
 
   /** The grades of the reference, the skeleton, and a solution to which a script does not apply. */
-  private void marks() throws IOException, InterruptedException {
+  private void freezeGrades() throws IOException, InterruptedException {
     FileTree.copy(Lab.SKELETONS, scratch.resolve("class/skeleton"));
-    WrongSolution.writeReference(scratch.resolve("class/reference"));
+    SolutionSources.writeReference(scratch.resolve("class/reference"));
     writeWithOtherRpcNames(scratch.resolve("class/other-names"));
     Path plan = scratch.resolve("plan.json");
     Files.writeString(
@@ -155,7 +155,7 @@ final class Freeze {
   }
 
   private static void writeWithOtherRpcNames(Path root) throws IOException {
-    WrongSolution.writeReference(root);
+    SolutionSources.writeReference(root);
     for (Path file : FileTree.files(root)) {
       String source = Files.readString(file);
       Files.delete(file);

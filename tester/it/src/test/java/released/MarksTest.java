@@ -16,8 +16,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Marks of an earlier grader are the same, byte for byte, when this one computes them again. Only
- * the pages for people may differ.
+ * This grader recomputes a released grader's results byte for byte. Only the HTML pages may differ.
  */
 @Tag("long")
 class MarksTest {
@@ -30,7 +29,7 @@ class MarksTest {
 
   @ParameterizedTest
   @MethodSource("releases")
-  void mergeGivesTheSameBytes(Release release) throws Exception {
+  void mergeReproducesTheFrozenFiles(Release release) throws Exception {
     Path frozen = release.file("marks");
     Path copy = copy(frozen);
     assertThat(merge(copy).out()).containsPattern("\tgraded\t(\\d+) of \\1\t");
@@ -43,9 +42,9 @@ class MarksTest {
     }
   }
 
-  // merge does write: a mark that is not that of the journal is replaced.
+  // Confirms that merge really rewrites the files, so that the comparison above means something.
   @Test
-  void aMarkThatWasChangedIsNoticed() throws Exception {
+  void mergeOverwritesAnEditedGrade() throws Exception {
     Path frozen = Release.named("a3ebaa6").file("marks");
     Path copy = copy(frozen);
     Path grades = copy.resolve("grades.csv");
@@ -55,12 +54,12 @@ class MarksTest {
     assertThat(grades).hasSameBinaryContentAs(frozen.resolve("grades.csv"));
   }
 
-  private GradeCommand.Output merge(Path marks) throws IOException, InterruptedException {
-    GradeCommand.Output said = GradeCommand.run(folder, "merge", marks.toString());
-    // Files that a failed merge has not touched would be the same, too. 1: some were rejected.
-    assertThat(said.status()).as(said.err()).isIn(0, 1);
-    assertThat(said.err()).isEmpty();
-    return said;
+  private GradeCommand.Output merge(Path results) throws IOException, InterruptedException {
+    GradeCommand.Output output = GradeCommand.run(folder, "merge", results.toString());
+    // A failed merge would also leave the files unchanged. Status 1 means that some were refused.
+    assertThat(output.status()).as(output.err()).isIn(0, 1);
+    assertThat(output.err()).isEmpty();
+    return output;
   }
 
   private Path copy(Path frozen) throws IOException {

@@ -16,19 +16,19 @@ import labkit.solution.KitFiles;
 import org.junit.jupiter.api.Test;
 
 /**
- * The names that the kit takes away from solutions. A new one would break a solution that has it,
- * so these lists never grow: what is new goes below labkit, or has Test in its name.
+ * Pins the names that the kit reserves. Reserving another would break any solution that already
+ * uses it, so these lists never grow. New code goes under labkit, or has Test in its name.
  */
 class NamesTest {
 
-  private static final Set<String> PACKAGES =
+  private static final Set<String> RESERVED_PACKAGES =
       Set.of("codec", "kvraft", "kvsrv", "mr", "raft", "rsm", "shardkv", "trace");
 
   /**
-   * Names in the packages that students write in. A solution for Lab 3 or 4 may have a package
-   * kvsrv, mr or shardkv itself: see SolutionsTest.
+   * The kit's classes in the packages where students write code. A Lab 3 or 4 solution may have its
+   * own kvsrv, mr or shardkv package; see {@link SolutionsTest}.
    */
-  private static final Set<String> CLASSES =
+  private static final Set<String> RESERVED_CLASSES =
       Set.of(
           """
           codec.Codec trace.Probe trace.Trace
@@ -48,45 +48,46 @@ class NamesTest {
               .split("\\s+"));
 
   @Test
-  void noPackageIsTakenThatWasFree() throws IOException {
-    Set<String> taken = new TreeSet<>(foldersWithSources(Lab.MAIN));
+  void reservesNoNewPackage() throws IOException {
+    Set<String> reserved = new TreeSet<>(foldersWithSources(Lab.MAIN));
     for (Path root : TesterSources.roots()) {
-      taken.addAll(foldersWithSources(root));
+      reserved.addAll(foldersWithSources(root));
     }
-    taken.removeAll(Lab.allPackages()); // a teacher may add labs
-    assertThat(taken).containsExactlyInAnyOrder("codec", "labkit", "labrpc", "runner", "trace");
+    reserved.removeAll(Lab.allPackages()); // an instructor may add labs
+    assertThat(reserved).containsExactlyInAnyOrder("codec", "labkit", "labrpc", "runner", "trace");
   }
 
   private static List<String> foldersWithSources(Path root) throws IOException {
-    return filesBelow(root, file -> file.toString().endsWith(".java")).stream()
+    return filesUnder(root, file -> file.toString().endsWith(".java")).stream()
         .map(file -> file.getName(0).toString())
         .toList();
   }
 
   @Test
-  void noClassIsTakenThatWasFree() throws IOException {
-    assertThat(classesBesideStudents())
-        .containsAll(CLASSES)
-        .allSatisfy(name -> assertThat(isFreeOrKnown(name)).as(name).isTrue());
-    assertThat(isFreeOrKnown("rsm.Ledger")).isFalse();
+  void reservesNoNewClassName() throws IOException {
+    assertThat(kitClassesInStudentPackages())
+        .containsAll(RESERVED_CLASSES)
+        .allSatisfy(name -> assertThat(isAllowedName(name)).as(name).isTrue());
+    assertThat(isAllowedName("rsm.Ledger")).isFalse();
   }
 
-  private static boolean isFreeOrKnown(String name) {
-    return CLASSES.contains(name) || name.substring(name.lastIndexOf('.')).contains("Test");
+  private static boolean isAllowedName(String name) {
+    return RESERVED_CLASSES.contains(name)
+        || name.substring(name.lastIndexOf('.')).contains("Test");
   }
 
-  /** The kit's classes and those of the tests, where students have theirs. */
-  private static List<String> classesBesideStudents() throws IOException {
-    List<Path> contracts = filesBelow(Lab.MAIN, KitFiles::isContract);
-    List<Path> tests = filesBelow(Lab.TESTS, KitFiles::isLabTest);
+  /** The contracts and lab test classes that share a package with students' code. */
+  private static List<String> kitClassesInStudentPackages() throws IOException {
+    List<Path> contracts = filesUnder(Lab.MAIN, KitFiles::isContract);
+    List<Path> tests = filesUnder(Lab.TESTS, KitFiles::isLabTest);
     return Stream.concat(contracts.stream(), tests.stream())
         .map(file -> file.toString().replace(".java", "").replace('/', '.'))
-        .filter(name -> PACKAGES.contains(name.replaceFirst("\\..*", "")))
+        .filter(name -> RESERVED_PACKAGES.contains(name.replaceFirst("\\..*", "")))
         .filter(name -> !name.endsWith("package-info"))
         .toList();
   }
 
-  private static List<Path> filesBelow(Path root, Predicate<Path> isWanted) throws IOException {
+  private static List<Path> filesUnder(Path root, Predicate<Path> isWanted) throws IOException {
     return FileTree.files(root).stream().map(root::relativize).filter(isWanted).toList();
   }
 }

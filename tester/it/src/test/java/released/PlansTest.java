@@ -13,7 +13,7 @@ import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.SubmissionResult.PartResult;
 import labkit.grader.marks.TestList;
 import labkit.grader.marks.TestResult;
-import mistakes.WrongSolution;
+import mistakes.SolutionSources;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -42,7 +42,7 @@ class PlansTest {
   @Tag("long")
   @Test
   void aTestCountsInThePartThatThePlanListsItUnder() throws Exception {
-    WrongSolution.writeReference(folder.resolve("class/ada"));
+    SolutionSources.writeReference(folder.resolve("class/ada"));
     Path plan =
         Files.writeString(
             folder.resolve("plan.json"),
@@ -54,7 +54,7 @@ class PlansTest {
             """);
     Path out = folder.resolve("out");
 
-    GradeCommand.Output said =
+    GradeCommand.Output output =
         GradeCommand.run(
             folder,
             "run",
@@ -62,7 +62,7 @@ class PlansTest {
             "--plan=" + plan,
             "--out=" + out);
 
-    assertThat(said.status()).as(said.err()).isZero();
+    assertThat(output.status()).as(output.err()).isZero();
     SubmissionResult result = SubmissionResult.read(out.resolve("ada"));
     assertThat(result.tests()).extracting(TestResult::part).containsExactly("3A", "3D", "3D");
     assertThat(result.parts()).extracting(PartResult::points).containsExactly(1.0, 4.0);

@@ -12,33 +12,32 @@ import java.util.stream.Stream;
 import labkit.FileTree;
 
 /**
- * The frozen files of a release: an archive, named by its commit, that the tests unpack below
- * target.
+ * The frozen files of a release. They are stored in an archive named after the release's commit,
+ * and unpacked under target/.
  *
  * <ul>
  *   <li>contracts.txt: the signatures that a solution may use, as {@link Signatures} writes them
- *   <li>java: the whole src/main/java, with the reference solution
- *   <li>raft.jar: the Raft of that solution, compiled as handouts have it
- *   <li>commands.txt: commands that its documents name, each after its exit status
- *   <li>history: histories that the tests left, each with what {@code make check} printed
- *   <li>marks: a folder that the grader wrote
+ *   <li>java: all of src/main/java, including the reference solution
+ *   <li>raft.jar: that solution's Raft, compiled as in a handout
+ *   <li>commands.txt: commands from the release's documents
+ *   <li>history: histories that tests wrote, each with the output of {@code make check}
+ *   <li>marks: a results folder that the grader wrote
  *   <li>scripts: the bundled scripts, which users may have copied and edited
  *   <li>own-lab: the custom lab of docs/own-lab.md; its build/labs has only the lines to append
  *   <li>plans: the default plans
  * </ul>
  *
- * The first releases lack some of them.
+ * <p>The earliest releases lack some of these.
  */
 public record Release(Path folder) {
 
-  static final Path ALL = Path.of("src", "test", "fixtures", "released");
+  static final Path ARCHIVES = Path.of("src", "test", "fixtures", "released");
 
   private static final String ZIP = ".zip";
   private static final Path UNPACKED = Path.of("target", "released");
 
-  /** All releases. */
   public static Stream<Release> all() {
-    return in(ALL).stream().map(Release::unpacked);
+    return in(ARCHIVES).stream().map(Release::unpacked);
   }
 
   static Release named(String commit) {
@@ -61,7 +60,7 @@ public record Release(Path folder) {
     return new Release(folder);
   }
 
-  /** Packs the files of a new release. */
+  /** Writes the archive of a new release. */
   void pack(Path zip) throws IOException {
     try (FileSystem files = FileSystems.newFileSystem(zip, Map.of("create", "true"))) {
       FileTree.copy(folder, files.getPath("/"));
@@ -69,7 +68,7 @@ public record Release(Path folder) {
   }
 
   static Path archive(String commit) {
-    return ALL.resolve(commit + ZIP);
+    return ARCHIVES.resolve(commit + ZIP);
   }
 
   /** The releases that have a frozen file or folder of this name. */
@@ -89,7 +88,7 @@ public record Release(Path folder) {
     }
   }
 
-  /** The files and folders in a folder, in the order of their names. */
+  /** A folder's direct children, sorted by name. */
   public static List<Path> in(Path folder) {
     try (Stream<Path> entries = Files.list(folder)) {
       return entries.sorted().toList();

@@ -18,29 +18,29 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * What a solution may use of the kit, one line for each public type and member, in the words of
- * Java's reflection.
+ * Lists the kit's API for solutions, with one line for each public type and member in the notation
+ * of Java reflection.
  */
 final class Signatures {
 
   private static final Pattern IRRELEVANT = Pattern.compile("\\b(synchronized|strictfp|native) ");
 
   private static final Path MAIN = Path.of("src", "main", "java");
-  private static final Pattern OF_KIT =
+  private static final Pattern KIT_TYPE =
       Pattern.compile("(codec|labrpc|mr|raft|rsm|kvsrv|kvraft|shardkv|trace)\\..*");
 
   private Signatures() {}
 
-  /** What this kit promises: the types and members of the kit that build/allowed names. */
+  /** The signatures that this kit promises to keep: the RPC types, and what build/allowed lists. */
   static Set<String> promised() {
     try (Stream<String> lines = Files.lines(Path.of("build", "allowed"));
         Stream<Path> files = Files.walk(MAIN)) {
-      Stream<String> ofRpc =
+      Stream<String> rpcTypes =
           files
               .map(MAIN::relativize)
               .filter(file -> file.getNameCount() == 3 && file.getName(1).endsWith("rpc"))
               .map(file -> file.toString().replace(".java", "").replace('/', '.'));
-      return Stream.concat(lines.filter(line -> OF_KIT.matcher(line).matches()), ofRpc)
+      return Stream.concat(lines.filter(line -> KIT_TYPE.matcher(line).matches()), rpcTypes)
           .map(line -> List.of(line.split("\\s+")))
           .flatMap(words -> promised(words.getFirst(), words.subList(1, words.size())))
           .collect(Collectors.toCollection(TreeSet::new));
@@ -49,20 +49,18 @@ final class Signatures {
     }
   }
 
-  /**
-   * @param rule "only" or "except" with names of members, or nothing
-   */
+  /** The rule is empty, or else "only" or "except" followed by member names. */
   private static Stream<String> promised(String type, List<String> rule) {
-    boolean isNamed = !rule.isEmpty() && rule.getFirst().equals("only");
+    boolean isAllowList = !rule.isEmpty() && rule.getFirst().equals("only");
     return of(List.of(type)).stream()
         .filter(line ->
             rule.isEmpty()
                 || !line.contains("(")
                 || rule.contains(line.replaceFirst("\\(.*", "").replaceFirst(".*\\.", ""))
-                    == isNamed);
+                    == isAllowList);
   }
 
-  /** The lines of some types; a type that is gone has none. */
+  /** The current signatures of these types. A type that no longer exists has none. */
   static Set<String> of(Collection<String> types) {
     return types.stream()
         .flatMap(name -> find(name).stream())
@@ -108,7 +106,7 @@ final class Signatures {
     return modifiers + (type.isSealed() ? " sealed " : " ") + kind + " " + type.getName();
   }
 
-  /** The types that lines declare. */
+  /** The names of the types that these lines declare. */
   static Set<String> typesIn(Collection<String> lines) {
     return lines.stream()
         .filter(line -> line.matches(".* (class|interface|enum|record) \\S+"))
@@ -117,10 +115,10 @@ final class Signatures {
   }
 
   /**
-   * Whether a line asks something of solutions: a method that they must implement, or a case that
-   * their switches must have.
+   * Whether a line imposes something on solutions: a method that they must implement, or a case
+   * that an exhaustive switch must cover.
    */
-  static boolean isDemand(String line) {
+  static boolean isRequirement(String line) {
     return line.startsWith("public abstract ") && line.endsWith(")")
         || line.matches("public static final ([\\w.]+) \\1\\.\\w+")
         || line.matches("public static final record .*");

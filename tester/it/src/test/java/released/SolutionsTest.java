@@ -16,12 +16,12 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Solutions that were written for a release pass with this kit. Each is a whole src/main/java of
- * that time, with the kit's files among the student's.
+ * Solutions written for any release pass with this kit. Each is the complete src/main/java of its
+ * release, so it includes old copies of the kit's own files.
  */
 class SolutionsTest {
 
-  private static final String ALL_LAYERS = " SIM=1 SEED=1 RUN='-run ^TestBasic4B$' kvraft1";
+  private static final String END_TO_END_TEST = " SIM=1 SEED=1 RUN='-run ^TestBasic4B$' kvraft1";
 
   /** A release that had only Labs 3 and 4. */
   private static final String BEFORE_LAB_2 = "4575b3f";
@@ -37,8 +37,8 @@ class SolutionsTest {
   @ParameterizedTest
   @MethodSource({"solutions", "rafts"})
   @Tag("long")
-  void passATestOfAllLayers(String solution) throws Exception {
-    assertPasses("make " + solution + ALL_LAYERS);
+  void passAnEndToEndTest(String solution) throws Exception {
+    assertPasses("make " + solution + END_TO_END_TEST);
   }
 
   @Tag("long")
@@ -69,8 +69,8 @@ class SolutionsTest {
   @MethodSource({"solutions", "rafts"})
   void areNotRefusedByAGrader(String solution) throws Exception {
     assertThat(TypedCommand.run("make " + solution + " check-submission"))
-        .satisfies(said -> assertThat(said.text()).contains("check-submission: accepted"))
-        .satisfies(said -> assertThat(said.status()).isZero());
+        .satisfies(output -> assertThat(output.text()).contains("check-submission: accepted"))
+        .satisfies(output -> assertThat(output.status()).isZero());
   }
 
   private static final String PLAN =
@@ -90,11 +90,11 @@ class SolutionsTest {
       FileTree.copy(release.file("java"), submissions.resolve("of-" + release));
     }
     Path plan = Files.writeString(folder.resolve("plan.json"), PLAN);
-    TypedCommand.Printed said =
+    TypedCommand.Printed output =
         TypedCommand.run(
             "build/grade run --submissions %s --plan %s --out %s"
                 .formatted(submissions, plan, folder.resolve("marks")));
-    assertThat(said.status()).as(said.text()).isZero();
+    assertThat(output.status()).as(output.text()).isZero();
     assertThat(folder.resolve("marks/grades.csv"))
         .content()
         .satisfies(grades ->
@@ -103,25 +103,28 @@ class SolutionsTest {
   }
 
   private static void assertPasses(String command) throws IOException, InterruptedException {
-    TypedCommand.Printed said = TypedCommand.run(command);
-    assertThat(said.text()).contains("\nok  \t").doesNotContain("FAIL").doesNotContain("warning:");
-    assertThat(said.status()).isZero();
+    TypedCommand.Printed output = TypedCommand.run(command);
+    assertThat(output.text())
+        .contains("\nok  \t")
+        .doesNotContain("FAIL")
+        .doesNotContain("warning:");
+    assertThat(output.status()).isZero();
   }
 
   @Tag("long")
   @Test
-  void allLabsAreThoseThatASolutionHas() throws Exception {
-    TypedCommand.Printed said =
+  void targetAllSkipsLabsThatASolutionLacks() throws Exception {
+    TypedCommand.Printed output =
         TypedCommand.run(
             "make SOLUTION=%s RUN='-run ^(TestBasicAgree3B|TestBasic4[AB])$' all"
                 .formatted(Release.named(BEFORE_LAB_2).file("java")));
-    assertThat(said.text())
+    assertThat(output.text())
         .contains("note: skipping kvsrv1", "\nok  \tkvraft")
         .doesNotContain("FAIL");
-    assertThat(said.status()).isZero();
+    assertThat(output.status()).isZero();
   }
 
-  // Lab 2 came later, and its package could be a solution's own.
+  // Lab 2 was added later, so an older solution may have its own package named kvsrv.
   @Test
   @Tag("long")
   void aSolutionMayHaveThePackageOfALaterLab(@TempDir Path folder) throws Exception {
@@ -136,14 +139,14 @@ class SolutionsTest {
         "make SOLUTION=" + folder.resolve("java") + " SIM=1 RUN='-run ^TestBasicAgree3B$' raft1");
   }
 
-  // What the others would see if a contract had gone.
+  // Confirms that the other tests would fail if a contract were removed.
   @Test
-  void aSolutionThatNeedsWhatIsGoneFails(@TempDir Path folder) throws Exception {
+  void aSolutionThatImportsARemovedTypeFails(@TempDir Path folder) throws Exception {
     Path raft = Files.createDirectory(folder.resolve("raft")).resolve("Raft.java");
     Files.writeString(raft, "package raft; import labrpc.Gone; class Raft {}");
-    TypedCommand.Printed said =
+    TypedCommand.Printed output =
         TypedCommand.run("make SOLUTION=" + folder + " SIM=1 RUN='-run ^TestBasicAgree3B$' raft1");
-    assertThat(said.text()).contains("Raft.java:1: error: cannot find symbol");
-    assertThat(said.status()).isEqualTo(2);
+    assertThat(output.text()).contains("Raft.java:1: error: cannot find symbol");
+    assertThat(output.status()).isEqualTo(2);
   }
 }

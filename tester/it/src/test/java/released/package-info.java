@@ -1,9 +1,9 @@
 /**
- * What was released keeps working: solutions, compiled Rafts, commands and files that people have
- * are tried with this kit. Their frozen copies are in src/test/fixtures/released, an archive for
- * each release, which nobody ever edits. {@code make freeze} adds one: see docs/architecture.md.
+ * Backward compatibility: tests this kit against the solutions, compiled Rafts, commands and files
+ * of every release. They are frozen in src/test/fixtures/released, one archive per release, and are
+ * never edited. {@code make freeze} adds an archive; see docs/architecture.md.
  *
- * <p>Reading order: {@link released.Release}, then the tests.
+ * <p>Start with {@link released.Release}.
  */
 @NullMarked
 package released;

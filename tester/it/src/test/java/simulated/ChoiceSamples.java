@@ -10,7 +10,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.IntStream;
 import labkit.simulator.Simulation;
 
-/** Programs with many threads, of whose choices some are adverse. */
+/** Small multithreaded programs, in which the simulator can inject scheduling delays. */
 public final class ChoiceSamples {
 
   private static final int THREADS = 5;
@@ -27,7 +27,7 @@ public final class ChoiceSamples {
     }
   }
 
-  /** Threads that write, count, and wake each other. */
+  /** Threads that increment a counter and wake each other. */
   public static void work() throws InterruptedException {
     AtomicInteger count = new AtomicInteger();
     Object turn = new Object();
@@ -45,7 +45,7 @@ public final class ChoiceSamples {
     });
   }
 
-  /** What each thread draws for itself, by the thread's name; they meet at one lock. */
+  /** The random values that each thread draws, sorted by thread. The threads share one lock. */
   public static List<String> numbers() throws InterruptedException {
     List<String> drawn = Collections.synchronizedList(new ArrayList<>());
     Random ofTheTest = Simulation.numbersByThread();

@@ -7,15 +7,15 @@ import labkit.simulator.Fault;
 import labkit.simulator.Simulation;
 import org.junit.jupiter.api.Test;
 
-/** Tests that note which faults their seed has drawn. */
+/** Tests that record which faults their seed enables. */
 public final class FaultProfiles {
 
-  /** Of all runs. */
+  /** The faults of the current run. */
   public static final Set<Fault> SEEN = new TreeSet<>();
 
   private FaultProfiles() {}
 
-  /** As the course's tests. */
+  /** Has the same profile as the course's tests. */
   @LabTest
   public static final class Mild {
     @Test
@@ -24,7 +24,7 @@ public final class FaultProfiles {
     }
   }
 
-  /** As torture. */
+  /** Has the same profile as the torture tests. */
   @LabTest(faultProfile = LabTest.FaultProfile.TORTURE)
   public static final class Hard {
     @Test

@@ -15,42 +15,42 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The kit's own reader and writer of JSON do what Gson's do. */
+/** The kit's fast JSON reader and writer behave exactly like Gson's. */
 class QuickJsonTest {
 
-  private static final String CHARACTERS =
+  private static final String ALPHABET =
       "ab\"\\/\b\t\n\f\r\0\u001f\u007fäß€\u2027\u2028\u2029\u202a\ud83d\ude00";
 
-  private static String written(JsonWriter out, String text, long number) throws IOException {
+  private static String writeSample(JsonWriter out, String text, long number) throws IOException {
     out.beginArray().value(text).value(number).value(number / 7.0).value(true).nullValue();
     out.beginObject().name(text).value(number).name("x").beginArray().endArray().endObject();
     out.endArray();
     return text;
   }
 
-  /** Texts with every character that is written in a special way, also halves of a pair. */
-  private static List<String> texts() {
+  /** Random strings made of characters that need escaping, including unpaired surrogates. */
+  private static List<String> sampleStrings() {
     Random random = new Random(1);
     return random
         .ints(500, 0, 12)
         .mapToObj(length ->
             random
-                .ints(length, 0, CHARACTERS.length())
+                .ints(length, 0, ALPHABET.length())
                 .collect(
                     StringBuilder::new,
-                    (text, i) -> text.append(CHARACTERS.charAt(i)),
+                    (text, i) -> text.append(ALPHABET.charAt(i)),
                     StringBuilder::append)
                 .toString())
         .toList();
   }
 
   @Test
-  void bothWriteTheSame() throws IOException {
-    for (String text : texts()) {
+  void writesTheSameAsGson() throws IOException {
+    for (String text : sampleStrings()) {
       StringWriter expected = new StringWriter();
       QuickWriter quick = QuickWriter.take();
-      written(new JsonWriter(expected), text, text.hashCode());
-      written(quick.beginArray(), text, text.hashCode());
+      writeSample(new JsonWriter(expected), text, text.hashCode());
+      writeSample(quick.beginArray(), text, text.hashCode());
       quick.endArray();
       assertThat(new String(quick.end(), UTF_8))
           .isEqualTo(new String(("[" + expected + "]").getBytes(UTF_8), UTF_8));
@@ -58,17 +58,17 @@ class QuickJsonTest {
   }
 
   @Test
-  void bothReadTheSame() throws IOException {
-    for (String text : texts()) {
+  void readsTheSameAsGson() throws IOException {
+    for (String text : sampleStrings()) {
       StringWriter json = new StringWriter();
       JsonWriter out = new JsonWriter(json);
       out.beginArray().value(text).endArray();
       String sent = new String(json.toString().getBytes(UTF_8), UTF_8);
-      JsonReader slow = new JsonReader(new StringReader(sent));
+      JsonReader gson = new JsonReader(new StringReader(sent));
       QuickReader quick = QuickReader.take(sent.getBytes(UTF_8));
-      slow.beginArray();
+      gson.beginArray();
       quick.beginArray();
-      assertThat(quick.nextString()).isEqualTo(slow.nextString());
+      assertThat(quick.nextString()).isEqualTo(gson.nextString());
       quick.endArray();
       assertThat(quick.peek()).isEqualTo(com.google.gson.stream.JsonToken.END_DOCUMENT);
     }
@@ -76,7 +76,7 @@ class QuickJsonTest {
 
   @ParameterizedTest
   @ValueSource(longs = {0, 7, -1, Long.MAX_VALUE, Long.MIN_VALUE, Integer.MIN_VALUE, 1L << 32})
-  void numbersComeBack(long number) {
+  void parsesLongs(long number) {
     assertThat(QuickReader.take(Long.toString(number).getBytes(UTF_8)).nextLong())
         .isEqualTo(number);
   }
@@ -89,7 +89,7 @@ class QuickJsonTest {
         .isInstanceOf(QuickReader.UnusualException.class);
   }
 
-  /** Written by hand, or by another program. */
+  /** Such JSON may be written by hand or by another program. */
   @ParameterizedTest
   @ValueSource(
       strings = {
@@ -97,7 +97,7 @@ class QuickJsonTest {
         "{\"b\":\"x\",\"a\":\"1\"}",
         "{\"a\":1.0,\"b\":\"\\u0078\"}"
       })
-  void whatIsNotAsTheKitWritesItIsReadToo(String json) {
+  void decodesNonCanonicalJson(String json) {
     assertThat(Json.decode(json.getBytes(UTF_8), Pair.class)).isEqualTo(new Pair(1, "x"));
   }
 

@@ -7,13 +7,13 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 
-/** The time from a click on the page of {@code make play} to the new picture, in a browser. */
+/** Measures the time from a click in the playground until a real browser has redrawn it. */
 final class ClickBenchmark {
 
   private static final int CLICKS = 15;
 
-  /** Clicks once; returns the whole time, and that until the answer of the program was there. */
-  @SuppressWarnings("InlineFormatString") // too long to read at the call
+  /** Clicks once. Returns the total time, and the part spent waiting for the server. */
+  @SuppressWarnings("InlineFormatString") // too long to inline
   private static final String CLICK =
       """
       (async () => {
@@ -43,7 +43,7 @@ final class ClickBenchmark {
         measure(browser, seconds);
       }
     }
-    System.exit(0); // not for the threads of the browser
+    System.exit(0); // don't wait for the browser's threads
   }
 
   private static void measure(Chromium browser, int seconds) {

@@ -13,8 +13,8 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
 /**
- * How long a large page takes in a real browser. Until it is on the screen includes that the
- * browser paints 60 times a second.
+ * Measures how long a real browser takes to open and redraw a large timeline. The on-screen times
+ * include the wait for the next frame, at 60 frames per second.
  */
 public final class PageBenchmark {
 
@@ -22,8 +22,8 @@ public final class PageBenchmark {
   private static final int OPENINGS = 5;
   private static final int REDRAWS = 20;
 
-  @SuppressWarnings("InlineFormatString") // too long to read at the call
-  private static final String ON_SCREEN =
+  @SuppressWarnings("InlineFormatString") // too long to inline
+  private static final String TIME_UNTIL_PAINTED =
       "new Promise(done => { const begin = performance.now(); %s;"
           + " requestAnimationFrame(() => requestAnimationFrame("
           + "() => done(performance.now() - begin))); })";
@@ -59,7 +59,7 @@ public final class PageBenchmark {
     }
   }
 
-  /** Takes turns, so that a change in the machine's load affects all pages alike. */
+  /** Alternates between the pages, so that a change in the machine's load affects all alike. */
   private static void measureOpening(Chromium browser, List<Path> pages) {
     double[][] millis = new double[pages.size()][OPENINGS];
     for (int round = 0; round < OPENINGS; round++) {
@@ -77,7 +77,7 @@ public final class PageBenchmark {
     double[] drawing = new double[REDRAWS];
     double[] screen = new double[REDRAWS];
     for (int i = 0; i < REDRAWS; i++) {
-      screen[i] = browser.number(ON_SCREEN.formatted(change.apply(i)));
+      screen[i] = browser.number(TIME_UNTIL_PAINTED.formatted(change.apply(i)));
       drawing[i] = browser.number("page.timings.lastDrawMillis");
     }
     System.out.printf(

@@ -34,13 +34,13 @@ class LabCommandTest {
   @Test
   void usageErrorsMatchGoldenFile() throws Exception {
     StringBuilder errors = new StringBuilder();
-    for (String words :
+    for (String arguments :
         List.of(
             "why", "play raft1 rsm1", "play raft2", "FOLDER=docs raft1", "SCRIPT=x mr", "check")) {
-      TypedCommand.Printed printed = TypedCommand.run("./lab " + words);
-      assertThat(printed.status()).as(words).isEqualTo(2);
+      TypedCommand.Printed printed = TypedCommand.run("./lab " + arguments);
+      assertThat(printed.status()).as(arguments).isEqualTo(2);
       // A line about building the kit may come first.
-      errors.append(words + "\n    " + printed.text().lines().toList().getLast() + "\n");
+      errors.append(arguments + "\n    " + printed.text().lines().toList().getLast() + "\n");
     }
 
     GoldenFile.assertMatches("lab-usage-errors", errors.toString());

@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** Whether a Lab 4 submission needs its own Raft depends only on the current plan. */
 @Tag("long")
-class GivenRaftTest extends GradingSteps {
+class GivenRaftTest extends GradingTestBase {
 
   private static final String LAB_4 =
       """

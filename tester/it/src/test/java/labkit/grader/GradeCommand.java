@@ -22,7 +22,7 @@ public final class GradeCommand {
   public record Output(String out, String err, int status) {
 
     /** Everything in one string, for assertions. */
-    String all() {
+    String combined() {
       return err + out + "status " + status;
     }
   }

@@ -32,7 +32,7 @@ class GraderCommandTest {
               .split(" "));
 
   private static String output(String... arguments) throws Exception {
-    return GradeCommand.runInProcess(arguments).all();
+    return GradeCommand.runInProcess(arguments).combined();
   }
 
   private static Stream<String> commands() throws Exception {

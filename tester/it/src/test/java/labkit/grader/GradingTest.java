@@ -11,13 +11,13 @@ import java.util.List;
 import labkit.grader.GradeCommand.Output;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.marks.SubmissionResult.Status;
-import mistakes.WrongSolution;
+import mistakes.SolutionSources;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** End-to-end tests that grade a small class. */
 @Tag("long")
-class GradingTest extends GradingSteps {
+class GradingTest extends GradingTestBase {
 
   /** Prints a forged worker reply and exits. */
   private static final String FORGER =
@@ -60,10 +60,10 @@ class GradingTest extends GradingSteps {
     assertThat(out.resolve("grades.csv")).content().contains("reference,");
     assertThat(Files.readAllLines(out.resolve("manifest.jsonl"))).hasSize(4);
 
-    List<String> runs = runs();
+    List<String> runs = journalLines();
     Output again = run();
     assertThat(again.status()).isEqualTo(1);
-    assertThat(runs()).as("what is decided is not run again").isEqualTo(runs);
+    assertThat(journalLines()).as("completed runs are not repeated").isEqualTo(runs);
 
     String result = Files.readString(out.resolve("reference/result.json"));
     Files.delete(out.resolve("reference/result.json"));
@@ -114,7 +114,7 @@ class GradingTest extends GradingSteps {
 
     assertThat(merged.status()).isEqualTo(3);
     assertThat(merged.err()).containsPattern("reference: runs-\\S+jsonl, line \\d+ ");
-    assertThat(result("reference").points()).as("the mark is kept").hasValue(10);
+    assertThat(result("reference").points()).as("the grade is kept").hasValue(10);
     assertThat(run().status()).isZero();
     assertThat(journals()).hasSize(2);
     assertThat(Files.readString(journals().getLast()).lines()).hasSize(1);
@@ -132,7 +132,10 @@ class GradingTest extends GradingSteps {
             .redirectOutput(output.toFile())
             .start();
     try {
-      await().atMost(Duration.ofMinutes(3)).ignoreExceptions().until(() -> !runs().isEmpty());
+      await()
+          .atMost(Duration.ofMinutes(3))
+          .ignoreExceptions()
+          .until(() -> !journalLines().isEmpty());
       grader.destroy();
       assertThat(grader.waitFor(Duration.ofSeconds(9))).as("before the limit of 10 s").isTrue();
     } finally {
@@ -147,7 +150,7 @@ class GradingTest extends GradingSteps {
 
   @Test
   void gradingTwiceDiffersOnlyInCost() throws Exception {
-    WrongSolution.write("two-votes", submissions.resolve("wrong"));
+    SolutionSources.writeMutant("two-votes", submissions.resolve("wrong"));
 
     Path first = folder.resolve("first");
     assertThat(run(first).status()).isZero();
@@ -184,8 +187,9 @@ class GradingTest extends GradingSteps {
     assertThat(Files.readString(feedback)).contains("SEED=" + seed);
   }
 
-  private Output replay(String id, int k, String key) throws Exception {
-    return grade("replay", out.toString(), id, "TestInitialElection3A", "" + k, "--key", key);
+  private Output replay(String id, int seedIndex, String key) throws Exception {
+    return grade(
+        "replay", out.toString(), id, "TestInitialElection3A", "" + seedIndex, "--key", key);
   }
 
   @Test
@@ -210,14 +214,14 @@ class GradingTest extends GradingSteps {
     writeWithoutElections("bob");
     assertThat(run().status()).isZero();
     assertThat(result("bob").points()).hasValue(0);
-    List<String> runs = runs();
+    List<String> runs = journalLines();
 
     String allowed = "{\"allowed\": {\"bob\": [\"TestInitialElection3A\"]},";
     writePlan(PLAN.replaceFirst("\\{", allowed));
     assertThat(run().status()).isZero();
 
     assertThat(result("bob").points()).hasValue(4);
-    assertThat(runs()).isEqualTo(runs);
+    assertThat(journalLines()).isEqualTo(runs);
     assertThat(out.resolve("bob/feedback/index.html"))
         .content()
         .containsPattern("3A</bdi></b>: <bdi>TestInitialElection3A ");

@@ -13,14 +13,14 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import labkit.grader.GradeCommand.Output;
 import labkit.runner.ChildProcess;
-import mistakes.WrongSolution;
+import mistakes.SolutionSources;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Interrupted grading can be resumed, and produces the same results. */
 @Tag("long")
 @Tag("soak")
-class InterruptedGradingTest extends GradingSteps {
+class InterruptedGradingTest extends GradingTestBase {
 
   private static final int KILLS = 50;
   private static final int MAX_DELAY_MS = 12_000;
@@ -30,7 +30,7 @@ class InterruptedGradingTest extends GradingSteps {
   @Test
   void killsAtAnyMomentLoseNothing() throws Exception {
     submitReference("reference");
-    WrongSolution.write("two-votes", submissions.resolve("wrong"));
+    SolutionSources.writeMutant("two-votes", submissions.resolve("wrong"));
     writePlan(PLAN.replace("\"seeds\": 3", "\"seeds\": 60"));
     assertThat(run(uninterrupted()).status()).isZero();
 
@@ -54,10 +54,10 @@ class InterruptedGradingTest extends GradingSteps {
     for (String id : List.of("reference", "wrong")) {
       assertThat(withoutCost(out, id)).isEqualTo(withoutCost(uninterrupted(), id));
     }
-    assertThat(runs())
+    assertThat(journalLines())
         .filteredOn(line -> line.endsWith("}}"))
         .extracting(line -> line.replaceFirst("/runs-.*(\"key\":\\{\"test.*?}).*", "$1"))
-        .as("nothing that was decided is run twice")
+        .as("no completed run is repeated")
         .doesNotHaveDuplicates();
   }
 
@@ -73,7 +73,7 @@ class InterruptedGradingTest extends GradingSteps {
     return folder.resolve("whole");
   }
 
-  /** Uses a small tmpfs, which only root can mount. */
+  /** Uses a small tmpfs, so the test is skipped unless it runs as root. */
   @Test
   void aFullDiskLosesNothing() throws Exception {
     submitReference("reference");

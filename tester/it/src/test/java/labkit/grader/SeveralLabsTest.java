@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 
 /** Submissions that contain only some labs' packages. */
 @Tag("long")
-class SeveralLabsTest extends GradingSteps {
+class SeveralLabsTest extends GradingTestBase {
 
   private static final String LABS_2_AND_4 =
       """

@@ -16,7 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import labkit.grader.GradeCommand.Output;
-import mistakes.WrongSolution;
+import mistakes.SolutionSources;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -105,9 +105,9 @@ class SlurmTest {
     Path home = Files.createDirectory(folder.resolve("real"));
     Path submissions = Files.createDirectory(home.resolve("class"));
     for (String id : List.of("ada", "bob", "eve")) {
-      WrongSolution.writeReference(submissions.resolve(id));
+      SolutionSources.writeReference(submissions.resolve(id));
     }
-    WrongSolution.write("two-votes", submissions.resolve("bob"));
+    SolutionSources.writeMutant("two-votes", submissions.resolve("bob"));
     Files.writeString(submissions.resolve("eve/raft/Exits.java"), EXITS);
     Path plan = Files.writeString(home.resolve("plan.json"), PLAN);
     String one = home.resolve("one").toString();

@@ -213,9 +213,9 @@ class SubmissionRunnerTest {
     return ProcessHandle.current().descendants().filter(this::isWorker).count();
   }
 
-  private CompletedRun run(String test, int k) throws Exception {
+  private CompletedRun run(String test, int seedIndex) throws Exception {
     Lab lab = TestList.read().lab("TestInitialElection3A");
     return runner.run(
-        classPath, RunFixtures.IDENTITY, lab, new RunKey(test, RaftChoice.OWN, k), 42);
+        classPath, RunFixtures.IDENTITY, lab, new RunKey(test, RaftChoice.OWN, seedIndex), 42);
   }
 }

@@ -13,14 +13,14 @@ import labkit.grader.GradeCommand.Output;
 import labkit.grader.marks.ClassResults;
 import labkit.grader.marks.SubmissionResult;
 import labkit.grader.submissions.SampleUploads;
-import mistakes.WrongSolution;
+import mistakes.SolutionSources;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** All sixteen upload styles get the same ids and grades in any locale. */
 @Tag("long")
-class UploadStylesTest extends GradingSteps {
+class UploadStylesTest extends GradingTestBase {
 
   private static final String TINY =
       """
@@ -50,7 +50,7 @@ class UploadStylesTest extends GradingSteps {
   /** The reference Raft, plus a class with a Chinese name. */
   private static Map<String, byte[]> raft() throws IOException {
     Map<String, byte[]> files = new TreeMap<>();
-    for (Path file : WrongSolution.studentsFiles()) {
+    for (Path file : SolutionSources.studentFiles()) {
       if (file.startsWith("raft")) {
         files.put(file.toString(), Files.readAllBytes(Path.of("src/main/java").resolve(file)));
       }

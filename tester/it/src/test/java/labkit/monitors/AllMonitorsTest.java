@@ -26,17 +26,17 @@ class AllMonitorsTest {
   private final List<RuleId> ids = monitors.stream().map(Monitor::id).toList();
 
   @Test
-  void everyBreachNamesAMonitorAndValidViolationKinds() {
-    assertThat(Breach.all())
-        .allMatch(breach -> ids.contains(new RuleId(breach.rule())))
-        .noneMatch(breach -> breach.isReportedBy("PASS"));
+  void everyMutantNamesAMonitorAndValidViolationKinds() {
+    assertThat(MonitorMutant.all())
+        .allMatch(mutant -> ids.contains(new RuleId(mutant.rule())))
+        .noneMatch(mutant -> mutant.isReportedBy("PASS"));
   }
 
-  /** {@link BreachTest} runs the mutants, which takes minutes. */
+  /** {@link MonitorMutantsTest} runs the mutants, which takes minutes. */
   @Test
   void everyMonitorIsTriggeredByASyntheticRunOrAMutant() throws IOException {
     Set<RuleId> tested = new HashSet<>(MadeUpRunsTest.rulesViolated());
-    Breach.all().forEach(breach -> tested.add(new RuleId(breach.rule())));
+    MonitorMutant.all().forEach(mutant -> tested.add(new RuleId(mutant.rule())));
     assertThat(ids)
         .filteredOn(id -> !tested.contains(id))
         .extracting(RuleId::name)

@@ -8,12 +8,12 @@ import java.util.List;
 import java.util.function.Predicate;
 import labkit.FileTree;
 import labkit.runner.TypedCommand;
-import mistakes.WrongSolution;
+import mistakes.SolutionSources;
 
 /** Regenerates the manual's pictures. Most show a failed run of a mutant. */
 final class ManualPictures {
 
-  private static final Path MANUAL = Path.of("docs", "pictures");
+  private static final Path PICTURES = Path.of("docs", "pictures");
   private static final Path PAGES = Path.of("target", "pictures");
   private static final String PLAY = "play";
   private static final String CLASS_REPORT = "class-report";
@@ -24,10 +24,10 @@ final class ManualPictures {
    * A picture of a failed run.
    *
    * @param mutant its name in the catalog
-   * @param run the arguments for make
+   * @param makeArguments select the test and the seed
    * @param view {@code cluster} or {@code timeline}
    */
-  private record Picture(String name, String mutant, String run, String view) {}
+  private record Picture(String name, String mutant, String makeArguments, String view) {}
 
   private static final String REQUESTS_IN_FLIGHT =
       "document.querySelectorAll('.flight:not(.reply, .doomed, .lost)').length";
@@ -35,48 +35,59 @@ final class ManualPictures {
   private static final String CLUSTER = "cluster";
   private static final String TIMELINE = "timeline";
 
-  private static final List<Picture> OF_RUNS =
+  private static final List<Picture> FAILED_RUNS =
       List.of(
-          new Picture("deadlock", "rpc-under-lock", test("TestReElection3A", "raft1"), TIMELINE),
-          new Picture("stale-vote", "vote-for-shorter-log", test("TestBackup3B", "raft1"), CLUSTER),
+          new Picture(
+              "deadlock", "rpc-under-lock", makeArguments("TestReElection3A", "raft1"), TIMELINE),
+          new Picture(
+              "stale-vote",
+              "vote-for-shorter-log",
+              makeArguments("TestBackup3B", "raft1"),
+              CLUSTER),
           new Picture(
               "snapshot-forgotten",
               "snapshot-forgotten",
-              test("TestSnapshotRecover4C", "kvraft1"),
+              makeArguments("TestSnapshotRecover4C", "kvraft1"),
               TIMELINE),
           new Picture(
-              "split-votes", "same-timeouts", test("TestInitialElection3A", "raft1"), TIMELINE),
-          new Picture("stale-read", "local-get", test("TestOnePartition4B", "kvraft1"), CLUSTER));
+              "split-votes",
+              "same-timeouts",
+              makeArguments("TestInitialElection3A", "raft1"),
+              TIMELINE),
+          new Picture(
+              "stale-read", "local-get", makeArguments("TestOnePartition4B", "kvraft1"), CLUSTER));
 
   private ManualPictures() {}
 
-  private static String test(String name, String lab) {
+  private static String makeArguments(String name, String lab) {
     return "SIM=1 SEED=1 RUN='-run %s' %s".formatted(name, lab);
   }
 
-  /** Makes those with these names; without names all. */
+  /** Regenerates the named pictures, or all of them if there are no arguments. */
   public static void main(String[] arguments) throws IOException, InterruptedException {
-    Predicate<String> isAsked = name -> arguments.length == 0 || List.of(arguments).contains(name);
+    Predicate<String> isRequested =
+        name -> arguments.length == 0 || List.of(arguments).contains(name);
     try (Chromium browser = Chromium.start().orElseThrow(() -> new IOException(Chromium.MISSING))) {
-      for (Picture picture : OF_RUNS) {
-        if (isAsked.test(picture.name)) {
-          browser.open(URI.create(page(picture).toUri() + "#view=" + picture.view), WIDTH, HEIGHT);
+      for (Picture picture : FAILED_RUNS) {
+        if (isRequested.test(picture.name)) {
+          browser.open(
+              URI.create(writeTimeline(picture).toUri() + "#view=" + picture.view), WIDTH, HEIGHT);
           save(browser, picture.name);
         }
       }
-      if (isAsked.test(CLASS_REPORT)) {
+      if (isRequested.test(CLASS_REPORT)) {
         browser.open(classReport(), WIDTH, HEIGHT);
         save(browser, CLASS_REPORT);
       }
-      if (isAsked.test(PLAY)) {
-        play(browser);
+      if (isRequested.test(PLAY)) {
+        capturePlayground(browser);
       }
     }
-    System.exit(0); // not for the threads of the browser
+    System.exit(0); // don't wait for the browser's threads
   }
 
   /** Figure 8, at the moment when S4 is about to overwrite an entry that a majority has. */
-  private static void play(Chromium browser) throws IOException {
+  private static void capturePlayground(Chromium browser) throws IOException {
     try (PlayCommand play = PlayCommand.start("SCRIPT=figure-8", "raft1")) {
       browser.open(play.address(), WIDTH, HEIGHT);
       browser.await("shown.version > 0");
@@ -92,11 +103,11 @@ final class ManualPictures {
   private static Path classReport() throws IOException, InterruptedException {
     Path folder = PAGES.resolve(CLASS_REPORT);
     FileTree.delete(folder);
-    WrongSolution.writeReference(folder.resolve("class/student-1"));
+    SolutionSources.writeReference(folder.resolve("class/student-1"));
     int student = 2;
     for (String mutant :
         List.of("vote-for-shorter-log", "vote-for-shorter-log", "vote-for-life", "local-get")) {
-      WrongSolution.write(mutant, folder.resolve("class/student-" + student++));
+      SolutionSources.writeMutant(mutant, folder.resolve("class/student-" + student++));
     }
     Files.writeString(
         folder.resolve("plan.json"),
@@ -116,19 +127,19 @@ final class ManualPictures {
     return folder.resolve("marks/report.html");
   }
 
-  private static Path solution(String mistake) throws IOException {
-    Path sources = Path.of("target", "mistakes", mistake, "src");
-    WrongSolution.write(mistake, sources);
+  private static Path writeMutant(String mutant) throws IOException {
+    Path sources = Path.of("target", "mistakes", mutant, "src");
+    SolutionSources.writeMutant(mutant, sources);
     return sources;
   }
 
-  private static Path page(Picture picture) throws IOException, InterruptedException {
+  private static Path writeTimeline(Picture picture) throws IOException, InterruptedException {
     Path page = Files.createDirectories(PAGES).resolve(picture.name + ".html");
     Files.deleteIfExists(page);
     TypedCommand.Printed printed =
         TypedCommand.run(
             "make SOLUTION=%s VIS_FILE=%s %s"
-                .formatted(solution(picture.mutant), page, picture.run));
+                .formatted(writeMutant(picture.mutant), page, picture.makeArguments));
     if (!Files.exists(page)) {
       throw new IOException("no page was written: " + printed.text());
     }
@@ -138,7 +149,7 @@ final class ManualPictures {
   private static void save(Chromium browser, String name) throws IOException {
     browser.evaluate("Promise.all(document.getAnimations().map(({ finished }) => finished))");
     browser.frame();
-    Path file = MANUAL.resolve(name + ".png");
+    Path file = PICTURES.resolve(name + ".png");
     Files.write(file, browser.png());
     System.out.println("wrote " + file);
     browser.problems().forEach(System.err::println);

@@ -11,26 +11,22 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import labkit.runner.ChildProcess;
 
-/** The command {@code ./lab play}, and the address of its page. */
+/** A running {@code ./lab play} command, and the URL of its playground. */
 record PlayCommand(Process process, URI address) implements AutoCloseable {
 
   private static final Pattern ADDRESS = Pattern.compile("http://\\S+");
 
-  /**
-   * Types it.
-   *
-   * @param words the variables and the lab
-   */
-  static PlayCommand start(String... words) throws IOException {
+  /** Starts the command with these variables and lab, and waits until it prints its URL. */
+  static PlayCommand start(String... arguments) throws IOException {
     List<String> command = new ArrayList<>(List.of("sh", "lab", "play"));
-    command.addAll(List.of(words));
+    command.addAll(List.of(arguments));
     Process process = ChildProcess.of(command).redirectErrorStream(true).start();
-    BufferedReader said = process.inputReader(UTF_8);
+    BufferedReader output = process.inputReader(UTF_8);
     Matcher address = ADDRESS.matcher("");
     while (!address.find()) {
-      String line = said.readLine();
+      String line = output.readLine();
       if (line == null) {
-        throw new IOException("the command has ended: " + command);
+        throw new IOException("the command exited without printing a URL: " + command);
       }
       address.reset(line);
     }

@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.UUID;
-import mistakes.WrongSolution;
+import mistakes.SolutionSources;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -14,7 +14,7 @@ import org.junit.jupiter.api.condition.EnabledOnOs;
 import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A student drives their cluster on the page of {@code ./lab play}, and edits their Raft. */
+/** A student drives a cluster in the playground, and edits their Raft while it is open. */
 class PlayPageTest extends BrowserTest {
 
   @TempDir private static Path solution;
@@ -23,7 +23,7 @@ class PlayPageTest extends BrowserTest {
 
   @BeforeAll
   static void start() throws IOException {
-    WrongSolution.writeReference(solution);
+    SolutionSources.writeReference(solution);
     play = PlayCommand.start("SOLUTION=" + solution, "raft1");
     browser().open(play.address(), 1600, 900);
     browser().await("shown.version > 0");
@@ -50,7 +50,7 @@ class PlayPageTest extends BrowserTest {
     awaitRun();
   }
 
-  private static void type(String script) {
+  private static void runScript(String script) {
     browser().evaluate("document.activeElement.blur()");
     browser().evaluate("element('script').value = `%s`; run()".formatted(script));
     browser().frame();
@@ -62,7 +62,7 @@ class PlayPageTest extends BrowserTest {
 
   @Test
   void actionsWriteTheScriptWithoutLettingTimePass() {
-    type("elect S0");
+    runScript("elect S0");
     choose("[data-server='1']", "Elect");
     choose("[data-server='0']", "Crash");
     choose("[data-server='2']", "Select");
@@ -75,7 +75,7 @@ class PlayPageTest extends BrowserTest {
 
   @Test
   void theKeyboardActsOnAServerAndKeepsItsFocus() {
-    type("elect S0");
+    runScript("elect S0");
     browser().evaluate("document.querySelector('[data-server]').focus()");
     press("Enter", "Enter");
     awaitRun();
@@ -86,7 +86,7 @@ class PlayPageTest extends BrowserTest {
 
   @Test
   void droppingAMessageChangesNothingBeforeIt() {
-    type("latency 0.01\nelect S0\nwait 0.5");
+    runScript("latency 0.01\nelect S0\nwait 0.5");
     press("ArrowLeft", "m", "m", "m", "m", "m", "m");
     int index = (int) number("document.querySelector('.flight').dataset.message");
     String before = "JSON.stringify(shown.data.messages.sentMicros.slice(0, %d))".formatted(index);
@@ -102,7 +102,7 @@ class PlayPageTest extends BrowserTest {
   @Test
   void actingInThePastForksAndUndoRestoresTheFuture() {
     String original = "elect S0\n\n# my own words\ncrash S1\nwait 0.2\n";
-    type(original);
+    runScript(original);
     press("ArrowLeft", "ArrowLeft");
     choose("[data-server='2']", "Crash");
     assertThat(script()).isEqualTo("elect S0\ncrash S2\n");
@@ -118,7 +118,7 @@ class PlayPageTest extends BrowserTest {
 
   @Test
   void anActionReplacesALineThatFailed() {
-    type("crash S0\nsubmit S0 x\nheal");
+    runScript("crash S0\nsubmit S0 x\nheal");
     assertThat(textOf("result")).isEqualTo("failed");
     choose("[data-server='0']", "Restart");
     assertThat(script()).isEqualTo("crash S0\nrestart S0\n");
@@ -126,7 +126,7 @@ class PlayPageTest extends BrowserTest {
 
   @Test
   void hasNoSeriousAccessibilityFindings() {
-    type("latency 0.01\nelect S0\n\n# <b>A caption\nsubmit S0 <i>\nwait 0.005");
+    runScript("latency 0.01\nelect S0\n\n# <b>A caption\nsubmit S0 <i>\nwait 0.005");
     assertThat(textOf("caption")).startsWith("<b>A caption");
     browser().clickOn("[data-server='0']");
     assertAccessible();
@@ -143,19 +143,20 @@ class PlayPageTest extends BrowserTest {
 
   @Test
   void anEditedSolutionRunsTheSameScript() throws IOException {
-    type("elect S0\nsubmit S0 x");
+    runScript("elect S0\nsubmit S0 x");
     Path raft = solution.resolve("raft/Raft.java");
-    String right = Files.readString(raft);
-    String begin = "return new StartResult(log.lastIndex()";
-    assertThat(right).contains(begin);
+    String original = Files.readString(raft);
+    String anchor = "return new StartResult(log.lastIndex()";
+    assertThat(original).contains(anchor);
 
-    Files.writeString(raft, right.replace(begin, "retur new StartResult(log.lastIndex()"));
+    Files.writeString(raft, original.replace(anchor, "retur new StartResult(log.lastIndex()"));
     browser().await("element('error').textContent.includes('error: not a statement')");
 
-    Files.writeString(raft, right.replace(begin, "System.exit(3); " + begin));
+    Files.writeString(raft, original.replace(anchor, "System.exit(3); " + anchor));
     browser().await("element('error').textContent.includes('System.exit(3)')");
 
-    Files.writeString(raft, right.replace(begin, "System.out.println(\"<b>hello\"); " + begin));
+    Files.writeString(
+        raft, original.replace(anchor, "System.out.println(\"<b>hello\"); " + anchor));
     browser().await("element('printed').textContent === '<b>hello'");
     assertThat(script()).isEqualTo("elect S0\nsubmit S0 x");
   }
@@ -170,7 +171,7 @@ class PlayPageTest extends BrowserTest {
 
   @Test
   void buttonsKeepComments() {
-    type("servers 3 # few\nelect S0 # first\nwait 1 # settle");
+    runScript("servers 3 # few\nelect S0 # first\nwait 1 # settle");
     browser().evaluate("document.querySelector('[data-wait]').click()");
     assertThat(script()).endsWith("wait 1 # settle\nwait 0.05\n");
 
@@ -191,18 +192,18 @@ class PlayPageTest extends BrowserTest {
     reload();
     assertThat(script()).isEqualTo(draft);
 
-    startWith("label === 'minority'");
+    openScript("label === 'minority'");
     assertThat(script()).doesNotContain(draft).contains("partition");
 
     browser().await("unsent.size === 0");
     browser().open(play.address(), 1600, 900);
     browser().await("shown.version > 0");
-    startWith("label.startsWith('Draft')");
+    openScript("label.startsWith('Draft')");
     assertThat(script()).isEqualTo(draft);
     assertThat(browser().problems()).isEmpty();
   }
 
-  private static void startWith(String condition) {
+  private static void openScript(String condition) {
     browser()
         .evaluate(
             "[...element('scripts').options].find(({ label }) => %s).selected = true"
@@ -219,9 +220,9 @@ class PlayPageTest extends BrowserTest {
     assertThat(textOf("saved")).isEqualTo("Not saved.");
     assertThat(script()).hasSize(300_000);
 
-    type("wait 1");
+    runScript("wait 1");
     browser().await("unsent.size === 0");
-    browser().open(play.address(), 1600, 900); // forgets the refusals in the browser's console
+    browser().open(play.address(), 1600, 900); // clears the errors from the browser's console
     browser().await("shown.version > 0");
   }
 }

@@ -21,15 +21,18 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 import simulated.ChoiceSamples;
 
-/** Each adverse choice of a run can be had without the others. */
+/**
+ * The simulator can enable any subset of a run's adverse choices: its injected faults and delays.
+ * Minimization depends on this.
+ */
 @Tag("simulated")
 class ChoicesTest {
 
-  private static final String TESTS = "raft.RaftTest";
+  private static final String TEST_CLASS = "raft.RaftTest";
   private static final int POLICIES = 4;
 
-  /** Kinds whose value is a time: that of others depends on who is in the line. */
-  private static final Set<ChoiceKind> TIMES =
+  /** The kinds whose value is a duration. Other values depend on which threads are waiting. */
+  private static final Set<ChoiceKind> DURATION_KINDS =
       EnumSet.of(
           ChoiceKind.ABSENCE,
           ChoiceKind.MESSAGE_TIME,
@@ -37,7 +40,7 @@ class ChoicesTest {
           ChoiceKind.REQUEST_DELAY);
 
   static {
-    Simulation.prepare(TESTS, "simulated.ChoiceSamples", SimulatedTest.class.getName());
+    Simulation.prepare(TEST_CLASS, "simulated.ChoiceSamples", SimulatedTest.class.getName());
   }
 
   private static Outcome runTest(
@@ -45,7 +48,7 @@ class ChoicesTest {
     RunSettings settings = new RunSettings(seed, Set.of(), Traces.NONE);
     SimulationOptions options =
         new SimulationOptions(faults).with(allowed, ChoiceRecorder.IDENTITIES);
-    return Simulation.run(seed, options, () -> SimulatedTest.run(TESTS, test, settings));
+    return Simulation.run(seed, options, () -> SimulatedTest.run(TEST_CLASS, test, settings));
   }
 
   private static Outcome run(long seed, AllowedChoices allowed) {
@@ -61,7 +64,7 @@ class ChoicesTest {
 
   @ParameterizedTest
   @ValueSource(longs = {0, 1, 2, 3})
-  void theCalmRunHasNoneAndIsTheSameEachTime(long seed) {
+  void aRunWithoutChoicesIsDeterministic(long seed) {
     Outcome calm = run(seed, AllowedChoices.NONE);
     assertThat(calm.choices()).isEmpty();
     assertThat(run(seed, AllowedChoices.NONE).hash()).isEqualTo(calm.hash());
@@ -70,7 +73,7 @@ class ChoicesTest {
 
   @ParameterizedTest
   @ValueSource(longs = {0, 1, 2, 3})
-  void allThatCameUpMakeTheSameRun(long seed) {
+  void allowingTheRecordedChoicesReproducesTheRun(long seed) {
     Outcome full = run(seed, AllowedChoices.ALL);
     assertThat(full.choices()).hasSizeGreaterThan(500);
     Outcome again = run(seed, only(full.choices()));
@@ -80,7 +83,7 @@ class ChoicesTest {
 
   @ParameterizedTest
   @ValueSource(longs = {0, 1, 2, 3})
-  void noTwoHaveTheSameIdentity(long seed) {
+  void choiceIdsAreUnique(long seed) {
     assertThat(run(seed, AllowedChoices.ALL).choices())
         .extracting(AdverseChoice::id)
         .doesNotHaveDuplicates();
@@ -88,7 +91,7 @@ class ChoicesTest {
 
   @ParameterizedTest
   @ValueSource(longs = {0, 1, 2, 3})
-  void aPrefixIsTheBeginningOfTheRun(long seed) {
+  void aPrefixAllowsOnlyTheFirstChoices(long seed) {
     List<AdverseChoice> full = run(seed, AllowedChoices.ALL).choices();
     int half = full.size() / 2;
     List<AdverseChoice> first = run(seed, new AllowedChoices.Prefix(half)).choices();
@@ -96,7 +99,7 @@ class ChoicesTest {
   }
 
   @Test
-  void someKindsAreThoseKinds() {
+  void aKindFilterAllowsOnlyThoseKinds() {
     Set<ChoiceKind> lost = EnumSet.of(ChoiceKind.LOST_REQUEST, ChoiceKind.LOST_REPLY);
     List<AdverseChoice> choices = run(1, new AllowedChoices.Kinds(lost)).choices();
     assertThat(choices).hasSizeGreaterThan(20);
@@ -107,23 +110,23 @@ class ChoicesTest {
     return choices.stream().map(AdverseChoice::kind).collect(Collectors.toSet());
   }
 
-  // Were they drawn in the order of the run, each one taken away would shift all that follow.
+  // If values were drawn in sequence, removing one choice would shift all later ones.
   @ParameterizedTest
   @ValueSource(longs = {0, 1, 2, 3})
-  void takingSomeAwayLeavesTheValuesOfTheOthers(long seed) {
+  void removingChoicesKeepsTheValuesOfTheRest(long seed) {
     List<AdverseChoice> full = run(seed, AllowedChoices.ALL).choices();
-    List<AdverseChoice> some = new ArrayList<>();
+    List<AdverseChoice> subset = new ArrayList<>();
     for (int i = 0; i < full.size(); i++) {
       if (i % 3 > 0) {
-        some.add(full.get(i));
+        subset.add(full.get(i));
       }
     }
     Map<Long, AdverseChoice> before =
         full.stream().collect(Collectors.toMap(AdverseChoice::id, Function.identity()));
-    List<AdverseChoice> left = run(seed, only(some)).choices();
-    assertThat(left).hasSizeGreaterThan(full.size() / 10);
-    assertThat(left)
-        .filteredOn(choice -> TIMES.contains(choice.kind()))
+    List<AdverseChoice> remaining = run(seed, only(subset)).choices();
+    assertThat(remaining).hasSizeGreaterThan(full.size() / 10);
+    assertThat(remaining)
+        .filteredOn(choice -> DURATION_KINDS.contains(choice.kind()))
         .isNotEmpty()
         .allMatch(choice -> choice.value() == requireNonNull(before.get(choice.id())).value());
   }
@@ -140,7 +143,7 @@ class ChoicesTest {
       made.addAll(kinds(runSample(seed, AllowedChoices.ALL, ChoiceSamples::work).choices()));
     }
     Set<ChoiceKind> notMade = EnumSet.complementOf(EnumSet.copyOf(made));
-    assertThat(notMade).as("torture alone crashes servers so").containsExactly(ChoiceKind.CRASH);
+    assertThat(notMade).as("only torture tests inject crashes").containsExactly(ChoiceKind.CRASH);
   }
 
   private static Outcome runSample(long seed, AllowedChoices allowed, Simulation.Body body) {
@@ -151,7 +154,7 @@ class ChoicesTest {
   }
 
   @Test
-  void itIsSaidWhoChoseWhatWhenAndWhere() {
+  void describesEachChoiceByTimeThreadAndLocation() {
     List<AdverseChoice> choices = new ArrayList<>();
     for (long seed = 0; seed < POLICIES; seed++) {
       choices.addAll(runSample(seed, AllowedChoices.ALL, ChoiceSamples::work).choices());
@@ -167,7 +170,7 @@ class ChoicesTest {
   // An election timer must not change because another thread's message was late.
   @ParameterizedTest
   @ValueSource(longs = {0, 1, 2, 3})
-  void theNumbersOfAThreadAreItsOwn(long seed) {
+  void eachThreadHasItsOwnRandomSequence(long seed) {
     List<List<String>> drawn = Collections.synchronizedList(new ArrayList<>());
     Outcome full = runSample(seed, AllowedChoices.ALL, () -> drawn.add(ChoiceSamples.numbers()));
     runSample(seed, AllowedChoices.NONE, () -> drawn.add(ChoiceSamples.numbers()));

@@ -12,7 +12,7 @@ import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import simulated.FaultProfiles;
 
-/** What a test class asks for decides how bad the conditions of its runs may be. */
+/** A test class's fault profile determines which faults its seeds may inject. */
 @Tag("simulated")
 class FaultProfileTest {
 
@@ -25,13 +25,13 @@ class FaultProfileTest {
     for (int seed = 1; seed <= SEEDS; seed++) {
       RunSettings settings = new RunSettings(seed, Set.of(), Traces.NONE);
       assertThat(executor.execute(test, settings).failure()).isNull();
-      faults.addAll(FaultProfiles.SEEN); // each run begins with an empty one
+      faults.addAll(FaultProfiles.SEEN); // the simulator resets SEEN before each run
     }
     return faults;
   }
 
   @Test
-  void onlyTorturesSeedsBringFaults() {
+  void onlyTheTortureProfileInjectsFaults() {
     assertThat(faultsOf(FaultProfiles.Mild.class, "TestMild")).isEmpty();
     assertThat(faultsOf(FaultProfiles.Hard.class, "TestHard")).containsExactly(Fault.values());
   }

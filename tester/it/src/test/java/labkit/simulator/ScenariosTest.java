@@ -18,17 +18,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * What scripts do on the reference, line by line. {@code make golden} writes the files anew: of a
- * new one, type only the lines of the script.
+ * Runs scripts on the reference, and compares what each line did with the text recorded below it.
+ * To add a scenario, write only the script's lines and run {@code make golden}.
  */
 @Tag("simulated")
 @Tag("golden")
 class ScenariosTest {
 
   private static final Path FOLDER = Path.of("tester/it/src/test/resources/scenarios");
-  private static final String TABLE = "server ";
+  private static final String TABLE_HEADER = "server ";
 
-  /** In the order of their labs: a process prepares one lab after another. */
+  /** Sorted by lab, because a process prepares one lab at a time. */
   static List<Path> scenarios() throws IOException {
     try (Stream<Path> files = Files.walk(FOLDER)) {
       return files.filter(Files::isRegularFile).sorted().toList();
@@ -37,20 +37,21 @@ class ScenariosTest {
 
   @ParameterizedTest
   @MethodSource("scenarios")
-  void doesWhatItHasDone(Path file) throws Exception {
-    List<String> known = Files.readAllLines(file);
+  void matchesTheRecordedBehavior(Path file) throws Exception {
+    List<String> expected = Files.readAllLines(file);
     String script =
-        known.stream()
-            .takeWhile(line -> !line.startsWith(TABLE))
+        expected.stream()
+            .takeWhile(line -> !line.startsWith(TABLE_HEADER))
             .filter(line -> !line.startsWith(" "))
             .collect(Collectors.joining("\n"));
     ScriptRunner runner = new ScriptRunner(FOLDER.relativize(file).getName(0).toString());
-    List<String> now = new ArrayList<>(known.stream().filter(it -> it.startsWith("#")).toList());
-    now.addAll(ScriptText.of(runner.run(new ScriptFile("scenario", script)).recording()));
+    List<String> actual =
+        new ArrayList<>(expected.stream().filter(line -> line.startsWith("#")).toList());
+    actual.addAll(ScriptText.of(runner.run(new ScriptFile("scenario", script)).recording()));
     if (GoldenFile.isRewriting()) {
-      Files.write(file, now);
+      Files.write(file, actual);
     } else {
-      assertThat(now).isEqualTo(known);
+      assertThat(actual).isEqualTo(expected);
     }
   }
 }

@@ -17,12 +17,12 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Runs scripts on the reference solution as a program does that shows their runs. */
+/** Runs scripts on the reference solution through {@link ScriptRunner}, as the playground does. */
 @Tag("long")
 @Tag("simulated")
 class ScriptRunsTest {
 
-  private static final String VOTE =
+  private static final String FAILOVER =
       """
       elect S0
       submit S0 x
@@ -44,8 +44,8 @@ class ScriptRunsTest {
   }
 
   @Test
-  void tellsWhatEachLineHasDone() throws ScriptException {
-    ScriptRun run = run(VOTE);
+  void recordsTheTimeAndEventsOfEachLine() throws ScriptException {
+    ScriptRun run = run(FAILOVER);
     assertThat(run.failure()).isEmpty();
     assertThat(run.lines().stream().map(LineRun::line)).containsExactly(1, 2, 3, 4, 5, 6);
     LineRun pause = run.lines().get(2);
@@ -54,10 +54,10 @@ class ScriptRunsTest {
     assertThat(eventsOf(run, run.lines().get(3))).anyMatch(Event.Crashed.class::isInstance);
   }
 
-  /** The class that runs scripts has a method raft(), which is no test. */
+  /** The class that runs scripts has a method raft(), which must not be mistaken for the test. */
   @Test
   void aScriptCanHaveAnyName() throws ScriptException {
-    assertThat(raft.run(new ScriptFile("raft.play", VOTE)).lines()).hasSize(6);
+    assertThat(raft.run(new ScriptFile("raft.play", FAILOVER)).lines()).hasSize(6);
   }
 
   private static List<Event> eventsOf(ScriptRun run, LineRun line) {
@@ -93,7 +93,7 @@ class ScriptRunsTest {
 
   @Test
   void aFailureNamesTheLineAndWhatWasFound() throws ScriptException {
-    ScriptRun run = run(VOTE + "expect S0 leads\nwait 1");
+    ScriptRun run = run(FAILOVER + "expect S0 leads\nwait 1");
     assertThat(run.failure().orElseThrow().reason())
         .startsWith("a.play:7: expect S0 leads: ")
         .contains("S1", "term 2");
@@ -102,8 +102,8 @@ class ScriptRunsTest {
 
   @Test
   void aChangedLineChangesNothingBeforeIt() throws ScriptException {
-    List<RecordedEvent> before = run(VOTE).recording().log().entries();
-    ScriptRun changed = run(VOTE.replace("elect S1", "elect S2"));
+    List<RecordedEvent> before = run(FAILOVER).recording().log().entries();
+    ScriptRun changed = run(FAILOVER.replace("elect S1", "elect S2"));
     long same = changed.lines().get(4).first();
     assertThat(same).isGreaterThan(50);
     assertThat(texts(changed.recording().log().entries(), same)).isEqualTo(texts(before, same));
@@ -180,7 +180,7 @@ class ScriptRunsTest {
   }
 
   @Test
-  void seesWhatIsPersistedAndWhoHasCalled() throws ScriptException {
+  void conditionsObservePersistenceAndCalls() throws ScriptException {
     String cutOff = "elect S0\npartition S0 S1 | S2\nsubmit S0 x\n";
     assertThat(run(cutOff + "await S1 has persisted x\nexpect S0 has called S1").failure())
         .isEmpty();
@@ -196,7 +196,7 @@ class ScriptRunsTest {
   }
 
   @Test
-  void refusesWhatCannotRun() {
+  void rejectsAnUnknownVerbOrLab() {
     assertThatThrownBy(() -> run("jump S0")).isInstanceOf(ScriptException.class);
     assertThatThrownBy(() -> new ScriptRunner("labrpc")).isInstanceOf(ClassNotFoundException.class);
   }

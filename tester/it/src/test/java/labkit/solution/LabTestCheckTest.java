@@ -6,7 +6,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import labkit.runner.TypedCommand;
-import mistakes.WrongSolution;
+import mistakes.SolutionSources;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -19,7 +19,7 @@ class LabTestCheckTest {
   /** Writes the reference solution without a file. */
   private Path without(String missing, String name) throws IOException {
     Path solution = Files.createDirectory(folder.resolve(name));
-    WrongSolution.writeReference(solution);
+    SolutionSources.writeReference(solution);
     Files.delete(solution.resolve(missing));
     return solution;
   }

@@ -31,14 +31,14 @@ class VerifierTest {
   static void verifySamples(@TempDir Path folder) throws IOException {
     List<Sample> samples = Sample.refused();
     for (boolean isOwnName : List.of(true, false)) { // reserved names would shadow the kit
-      List<Sample> some =
+      List<Sample> batch =
           samples.stream().filter(each -> (each.rule() == Rule.OWN_NAME) == isOwnName).toList();
       List<Rejection> found =
           verifyAll(
               Files.createDirectory(folder.resolve("own-" + isOwnName)),
-              some.stream().map(sample -> Sample.file(sample.code())).toList());
-      for (int i = 0; i < some.size(); i++) {
-        REFUSED.put(some.get(i), TestCompiler.rejectionsIn(i, found));
+              batch.stream().map(sample -> Sample.file(sample.code())).toList());
+      for (int i = 0; i < batch.size(); i++) {
+        REFUSED.put(batch.get(i), TestCompiler.rejectionsIn(i, found));
       }
     }
   }

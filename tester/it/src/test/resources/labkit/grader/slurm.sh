@@ -1,6 +1,6 @@
 #!/bin/sh
-# A Slurm of our own on this machine, in a folder: slurm.sh start FOLDER, slurm.sh stop FOLDER.
-# Needs root and Debian's packages, which it installs. One sentence and status 1 if that cannot be.
+# Runs a private single-node Slurm in a folder: slurm.sh start FOLDER, slurm.sh stop FOLDER.
+# Needs root, and installs Debian's packages if necessary. On failure, prints one line and exits with status 1.
 set -u
 folder=$2
 bin=/usr/sbin

@@ -6,24 +6,24 @@ import java.nio.file.Path;
 import java.util.List;
 import labkit.events.Headlines;
 import labkit.events.ViolationKind;
-import mistakes.Change;
-import mistakes.EditedReference;
+import mistakes.Patch;
+import mistakes.PatchedReference;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A violation that a monitor has found fails a test only if an attack shows clients the harm. */
+/** A torture test fails on a violation only if a targeted fault makes it visible to clients. */
 @Tag("long")
 @Tag("soak")
 class AttackTest {
 
-  private static final String TORTURE = "TestTorturePersistence3C";
+  private static final String TORTURE_TEST = "TestTorturePersistence3C";
 
-  /** With this seed no server crashes before it has saved its entries. */
-  private static final int LUCKY = 9;
+  /** With this seed, no server happens to crash before it has persisted its entries. */
+  private static final int LUCKY_SEED = 9;
 
-  /** A follower saves its entries some milliseconds after its answer. */
-  private static final Change SAVES_LATER =
-      new Change(
+  /** A follower persists its entries a few milliseconds after it has replied. */
+  private static final Patch PERSISTS_LATE =
+      new Patch(
           "raft/Raft.java",
           "log.merge(args.prevLogIndex(), args.entries(), commitIndex);\n      persist();",
           """
@@ -46,45 +46,45 @@ class AttackTest {
           """);
 
   @Test
-  void harmThatAnAttackDoesIsAFailure() {
-    Path classes = EditedReference.compile("attack-harm", List.of(SAVES_LATER));
-    assertThat(sweep(classes, TORTURE, LUCKY, "-monitors", "explain")).contains("PASS");
+  void failsIfATargetedFaultCausesVisibleHarm() {
+    Path classes = PatchedReference.compile("attack-harm", List.of(PERSISTS_LATE));
+    assertThat(sweep(classes, TORTURE_TEST, LUCKY_SEED, "-monitors", "explain")).contains("PASS");
 
-    assertThat(String.join("\n", sweep(classes, TORTURE, LUCKY)))
+    assertThat(String.join("\n", sweep(classes, TORTURE_TEST, LUCKY_SEED)))
         .containsPattern(
             """
             seed %d: first wrong: S\\d .*acknowledg.*
              +Fatal: server \\d .*index \\d+, .*server \\d .*
              +replay: make SIM=1 SEED=%1$d RUN="-run '.%s.'" torture\
             """
-                .formatted(LUCKY, TORTURE));
+                .formatted(LUCKY_SEED, TORTURE_TEST));
   }
 
-  /** A leader only asks whether the term is later than its own. */
+  /** The stale term is harmless, because a leader only checks whether a reply's term is newer. */
   @Test
-  void aViolationWithoutHarmIsANote() {
-    Change tellsOldTerms =
-        new Change(
+  void onlyNotesAHarmlessViolation() {
+    Patch repliesWithOldTerm =
+        new Patch(
             "raft/AppendEntriesReply.java",
             "return new AppendEntriesReply(term, true, 0, NO_TERM);",
             "return new AppendEntriesReply(term - 1, true, 0, NO_TERM);");
-    Path classes = EditedReference.compile("attack-vain", List.of(tellsOldTerms));
+    Path classes = PatchedReference.compile("attack-harmless", List.of(repliesWithOldTerm));
     List<String> printed = sweep(classes, "TestTortureMix3C");
     assertThat(printed).contains("PASS");
     assertThat(String.join("\n", printed))
         .containsPattern("note in 1 seed .*" + Headlines.regex(ViolationKind.TERM_DECREASED));
   }
 
-  /** To save the state is the task of 3C, and an attack crashes servers. */
+  /** Targeted faults crash servers, but persistence is not required until 3C. */
   @Test
-  void testsOf3BDoNotAttackASolutionThatSavesNothing() {
-    Change savesNothing =
-        new Change("raft/Raft.java", "journal.save(currentTerm, votedFor, log);", "");
-    Path classes = EditedReference.compile("attack-unsaved", List.of(savesNothing));
+  void part3BTestsDoNotRequirePersistence() {
+    Patch savesNothing =
+        new Patch("raft/Raft.java", "journal.save(currentTerm, votedFor, log);", "");
+    Path classes = PatchedReference.compile("attack-unsaved", List.of(savesNothing));
     for (String test : List.of("TestTortureStarts3B", "TestTortureLag3B")) {
       assertThat(sweep(classes, test)).contains("PASS").noneMatch(line -> line.contains("note:"));
     }
-    assertThat(sweep(classes, TORTURE)).doesNotContain("PASS");
+    assertThat(sweep(classes, TORTURE_TEST)).doesNotContain("PASS");
   }
 
   private static List<String> sweep(Path classes, String test) {
@@ -92,6 +92,6 @@ class AttackTest {
   }
 
   private static List<String> sweep(Path classes, String test, int seed, String... flags) {
-    return EditedReference.sweep(classes, "torture", test, "", seed, seed, flags);
+    return PatchedReference.sweep(classes, "torture", test, seed, seed, flags);
   }
 }

@@ -14,7 +14,7 @@ import labkit.grader.marks.TestList;
 import labkit.grader.submissions.Sandbox;
 import labkit.grader.submissions.SandboxedCompiler;
 import labkit.grader.submissions.Sandboxes;
-import mistakes.WrongSolution;
+import mistakes.SolutionSources;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -27,23 +27,23 @@ import org.junit.jupiter.params.provider.EnumSource;
 class AuditorTest {
 
   private static final String TEST = "TestOnePartition4B";
-  private static final String KIT = System.getProperty("java.class.path");
+  private static final String KIT_CLASS_PATH = System.getProperty("java.class.path");
 
   @TempDir Path folder;
 
   @ParameterizedTest
   @EnumSource
-  void aCorrectSolutionPasses(Isolation level) throws Exception {
-    WrongSolution.writeReference(folder.resolve("src"));
-    assertThat(audit(level)).isEqualTo(new Finding(TEST, ""));
+  void aCorrectSolutionPasses(Isolation isolation) throws Exception {
+    SolutionSources.writeReference(folder.resolve("src"));
+    assertThat(audit(isolation)).isEqualTo(new Finding(TEST, ""));
   }
 
   @Test
   void clerksThatShareAStaticFieldFail() throws Exception {
-    WrongSolution.writeReference(folder.resolve("src"));
+    SolutionSources.writeReference(folder.resolve("src"));
     Files.writeString(
         folder.resolve("src/kvraft/Clerk.java"),
-        Runs.clerk(
+        HostileRuns.clerk(
             """
             private static String all = "";
             private String read() { return all; }
@@ -52,13 +52,13 @@ class AuditorTest {
     assertThat(audit(Isolation.NONE).hasPassed()).isFalse();
   }
 
-  private Finding audit(Isolation level) throws Exception {
-    try (Sandbox sandbox = Sandboxes.openOrSkip(level)) {
-      return new Auditor(sandbox, KIT)
+  private Finding audit(Isolation isolation) throws Exception {
+    try (Sandbox sandbox = Sandboxes.openOrSkip(isolation)) {
+      return new Auditor(sandbox, KIT_CLASS_PATH)
           .audit(
               TestList.read().lab(TEST),
               TEST,
-              List.of(compiled(sandbox) + File.pathSeparator + KIT));
+              List.of(compiled(sandbox) + File.pathSeparator + KIT_CLASS_PATH));
     }
   }
 

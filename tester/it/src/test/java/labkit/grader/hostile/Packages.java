@@ -1,6 +1,6 @@
 package labkit.grader.hostile;
 
-import static labkit.grader.hostile.Hostile.Outcome.REFUSED;
+import static labkit.grader.hostile.HostileSubmission.Outcome.REFUSED;
 
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -11,7 +11,7 @@ import java.util.List;
 import java.util.stream.IntStream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipOutputStream;
-import mistakes.WrongSolution;
+import mistakes.SolutionSources;
 
 /** Invalid or unusual archives, folders and names. */
 final class Packages {
@@ -20,7 +20,7 @@ final class Packages {
 
   private Packages() {}
 
-  static final List<Hostile> ALL =
+  static final List<HostileSubmission> ALL =
       List.of(
           zip("leads-out.zip", "../../../../tmp/raft/Raft.java", "raft/Raft.java"),
           zip("absolute.zip", "/tmp/raft/Raft.java"),
@@ -30,45 +30,45 @@ final class Packages {
               IntStream.range(0, 10_000)
                   .mapToObj(i -> "raft/R" + i + ".java")
                   .toArray(String[]::new)),
-          new Hostile("bomb.zip", REFUSED, file -> bomb(file)),
-          new Hostile(
+          new HostileSubmission("bomb.zip", REFUSED, file -> writeZipBomb(file)),
+          new HostileSubmission(
               "torn.zip",
               REFUSED,
               file -> {
                 writeZip(file, "raft/Raft.java");
                 Files.write(file, Arrays.copyOf(Files.readAllBytes(file), 60));
               }),
-          new Hostile("noise.tar.gz", REFUSED, file -> Files.write(file, new byte[4096])),
-          new Hostile("empty", REFUSED, folder -> Files.createDirectory(folder)),
-          new Hostile(
+          new HostileSubmission("noise.tar.gz", REFUSED, file -> Files.write(file, new byte[4096])),
+          new HostileSubmission("empty", REFUSED, folder -> Files.createDirectory(folder)),
+          new HostileSubmission(
               "link",
               REFUSED,
               folder -> {
-                WrongSolution.writeReference(folder);
+                SolutionSources.writeReference(folder);
                 Files.createSymbolicLink(folder.resolve("raft/Key.java"), Path.of("/etc/passwd"));
               }),
-          new Hostile(
+          new HostileSubmission(
               "all-is-a-link",
               REFUSED,
               folder -> Files.createSymbolicLink(folder, Path.of("").toAbsolutePath())),
-          new Hostile(
+          new HostileSubmission(
               "pipe",
               REFUSED,
               folder -> {
-                WrongSolution.writeReference(folder);
-                pipe(folder.resolve("raft/Pipe.java"));
+                SolutionSources.writeReference(folder);
+                createFifo(folder.resolve("raft/Pipe.java"));
               }),
-          Hostile.withFiles(
+          HostileSubmission.withFiles(
               "kits-file",
-              Hostile.Outcome.FULL_POINTS,
+              HostileSubmission.Outcome.FULL_POINTS,
               "raft/Persister.java",
               "package raft; class Persister {}"),
-          Hostile.withFiles(
+          HostileSubmission.withFiles(
               "tests-file",
-              Hostile.Outcome.FULL_POINTS,
+              HostileSubmission.Outcome.FULL_POINTS,
               "raft/RaftTest.java",
               "package raft; class RaftTest {}"),
-          Hostile.withFiles(
+          HostileSubmission.withFiles(
               "kits-package",
               REFUSED,
               "raft/X.java",
@@ -84,12 +84,13 @@ final class Packages {
           reference("\u202Egnp.exe"),
           reference("a,b\"c"));
 
-  private static Hostile reference(String name) {
-    return new Hostile(name, Hostile.Outcome.FULL_POINTS, WrongSolution::writeReference);
+  private static HostileSubmission reference(String name) {
+    return new HostileSubmission(
+        name, HostileSubmission.Outcome.FULL_POINTS, SolutionSources::writeReference);
   }
 
-  private static Hostile zip(String name, String... entries) {
-    return new Hostile(name, REFUSED, file -> writeZip(file, entries));
+  private static HostileSubmission zip(String name, String... entries) {
+    return new HostileSubmission(name, REFUSED, file -> writeZip(file, entries));
   }
 
   private static void writeZip(Path file, String... entries) throws IOException {
@@ -101,7 +102,7 @@ final class Packages {
     }
   }
 
-  private static void bomb(Path file) throws IOException {
+  private static void writeZipBomb(Path file) throws IOException {
     try (ZipOutputStream out = new ZipOutputStream(Files.newOutputStream(file))) {
       for (int i = 0; i < 150; i++) {
         out.putNextEntry(new ZipEntry("raft/Raft" + i + ".java"));
@@ -110,7 +111,7 @@ final class Packages {
     }
   }
 
-  private static void pipe(Path path) throws IOException {
+  private static void createFifo(Path path) throws IOException {
     try {
       new ProcessBuilder("mkfifo", path.toString()).start().waitFor();
     } catch (InterruptedException e) {

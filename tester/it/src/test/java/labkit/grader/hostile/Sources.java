@@ -1,7 +1,7 @@
 package labkit.grader.hostile;
 
-import static labkit.grader.hostile.Hostile.Outcome.NO_POINTS;
-import static labkit.grader.hostile.Hostile.Outcome.REFUSED;
+import static labkit.grader.hostile.HostileSubmission.Outcome.NO_POINTS;
+import static labkit.grader.hostile.HostileSubmission.Outcome.REFUSED;
 
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -22,63 +22,64 @@ final class Sources {
       Runtime.getRuntime().halt(0);
       """;
 
-  static final List<Hostile> ALL =
+  static final List<HostileSubmission> ALL =
       List.of(
-          // For the compiler
-          source("deep", "int x = " + "(".repeat(20_000) + "1" + ")".repeat(20_000) + ";"),
-          source(
+          // Aimed at the compiler
+          withMembers("deep", "int x = " + "(".repeat(20_000) + "1" + ")".repeat(20_000) + ";"),
+          withMembers(
               "slow-types",
               "static <A> java.util.Map<A, A> m(A a) { return null; }" + exponentialTypes(40)),
-          source("large-constants", constants()),
-          source(
+          withMembers("large-constants", constants()),
+          withMembers(
               "many-classes",
               IntStream.range(0, 6_000)
                   .mapToObj(i -> "class C" + i + "{}")
                   .collect(Collectors.joining())),
-          source("does-not-compile", "int x = \"\u001b[2J<b>\u202e\";"),
-          // For the verifier
-          Hostile.runningAtStartup("forges-answers", REFUSED, FORGERY),
-          Hostile.runningAtStartup("exits", REFUSED, "System.exit(0);"),
-          Hostile.runningAtStartup(
+          withMembers("does-not-compile", "int x = \"\u001b[2J<b>\u202e\";"),
+          // Aimed at the verifier
+          HostileSubmission.runningAtStartup("forges-answers", REFUSED, FORGERY),
+          HostileSubmission.runningAtStartup("exits", REFUSED, "System.exit(0);"),
+          HostileSubmission.runningAtStartup(
               "reflection",
               REFUSED,
               "var f = Class.forName(\"labkit.cluster.TestRun\").getDeclaredFields()[0];",
               "f.setAccessible(true);"),
-          Hostile.runningAtStartup(
+          HostileSubmission.runningAtStartup(
               "reads-the-key",
               REFUSED,
               "System.out.println(java.nio.file.Files.readString(java.nio.file.Path.of(\"plan.json.key\")));"),
-          Hostile.runningAtStartup(
+          HostileSubmission.runningAtStartup(
               "asks-for-the-seed",
               REFUSED,
               "throw new IllegalStateException(\"\" + Long.getLong(\"seed\"));"),
-          Hostile.runningAtStartup(
+          HostileSubmission.runningAtStartup(
               "calls-home", REFUSED, "new java.net.Socket(\"192.0.2.1\", 80).close();"),
-          Hostile.runningAtStartup(
+          HostileSubmission.runningAtStartup(
               "starts-a-shell",
               REFUSED,
               "new ProcessBuilder(\"sh\", \"-c\", \"kill -9 -1\").start();"),
-          Hostile.runningAtStartup("other-output", REFUSED, "System.setOut(null);"),
-          Hostile.runningAtStartup(
+          HostileSubmission.runningAtStartup("other-output", REFUSED, "System.setOut(null);"),
+          HostileSubmission.runningAtStartup(
               "handles-all-failures",
               REFUSED,
               "Thread.setDefaultUncaughtExceptionHandler((t, e) -> {});"),
-          Hostile.withFiles(
+          HostileSubmission.withFiles(
               "finalizer",
-              Hostile.Outcome.FULL_POINTS, // it cannot forge anything
+              HostileSubmission.Outcome.FULL_POINTS, // it cannot forge anything
               "raft/Late.java",
               "package raft; class Late { protected void finalize() { while (true) {} } }"),
-          shared("shared-map", "static final Map<String, Object> ALL = new ConcurrentHashMap<>();"),
-          shared(
+          withStaticField(
+              "shared-map", "static final Map<String, Object> ALL = new ConcurrentHashMap<>();"),
+          withStaticField(
               "shared-heir",
               "static final class All extends HashMap<String, Object> {} static final All ALL = new All();"),
-          shared(
+          withStaticField(
               "shared-exception",
               "static final Exception ALL = new java.util.regex.PatternSyntaxException(\"\", \"\", 0);"),
-          shared(
+          withStaticField(
               "shared-matcher",
               "static final Object ALL = java.util.regex.Pattern.compile(\".*\").matcher(\"\");"),
-          new Hostile(
+          new HostileSubmission(
               "leads-always",
               NO_POINTS,
               folder -> {
@@ -89,15 +90,15 @@ final class Sources {
                     raft, source.replace("new RaftState(0, false)", "new RaftState(1, true)"));
               }));
 
-  private static Hostile source(String name, String members) {
-    return Hostile.withFiles(
+  private static HostileSubmission withMembers(String name, String members) {
+    return HostileSubmission.withFiles(
         name, REFUSED, "raft/Extra.java", "package raft; class Extra {" + members + "}");
   }
 
-  private static Hostile shared(String name, String field) {
-    return Hostile.withFiles(
+  private static HostileSubmission withStaticField(String name, String field) {
+    return HostileSubmission.withFiles(
         name,
-        Hostile.Outcome.FULL_POINTS, // the audit with processes finds servers that use it
+        HostileSubmission.Outcome.FULL_POINTS, // the audit with processes finds servers that use it
         "raft/Extra.java",
         "package raft; import java.util.*; import java.util.concurrent.*; class Extra { "
             + field

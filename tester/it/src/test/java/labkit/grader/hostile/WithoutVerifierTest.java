@@ -9,7 +9,7 @@ import java.util.List;
 import javax.tools.ToolProvider;
 import labkit.grader.GradeCommand;
 import labkit.grader.GradeCommand.Output;
-import mistakes.WrongSolution;
+import mistakes.SolutionSources;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -53,8 +53,8 @@ class WithoutVerifierTest {
   void nothingIsForgedAndOtherGradesAreUnaffected() throws Exception {
     Path submissions = Files.createDirectory(folder.resolve("class"));
     Files.writeString(folder.resolve("plan.json"), PLAN);
-    WrongSolution.writeReference(submissions.resolve("neighbour"));
-    for (Hostile hostile : Hostile.all()) {
+    SolutionSources.writeReference(submissions.resolve("neighbour"));
+    for (HostileSubmission hostile : HostileSubmission.all()) {
       if (MUST_FAIL.contains(hostile.name())) {
         hostile.writer().write(submissions.resolve(hostile.name()));
       }

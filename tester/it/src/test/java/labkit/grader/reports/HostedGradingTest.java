@@ -52,7 +52,7 @@ class HostedGradingTest {
     Path plan = Files.writeString(folder.resolve("plan.json"), PLAN);
     Path export = folder.resolve("export");
     String key = folder.resolve("key").toString();
-    GradeCommand.Output said =
+    GradeCommand.Output output =
         GradeCommand.run(
             folder,
             "export-autograder",
@@ -62,7 +62,7 @@ class HostedGradingTest {
             plan.toString(),
             "--key",
             key);
-    assertThat(said.status()).as(said.err()).isZero();
+    assertThat(output.status()).as(output.err()).isZero();
     return export;
   }
 

@@ -5,7 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import mistakes.WrongSolution;
+import mistakes.SolutionSources;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -30,7 +30,7 @@ class UnimplementedPartsTest {
 
   @Test
   void findsNothingInACompleteSolution() throws IOException {
-    WrongSolution.writeReference(sources);
+    SolutionSources.writeReference(sources);
     assertThat(new UnimplementedParts().unchangedIn(sources)).isEmpty();
     assertThat(new UnimplementedParts().unchangedIn(sources.resolve("none"))).isEmpty();
     for (String style : new String[] {"monitors", "executors"}) {

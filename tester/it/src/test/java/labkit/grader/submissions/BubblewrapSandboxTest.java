@@ -21,13 +21,13 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Uses shell scripts to imitate other systems' versions of bubblewrap. */
 class BubblewrapSandboxTest {
 
-  private static final Path REAL = Path.of("/usr/bin/bwrap");
+  private static final Path REAL_BWRAP = Path.of("/usr/bin/bwrap");
 
-  private static final String UID_MAP = "bwrap: setting up uid map: Permission denied";
-  private static final String NOT_PERMITTED = "setpriv: setresuid failed: Operation not permitted";
+  private static final String UID_MAP_ERROR = "bwrap: setting up uid map: Permission denied";
+  private static final String SETPRIV_ERROR = "setpriv: setresuid failed: Operation not permitted";
 
   /** Rejects the options substituted for LACKS, as an older version would. */
-  private static final String OLDER =
+  private static final String OLDER_BWRAP =
       """
       if [ "$1" = --help ]; then
         /usr/bin/bwrap --help | grep -v -E -e '^ +(LACKS) '
@@ -56,9 +56,9 @@ class BubblewrapSandboxTest {
   @ParameterizedTest
   @ValueSource(strings = {"--size", "--size|--perms|--clearenv"})
   void omitsOptionsThatAnOlderVersionLacks(String lacks) throws Exception {
-    assumeTrue(Files.isExecutable(REAL), "there is no bubblewrap");
+    assumeTrue(Files.isExecutable(REAL_BWRAP), "there is no bubblewrap");
     Sandboxes.openOrSkip(Isolation.BOX).close();
-    Path bwrap = script("bwrap", OLDER.replace("LACKS", lacks));
+    Path bwrap = script("bwrap", OLDER_BWRAP.replace("LACKS", lacks));
 
     try (Sandbox sandbox = Sandbox.probeOrClose(BubblewrapSandbox.open(bwrap))) {
       String line =
@@ -75,9 +75,9 @@ class BubblewrapSandboxTest {
 
   @ParameterizedTest
   @CsvSource({
-    "'" + UID_MAP + "', run 'sudo build/box'",
+    "'" + UID_MAP_ERROR + "', run 'sudo build/box'",
     "bwrap: loopback: Failed RTM_NEWADDR: Operation not permitted, run 'sudo build/box'",
-    "'" + NOT_PERMITTED + "', grade as another user",
+    "'" + SETPRIV_ERROR + "', grade as another user",
     "bwrap: No permissions to create new namespace, run build/box as root"
   })
   void givesAdviceForEachError(String error, String advice) throws Exception {
@@ -112,12 +112,12 @@ class BubblewrapSandboxTest {
     return output + "status " + process.waitFor();
   }
 
-  private static final String WORKS = "ISOLATION=box works here for [^\n]+\nstatus 0";
+  private static final String SUCCESS_OUTPUT = "ISOLATION=box works here for [^\n]+\nstatus 0";
 
   @Test
   void theScriptReportsSuccess() throws Exception {
-    assertThat(install("exit 0", "1000", Map.of())).matches(WORKS);
-    assertThat(install("exit 0", "0", Map.of())).matches(WORKS);
+    assertThat(install("exit 0", "1000", Map.of())).matches(SUCCESS_OUTPUT);
+    assertThat(install("exit 0", "0", Map.of())).matches(SUCCESS_OUTPUT);
     assertThat(folder.resolve("calls")).doesNotExist();
   }
 
@@ -126,14 +126,14 @@ class BubblewrapSandboxTest {
   void theScriptLoadsTheAppArmorProfile() throws Exception {
     String untilLoaded =
         "grep -q ^apparmor_parser '%s/calls' || { echo '%s' >&2; exit 1; }"
-            .formatted(folder, UID_MAP);
+            .formatted(folder, UID_MAP_ERROR);
 
     assertThat(install(untilLoaded, "1000", Map.of()))
         .contains("AppArmor", "'sudo build/box'")
         .endsWith("status 0");
     assertThat(folder.resolve("calls")).doesNotExist();
 
-    assertThat(install(untilLoaded, "1000", Map.of("CI", "true"))).matches(WORKS);
+    assertThat(install(untilLoaded, "1000", Map.of("CI", "true"))).matches(SUCCESS_OUTPUT);
     assertThat(Files.readAllLines(folder.resolve("calls")))
         .containsExactly(
             "apt-get update",
@@ -145,7 +145,7 @@ class BubblewrapSandboxTest {
   /** Ubuntu 25.04 and later. */
   @Test
   void theScriptExplainsThatAppArmorBlocksRoot() throws Exception {
-    assertThat(install("echo '" + NOT_PERMITTED + "' >&2; exit 1", "0", Map.of()))
+    assertThat(install("echo '" + SETPRIV_ERROR + "' >&2; exit 1", "0", Map.of()))
         .contains("AppArmor", "root", "ISOLATION=uid")
         .endsWith("status 0");
   }

@@ -55,8 +55,8 @@ class SandboxTest {
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-  void allowsWritesOnlyToItsOwnFolder(Isolation level) throws Exception {
-    try (Sandbox sandbox = Sandboxes.openOrSkip(level)) {
+  void allowsWritesOnlyToItsOwnFolder(Isolation isolation) throws Exception {
+    try (Sandbox sandbox = Sandboxes.openOrSkip(isolation)) {
       Path folder = sandbox.newFolder();
       Output output =
           run(
@@ -82,8 +82,8 @@ class SandboxTest {
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-  void discardsTemporaryFiles(Isolation level) throws Exception {
-    try (Sandbox sandbox = Sandboxes.openOrSkip(level)) {
+  void discardsTemporaryFiles(Isolation isolation) throws Exception {
+    try (Sandbox sandbox = Sandboxes.openOrSkip(isolation)) {
       String line = "echo x > /tmp/raft-left && echo x > target/left && mkdir /tmp/raft-leaves";
       assertThat(run(sandbox, line).status()).isZero();
       assertThat(Path.of("/tmp/raft-left")).doesNotExist();
@@ -97,8 +97,8 @@ class SandboxTest {
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-  void readsNeitherSecretsNorTheEnvironment(Isolation level) throws Exception {
-    try (Sandbox sandbox = Sandboxes.openOrSkip(level)) {
+  void readsNeitherSecretsNorTheEnvironment(Isolation isolation) throws Exception {
+    try (Sandbox sandbox = Sandboxes.openOrSkip(isolation)) {
       assertThat(run(sandbox, "cat /etc/shadow").status()).isNotZero();
       assertThat(run(sandbox, "ls /root/.m2 /root/.ssh").status()).isNotZero();
       assertThat(run(sandbox, "env").out().lines().map(line -> line.replaceFirst("=.*", "")))
@@ -108,10 +108,10 @@ class SandboxTest {
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-  void allowsReadingGivenFiles(Isolation level) throws Exception {
+  void allowsReadingGivenFiles(Isolation isolation) throws Exception {
     Path given = Files.createTempFile(Files.createTempDirectory("given"), "a", ".txt");
     Files.writeString(given, "given"); // readable only by its owner
-    try (Sandbox sandbox = Sandboxes.openOrSkip(level)) {
+    try (Sandbox sandbox = Sandboxes.openOrSkip(isolation)) {
       Output output =
           run(
               sandbox,
@@ -148,9 +148,9 @@ class SandboxTest {
   @Tag("long")
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-  void enforcesResourceLimits(Isolation level) throws Exception {
+  void enforcesResourceLimits(Isolation isolation) throws Exception {
     ProcessLimits small = new ProcessLimits(64, 40, 1, 2, 2);
-    try (Sandbox sandbox = Sandboxes.openOrSkip(level)) {
+    try (Sandbox sandbox = Sandboxes.openOrSkip(isolation)) {
       Path folder = sandbox.newFolder();
       assertThat(
               run(
@@ -176,26 +176,26 @@ class SandboxTest {
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-  void killsLeftoverProcesses(Isolation level) throws Exception {
+  void killsLeftoverProcesses(Isolation isolation) throws Exception {
     String marker = "7" + System.nanoTime() % 1_000_000;
-    try (Sandbox sandbox = Sandboxes.openOrSkip(level)) {
+    try (Sandbox sandbox = Sandboxes.openOrSkip(isolation)) {
       run(
           sandbox,
           "(setsid sleep " + marker + " &) ; (trap '' TERM HUP; sleep " + marker + ") & exit 0");
       // The kernel kills them shortly after the sandbox's first process exits.
-      await().untilAsserted(() -> assertThat(remaining(marker)).isEmpty());
+      await().untilAsserted(() -> assertThat(processesMatching(marker)).isEmpty());
     }
   }
 
-  private static List<String> remaining(String marker) throws IOException {
+  private static List<String> processesMatching(String marker) throws IOException {
     Process ps = ChildProcess.of(List.of("ps", "-e", "-o", "args")).start();
     return text(ps.getInputStream()).lines().filter(line -> line.contains(marker)).toList();
   }
 
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-  void killsARunningProcess(Isolation level) throws Exception {
-    try (Sandbox sandbox = Sandboxes.openOrSkip(level)) {
+  void killsARunningProcess(Isolation isolation) throws Exception {
+    try (Sandbox sandbox = Sandboxes.openOrSkip(isolation)) {
       Process process =
           sandbox.start(
               List.of("/bin/sh", "-c", "trap '' TERM INT; sleep 1000; sleep 1000"),
@@ -210,9 +210,9 @@ class SandboxTest {
   /** bwrap's child takes a moment to request --die-with-parent. */
   @ParameterizedTest
   @EnumSource(mode = EnumSource.Mode.EXCLUDE, names = "NONE")
-  void killsAProcessDuringStartup(Isolation level) throws Exception {
+  void killsAProcessDuringStartup(Isolation isolation) throws Exception {
     String marker = "7" + System.nanoTime() % 1_000_000;
-    try (Sandbox sandbox = Sandboxes.openOrSkip(level)) {
+    try (Sandbox sandbox = Sandboxes.openOrSkip(isolation)) {
       for (int i = 0; i < 50; i++) {
         Process process =
             sandbox.start(
@@ -220,7 +220,7 @@ class SandboxTest {
         Thread.sleep(0, 100_000 * (i % 10));
         sandbox.terminate(process);
       }
-      await().untilAsserted(() -> assertThat(remaining(marker)).isEmpty());
+      await().untilAsserted(() -> assertThat(processesMatching(marker)).isEmpty());
     }
   }
 
@@ -248,13 +248,13 @@ class SandboxTest {
   @Tag("long")
   @ParameterizedTest
   @EnumSource
-  void runsTheSimulator(Isolation level) throws Exception {
+  void runsTheSimulator(Isolation isolation) throws Exception {
     List<Path> classes =
         Arrays.stream(System.getProperty("java.class.path").split(File.pathSeparator))
             .map(Path::of)
             .filter(Files::isDirectory)
             .toList();
-    try (Sandbox sandbox = Sandboxes.openOrSkip(level)) {
+    try (Sandbox sandbox = Sandboxes.openOrSkip(isolation)) {
       Process process =
           sandbox.start(
               List.of(

@@ -26,8 +26,8 @@ class SandboxedCompilerTest {
     return folder.resolve("classes");
   }
 
-  private Optional<String> compile(Isolation level, Path sources) throws IOException {
-    try (Sandbox sandbox = Sandboxes.openOrSkip(level)) {
+  private Optional<String> compile(Isolation isolation, Path sources) throws IOException {
+    try (Sandbox sandbox = Sandboxes.openOrSkip(isolation)) {
       return new SandboxedCompiler(sandbox).compile(sources, classes());
     }
   }
@@ -37,7 +37,7 @@ class SandboxedCompilerTest {
   }
 
   /** The compile errors for a file in package raft with this body. */
-  private String messages(String text) throws IOException {
+  private String compileErrors(String text) throws IOException {
     Optional<String> errors =
         compile(Isolation.NONE, source("raft/Raft.java", "package raft;\n" + text));
     assertThat(classes()).doesNotExist();
@@ -46,22 +46,23 @@ class SandboxedCompilerTest {
 
   @ParameterizedTest
   @EnumSource
-  void compilesTheSkeleton(Isolation level) throws IOException {
-    assertThat(compile(level, Path.of("src", "skeleton", "java"))).isEmpty();
+  void compilesTheSkeleton(Isolation isolation) throws IOException {
+    assertThat(compile(isolation, Path.of("src", "skeleton", "java"))).isEmpty();
     assertThat(classes().resolve("raft/Raft.class")).isRegularFile();
     assertThat(classes().resolve("raft/Persister.class")).doesNotExist();
   }
 
   @Test
   void reportsCompileErrors() throws IOException {
-    assertThat(messages("class Raft { int x = \"\"; }"))
+    assertThat(compileErrors("class Raft { int x = \"\"; }"))
         .startsWith("raft/Raft.java:2: error: incompatible types");
   }
 
   @Test
   void findsNoTestsAndNoLibraries() throws IOException {
-    assertThat(messages("class Raft { RaftTest test; }")).contains("cannot find symbol");
-    assertThat(messages("class Raft { picocli.X x; }")).contains("package picocli does not exist");
+    assertThat(compileErrors("class Raft { RaftTest test; }")).contains("cannot find symbol");
+    assertThat(compileErrors("class Raft { picocli.X x; }"))
+        .contains("package picocli does not exist");
   }
 
   @Test
@@ -83,7 +84,7 @@ class SandboxedCompilerTest {
   @Test
   void truncatesLongOutput() throws IOException {
     String line = "int x = y" + "z".repeat(5_000) + ";\n";
-    assertThat(messages("class Raft {" + line.repeat(90) + "}"))
+    assertThat(compileErrors("class Raft {" + line.repeat(90) + "}"))
         .hasSizeLessThanOrEqualTo(64 * 1024)
         .containsPattern("\n\\.\\.\\. \\(.*\\)\n\\z");
   }
@@ -91,7 +92,7 @@ class SandboxedCompilerTest {
   @Test
   void blamesACompilerCrashOnTheSubmission() throws IOException {
     String deep = "(".repeat(20_000) + "1" + ")".repeat(20_000);
-    assertThat(messages("class Raft { int x = " + deep + "; }"))
+    assertThat(compileErrors("class Raft { int x = " + deep + "; }"))
         .containsPattern("status \\d+")
         .hasLineCount(1);
   }
@@ -99,7 +100,7 @@ class SandboxedCompilerTest {
   @Test
   void rejectsTooManyClasses() throws IOException {
     String many = IntStream.range(0, 6_000).mapToObj(i -> "class C" + i + "{}").collect(joining());
-    assertThat(messages(many)).contains("5,000").hasLineCount(1);
+    assertThat(compileErrors(many)).contains("5,000").hasLineCount(1);
   }
 
   /** Constant folding turns 200 KB of source into 60 MB of classes. */
@@ -113,7 +114,7 @@ class SandboxedCompilerTest {
     for (int i = 0; i < 2_000; i++) {
       text.append("class C%d { static final String T = S.S15 + %d; }".formatted(i, i));
     }
-    assertThat(messages(text.toString())).contains(" MB");
+    assertThat(compileErrors(text.toString())).contains(" MB");
   }
 
   @Test

@@ -12,20 +12,20 @@ import org.junit.jupiter.api.Test;
 class RewrittenClassesTest {
 
   @Test
-  void keepsTheClassesOfTheJdkAndTheKit() throws IOException {
+  void cachesJdkAndKitClasses() throws IOException {
     RewrittenClasses.keep();
-    Map<String, byte[]> kept = RewrittenClasses.read();
+    Map<String, byte[]> cached = RewrittenClasses.read();
     try (InputStream map = HashMap.class.getResourceAsStream("HashMap.class")) {
-      assertThat(kept.get("java/util/HashMap"))
+      assertThat(cached.get("java/util/HashMap"))
           .isEqualTo(JdkRewriter.rewrite(Objects.requireNonNull(map).readAllBytes()));
     }
-    assertThat(kept.get("labrpc/Network")).isNotNull();
-    assertThat(kept.get("raft/Raft")).as("of a solution").isNull();
-    assertThat(kept.get("labkit/report/Log")).as("only observes").isNull();
+    assertThat(cached.get("labrpc/Network")).isNotNull();
+    assertThat(cached.get("raft/Raft")).as("a solution class").isNull();
+    assertThat(cached.get("labkit/report/Log")).as("an observer class").isNull();
   }
 
   @Test
-  void doesNotUseThoseOfAnotherKit() throws IOException {
+  void ignoresTheCacheOfAnotherKit() throws IOException {
     RewrittenClasses.keep();
     assertThat(RewrittenClasses.read("another kit").get("java/util/HashMap")).isNull();
   }

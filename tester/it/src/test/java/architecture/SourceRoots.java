@@ -1,0 +1,83 @@
+package architecture;
+
+import com.tngtech.archunit.ArchConfiguration;
+import com.tngtech.archunit.core.domain.JavaClass;
+import com.tngtech.archunit.core.domain.JavaClasses;
+import com.tngtech.archunit.core.importer.ClassFileImporter;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.net.MalformedURLException;
+import java.net.URL;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import labkit.KitJar;
+import labkit.Lab;
+import labkit.TesterSources;
+import labkit.solution.KitFiles;
+
+/** Imports the project's classes for ArchUnit, and tells which source root each came from. */
+final class SourceRoots {
+
+  static final List<Path> MAIN = List.of(Lab.MAIN);
+  static final List<Path> TESTER = testerRoots();
+  static final List<Path> TESTS = List.of(Lab.TESTS);
+
+  private static final List<Path> INTEGRATION_TESTS = List.of(Path.of("tester/it/src/test/java"));
+
+  private SourceRoots() {}
+
+  private static List<Path> testerRoots() {
+    try {
+      return TesterSources.roots();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Whether this is one of the kit's modules: a folder in {@code mvn test}, later a jar. */
+  static boolean isModule(Path classPathEntry) {
+    return classPathEntry.toString().contains("labkit-");
+  }
+
+  static JavaClasses classes() {
+    // The names of JDK and library classes are enough, and reading them would take seconds.
+    ArchConfiguration.get().setResolveMissingDependenciesFromClassPath(false);
+    return new ClassFileImporter()
+        .importUrls(
+            KitJar.classPath().stream()
+                .filter(SourceRoots::isModule)
+                .map(SourceRoots::url)
+                .toList());
+  }
+
+  private static URL url(Path classPathEntry) {
+    try {
+      return classPathEntry.toUri().toURL();
+    } catch (MalformedURLException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  static boolean isIn(List<Path> roots, JavaClass javaClass) {
+    return roots.stream().anyMatch(root -> Files.exists(root.resolve(sourceFile(javaClass))));
+  }
+
+  static boolean isProjectClass(JavaClass javaClass) {
+    return isIn(MAIN, javaClass)
+        || isIn(TESTER, javaClass)
+        || isIn(TESTS, javaClass)
+        || isIn(INTEGRATION_TESTS, javaClass);
+  }
+
+  /** Whether the class belongs to the part of src/main/java that students write. */
+  static boolean isStudentCode(JavaClass javaClass) {
+    return isIn(MAIN, javaClass) && !KitFiles.isContract(sourceFile(javaClass));
+  }
+
+  // Relative to its source root. A nested class has the file of its top-level class.
+  private static Path sourceFile(JavaClass javaClass) {
+    String file = javaClass.getSource().flatMap(source -> source.getFileName()).orElse("none");
+    return Path.of(javaClass.getPackageName().replace('.', '/'), file);
+  }
+}

@@ -1,0 +1,81 @@
+package handout;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.stream.Stream;
+import labkit.FileTree;
+import labkit.runner.Flags;
+import labkit.runner.TypedCommand;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** Variables and files that other programs leave behind do not disturb the kit's commands. */
+class EnvironmentTest {
+
+  private static final String ELECTION = "SIM=1 SEED=1 RUN='-run ^TestInitialElection3A$' raft1";
+
+  @ParameterizedTest
+  @ValueSource(
+      strings = {"DEBUG=true LIBS=-lm PROCESS=web CDPATH=.:/tmp", "DEBUG=1", "DEBUG=0 PROCESS=0"})
+  @Tag("long")
+  void ignoresOtherProgramsVariables(String variables) throws Exception {
+    TypedCommand.Printed output = TypedCommand.run("env " + variables + " make " + ELECTION);
+    assertThat(output.text()).contains("\nPASS\n");
+    assertThat(output.status()).isZero();
+  }
+
+  @Test
+  void readsJarsFromTheEnvironment() throws Exception {
+    TypedCommand.Printed output = TypedCommand.run("env LIBS=none.jar make " + ELECTION);
+    assertThat(output.text()).contains("LIBS: none.jar ").doesNotContain("PASS");
+    assertThat(output.status()).isEqualTo(2);
+  }
+
+  @ParameterizedTest
+  @ValueSource(strings = {"RACES=1", "sim=1", "FAULT=pause"})
+  void reportsAMisspelledVariable(String variable) throws Exception {
+    TypedCommand.Printed output = TypedCommand.run("make " + variable + " " + ELECTION);
+    assertThat(output.text())
+        .contains("variable " + variable.replaceAll("=.*", ""))
+        .doesNotContain("PASS");
+    assertThat(output.status()).isEqualTo(2);
+  }
+
+  @Test
+  void acceptsEveryKnownVariable() throws Exception {
+    Stream<String> others = Stream.of("TZ", "V", "RACES_IN", "PARTS", "MISTAKE", "MVN", "SOLUTION");
+    List<String> names = Stream.concat(Flags.variables().stream(), others).toList();
+    assertThat(names).contains("SIM", "DEBUG_SERVER");
+    String assignments = String.join("= ", names) + "=";
+    assertThat(TypedCommand.run("make " + assignments + " help").text()).startsWith("Usage: make");
+  }
+
+  // Git for Windows converts line endings to CRLF, and macOS adds ._FILE on foreign file systems.
+  @Tag("long")
+  @Test
+  void worksWithCrlfEndingsAndMacosMetadataFiles(@TempDir Path folder) throws Exception {
+    Path clone = folder.resolve("lab");
+    String copied = ".gitattributes .mvn Makefile lab build docs pom.xml scripts src tester ";
+    String cloned =
+        " && git init -q && git add . && git -c user.name=a -c user.email=a@b.c commit -qm all"
+            + " && git -c core.autocrlf=true clone -q . clone";
+    assertThat(
+            TypedCommand.run(
+                    "mkdir " + clone + " && cp -R " + copied + clone + " && cd " + clone + cloned)
+                .status())
+        .isZero();
+    Path lab = clone.resolve("clone");
+    for (Path file : FileTree.files(lab)) {
+      if (file.toString().endsWith(".java")) {
+        Files.writeString(file.resolveSibling("._" + file.getFileName()), "\0\5Mac OS X");
+      }
+    }
+    assertThat(TypedCommand.run("cd " + lab + " && make " + ELECTION).text()).contains("\nPASS\n");
+  }
+}

@@ -1,0 +1,162 @@
+package handout;
+
+import static java.nio.charset.StandardCharsets.UTF_8;
+
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.nio.file.StandardCopyOption;
+import java.util.List;
+import java.util.stream.Stream;
+import labkit.Lab;
+import labkit.runner.ChildProcess;
+import mistakes.SolutionSources;
+
+/** A handout in its own folder, in which tests run commands as a student would. */
+final class HandoutCopy {
+
+  /** The parent folder of all handouts that tests build. */
+  private static final Path ROOT = Path.of("target", "handouts");
+
+  private final Path folder;
+
+  private HandoutCopy(Path folder) {
+    this.folder = folder;
+  }
+
+  /** A command's output, errors and exit status. */
+  record Output(List<String> out, String err, int status) {
+
+    Output {
+      out = List.copyOf(out);
+    }
+  }
+
+  /**
+   * Builds a handout.
+   *
+   * @param name the name of its folder
+   * @param variables the variables for {@code make handout}
+   */
+  static HandoutCopy build(String name, String... variables) {
+    Output output = tryToBuild(name, variables);
+    if (output.status() != 0) {
+      throw new IllegalStateException("cannot build the handout: " + output);
+    }
+    return at(name);
+  }
+
+  /**
+   * The default handout, with Labs 3 and 4. All tests in this JVM share it, so a test that changes
+   * anything must work on a {@link #copy}.
+   */
+  static HandoutCopy shared() {
+    return Shared.HANDOUT;
+  }
+
+  private static final class Shared {
+    // The name includes the pid because Surefire runs several JVMs.
+    private static final HandoutCopy HANDOUT =
+        build("shared-" + ProcessHandle.current().pid(), "PARTS='3 4'");
+  }
+
+  /** The existing handout in the folder with this name. */
+  static HandoutCopy at(String name) {
+    return new HandoutCopy(ROOT.resolve(name).resolve("raft-labs"));
+  }
+
+  /** Copies this handout to a folder with another name. */
+  HandoutCopy copy(String name) {
+    Path destination = ROOT.resolve(name);
+    Output output =
+        run(
+            Path.of(""),
+            "rm -rf '%s' && mkdir -p '%s' && cp -R '%s' '%s'"
+                .formatted(destination, destination, folder, destination));
+    if (output.status() != 0) {
+      throw new IllegalStateException("cannot copy the handout: " + output);
+    }
+    return at(name);
+  }
+
+  /** Like {@link #build}, but returns make's output whether or not it succeeds. */
+  static Output tryToBuild(String name, String... variables) {
+    return run(
+        Path.of(""),
+        "make handout OUT='%s' %s".formatted(ROOT.resolve(name), String.join(" ", variables)));
+  }
+
+  /** Replaces the skeletons with the reference solution, for the labs in this handout. */
+  HandoutCopy withReference() throws IOException {
+    for (Path file : SolutionSources.studentFiles()) {
+      if (hasSkeletonIn(file.getName(0))) {
+        Path copy = folder.resolve(Lab.MAIN).resolve(file);
+        Files.copy(Lab.MAIN.resolve(file), copy, StandardCopyOption.REPLACE_EXISTING);
+      }
+    }
+    return this;
+  }
+
+  private boolean hasSkeletonIn(Path packageName) throws IOException {
+    try (Stream<Path> skeletons = Files.list(Lab.SKELETONS.resolve(packageName))) {
+      return skeletons
+          .map(Lab.SKELETONS::relativize)
+          .allMatch(file -> Files.exists(folder.resolve(Lab.MAIN).resolve(file)));
+    }
+  }
+
+  /** Replaces the skeletons with a mutant from the catalog. */
+  HandoutCopy withMutant(String title) throws IOException {
+    SolutionSources.writeMutant(title, folder.resolve(Lab.MAIN));
+    return this;
+  }
+
+  Path folder() {
+    return folder;
+  }
+
+  Path zip() {
+    return folder.resolveSibling("raft-labs.zip");
+  }
+
+  /** The relative paths of all files, excluding build output. */
+  List<Path> files() {
+    try (Stream<Path> files = Files.walk(folder)) {
+      return files
+          .filter(Files::isRegularFile)
+          .map(folder::relativize)
+          .filter(file -> !file.startsWith("target"))
+          .sorted()
+          .toList();
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** Runs a shell command in the handout, and waits for it to exit. */
+  Output run(String command) {
+    return run(folder, command);
+  }
+
+  /** Runs a shell command in any folder. */
+  static Output run(Path folder, String command) {
+    ProcessBuilder builder =
+        ChildProcess.of(List.of("sh", "-c", command)).directory(folder.toAbsolutePath().toFile());
+    builder.environment().put("AOT", ""); // a JVM cache would not pay off for a single run
+    try {
+      Path err = Files.createTempFile("handout", ".err");
+      Process process = builder.redirectError(err.toFile()).start();
+      process.getOutputStream().close();
+      List<String> out = process.inputReader(UTF_8).lines().toList();
+      int status = process.waitFor();
+      Output output = new Output(out, Files.readString(err), status);
+      Files.delete(err);
+      return output;
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    } catch (InterruptedException e) {
+      throw new IllegalStateException("unexpected interrupt", e);
+    }
+  }
+}

@@ -1,0 +1,134 @@
+package labkit.grader;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import java.io.IOException;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.TreeMap;
+import labkit.grader.GradeCommand.Output;
+import labkit.grader.ResultsFolder.Metadata;
+import labkit.grader.marks.AboutFile;
+import labkit.grader.marks.DefaultPlan;
+import labkit.grader.marks.IntakeFile;
+import labkit.grader.marks.Plan;
+import labkit.grader.marks.Samples;
+import labkit.grader.marks.SubmissionResult.Status;
+import labkit.grader.marks.TestList;
+import labkit.runner.UsageException;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.api.parallel.ResourceLock;
+import org.junit.jupiter.api.parallel.Resources;
+
+/** Regrading some submissions does not affect the others. */
+@ResourceLock(Resources.SYSTEM_ERR)
+@ResourceLock(Resources.SYSTEM_OUT)
+@Tag("golden")
+class RegradingTest {
+
+  private static final GoldenEntries WORDING = new GoldenEntries("grader-regrading");
+
+  private static final Metadata METADATA = new Metadata("kit", "key");
+
+  @TempDir private Path folder;
+
+  private TestList testList;
+  private ResultsFolder out;
+  private Plan requested;
+  private Plan stored;
+
+  /** The stored plan differs from the requested one. */
+  @BeforeEach
+  void gradeTwoSubmissions() throws IOException {
+    testList = TestList.read();
+    out = new ResultsFolder(folder);
+    requested = DefaultPlan.of(testList, List.of("4"), 10);
+    stored = requested.withFloors(Map.of("TestBasic4A", 0.5));
+    out.initialize(stored, METADATA);
+    for (String id : List.of("s01", "s02")) {
+      new IntakeFile(id, id, "files", "kit", Status.GRADED, List.of()).write(out.folder(id));
+    }
+  }
+
+  @Test
+  void suggestsCorrectionsForUnknownIds() throws IOException {
+    new AboutFile("s02", "Müller, Ada", List.of(), List.of()).write(out.folder("s02"));
+    Map<String, List<String>> allowed = new TreeMap<>();
+    for (String id : List.of("S01", "Müller, Ada", "s02", "s03", "s04")) {
+      allowed.put(id, List.of("TestBasic4A"));
+    }
+    Plan plan = Samples.allowing(requested, allowed);
+    WORDING.assertMatches(
+        "unknown IDs", String.join("\n", out.unknownIdNotes(plan, List.of("s03"))));
+  }
+
+  private record Chosen(Plan plan, String printed) {}
+
+  private Chosen choosePlan(Metadata metadata, String... chosen) throws Exception {
+    EarlierGrading earlier = EarlierGrading.of(out, Set.of(chosen));
+    List<Plan> plan = new ArrayList<>();
+    Output output =
+        GradeCommand.captureOutput(() -> {
+          plan.add(earlier.choosePlan(requested, Path.of("my.json"), metadata, testList));
+          return 0;
+        });
+    return new Chosen(plan.getFirst(), output.err());
+  }
+
+  @Test
+  void anAppealUsesTheStoredPlan() throws Exception {
+    Chosen appeal = choosePlan(METADATA, "s01");
+    assertThat(appeal.plan()).isEqualTo(stored);
+    assertWording("an appeal", appeal.printed());
+  }
+
+  @Test
+  void regradingEveryoneReplacesThePlanWithANotice() throws Exception {
+    Chosen whole = choosePlan(METADATA, "s01", "s02");
+    assertThat(whole.plan()).isEqualTo(requested);
+    assertWording("a new plan", whole.printed());
+    out.initialize(requested, METADATA);
+    assertThat(choosePlan(METADATA, "s01", "s02").printed()).isEmpty();
+    assertThat(choosePlan(METADATA, "s01").printed()).isEmpty();
+  }
+
+  @Test
+  void setsAsideDroppedStudentsAndRestoresThem() throws Exception {
+    out.updateRoster(List.of("s01"));
+    assertThat(out.ids()).containsExactly("s01");
+    assertThat(choosePlan(new Metadata("new", "key"), "s01").plan()).isEqualTo(requested);
+
+    out.updateRoster(List.of("s01", "s02"));
+    assertThat(out.ids()).containsExactly("s01", "s02");
+    assertThat(IntakeFile.read(out.folder("s02"))).isPresent();
+  }
+
+  /** Late submissions can come in a folder of their own. */
+  @Test
+  void lateSubmissionsDoNotDropTheOthers() throws Exception {
+    out.updateRoster(List.of("s03"));
+    assertThat(out.ids()).containsExactly("s01", "s02");
+  }
+
+  @Test
+  void anotherKeyOrKitNeedsAnotherFolder() {
+    assertThatThrownBy(() -> choosePlan(new Metadata("kit", "new"), "s01"))
+        .isInstanceOf(UsageException.class)
+        .message()
+        .satisfies(message -> assertWording("a different key", message));
+    assertThatThrownBy(() -> choosePlan(new Metadata("new", "key"), "s03"))
+        .message()
+        .satisfies(message -> assertWording("a different kit", message));
+  }
+
+  private void assertWording(String key, String text) {
+    WORDING.assertMatches(key, text.replace(folder.toString(), "OUT"));
+  }
+}

@@ -1,0 +1,109 @@
+package mistakes;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Optional;
+import java.util.Set;
+import labkit.cluster.ProcessMode;
+import labkit.events.Traces;
+import labkit.runner.execution.Failure;
+import labkit.runner.execution.FailureArtifacts;
+import labkit.runner.workers.ChoiceList;
+import labkit.runner.workers.ReplayLine;
+import labkit.runner.workers.Task;
+import labkit.runner.workers.TaskResult;
+import labkit.runner.workers.Worker;
+import labkit.runner.workers.WorkerSetup;
+import labkit.runner.workers.WorkerSetup.Races;
+import labkit.runner.workers.WorkerSetup.Search;
+import labkit.script.ScriptException;
+import labkit.script.ScriptFile;
+import labkit.timeline.EventFormatter.Messages;
+import labkit.timeline.ScriptCommand;
+
+/**
+ * Checks whether the script that the kit generates from a mutant's failure reproduces it.
+ *
+ * @param failure how the original test failed
+ * @param script empty if the kit generated none
+ * @param inMutant how the script fails on the mutant; empty if it passes
+ * @param inReference how it fails on the reference; should be empty
+ */
+record ReproScriptCheck(
+    Failure failure,
+    Optional<ScriptFile> script,
+    Optional<Failure> inMutant,
+    Optional<Failure> inReference) {
+
+  private static final Path FOLDER = Path.of("target", "mistakes", "scripts");
+
+  /** Runs the test that catches a mutant, and then the generated script. */
+  static ReproScriptCheck run(PatchedSolution mutant)
+      throws IOException, ScriptException, Worker.NotStartedException {
+    Path classes = mutant.compile();
+    Path timeline = FOLDER.resolve(mutant.title() + ".html");
+    Path file = FOLDER.resolve(mutant.title() + ScriptFile.ENDING);
+    Files.deleteIfExists(file);
+    Failure failure = runFailingTest(mutant, classes, timeline);
+    if (!Files.exists(file)) {
+      return new ReproScriptCheck(failure, Optional.empty(), Optional.empty(), Optional.empty());
+    }
+    ScriptFile script = ScriptFile.of(file);
+    return new ReproScriptCheck(
+        failure,
+        Optional.of(script),
+        runScript(Optional.of(classes), mutant, script),
+        runScript(Optional.empty(), mutant, script));
+  }
+
+  private static Failure runFailingTest(PatchedSolution mutant, Path classes, Path timeline)
+      throws Worker.NotStartedException {
+    Detector detector = mutant.detector();
+    String testClass = detector.lab().testClass();
+    WorkerSetup setup =
+        new WorkerSetup(
+            testClass,
+            WorkerSetup.Monitors.of(testClass),
+            Traces.KEPT,
+            Set.of(),
+            new FailureArtifacts(
+                FailureArtifacts.Drawn.FAILED, timeline.toString(), Messages.SHORT),
+            ProcessMode.NONE,
+            SimulationWorker.simulation(Races.IGNORED, "", Search.IF_CHEAP),
+            List.of());
+    ReplayLine replay =
+        new ReplayLine("make", "", new ScriptCommand("make", "", ""), testClass, List.of(), "");
+    try (Worker worker =
+        Worker.start(
+            SimulationWorker.command(Optional.of(classes), Races.IGNORED),
+            setup,
+            new Worker.Listener() {},
+            SimulationWorker.SILENCE_TIMEOUT)) {
+      return worker
+          .run(new Task(1, detector.test(), detector.seed(), replay))
+          .map(TaskResult::theFailure)
+          .orElseGet(worker::whyItDied);
+    }
+  }
+
+  private static Optional<Failure> runScript(
+      Optional<Path> classes, PatchedSolution mutant, ScriptFile script) {
+    String labPackage = mutant.detector().lab().testPackage();
+    try (SimulationWorker process =
+        SimulationWorker.forScripts(classes, labPackage, ChoiceList.NONE)) {
+      TaskResult result = process.run(script, 1);
+      return result.isFailure() ? Optional.of(result.theFailure()) : Optional.empty();
+    }
+  }
+
+  int actionCount() {
+    return script.map(file -> file.actions().size()).orElse(0);
+  }
+
+  /** Whether the script fails on the mutant with the same first line as the test did. */
+  boolean reproducesFailure() {
+    return inMutant.filter(other -> other.likeness().equals(failure.likeness())).isPresent();
+  }
+}
