@@ -6,6 +6,7 @@ import static org.awaitility.Awaitility.await;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import java.io.IOException;
+import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -16,7 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import labkit.grader.GradeCommand.Output;
-import mistakes.WrongSolution;
+import mistakes.SolutionSources;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
@@ -65,7 +66,7 @@ class SlurmTest {
   }
 
   private static String freePort() throws IOException {
-    try (ServerSocket socket = new ServerSocket(0)) {
+    try (ServerSocket socket = new ServerSocket(0, 1, InetAddress.getLoopbackAddress())) {
       return String.valueOf(socket.getLocalPort());
     }
   }
@@ -105,9 +106,9 @@ class SlurmTest {
     Path home = Files.createDirectory(folder.resolve("real"));
     Path submissions = Files.createDirectory(home.resolve("class"));
     for (String id : List.of("ada", "bob", "eve")) {
-      WrongSolution.writeReference(submissions.resolve(id));
+      SolutionSources.writeReference(submissions.resolve(id));
     }
-    WrongSolution.write("two-votes", submissions.resolve("bob"));
+    SolutionSources.writeMutant("two-votes", submissions.resolve("bob"));
     Files.writeString(submissions.resolve("eve/raft/Exits.java"), EXITS);
     Path plan = Files.writeString(home.resolve("plan.json"), PLAN);
     String one = home.resolve("one").toString();
