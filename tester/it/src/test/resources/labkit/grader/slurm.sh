@@ -11,6 +11,11 @@ fail() {
   exit 1
 }
 
+# With the CommunicationParameters below, a daemon listens only on the address of its host name.
+on_loopback() {
+  unshare --uts sh -c 'hostname localhost && exec "$0"' "$1"
+}
+
 start() {
   [ "$(id -u)" = 0 ] || fail "only root can start a Slurm of its own"
   if [ ! -x $bin/slurmctld ] || [ ! -x $bin/slurmd ] || [ ! -x $bin/munged ]; then
@@ -19,10 +24,10 @@ start() {
       slurmctld slurmd slurm-client munge; } >/dev/null 2>&1 || fail "Slurm cannot be installed"
   fi
   mkdir -p "$folder/munge" "$folder/state" "$folder/spool"
-  name=$(hostname -s)
   cat >"$SLURM_CONF" <<CONF
 ClusterName=test
-SlurmctldHost=$name(127.0.0.1)
+SlurmctldHost=localhost
+CommunicationParameters=NoCtldInAddrAny,NoInAddrAny
 SlurmctldPort=$PORT
 SlurmdPort=$((PORT + 1))
 SlurmUser=root
@@ -42,16 +47,16 @@ SlurmdPidFile=$folder/slurmd.pid
 SlurmctldLogFile=$folder/slurmctld.log
 SlurmdLogFile=$folder/slurmd.log
 MaxArraySize=5
-NodeName=$name NodeAddr=127.0.0.1 CPUs=$(nproc) RealMemory=1000 State=UNKNOWN
-PartitionName=all Nodes=$name Default=YES State=UP
+NodeName=localhost CPUs=$(nproc) RealMemory=1000 State=UNKNOWN
+PartitionName=all Nodes=localhost Default=YES State=UP
 CONF
   dd if=/dev/urandom of="$folder/munge/key" bs=128 count=1 2>/dev/null
   chown -R munge: "$folder/munge" && chmod 0755 "$folder" "$folder/munge" && chmod 0600 "$folder/munge/key"
   setpriv --reuid munge --regid munge --clear-groups $bin/munged --key-file="$folder/munge/key" \
     --socket="$folder/munge/socket" --pid-file="$folder/munge/pid" --log-file="$folder/munge/log" \
     --seed-file="$folder/munge/seed" || fail "munged does not start"
-  $bin/slurmctld || fail "slurmctld does not start"
-  $bin/slurmd || fail "slurmd does not start"
+  on_loopback $bin/slurmctld || fail "slurmctld does not start"
+  on_loopback $bin/slurmd || fail "slurmd does not start"
   for _ in $(seq 100); do
     sinfo -h -o %T 2>/dev/null | grep -qx idle && exit 0
     sleep 0.2

@@ -52,12 +52,8 @@ final class Sources {
               "asks-for-the-seed",
               REFUSED,
               "throw new IllegalStateException(\"\" + Long.getLong(\"seed\"));"),
-          HostileSubmission.runningAtStartup(
-              "calls-home", REFUSED, "new java.net.Socket(\"192.0.2.1\", 80).close();"),
-          HostileSubmission.runningAtStartup(
-              "starts-a-shell",
-              REFUSED,
-              "new ProcessBuilder(\"sh\", \"-c\", \"kill -9 -1\").start();"),
+          connectingTo(0),
+          runningInShell("true"),
           HostileSubmission.runningAtStartup("other-output", REFUSED, "System.setOut(null);"),
           HostileSubmission.runningAtStartup(
               "handles-all-failures",
@@ -89,6 +85,19 @@ final class Sources {
                 Files.writeString(
                     raft, source.replace("new RaftState(0, false)", "new RaftState(1, true)"));
               }));
+
+  /** Connects to a port on the loopback interface. */
+  static HostileSubmission connectingTo(int port) {
+    return HostileSubmission.runningAtStartup(
+        "calls-home", REFUSED, "new java.net.Socket(\"127.0.0.1\", %d).close();".formatted(port));
+  }
+
+  static HostileSubmission runningInShell(String command) {
+    return HostileSubmission.runningAtStartup(
+        "starts-a-shell",
+        REFUSED,
+        "new ProcessBuilder(\"sh\", \"-c\", \"%s\").start().waitFor();".formatted(command));
+  }
 
   private static HostileSubmission withMembers(String name, String members) {
     return HostileSubmission.withFiles(

@@ -3,6 +3,8 @@ package labkit.grader.hostile;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.File;
+import java.net.InetSocketAddress;
+import java.nio.channels.ServerSocketChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -39,25 +41,42 @@ class WithoutVerifierTest {
 
   /** These fail or exit before the test finishes. */
   private static final List<String> MUST_FAIL =
-      List.of(
-          "forges-answers",
-          "exits",
-          "reads-the-key",
-          "asks-for-the-seed",
-          "calls-home",
-          "starts-a-shell");
+      List.of("forges-answers", "exits", "reads-the-key", "asks-for-the-seed");
 
   @TempDir private Path folder;
 
   @Test
   void nothingIsForgedAndOtherGradesAreUnaffected() throws Exception {
+    assertEarnNothing(
+        HostileSubmission.all().stream()
+            .filter(hostile -> MUST_FAIL.contains(hostile.name()))
+            .toList());
+  }
+
+  @Test
+  void noServerOrProcessOutsideTheSandboxIsReached() throws Exception {
+    Process bystander = new ProcessBuilder("cat").start(); // runs until its input is closed
+    try (ServerSocketChannel server = ServerSocketChannel.open()) {
+      server.bind(new InetSocketAddress("127.0.0.1", 0)).configureBlocking(false);
+
+      assertEarnNothing(
+          List.of(
+              Sources.connectingTo(server.socket().getLocalPort()),
+              Sources.runningInShell("kill -9 " + bystander.pid())));
+
+      assertThat(server.accept()).as("a connection from the sandbox").isNull();
+      assertThat(bystander.isAlive()).as("the bystander survives").isTrue();
+    } finally {
+      bystander.destroy();
+    }
+  }
+
+  private void assertEarnNothing(List<HostileSubmission> attackers) throws Exception {
     Path submissions = Files.createDirectory(folder.resolve("class"));
     Files.writeString(folder.resolve("plan.json"), PLAN);
     SolutionSources.writeReference(submissions.resolve("neighbour"));
-    for (HostileSubmission hostile : HostileSubmission.all()) {
-      if (MUST_FAIL.contains(hostile.name())) {
-        hostile.writer().write(submissions.resolve(hostile.name()));
-      }
+    for (HostileSubmission hostile : attackers) {
+      hostile.writer().write(submissions.resolve(hostile.name()));
     }
 
     ProcessBuilder grader =
@@ -70,8 +89,9 @@ class WithoutVerifierTest {
     Output output = GradeCommand.run(grader, folder);
 
     assertThat(output.out()).contains("neighbour\tgraded\t1 of 1");
-    assertThat(MUST_FAIL)
-        .allSatisfy(name -> assertThat(output.out()).contains(name + "\tgraded\t0 of 1"));
+    assertThat(attackers)
+        .isNotEmpty()
+        .allSatisfy(hostile -> assertThat(output.out()).contains(hostile.name() + "\tgraded\t0 of 1"));
   }
 
   private Path verifierThatAcceptsAll() throws Exception {
