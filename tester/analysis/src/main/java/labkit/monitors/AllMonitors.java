@@ -28,7 +28,7 @@ final class AllMonitors {
    */
   static List<Monitor> of(MonitorRunner.Pace pace) {
     AppliedOperations operations = new AppliedOperations();
-    RequestNumbers numbers = new RequestNumbers();
+    RequestNumbers requestIds = new RequestNumbers();
     List<Monitor> all =
         new ArrayList<>(
             List.of(
@@ -54,8 +54,8 @@ final class AllMonitors {
                 new SingleServerPuts(operations),
                 new ServiceAnswers(operations).withId(RuleId.SERVICE_ANSWERS),
                 new EarlyAnswers(),
-                numbers,
-                new ClerkRules.ClerkAnswers(operations, numbers),
+                requestIds,
+                new ClerkRules.ClerkAnswers(operations, requestIds),
                 new ClerkRules.CounterAnswers(),
                 new LockRules(),
                 new JobRules(),

@@ -31,13 +31,15 @@ final class ApplyRules {
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
-      if (!rpc.isAppend() || rpc.before < 0 || !canCheck()) {
+      if (!rpc.isAppend() || rpc.prevLogIndex < 0 || !canCheck()) {
         return;
       }
-      if (rpc.commit > from.maxLegalCommitIndex()
-          && !facts.committed.mayApply(rpc.commit, from.leadership().termAt(rpc.commit))) {
-        Evidence headline = about(from, ViolationKind.COMMITTED_TOO_EARLY, rpc.term, rpc.commit);
-        reportViolation(diagnoseEarlyCommit(from, rpc.commit, headline));
+      if (rpc.leaderCommit > from.maxLegalCommitIndex()
+          && !facts.committed.mayApply(
+              rpc.leaderCommit, from.leadership().termAt(rpc.leaderCommit))) {
+        Evidence headline =
+            about(from, ViolationKind.COMMITTED_TOO_EARLY, rpc.term, rpc.leaderCommit);
+        reportViolation(diagnoseEarlyCommit(from, rpc.leaderCommit, headline));
       }
     }
 

@@ -25,7 +25,7 @@ final class BacktrackingSuspicions {
 
     private static final int REJECTION_THRESHOLD = 21;
 
-    private record Refused(int term, int before) {}
+    private record Refused(int term, int prevLogIndex) {}
 
     /** The last request that a follower accepted, and when the leader got the reply. */
     private record Accepted(RaftExchange rpc, long nanos) {}
@@ -36,7 +36,7 @@ final class BacktrackingSuspicions {
     @Override
     public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
 
-      if (rpc.isLeaders() && rpc.isAccepted()) {
+      if (rpc.isFromLeader() && rpc.isAccepted()) {
         accepted.put(rpc.link(), new Accepted(rpc, facts.nanos()));
       }
       if (!rpc.isAppend()) {
@@ -47,7 +47,7 @@ final class BacktrackingSuspicions {
         return;
       }
       Streak<Refused> streak =
-          refusals.add(rpc.link(), new Refused(rpc.term, rpc.before), facts.nanos());
+          refusals.add(rpc.link(), new Refused(rpc.term, rpc.prevLogIndex), facts.nanos());
       if (streak.count() == REJECTION_THRESHOLD) {
         Evidence evidence =
             reportSuspicion(diagnose(rpc).at(rpc.to))
@@ -72,41 +72,42 @@ final class BacktrackingSuspicions {
     }
 
     private Evidence diagnose(RaftExchange rpc) {
-      if (rpc.before > 0 && rpc.termBefore == 0) {
-        return Evidence.of(ViolationKind.PREV_LOG_TERM_FORGOTTEN, rpc.from, rpc.before, rpc.to);
+      if (rpc.prevLogIndex > 0 && rpc.prevLogTerm == 0) {
+        return Evidence.of(
+            ViolationKind.PREV_LOG_TERM_FORGOTTEN, rpc.from, rpc.prevLogIndex, rpc.to);
       }
       RaftExchange snapshot = facts.server(rpc.to).lastSnapshot();
       if (snapshot != null
           && snapshot.from == rpc.from
-          && snapshot.last == rpc.before
-          && snapshot.lastTerm != rpc.termBefore) {
+          && snapshot.lastIndex == rpc.prevLogIndex
+          && snapshot.lastTerm != rpc.prevLogTerm) {
         return Evidence.of(
             ViolationKind.WRONG_LAST_INCLUDED_TERM,
             rpc.from,
             rpc.to,
-            rpc.before,
+            rpc.prevLogIndex,
             snapshot.lastTerm,
-            rpc.termBefore);
+            rpc.prevLogTerm);
       }
       if (isAtSnapshotEnd(facts.server(rpc.to), rpc)) {
-        return Evidence.of(ViolationKind.REJECTS_AT_SNAPSHOT_END, rpc.to, rpc.before);
+        return Evidence.of(ViolationKind.REJECTS_AT_SNAPSHOT_END, rpc.to, rpc.prevLogIndex);
       }
       // Applied entries are committed, as is the sentinel at index 0, so every leader has them.
-      return facts.areIndicesComparable() && rpc.before <= facts.server(rpc.to).lastApplied()
+      return facts.areIndicesComparable() && rpc.prevLogIndex <= facts.server(rpc.to).lastApplied()
           ? Evidence.of(
               ViolationKind.REJECTS_AT_APPLIED_ENTRY,
               rpc.to,
-              rpc.before,
+              rpc.prevLogIndex,
               facts.server(rpc.to).lastApplied())
-          : Evidence.of(ViolationKind.NO_LOG_BACKTRACKING, rpc.from, rpc.to, rpc.before);
+          : Evidence.of(ViolationKind.NO_LOG_BACKTRACKING, rpc.from, rpc.to, rpc.prevLogIndex);
     }
 
     private static boolean isAtSnapshotEnd(ServerFacts follower, RaftExchange rpc) {
       RaftExchange snapshot = follower.lastSnapshot();
       return snapshot != null
           && snapshot.isAccepted()
-          && snapshot.last == rpc.before
-          && snapshot.lastTerm == rpc.termBefore;
+          && snapshot.lastIndex == rpc.prevLogIndex
+          && snapshot.lastTerm == rpc.prevLogTerm;
     }
   }
 
@@ -135,7 +136,7 @@ final class BacktrackingSuspicions {
     @Override
     public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
 
-      if (!rpc.isAppend() || !rpc.isRejectedInTerm() || rpc.before <= 0) {
+      if (!rpc.isAppend() || !rpc.isRejectedInTerm() || rpc.prevLogIndex <= 0) {
         steps.remove(rpc.link());
         return;
       }
@@ -151,12 +152,12 @@ final class BacktrackingSuspicions {
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
 
       Steps last = steps.get(rpc.link());
-      if (last == null || last.refusedNanos < 0 || !rpc.isLeaders()) {
+      if (last == null || last.refusedNanos < 0 || !rpc.isFromLeader()) {
         return;
       }
       boolean isSlowStep =
           rpc.isAppend()
-              && rpc.before == last.refused.before - 1
+              && rpc.prevLogIndex == last.refused.prevLogIndex - 1
               && facts.nanos() - last.refusedNanos > SLOW_RETRY_NANOS;
       if (!isSlowStep) {
         steps.remove(rpc.link());
@@ -168,7 +169,10 @@ final class BacktrackingSuspicions {
             .because(
                 "S%d has rejected prevLogIndex %d down to %d since %.3f s, and each retry"
                     + " waited for the next heartbeat",
-                rpc.to, rpc.before + STEP_THRESHOLD, rpc.before + 1, last.sinceNanos / 1e9)
+                rpc.to,
+                rpc.prevLogIndex + STEP_THRESHOLD,
+                rpc.prevLogIndex + 1,
+                last.sinceNanos / 1e9)
             .since(last.sinceNanos);
       }
     }
@@ -194,9 +198,9 @@ final class BacktrackingSuspicions {
     public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
       Link link = rpc.link();
       Acknowledged last = snapshots.get(link);
-      if (rpc.isSnapshot() && rpc.isAccepted() && rpc.last > 0) {
-        if (last == null || last.term != rpc.term || last.end != rpc.last) {
-          snapshots.put(link, new Acknowledged(rpc.term, rpc.last, facts.nanos(), 0));
+      if (rpc.isSnapshot() && rpc.isAccepted() && rpc.lastIndex > 0) {
+        if (last == null || last.term != rpc.term || last.end != rpc.lastIndex) {
+          snapshots.put(link, new Acknowledged(rpc.term, rpc.lastIndex, facts.nanos(), 0));
         }
       } else if (last != null && rpc.isAppend() && (!rpc.isAccepted() || rpc.end() > last.end)) {
         // The follower has moved on, or reports that it lacks the snapshot's entries.
@@ -208,7 +212,7 @@ final class BacktrackingSuspicions {
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       Link link = rpc.link();
       Acknowledged last = snapshots.get(link);
-      if (last == null || !rpc.isSnapshot() || rpc.term != last.term || rpc.last != last.end) {
+      if (last == null || !rpc.isSnapshot() || rpc.term != last.term || rpc.lastIndex != last.end) {
         return;
       }
       int resends = last.resends + 1;

@@ -152,7 +152,7 @@ final class CandidateSuspicions {
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       Won last = elections.get(from.id);
-      if (last == null || rpc.isLeaders()) {
+      if (last == null || rpc.isFromLeader()) {
         elections.remove(from.id);
       } else if (from.isNewElection(rpc)
           && rpc.term == last.term + 1
@@ -177,7 +177,7 @@ final class CandidateSuspicions {
     @Override
     public void onEvent(Event event) {
       switch (event) {
-        case Event.Observed(int server, int _, boolean isLeader) when isLeader ->
+        case Event.StateObserved(int server, int _, boolean isLeader) when isLeader ->
             elections.remove(server);
         case Event.Crashed(int server) -> elections.remove(server);
         default -> {}
@@ -202,7 +202,7 @@ final class CandidateSuspicions {
             silentElections.remove(sent.from().number());
         case Event.Delivered(long _, int server) -> silentElections.remove(server);
         case Event.Crashed(int server) -> silentElections.remove(server);
-        case Event.Observed(int server, int term, boolean _) when server >= 0 -> {
+        case Event.StateObserved(int server, int term, boolean _) when server >= 0 -> {
           if (term > terms.getOrDefault(server, 0)) {
             onTermIncreased(facts.server(server), term);
           }

@@ -57,7 +57,7 @@ public final class ClusterMonitors implements EventListener {
 
   @Override
   public void take(RecordedEvent entry) {
-    waiting.take(entry);
+    waiting.onEvent(entry);
     switch (entry.event()) {
       case Event.GroupAdded(int group, int _) -> add(group);
       case Event.GroupRemoved(int group) -> remove(group);
@@ -68,7 +68,7 @@ public final class ClusterMonitors implements EventListener {
       groupZero.take(entry);
       return;
     }
-    shardMonitors.take(entry);
+    shardMonitors.onEvent(entry);
     int group = groupOf(entry.event());
     MonitorRunner runner = groups.get(group);
     if (group == ALL_GROUPS) {
@@ -101,10 +101,10 @@ public final class ClusterMonitors implements EventListener {
       case Event.Called _, Event.Returned _ -> 0;
       case Event.Sent sent when sent.from().kind() == Caller.Kind.CLIENT ->
           ServerId.groupOf(sent.to());
-      case Event.Parted parted -> parted.group();
+      case Event.Parted partition -> partition.group();
       case Event.RuleBroken rule ->
           rule.servers().stream().findFirst().map(ServerId::groupOf).orElse(0);
-      default -> event.ring() < 0 ? ALL_GROUPS : ServerId.groupOf(event.ring());
+      default -> event.bufferId() < 0 ? ALL_GROUPS : ServerId.groupOf(event.bufferId());
     };
   }
 
@@ -122,12 +122,12 @@ public final class ClusterMonitors implements EventListener {
   }
 
   @Override
-  public List<Violation> latest() {
+  public List<Violation> latestViolations() {
     return isSingleGroup
-        ? groupZero.latest()
+        ? groupZero.latestViolations()
         : Stream.concat(
                 sharedFacts.latestViolations().stream(),
-                lastNotified.stream().flatMap(monitors -> monitors.latest().stream()))
+                lastNotified.stream().flatMap(monitors -> monitors.latestViolations().stream()))
             .toList();
   }
 

@@ -81,7 +81,7 @@ final class ElectionSuspicions {
 
     @Override
     public void onRequestDelivered(RaftExchange rpc, ServerFacts to) {
-      if (rpc.isLeaders()) {
+      if (rpc.isFromLeader()) {
         reset();
         if (rpc.term >= to.maxTerm()) {
           lastHeartbeatNanos.put(to.id, facts.nanos());
@@ -114,7 +114,8 @@ final class ElectionSuspicions {
       }
       terms.add(rpc.term);
       countTies(rpc.term, startTimes);
-      if (facts.isOn(Event.Treatment.UNRELIABLE) || facts.isOn(Event.Treatment.LONG_REORDERING)) {
+      if (facts.isOn(Event.NetworkMode.UNRELIABLE)
+          || facts.isOn(Event.NetworkMode.LONG_REORDERING)) {
         return;
       }
       checkAfterHeartbeat(rpc, from);
@@ -224,7 +225,7 @@ final class ElectionSuspicions {
           quietSince.remove(server);
           leaders.remove(server);
         }
-        case Event.Observed(int server, int term, boolean isLeader) -> {
+        case Event.StateObserved(int server, int term, boolean isLeader) -> {
           hasRaft = true;
           if (term > knownTerms.getOrDefault(server, 0)) { // so it started an election
             knownTerms.put(server, term);
@@ -245,7 +246,7 @@ final class ElectionSuspicions {
     public void onRequestDelivered(RaftExchange rpc, ServerFacts to) {
       hasRaft = true;
       knownTerms.merge(to.id, rpc.term, Math::max);
-      if (rpc.isLeaders()) {
+      if (rpc.isFromLeader()) {
         hasSeenLeaderRpc = true;
         resetTimer(to.id);
       }

@@ -60,8 +60,8 @@ public final class GuardedMonitors implements EventListener {
   }
 
   @Override
-  public List<Violation> latest() {
-    return isDisabled ? List.of() : guarded(monitors::latest, List.of());
+  public List<Violation> latestViolations() {
+    return isDisabled ? List.of() : guarded(monitors::latestViolations, List.of());
   }
 
   @Override

@@ -58,17 +58,17 @@ final class LeaderSuspicions {
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       Due first = due.get(from.id);
-      if (first == null || !rpc.isAppend() || rpc.commit < 0 || facts.hasCustomRpcs()) {
+      if (first == null || !rpc.isAppend() || rpc.leaderCommit < 0 || facts.hasCustomRpcs()) {
         return;
       }
-      if (first.term != rpc.term || rpc.commit >= first.index) {
+      if (first.term != rpc.term || rpc.leaderCommit >= first.index) {
         due.remove(from.id);
         return;
       }
       due.put(from.id, first.plusMessage());
       if (first.messages >= MESSAGE_THRESHOLD && facts.nanos() - first.sinceNanos > TIMEOUT_NANOS) {
         reportSuspicion(from, kindOf(from, first), first.index)
-            .because("its AppendEntries still carry leaderCommit %d", rpc.commit)
+            .because("its AppendEntries still carry leaderCommit %d", rpc.leaderCommit)
             .since(first.sinceNanos);
         due.remove(from.id);
       }
@@ -108,9 +108,9 @@ final class LeaderSuspicions {
 
     @Override
     public void onEvent(Event event) {
-      calls.onEvent(event, facts.isOn(Event.Treatment.LONG_DELAYS));
+      calls.onEvent(event, facts.isOn(Event.NetworkMode.LONG_DELAYS));
       switch (event) {
-        case Event.Observed(int server, int _, boolean isLeader) when server >= 0 -> {
+        case Event.StateObserved(int server, int _, boolean isLeader) when server >= 0 -> {
           if (isLeader) {
             lastSent.put(server, facts.nanos());
           } else {
@@ -170,7 +170,7 @@ final class LeaderSuspicions {
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
-      if (rpc.isLeaders()) {
+      if (rpc.isFromLeader()) {
         onLeaderSent(from.id);
         requests.put(rpc.link(), new LastRequest(rpc, facts.nanos()));
       } else if (from.isNewElection(rpc)) {
@@ -248,8 +248,8 @@ final class LeaderSuspicions {
       }
       heartbeats.endIf(
           rpc.link(),
-          streak -> rpc.entries() > 0 || facts.nanos() - streak.sinceNanos() > WINDOW_NANOS);
-      Streak<Integer> current = heartbeats.add(rpc.link(), rpc.commit, facts.nanos());
+          streak -> rpc.entryCount() > 0 || facts.nanos() - streak.sinceNanos() > WINDOW_NANOS);
+      Streak<Integer> current = heartbeats.add(rpc.link(), rpc.leaderCommit, facts.nanos());
       if (current.count() == MAX_HEARTBEATS + 1) {
         reportSuspicion(from, ViolationKind.TOO_MANY_HEARTBEATS, rpc.to)
             .because(

@@ -35,13 +35,13 @@ final class LogRules {
       if (rpc.isVote()
           && isCurrent
           && from.isLogLengthBounded()
-          && rpc.last > from.maxLogLength()) {
+          && rpc.lastIndex > from.maxLogLength()) {
         reportViolation(from, ViolationKind.CLAIMED_UNSENT_ENTRIES)
-            .atEntries(rpc.last)
+            .atEntries(rpc.lastIndex)
             .because(
                 "its RequestVote for term %d has lastLogIndex %d, but leaders have sent it"
                     + " entries only through index %d",
-                rpc.term, rpc.last, from.maxLogLength());
+                rpc.term, rpc.lastIndex, from.maxLogLength());
       }
     }
 
@@ -52,10 +52,10 @@ final class LogRules {
           && rpc.isAccepted()
           && receiver.leaderRpcCount() == rpc.leaderRpcCount()) {
         reportViolation(receiver, ViolationKind.LOG_MATCHING)
-            .atEntries(rpc.before)
+            .atEntries(rpc.prevLogIndex)
             .because(
                 "S%d, leader of term %d, sent prevLogIndex %d and prevLogTerm %d, but %s",
-                rpc.from, rpc.term, rpc.before, rpc.termBefore, rpc.rejectionReason());
+                rpc.from, rpc.term, rpc.prevLogIndex, rpc.prevLogTerm, rpc.rejectionReason());
       }
     }
   }
@@ -82,7 +82,7 @@ final class LogRules {
         index--;
       }
       int term = from.log.term(index);
-      boolean hasLogFields = rpc.last >= 0 && rpc.lastTerm >= 0;
+      boolean hasLogFields = rpc.lastIndex >= 0 && rpc.lastTerm >= 0;
       boolean isCovered =
           index <= from.maxSnapshotReceived(); // a snapshot may have discarded the entry
       if (!isCovered
@@ -92,15 +92,15 @@ final class LogRules {
         reportLoss(
             from,
             index,
-            rpc.last,
+            rpc.lastIndex,
             rpc.lastTerm,
             "now its RequestVote for term %d says its log ends at index %d (term %d)"
-                .formatted(rpc.term, rpc.last, rpc.lastTerm));
+                .formatted(rpc.term, rpc.lastIndex, rpc.lastTerm));
       }
     }
 
     private void checkSentEntries(RaftExchange rpc, ServerFacts from) {
-      for (int i = rpc.before; i <= rpc.end(); i++) {
+      for (int i = rpc.prevLogIndex; i <= rpc.end(); i++) {
         int term = from.log.term(i);
         if (term > 0
             && rpc.termAt(i) > 0
@@ -121,14 +121,14 @@ final class LogRules {
     @Override
     public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
       if (rpc.isRejectedInTerm()
-          && rpc.before > receiver.maxSnapshotIndex()
+          && rpc.prevLogIndex > receiver.maxSnapshotIndex()
           && rpc.replyTerm() >= 0
           && facts.areIndicesComparable()
-          && receiver.log.isKnownBefore(rpc.before, rpc.deliveredEvent())
-          && receiver.log.term(rpc.before) == rpc.termBefore) {
+          && receiver.log.isKnownBefore(rpc.prevLogIndex, rpc.deliveredEvent())
+          && receiver.log.term(rpc.prevLogIndex) == rpc.prevLogTerm) {
         reportLoss(
             receiver,
-            rpc.before,
+            rpc.prevLogIndex,
             0,
             KnownLog.UNKNOWN,
             "now, in term %d, it rejects an AppendEntries that follows that entry"
@@ -156,9 +156,9 @@ final class LogRules {
     private static Evidence diagnoseLoss(ServerFacts server, int index) {
       RaftExchange snapshot = server.lastSnapshot();
       if (snapshot != null
-          && snapshot.last < index
+          && snapshot.lastIndex < index
           && server.log.isKnownBefore(index, snapshot.deliveredEvent())) {
-        return about(server, ViolationKind.ENTRY_LOST_TO_SNAPSHOT, index, snapshot.last);
+        return about(server, ViolationKind.ENTRY_LOST_TO_SNAPSHOT, index, snapshot.lastIndex);
       }
       if (server.isRestarted()
           && server.firstAcceptEvent() < 0
@@ -222,7 +222,7 @@ final class LogRules {
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
-      for (int i = Math.max(1, rpc.before); rpc.hasKnownEntries() && i <= rpc.end(); i++) {
+      for (int i = Math.max(1, rpc.prevLogIndex); rpc.hasKnownEntries() && i <= rpc.end(); i++) {
         int term = rpc.termAt(i);
         int committed = facts.committed.term(i);
         if (term > 0

@@ -59,14 +59,14 @@ public final class MonitorRunner implements EventListener {
 
   @Override
   public void take(RecordedEvent entry) {
-    updater.take(entry);
+    updater.update(entry);
   }
 
   @Override
   public void end() {}
 
   @Override
-  public List<Violation> latest() {
+  public List<Violation> latestViolations() {
     return facts.latestViolations();
   }
 

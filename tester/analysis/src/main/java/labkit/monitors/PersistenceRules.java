@@ -55,7 +55,7 @@ final class PersistenceRules {
     public void onEvent(Event event) {
       switch (event) {
         case Event.Saved save when save.server() >= 0 -> onSaved(facts.server(save.server()));
-        case Event.Observed(int server, int term, boolean _) when server >= 0 -> {
+        case Event.StateObserved(int server, int term, boolean _) when server >= 0 -> {
           ServerFacts known = facts.server(server);
           if (known.isUp() && known.isRestarted() && term < known.termBeforeStart()) {
             reportLostTerm(known, "getState() returns term " + term);
@@ -100,7 +100,7 @@ final class PersistenceRules {
           reportViolation(receiver, ViolationKind.LATER_TERM_IGNORED, ignored.term)
               .because("it replies to S%d's %s with term %d", rpc.from, rpc.kind.paperName, term);
         }
-      } else if (term < rpc.term && (rpc.isLeaders() || rpc.isGranted())) {
+      } else if (term < rpc.term && (rpc.isFromLeader() || rpc.isGranted())) {
         ignoredTerms.put(
             receiver.id, new IgnoredTerm(rpc.term, receiver.starts(), facts.eventNumber()));
       }

@@ -170,7 +170,7 @@ final class ReplicationSuspicions {
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
-      if (rpc.isLeaders()) {
+      if (rpc.isFromLeader()) {
         behind.endIf(rpc.link(), last -> rpc.end() < 0 || rpc.end() > last.value().end);
       }
     }
@@ -181,7 +181,7 @@ final class ReplicationSuspicions {
       if (!rpc.isAppend()
           || !rpc.isAccepted()
           || rpc.end() < 0
-          || Math.max(rpc.end(), follower.lastApplied()) >= rpc.commit
+          || Math.max(rpc.end(), follower.lastApplied()) >= rpc.leaderCommit
           || !facts.areIndicesComparable()) {
         behind.end(rpc.link());
         return;
@@ -190,7 +190,7 @@ final class ReplicationSuspicions {
           behind.add(rpc.link(), new Position(rpc.term, rpc.end()), facts.nanos());
       if (streak.count() > REPLY_THRESHOLD && facts.nanos() - streak.sinceNanos() > TIMEOUT_NANOS) {
         reportSuspicion(diagnose(rpc, follower).at(sender.id))
-            .because("S%d has committed entry %d", sender.id, rpc.commit)
+            .because("S%d has committed entry %d", sender.id, rpc.leaderCommit)
             .since(streak.sinceNanos());
         behind.end(rpc.link());
       }
@@ -223,7 +223,7 @@ final class ReplicationSuspicions {
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
       if (rpc.isAppend()) {
-        recordCommit(from, rpc.commit);
+        recordCommit(from, rpc.leaderCommit);
       }
       checkApplied(from);
     }
@@ -231,7 +231,7 @@ final class ReplicationSuspicions {
     @Override
     public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
       if (rpc.isAppend() && rpc.isAccepted() && rpc.end() >= 0) {
-        recordCommit(receiver, Math.min(rpc.commit, rpc.end()));
+        recordCommit(receiver, Math.min(rpc.leaderCommit, rpc.end()));
       }
       checkApplied(receiver);
     }

@@ -23,7 +23,7 @@ final class RequestSuspicions {
 
   /** The server that a submit() call targets, or empty for other calls. */
   private static Optional<Integer> submittedTo(Event.Called called) {
-    return OperationText.asSubmit(called.what()).map(OperationText.Submit::server);
+    return OperationText.asSubmit(called.text()).map(OperationText.Submit::server);
   }
 
   /**
@@ -154,7 +154,7 @@ final class RequestSuspicions {
         case Event.Returned returned ->
             onReply(
                 returned.operation(),
-                returned.what().equals(OperationText.WRONG_LEADER),
+                returned.text().equals(OperationText.WRONG_LEADER),
                 "callers of submit()");
         case Event.Delivered(long rpc, int server) ->
             facts

@@ -133,8 +133,8 @@ final class ServerSuspicions {
       boolean mayEndThere =
           length == UNKNOWN ? position >= entries : length == entries || length == entries + 1;
       int maxLength = length == UNKNOWN ? position : length;
-      if (last.commit > end && mayEndThere) {
-        reportSuspicion(server, ViolationKind.COMMIT_INDEX_BEYOND_LOG, last.commit, end)
+      if (last.leaderCommit > end && mayEndThere) {
+        reportSuspicion(server, ViolationKind.COMMIT_INDEX_BEYOND_LOG, last.leaderCommit, end)
             .because("%s", exception);
       } else if (last.isAccepted()
           && server.log.last() >= last.end()
@@ -146,11 +146,11 @@ final class ServerSuspicions {
 
     private void diagnoseReversedRange(ServerFacts server, String exception) {
       RaftExchange last = lastAppend.get(server.id);
-      if (last != null && Math.min(last.commit, last.end()) < server.lastApplied()) {
+      if (last != null && Math.min(last.leaderCommit, last.end()) < server.lastApplied()) {
         reportSuspicion(server, ViolationKind.COMMIT_INDEX_DECREASED, server.lastApplied())
             .because(
                 "the RPC had leaderCommit %d and ended at index %d; %s",
-                last.commit, last.end(), exception);
+                last.leaderCommit, last.end(), exception);
       }
     }
   }
@@ -183,7 +183,7 @@ final class ServerSuspicions {
 
     @Override
     public void onRequestDelivered(RaftExchange rpc, ServerFacts to) {
-      if (rpc.isLeaders()) {
+      if (rpc.isFromLeader()) {
         maxLogLength.merge(to.id, rpc.end(), Math::max);
       }
     }
@@ -203,9 +203,9 @@ final class ServerSuspicions {
         boolean hasLed = server.leadership().term >= 0; // it may have unsent entries
         RaftExchange snapshot = installed.remove(id);
         int saved = server.snapshotIndex();
-        if (snapshot != null && saved >= 0 && snapshot.last > saved) {
+        if (snapshot != null && saved >= 0 && snapshot.lastIndex > saved) {
           reportSuspicion(
-                  server, ViolationKind.INSTALLED_SNAPSHOT_LOST, snapshot.last, snapshot.from)
+                  server, ViolationKind.INSTALLED_SNAPSHOT_LOST, snapshot.lastIndex, snapshot.from)
               .because(
                   "it replied to S%d before persisting that snapshot; its persisted snapshot"
                       + " ends at index %d",
@@ -225,20 +225,23 @@ final class ServerSuspicions {
         maxLogLength.merge(from.id, rpc.end(), Math::max);
         return;
       }
-      if (!rpc.isVote() || rpc.last < 0) {
+      if (!rpc.isVote() || rpc.lastIndex < 0) {
         return;
       }
       StateAtCrash before = crashed.get(from.id);
       if (before != null
           && !before.hasLed
           && before.leaderRpcCount == from.leaderRpcCount()
-          && rpc.last > before.last) {
+          && rpc.lastIndex > before.last) {
         reportSuspicion(
-                from, ViolationKind.LOG_GREW_IN_RESTART, Counted.entries(before.last), rpc.last)
+                from,
+                ViolationKind.LOG_GREW_IN_RESTART,
+                Counted.entries(before.last),
+                rpc.lastIndex)
             .because("no leader has sent it entries since its restart")
             .harms(Harm.DATA_OVER_RESTART);
       }
-      maxLogLength.put(from.id, rpc.last);
+      maxLogLength.put(from.id, rpc.lastIndex);
     }
 
     @Override
@@ -311,7 +314,7 @@ final class ServerSuspicions {
 
     @Override
     public void onEvent(Event event) {
-      if (event instanceof Event.TaskEnded(int id, String exception)) {
+      if (event instanceof Event.PeriodicTaskFailed(int id, String exception)) {
         ServerFacts server = facts.server(id);
         int starts = server.starts();
         reportSuspicion(server, ViolationKind.PERIODIC_TASK_DIED, exception)

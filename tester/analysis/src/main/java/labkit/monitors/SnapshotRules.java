@@ -102,13 +102,14 @@ final class SnapshotRules {
       }
       Set<Integer> ends = snapshotEnds.getOrDefault(from.id, Set.of());
       int newest = ends.stream().mapToInt(end -> end).max().orElse(Integer.MAX_VALUE);
-      if (rpc.last > newest) {
-        reportSuspicion(from, ViolationKind.LAST_INCLUDED_INDEX_TOO_HIGH, rpc.last, newest)
+      if (rpc.lastIndex > newest) {
+        reportSuspicion(from, ViolationKind.LAST_INCLUDED_INDEX_TOO_HIGH, rpc.lastIndex, newest)
             .because("S%d will never receive the entries in between", rpc.to)
             .harms(Harm.DATA);
       }
-      if (!ends.contains(rpc.last) && ends.contains(rpc.last + 1)) {
-        reportSuspicion(from, ViolationKind.LAST_INCLUDED_INDEX_TOO_LOW, rpc.last + 1, rpc.last)
+      if (!ends.contains(rpc.lastIndex) && ends.contains(rpc.lastIndex + 1)) {
+        reportSuspicion(
+                from, ViolationKind.LAST_INCLUDED_INDEX_TOO_LOW, rpc.lastIndex + 1, rpc.lastIndex)
             .harms(Harm.DATA);
       }
     }
@@ -150,8 +151,8 @@ final class SnapshotRules {
       if (event instanceof Event.Saved saved) {
         if (saved.snapshotBytes() > 0) {
           emptySnapshotEnds.remove(saved.server());
-        } else if (saved.snapshotCall() >= 0) {
-          emptySnapshotEnds.put(saved.server(), saved.snapshotCall());
+        } else if (saved.snapshotIndex() >= 0) {
+          emptySnapshotEnds.put(saved.server(), saved.snapshotIndex());
         }
       }
     }

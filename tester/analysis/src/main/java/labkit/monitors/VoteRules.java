@@ -71,7 +71,7 @@ final class VoteRules {
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
-      if (!rpc.isLeaders() || !seen.add(new ServerTerm(from.id, rpc.term))) {
+      if (!rpc.isFromLeader() || !seen.add(new ServerTerm(from.id, rpc.term))) {
         return;
       }
       Set<Integer> votes = from.voters(rpc.term);
@@ -117,7 +117,7 @@ final class VoteRules {
     @Override
     public void onEvent(Event event) {
       switch (event) {
-        case Event.Observed(int server, int term, boolean isLeader) when server >= 0 -> {
+        case Event.StateObserved(int server, int term, boolean isLeader) when server >= 0 -> {
           Claim before = claims.remove(server);
           if (isLeader) {
             boolean isSame = before != null && before.term == term;
@@ -165,7 +165,7 @@ final class VoteRules {
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
-      if (!rpc.isLeaders()) {
+      if (!rpc.isFromLeader()) {
         return;
       }
       Integer first = leaders.putIfAbsent(rpc.term, from.id);
@@ -194,17 +194,17 @@ final class VoteRules {
 
     @Override
     public void onReplySent(RaftExchange rpc, ServerFacts receiver) {
-      if (!rpc.isGranted() || rpc.last < 0 || rpc.lastTerm < 0) {
+      if (!rpc.isGranted() || rpc.lastIndex < 0 || rpc.lastTerm < 0) {
         return;
       }
       int lastIndex = lastKnownBefore(rpc.firstVoteRequest().deliveredEvent(), receiver.log);
       int lastTerm = receiver.log.term(lastIndex);
       if (lastIndex > 0 && isBehind(rpc, lastIndex, lastTerm)) {
         reportViolation(diagnose(rpc, receiver, lastIndex))
-            .atEntries(lastIndex, rpc.last)
+            .atEntries(lastIndex, rpc.lastIndex)
             .because(
                 "S%d's log ends at index %d (term %d), but %s's reaches index %d (term %d)",
-                rpc.from, rpc.last, rpc.lastTerm, receiver, lastIndex, lastTerm);
+                rpc.from, rpc.lastIndex, rpc.lastTerm, receiver, lastIndex, lastTerm);
       }
     }
 
@@ -212,16 +212,16 @@ final class VoteRules {
     private static Evidence diagnose(RaftExchange rpc, ServerFacts receiver, int lastIndex) {
       RaftExchange snapshot = receiver.lastSnapshot();
       if (snapshot != null
-          && 0 < snapshot.last
-          && snapshot.last < lastIndex
+          && 0 < snapshot.lastIndex
+          && snapshot.lastIndex < lastIndex
           && receiver.log.isKnownBefore(lastIndex, snapshot.deliveredEvent())
-          && !isBehind(rpc, snapshot.last, snapshot.lastTerm)) {
+          && !isBehind(rpc, snapshot.lastIndex, snapshot.lastTerm)) {
         return about(
             receiver,
             ViolationKind.VOTED_AFTER_SNAPSHOT_TRUNCATION,
             rpc.from,
             rpc.term,
-            snapshot.last);
+            snapshot.lastIndex);
       }
       if (receiver.isRestarted()
           && receiver.firstAcceptEvent() < 0
@@ -254,7 +254,8 @@ final class VoteRules {
 
     /** Whether the candidate's log is less up to date than one that contains this entry. */
     static boolean isBehind(RaftExchange candidate, int index, int term) {
-      return candidate.lastTerm < term || (candidate.lastTerm == term && candidate.last < index);
+      return candidate.lastTerm < term
+          || (candidate.lastTerm == term && candidate.lastIndex < index);
     }
   }
 }

@@ -88,7 +88,7 @@ final class VotingSuspicions {
       int term = voter.log.term(voter.maxLogLength());
       return voter.isLogLengthBounded()
           && (voter.maxLogLength() == 0
-              || (rpc.last >= voter.maxLogLength()
+              || (rpc.lastIndex >= voter.maxLogLength()
                   && rpc.lastTerm >= (term < 0 ? voter.maxLeaderTerm() : term)));
     }
 
@@ -114,7 +114,7 @@ final class VotingSuspicions {
 
     @Override
     public void onRequestSent(RaftExchange rpc, ServerFacts from) {
-      if (rpc.isLeaders()) {
+      if (rpc.isFromLeader()) {
         lastSentAsLeader.put(from.id, facts.nanos());
       } else if (from.isNewElection(rpc)
           && from.leadership().term == rpc.term - 1
@@ -140,7 +140,7 @@ final class VotingSuspicions {
     @Override
     public void onReplyReceived(RaftExchange rpc, ServerFacts sender) {
       ServerFacts follower = facts.server(rpc.to);
-      if (!rpc.isLeaders() || follower.maxTerm() <= rpc.term) {
+      if (!rpc.isFromLeader() || follower.maxTerm() <= rpc.term) {
         laterTermReplies.end(rpc.link());
         return;
       }

@@ -63,17 +63,18 @@ final class ClusterHistory {
   }
 
   /** Must be called for every event of the timeline, in order. */
-  void take(RecordedEvent entry) {
+  void update(RecordedEvent entry) {
     event++;
-    steps.take(event, entry);
+    steps.update(event, entry);
     entry.event().lane().ifPresent(server -> recordState(server, entry.micros()));
     switch (entry.event()) {
-      case Event.Parted parted ->
+      case Event.Parted partition ->
           partitions.add(
-              new ClusterData.Partition(event, entry.micros(), parted.group(), parted.sides()));
-      case Event.Reaches(int client, List<Integer> reached, boolean areAll) ->
+              new ClusterData.Partition(
+                  event, entry.micros(), partition.group(), partition.sides()));
+      case Event.ClientReachChanged(int client, List<Integer> reached, boolean reachesAll) ->
           reaches.add(
-              new ClusterData.Reach(event, entry.micros(), client, areAll ? null : reached));
+              new ClusterData.Reach(event, entry.micros(), client, reachesAll ? null : reached));
       case Event.GroupAdded(int group, int _) -> {
         commandsByGroup.remove(group);
         partitions.add(new ClusterData.Partition(event, entry.micros(), group, List.of()));
@@ -83,11 +84,11 @@ final class ClusterHistory {
       case Event.Returned result -> returned.putIfAbsent(result.operation(), event);
       case Event.ScriptLine(int _, String text) -> scriptLine = text;
       case Event.Sent sent when servers.areLogsReadable() && sent.from().server().isPresent() ->
-          timeline.rpcs().get(sent.rpc()).ifPresent(commandsOf(sent.to())::sent);
-      case Event.Applied applied -> commandsOf(applied.server()).applied(applied);
+          timeline.rpcs().get(sent.rpc()).ifPresent(commandsOf(sent.to())::onSent);
+      case Event.Applied applied -> commandsOf(applied.server()).onApplied(applied);
       case Event.Accepted accepted when scriptLine.contains(SUBMIT) ->
           commandsOf(accepted.server())
-              .accepted(accepted, scriptLine.substring(scriptLine.lastIndexOf(' ') + 1));
+              .onAccepted(accepted, scriptLine.substring(scriptLine.lastIndexOf(' ') + 1));
       default -> {}
     }
   }
@@ -114,11 +115,11 @@ final class ClusterHistory {
             link(servers.log(server)),
             now.commit(),
             now.applied(),
-            now.isLeader() ? new TreeMap<>(servers.matches(server)) : null);
+            now.isLeader() ? new TreeMap<>(servers.matchIndex(server)) : null);
     List<State> history = Objects.requireNonNull(states.get(server));
     if (history.isEmpty() || !history.getLast().at(event, atMicros).equals(state)) {
       if (history.isEmpty() || !hasSameRole(history.getLast(), state)) {
-        steps.roleChanged(server, state, history.isEmpty() ? null : history.getLast());
+        steps.onRoleChanged(server, state, history.isEmpty() ? null : history.getLast());
       }
       history.add(state);
     }
@@ -181,7 +182,7 @@ final class ClusterHistory {
     states.forEach((server, all) -> {
       List<State> kept = new ArrayList<>();
       thinning.states(all).forEach(state -> kept.add(state.withLog(used.keep(state.log()))));
-      histories.add(new ClusterData.History(server, servers.haveLog(server), kept));
+      histories.add(new ClusterData.History(server, servers.hasLog(server), kept));
     });
     return new ClusterData(
         histories,

@@ -28,7 +28,7 @@ final class ClusterProblem {
 
   private static final int MAX_INDEXES = 3;
   private static final int MAX_EVIDENCE_LINES = 4;
-  private static final int MAX_CHARACTERS = 600;
+  private static final int MAX_TEXT_LENGTH = 600;
 
   private final Timeline timeline;
 
@@ -49,16 +49,16 @@ final class ClusterProblem {
 
   private Optional<Problem> find(boolean isLinearizable) {
     Optional<CommandConflict> conflict = CommandConflict.of(timeline);
-    return timeline.findings().stream()
+    return timeline.explanations().stream()
         .findFirst()
         .filter(violation -> violation.isSure() || (isLinearizable && conflict.isEmpty()))
         .map(this::violation)
         .or(this::deadlock)
         .or(() ->
             FirstViolation.thrown(timeline)
-                .map(
-                    thrown -> problem("Exception", thrown.what(), "", thrown.servers(), List.of())))
-        .or(() -> timeline.judgement().map(this::history))
+                .map(thrown ->
+                    problem("Exception", thrown.label(), "", thrown.servers(), List.of())))
+        .or(() -> timeline.linearizabilityViolation().map(this::history))
         .or(() -> conflict.map(it -> conflict(it.event())));
   }
 
@@ -76,8 +76,8 @@ final class ClusterProblem {
         event,
         atMicros,
         violation.isSure() ? "First violation" : "Suspicious",
-        OneLine.of(violation.headline(), MAX_CHARACTERS),
-        OneLine.of(violation.evidence(), MAX_CHARACTERS),
+        OneLine.of(violation.headline(), MAX_TEXT_LENGTH),
+        OneLine.of(violation.evidence(), MAX_TEXT_LENGTH),
         servers,
         indexes(violation),
         violation.shard(),
@@ -108,14 +108,14 @@ final class ClusterProblem {
                 List.of()));
   }
 
-  private Problem history(Event.Judged judged) {
+  private Problem history(Event.NotLinearizable illegal) {
     // The monitors may have seen which server gave the impossible answer.
     Optional<Violation> answer =
-        timeline.findings().stream().findFirst().filter(Violation::isOfAnswers);
+        timeline.explanations().stream().findFirst().filter(Violation::isOfAnswers);
     return problem(
         "First violation",
-        ResultText.of(judged),
-        answer.map(it -> lines(Stream.of(it.text()))).orElse(lines(judged.explanation().stream())),
+        ResultText.of(illegal),
+        answer.map(it -> lines(Stream.of(it.text()))).orElse(lines(illegal.explanation().stream())),
         answer.map(Violation::servers).orElse(List.of()),
         answer.map(ClusterProblem::indexes).orElse(List.of()));
   }
@@ -142,7 +142,7 @@ final class ClusterProblem {
       String evidence,
       List<Integer> servers,
       List<Integer> indexes) {
-    String line = OneLine.of(headline, MAX_CHARACTERS);
+    String line = OneLine.of(headline, MAX_TEXT_LENGTH);
     return new Problem(
         lastEvent(),
         atMicros,
@@ -158,7 +158,7 @@ final class ClusterProblem {
 
   private static String lines(Stream<String> lines) {
     return String.join(
-        "\n", lines.limit(MAX_EVIDENCE_LINES).map(it -> OneLine.of(it, MAX_CHARACTERS)).toList());
+        "\n", lines.limit(MAX_EVIDENCE_LINES).map(it -> OneLine.of(it, MAX_TEXT_LENGTH)).toList());
   }
 
   private int lastEvent() {

@@ -39,12 +39,13 @@ final class ClusterSteps {
     partitionEnds = new PartitionEnds(timeline);
   }
 
-  void take(int event, RecordedEvent entry) {
+  void update(int event, RecordedEvent entry) {
     if (entry.event() instanceof Event.ScriptLine(int line, String text)) {
       lineStarts.add(new Step(event, entry.micros(), entry.micros(), line, OneLine.of(text)));
     }
     if (failure == null
-        && (entry.event() instanceof Event.Failed || entry.event() instanceof Event.Judged)) {
+        && (entry.event() instanceof Event.Failed
+            || entry.event() instanceof Event.NotLinearizable)) {
       failure = new Step(event, entry.micros(), entry.micros(), 0, "The test fails");
     }
     describe(entry)
@@ -76,7 +77,7 @@ final class ClusterSteps {
           case Event.Parted _ when partitionEnds.isByCrash(entry) -> null;
           case Event.Parted _,
               Event.Step _,
-              Event.Reaches _,
+              Event.ClientReachChanged _,
               Event.GroupAdded _,
               Event.GroupRemoved _ ->
               formatter.of(entry.event());
@@ -84,7 +85,7 @@ final class ClusterSteps {
         });
   }
 
-  void roleChanged(int server, State now, @Nullable State before) {
+  void onRoleChanged(int server, State now, @Nullable State before) {
     // A server that is cut off starts one election after another, and only the first is news.
     boolean wasCandidate = before != null && before.role() == ServerRole.CANDIDATE;
     if (now.role() == ServerRole.LEADER || (now.role() == ServerRole.CANDIDATE && !wasCandidate)) {

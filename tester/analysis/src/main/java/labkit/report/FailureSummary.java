@@ -6,7 +6,7 @@ import labkit.events.RecordedRun;
 import labkit.timeline.RpcCounts;
 import labkit.timeline.ServerTable;
 import labkit.timeline.Timeline;
-import labkit.timeline.UnreadMessages;
+import labkit.timeline.UnrecognizedMessages;
 
 /** Formats what is printed below a failure: the state of the servers and the last events. */
 public final class FailureSummary {
@@ -23,7 +23,7 @@ public final class FailureSummary {
     Timeline timeline = Timeline.of(recording);
     List<String> lines = new ArrayList<>();
     ServerTable.of(timeline).forEach(line -> lines.add(INDENT + line));
-    UnreadMessages.of(timeline).ifPresent(what -> lines.add(INDENT + "note: " + what));
+    UnrecognizedMessages.of(timeline).ifPresent(what -> lines.add(INDENT + "note: " + what));
     RpcCounts.of(timeline)
         .ifPresent(counts -> {
           lines.add(INDENT + "RPCs before the failure, by type, sender and receiver:");

@@ -20,7 +20,7 @@ import labkit.timeline.Timeline;
  * @param nanos when it began
  * @param foundNanos when it was detected, which is later for something that failed to happen
  * @param isSure whether no correct run does this
- * @param what a short label for the servers' lanes
+ * @param label a short description for the servers' lanes
  * @param evidence the supporting details
  * @param servers the servers in whose lanes it appears
  * @param messages the RPCs that led to it
@@ -29,14 +29,14 @@ record FirstViolation(
     long nanos,
     long foundNanos,
     boolean isSure,
-    String what,
+    String label,
     String evidence,
     List<Integer> servers,
     Set<RecordedRpc> messages) {
 
   /** The violation that best explains the failure, if the monitors found any. */
-  static Optional<FirstViolation> found(Timeline timeline) {
-    return timeline.findings().stream().findFirst().map(violation -> of(timeline, violation));
+  static Optional<FirstViolation> fromMonitors(Timeline timeline) {
+    return timeline.explanations().stream().findFirst().map(violation -> of(timeline, violation));
   }
 
   static FirstViolation of(Timeline timeline, Violation violation) {
@@ -53,7 +53,7 @@ record FirstViolation(
       // A suspicion is reported on a timeout, so other events at that time are unrelated.
       rpc(timeline, entry.event())
           .filter(
-              rpc -> violation.isSure() || rpc.isRefused() || isTriggeringReply(violation, entry))
+              rpc -> violation.isSure() || rpc.isRejected() || isTriggeringReply(violation, entry))
           .ifPresent(rpc -> collectCauses(timeline, violation, rpc, messages));
       commitNotice(timeline, entry).ifPresent(messages::add);
     }
@@ -95,20 +95,20 @@ record FirstViolation(
   private static boolean isVote(RecordedRpc rpc, int term, List<Integer> servers) {
     return rpc.request().isVote()
         && rpc.request().term == term
-        && rpc.isAgreed()
+        && rpc.isAccepted()
         && (servers.contains(rpc.sent().from().number()) || servers.contains(rpc.sent().to()));
   }
 
   /** Whether this RPC was the first to deliver the committed entry to its receiver. */
   private static boolean isFirstToReplicate(
       Set<RecordedRpc> messages, RecordedRpc rpc, RecordedRpc committing) {
-    int commit = committing.request().commit;
+    int commit = committing.request().leaderCommit;
     return rpc.request().isAppend()
         && rpc.request().term == committing.request().term
         && rpc.sent().from().equals(committing.sent().from())
         && commit >= 0
         && rpc.request().end() >= commit
-        && rpc.isAgreed()
+        && rpc.isAccepted()
         && messages.stream()
             .noneMatch(known -> known != committing && known.sent().to() == rpc.sent().to());
   }
@@ -129,9 +129,9 @@ record FirstViolation(
       return Optional.empty();
     }
     return timeline.rpcs().all().stream()
-        .filter(rpc -> rpc.sent().to() == server && rpc.request().commit >= index)
+        .filter(rpc -> rpc.sent().to() == server && rpc.request().leaderCommit >= index)
         .filter(rpc -> rpc.delivered().filter(at -> at.nanos() <= entry.nanos()).isPresent())
-        .filter(RecordedRpc::isAgreed)
+        .filter(RecordedRpc::isAccepted)
         .findFirst();
   }
 
@@ -177,7 +177,7 @@ record FirstViolation(
   }
 
   /** Each involved server's last restart before the violation. Initial starts do not count. */
-  List<RecordedEvent> starts(Timeline timeline) {
+  List<RecordedEvent> recentRestarts(Timeline timeline) {
     return servers.stream()
         .flatMap(server -> {
           List<RecordedEvent> starts =
@@ -209,7 +209,7 @@ record FirstViolation(
 
   private static long lastActivityNanos(Timeline timeline, Set<Integer> cycle) {
     return timeline.untilFailure().stream()
-        .filter(entry -> entry.event().isMove())
+        .filter(entry -> entry.event().isProgress())
         .filter(entry -> entry.event().lane().filter(cycle::contains).isPresent())
         .mapToLong(RecordedEvent::nanos)
         .max()

@@ -65,12 +65,12 @@ final class LastEvents {
   private final Set<Integer> shards = new HashSet<>();
 
   private final Optional<CommandConflict> conflict;
-  private final Optional<RepeatedRejections.Row> refusals;
+  private final Optional<RepeatedRejections.Streak> rejections;
 
   private LastEvents(Timeline timeline) {
     this.timeline = timeline;
     conflict = CommandConflict.of(timeline);
-    refusals = RepeatedRejections.of(timeline).longest();
+    rejections = RepeatedRejections.of(timeline).longest();
     log = new TextLog(timeline, new EventFormatter(timeline));
     partitionEnds = new PartitionEnds(timeline);
     chooseOperations(timeline.untilFailure());
@@ -86,7 +86,9 @@ final class LastEvents {
   }
 
   private void chooseOperations(List<RecordedEvent> entries) {
-    timeline.judgement().ifPresent(judged -> operations.addAll(judged.operations()));
+    timeline
+        .linearizabilityViolation()
+        .ifPresent(illegal -> operations.addAll(illegal.operations()));
     if (operations.isEmpty() && !entries.isEmpty()) {
       long end = entries.getLast().nanos();
       timeline.operations().values().stream()
@@ -106,7 +108,7 @@ final class LastEvents {
 
   private void chooseShards() {
     Optional<Integer> named =
-        timeline.findings().stream()
+        timeline.explanations().stream()
             .findFirst()
             .map(Violation::shard)
             .filter(shard -> shard != Violation.NO_SHARD);
@@ -124,7 +126,7 @@ final class LastEvents {
   }
 
   private Optional<Line> relevant(RecordedEvent entry) {
-    Optional<String> election = log.take(entry, ServerState::electionSince);
+    Optional<String> election = log.advance(entry, ServerState::electionSince);
     Optional<Line> line =
         entry.event() instanceof Event.Answered answered
             ? repeatedRejectionLine(entry, answered).or(() -> migrationLine(entry, answered))
@@ -134,9 +136,9 @@ final class LastEvents {
 
   /** Summarizes a series of identical rejections in one line, at the last of them. */
   private Optional<Line> repeatedRejectionLine(RecordedEvent entry, Event.Answered answered) {
-    return refusals
-        .filter(row -> answered.rpc() == row.rpcs().getLast().number())
-        .map(row -> line(Kind.FAILURE, "failures", entry, row.words()));
+    return rejections
+        .filter(streak -> answered.rpc() == streak.rpcs().getLast().number())
+        .map(streak -> line(Kind.FAILURE, "failures", entry, streak.describe()));
   }
 
   private Optional<Line> migrationLine(RecordedEvent entry, Event.Answered answered) {
@@ -160,7 +162,7 @@ final class LastEvents {
       case Event.GroupAdded _, Event.GroupRemoved _ -> line(Kind.LIFECYCLE, "groups", entry);
       case Event.Started _ -> line(Kind.LIFECYCLE, "starts", entry);
       case Event.Crashed _ -> line(Kind.LIFECYCLE, "crashes", entry);
-      case Event.Ended _ -> line(Kind.LIFECYCLE, "exits", entry);
+      case Event.Exited _ -> line(Kind.LIFECYCLE, "exits", entry);
       case Event.Parted(List<List<Integer>> sides) -> {
         boolean isHealed = sides.size() <= 1 && !partitionEnds.isByCrash(entry);
         yield line(Kind.PARTITION, isHealed ? "heals" : "partitions", entry);
@@ -170,12 +172,12 @@ final class LastEvents {
           line(Kind.OPERATION, "calls", entry);
       case Event.Returned returned when operations.contains(returned.operation()) ->
           line(Kind.OPERATION, "returns", entry);
-      case Event.Applied _ when conflict.filter(some -> some.isOne(entry)).isPresent() ->
+      case Event.Applied _ when conflict.filter(some -> some.involves(entry)).isPresent() ->
           line(Kind.APPLY, "failures", entry);
       case Event.Saved saved when saved.hasNewSnapshot() -> line(Kind.SNAPSHOT, "snapshots", entry);
       case Event.SnapshotApplied _ -> line(Kind.SNAPSHOT, "snapshots", entry);
       case Event.Annotated _ -> line(Kind.NOTE, "annotations", entry);
-      case Event.TaskEnded _, Event.Threw _ -> line(Kind.NOTE, "failures", entry);
+      case Event.PeriodicTaskFailed _, Event.Threw _ -> line(Kind.NOTE, "failures", entry);
       case Event.Conflict _ -> line(Kind.FAILURE, "failures", entry);
       case Event event when Timeline.isFailure(event) -> line(Kind.FAILURE, "failures", entry);
       default -> Optional.empty();
@@ -188,7 +190,7 @@ final class LastEvents {
             && Optional.ofNullable(timeline.operations().get(called.operation()))
                 .filter(call -> call.returned().isEmpty())
                 .isPresent();
-    String what = log.what(entry) + (isPending ? " (no reply)" : "");
+    String what = log.describe(entry) + (isPending ? " (no reply)" : "");
     return Optional.of(line(kind, label, entry, what));
   }
 

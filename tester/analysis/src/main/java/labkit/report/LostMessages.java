@@ -39,8 +39,8 @@ final class LostMessages {
 
   private static Optional<Event.Loss> lossOf(RecordedRpc rpc) {
     return rpc.lost()
-        .map(entry -> ((Event.Lost) entry.event()).why())
-        .filter(lossOf -> lossOf == Event.Loss.REQUEST_LOST || lossOf == Event.Loss.REPLY_LOST);
+        .map(entry -> ((Event.Lost) entry.event()).reason())
+        .filter(loss -> loss == Event.Loss.REQUEST_LOST || loss == Event.Loss.REPLY_LOST);
   }
 
   List<String> linesBefore(Event.Called called, String client) {

@@ -15,7 +15,7 @@ import labkit.timeline.EventFormatter;
 import labkit.timeline.Timeline;
 import org.jspecify.annotations.Nullable;
 
-/** Collects the bands of the page: partitions and other states of the network. */
+/** Collects the timeline's bands, which show how long each partition or network mode lasted. */
 final class PageBands {
 
   private final List<Band> closed = new ArrayList<>();
@@ -23,30 +23,30 @@ final class PageBands {
   /** Bands that have not ended yet. */
   private final Map<BandKind, Band> open = new EnumMap<>(BandKind.class);
 
-  /** By group: the sides of its servers, if it is divided. */
-  private final Map<Integer, List<List<Integer>>> divided = new TreeMap<>();
+  /** Only the groups that are currently partitioned. */
+  private final Map<Integer, List<List<Integer>>> sidesByGroup = new TreeMap<>();
 
   private PageBands() {}
 
   static List<Band> of(Timeline timeline) {
     PageBands bands = new PageBands();
-    timeline.entries().forEach(bands::take);
+    timeline.entries().forEach(bands::update);
     List<Band> all = new ArrayList<>(bands.closed);
     all.addAll(bands.open.values());
     all.sort(Comparator.comparingLong(Band::fromMicros));
     return all;
   }
 
-  private void take(RecordedEvent entry) {
+  private void update(RecordedEvent entry) {
     long atMicros = entry.micros();
     switch (entry.event()) {
-      case Event.Parted parted -> part(atMicros, parted);
-      case Event.NetworkSet(Event.Treatment treatment, boolean isOn) -> {
-        BandKind kind = BandKind.valueOf(treatment.name());
+      case Event.Parted partition -> onPartitionChanged(atMicros, partition);
+      case Event.NetworkSet(Event.NetworkMode mode, boolean isOn) -> {
+        BandKind kind = BandKind.valueOf(mode.name());
         if (!isOn) {
           close(kind, atMicros);
         } else if (!open.containsKey(kind)) {
-          open.put(kind, new Band(atMicros, null, kind, treatment.label(), List.of()));
+          open.put(kind, new Band(atMicros, null, kind, mode.label(), List.of()));
         }
       }
       default -> {}
@@ -54,13 +54,13 @@ final class PageBands {
   }
 
   /** One band shows the partitions of all groups. */
-  private void part(long atMicros, Event.Parted parted) {
-    if (parted.sides().size() > 1) {
-      divided.put(parted.group(), parted.sides());
+  private void onPartitionChanged(long atMicros, Event.Parted partition) {
+    if (partition.sides().size() > 1) {
+      sidesByGroup.put(partition.group(), partition.sides());
     } else {
-      divided.remove(parted.group());
+      sidesByGroup.remove(partition.group());
     }
-    List<List<Integer>> sides = divided.values().stream().flatMap(List::stream).toList();
+    List<List<Integer>> sides = sidesByGroup.values().stream().flatMap(List::stream).toList();
     @Nullable Band before = open.get(BandKind.PARTITION);
     if (before != null && before.sides().equals(sides)) {
       return;
@@ -73,7 +73,7 @@ final class PageBands {
               atMicros,
               null,
               BandKind.PARTITION,
-              divided.values().stream()
+              sidesByGroup.values().stream()
                   .map(EventFormatter::sides)
                   .collect(Collectors.joining("; ", "partition ", "")),
               sides));

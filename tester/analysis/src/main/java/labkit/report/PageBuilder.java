@@ -25,10 +25,10 @@ import labkit.timeline.SimilarRun;
 import labkit.timeline.Timeline;
 import shardkv.ShardConfig;
 
-/** Builds the page's data from a run. */
+/** Builds the {@link PageData} for a run's HTML timeline. */
 final class PageBuilder {
 
-  private static final int KEY_CHARACTERS = 40;
+  private static final int MAX_KEY_LENGTH = 40;
 
   private final Timeline timeline;
   private final PageServers servers;
@@ -46,37 +46,37 @@ final class PageBuilder {
     return build(timeline, summary, Optional.empty(), Optional.empty());
   }
 
-  /** Builds the data with a passing run beside the failed one, and with its script. */
+  /** Also includes a similar passing run for comparison, and the script that reproduces the run. */
   static PageData build(
       Timeline timeline,
       RunSummary summary,
       Optional<SimilarRun> similar,
-      Optional<PageData.AsScript> asScript) {
-    return new PageBuilder(timeline).data(summary, similar, asScript);
+      Optional<PageData.ReproScript> script) {
+    return new PageBuilder(timeline).data(summary, similar, script);
   }
 
   private PageData data(
-      RunSummary summary, Optional<SimilarRun> similar, Optional<PageData.AsScript> asScript) {
+      RunSummary summary, Optional<SimilarRun> similar, Optional<PageData.ReproScript> script) {
     RecordedRun recording = timeline.recording();
     List<Operation> operations =
         timeline.operations().values().stream().map(PageBuilder::operation).toList();
     List<Check> checks = checks();
-    List<Mark> marks = ProblemMarks.withThoseOf(servers, timeline);
+    List<Mark> marks = ProblemMarks.allMarks(servers, timeline);
     PageThinning thinning =
         new PageThinning(timeline, focus, marks, operations.size() + checks.size());
     List<PageData.Server> lanes = thinning.lanes(servers.lanes());
     List<PageData.Shard> shards = shards();
     List<RecordedRpc> rpcs = thinning.kept(timeline.rpcs().all());
-    PageData.Focus opening = focus.toData(rpcs);
+    PageData.Focus initialFocus = focus.toData(rpcs);
     return new PageData(
         new PageData.Run(
             recording.test(),
             Long.toString(recording.seed()),
             summary.isSimulated(),
             summary.replay(),
-            asScript.orElse(null)),
+            script.orElse(null)),
         ResultText.of(timeline, summary),
-        opening,
+        initialFocus,
         timeline.endMicros(),
         lanes,
         groups(),
@@ -88,18 +88,18 @@ final class PageBuilder {
         new PageMessages(rpcs, requests, timeline).columns(),
         PageBands.of(timeline),
         checks,
-        servers.history().toData(thinning, ClusterProblem.of(timeline, opening)),
+        servers.history().toData(thinning, ClusterProblem.of(timeline, initialFocus)),
         thinning.notes(),
-        similar.flatMap(other -> beside(other, summary)).orElse(null));
+        similar.flatMap(other -> comparison(other, summary)).orElse(null));
   }
 
-  private Optional<PageData.Beside> beside(SimilarRun similar, RunSummary summary) {
+  private Optional<PageData.Comparison> comparison(SimilarRun similar, RunSummary summary) {
     Timeline other = Timeline.of(similar.recording());
     RunSummary passed =
         new RunSummary(RunSummary.Result.PASSED, "", List.of(), "", summary.isSimulated());
     return FirstDifference.of(timeline, other)
         .map(first ->
-            new PageData.Beside(
+            new PageData.Comparison(
                 similar.label(),
                 first.atMicros(),
                 first.here(),
@@ -142,7 +142,7 @@ final class PageBuilder {
 
   /** A key as the page shows it. */
   static String key(String key) {
-    return OneLine.of(key, KEY_CHARACTERS);
+    return OneLine.of(key, MAX_KEY_LENGTH);
   }
 
   private static Operation operation(Timeline.ClientCall call) {
@@ -152,8 +152,8 @@ final class PageBuilder {
         call.entry().micros(),
         call.returned().map(returned -> returned.entry().micros()).orElse(null),
         key(called.key()),
-        OneLine.of(called.what()),
-        call.returned().map(returned -> OneLine.of(returned.event().what())).orElse(""),
+        OneLine.of(called.text()),
+        call.returned().map(returned -> OneLine.of(returned.event().text())).orElse(""),
         call.returned()
             .map(returned -> Outcome.valueOf(returned.event().answer().name()))
             .orElse(Outcome.PENDING));
@@ -161,23 +161,28 @@ final class PageBuilder {
 
   private List<Check> checks() {
     List<Check> checks = new ArrayList<>();
-    ResultText.firstWrong(timeline)
+    ResultText.certainViolation(timeline)
         .ifPresent(violation ->
             checks.add(
-                failed(violation.sinceNanos() / 1000, violation.title(), violation.evidence())));
+                failedCheck(
+                    violation.sinceNanos() / 1000, violation.title(), violation.evidence())));
     for (RecordedEvent entry : timeline.entries()) {
       long atMicros = entry.micros();
       switch (entry.event()) {
         case Event.Step(String what, Event.StepResult result) ->
             checks.add(new Check(atMicros, OneLine.of(what), result, null));
-        case Event.GroupAdded _, Event.GroupRemoved _, Event.Reaches _, Event.ScriptLine _ -> {
+        case Event.GroupAdded _,
+            Event.GroupRemoved _,
+            Event.ClientReachChanged _,
+            Event.ScriptLine _ -> {
           String text = new EventFormatter(timeline).of(entry.event());
           checks.add(new Check(atMicros, text, Event.StepResult.NONE, null));
         }
-        case Event.Failed(String why) -> checks.add(failed(atMicros, failed(why), why));
-        case Event.Judged judged ->
+        case Event.Failed(String why) -> checks.add(failedCheck(atMicros, failureText(why), why));
+        case Event.NotLinearizable illegal ->
             checks.add(
-                failed(atMicros, ResultText.of(judged), String.join("\n", judged.explanation())));
+                failedCheck(
+                    atMicros, ResultText.of(illegal), String.join("\n", illegal.explanation())));
         default -> {}
       }
     }
@@ -185,14 +190,15 @@ final class PageBuilder {
     return checks;
   }
 
-  /** A step that has failed. All that is known of it is shown only if it is more than the text. */
-  private static Check failed(long atMicros, String text, String inFull) {
+  /** Includes the full text as details, but only if it adds something. */
+  private static Check failedCheck(long atMicros, String text, String fullText) {
     String shown = OneLine.of(text);
-    return new Check(atMicros, shown, Event.StepResult.FAILED, ProblemMarks.more(inFull, shown));
+    return new Check(
+        atMicros, shown, Event.StepResult.FAILED, ProblemMarks.details(fullText, shown));
   }
 
   /** The first line of the failure; if it is about the number of RPCs, with their counts. */
-  private String failed(String why) {
+  private String failureText(String why) {
     String first = ResultText.firstLine(why).orElse("failed");
     return RpcCounts.of(timeline).map(counts -> first + ": " + counts.line()).orElse(first);
   }

@@ -14,11 +14,11 @@ import labkit.timeline.ShardOwners;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The data of the page. Its script gets them as JSON with the same names. Times are in microseconds
- * from the start of the test. Long texts are already cut, but may contain any characters.
+ * The data behind a run's HTML timeline. The page's scripts receive it as JSON with the same field
+ * names. Times are in microseconds since the test started, and lists are in chronological order.
+ * Long strings are already truncated, but may contain any characters.
  *
- * <p>Lists are sorted by their first time. Messages are stored as columns, since a JSON object for
- * each would make up most of the file: entry i of each array belongs to message i.
+ * <p>A lane is a row of the timeline: a server, a client, a shard or the test.
  */
 public record PageData(
     Run run,
@@ -37,7 +37,7 @@ public record PageData(
     List<Check> checks,
     ClusterData cluster,
     List<String> notes,
-    @Nullable Beside beside) {
+    @Nullable Comparison beside) {
 
   private static final Gson GSON =
       new GsonBuilder()
@@ -48,7 +48,7 @@ public record PageData(
           .create();
 
   /**
-   * A passing run that is almost the same.
+   * A passing run that differs only slightly from this one.
    *
    * @param label describes that run in a few words
    * @param atMicros the time of the first difference
@@ -56,51 +56,47 @@ public record PageData(
    * @param there what happens in the other run
    * @param run the other run
    */
-  public record Beside(String label, long atMicros, String here, String there, PageData run) {}
+  public record Comparison(String label, long atMicros, String here, String there, PageData run) {}
 
-  /**
-   * Identifies the run. The seed is a string because it may be too large for a number in
-   * JavaScript.
-   */
+  /** Identifies the run. The seed is a string, because it may not fit in a JavaScript number. */
   public record Run(
-      String test, String seed, boolean isSimulated, String replay, @Nullable AsScript asScript) {}
+      String test,
+      String seed,
+      boolean isSimulated,
+      String replay,
+      @Nullable ReproScript asScript) {}
 
   /**
-   * What the test has done to its cluster, as a script.
+   * A script that repeats the test's faults and requests.
    *
    * @param run the command that runs it
-   * @param play the command that opens it on the page on which a cluster is driven
+   * @param play the command that opens it in the playground
    */
-  public record AsScript(String text, String run, String play) {}
+  public record ReproScript(String text, String run, String play) {}
 
   /**
    * How the run ended.
    *
-   * @param result passed, failed or interrupted
-   * @param sentence what was wrong, in one line
+   * @param sentence what went wrong, in one line
    * @param lines the explanation, as printed by the runner
    * @param found problems that are reported even if the test passes
    */
   public record Verdict(
-      RunSummary.Result result, String sentence, List<String> lines, List<Found> found) {}
+      RunSummary.Result result, String sentence, List<String> lines, List<Finding> found) {}
 
-  /** A problem that is reported even if the test passes, with the findings that it sums up. */
-  public record Found(String sentence, List<String> details) {}
+  /** A problem that is reported even if the test passes. */
+  public record Finding(String sentence, List<String> details) {}
 
   /**
-   * Where the page opens.
+   * What the timeline shows and highlights when it opens.
    *
-   * @param fromMicros begin of the time range
-   * @param toMicros end of the time range
-   * @param wrongMicros when something was wrong first; -1 if unknown
-   * @param operations indices into {@link PageData#operations}: the highlighted ones
-   * @param waiting operations that only wait because of a problem elsewhere
-   * @param key the common key of the highlighted operations; empty if there is none
-   * @param messages indices into {@link PageData#messages}: the highlighted ones, which may have
-   *     executed these operations or caused what was wrong
-   * @param labels for each of these messages its contents; empty if only the reply matters
-   * @param isAboutRpcs whether the failure is about the number of RPCs, so that even heartbeats are
-   *     shown
+   * @param wrongMicros when something first went wrong; -1 if unknown
+   * @param operations the highlighted operations, as indexes into {@link PageData#operations}
+   * @param waiting operations that are blocked only because of a problem elsewhere
+   * @param key the key that the highlighted operations share; empty if there is none
+   * @param messages the highlighted messages, as indexes into {@link PageData#messages}
+   * @param labels a label for each of these messages; empty if only the reply matters
+   * @param isAboutRpcs whether the failure is about the RPC count, so that heartbeats are shown
    */
   public record Focus(
       long fromMicros,
@@ -114,11 +110,11 @@ public record PageData(
       boolean isAboutRpcs) {}
 
   /**
-   * The lane of a server.
+   * A server's lane.
    *
-   * @param roles the server's roles, without gaps; a role lasts until the next one
-   * @param commit when its known commit index changed
-   * @param applied when its applied index changed
+   * @param roles each role lasts until the next one
+   * @param commit the changes to its known commit index
+   * @param applied the changes to its applied index
    */
   public record Server(
       int number, List<Phase> roles, List<Progress> commit, List<Progress> applied) {}
@@ -127,35 +123,35 @@ public record PageData(
   public record Phase(long atMicros, ServerRole role, int term, boolean isCutOff) {}
 
   /**
-   * When there was a group of servers with this number; not for the first one, which never leaves.
+   * The lifetime of a group other than group 0, which always exists.
    *
-   * @param toMicros when it left for good; null if it did not
+   * @param toMicros when it was removed; null if it never was
    */
   public record Group(int number, long fromMicros, @Nullable Long toMicros) {}
 
   /**
-   * The lane of a shard of Lab 5.
+   * A Lab 5 shard's lane.
    *
-   * @param phases who has the shard, from the first known time on
-   * @param steps the steps of its moves that groups have confirmed
+   * @param phases its owners over time
+   * @param steps the migration steps that groups confirmed
    */
-  public record Shard(int number, List<ShardOwners.Phase> phases, List<ShardOwners.Done> steps) {}
+  public record Shard(
+      int number, List<ShardOwners.Phase> phases, List<ShardOwners.ConfirmedStep> steps) {}
 
-  /** An index and when it was reached; or that it is unknown from then on. */
+  /** An index and the time at which it was reached. The index may be {@link #UNKNOWN}. */
   public record Progress(long atMicros, int index) {
     static final int UNKNOWN = -1;
   }
 
   /**
-   * An operation of a client.
+   * A client operation.
    *
    * @param client the client's number; -1 for the test itself
    * @param fromMicros when it was called
    * @param toMicros when it returned; null if it did not
-   * @param key the key; empty if it has none
+   * @param key empty if it has none
    * @param what the call: {@code Put("a", version 4)}
-   * @param answer the answer; empty if there was none
-   * @param result DONE, REFUSED, MAYBE or PENDING
+   * @param answer its result; empty if there was none
    */
   public record Operation(
       int client,
@@ -174,24 +170,22 @@ public record PageData(
   }
 
   /**
-   * An event at one moment in the lane of a server, or of the test with server -1.
+   * An instantaneous event in a server's lane, or in the test's if the server is -1.
    *
-   * @param text one line, as in the log
+   * @param text one line, as in the text log
    * @param code the thread and the line of code that caused it; empty if unknown
-   * @param more what else is known of it; null if nothing is
+   * @param more further details; null if there are none
    */
   public record Mark(
       long atMicros, int server, MarkKind kind, String text, String code, @Nullable String more) {
 
-    /** A mark whose place in the code is unknown. */
+    /** Creates a mark without a code position or details. */
     public Mark(long atMicros, int server, MarkKind kind, String text) {
       this(atMicros, server, kind, text, "", null);
     }
   }
 
-  /**
-   * The kinds of marks. The page has a filter for each, except for errors, which are always shown.
-   */
+  /** The timeline has a filter for each kind, except for errors, which are always shown. */
   public enum MarkKind {
     ERROR,
     START,
@@ -205,25 +199,24 @@ public record PageData(
   }
 
   /**
-   * The RPCs.
+   * The RPCs, stored as columns because one JSON object per RPC would make up most of the file.
+   * Element i of each array belongs to RPC i, and a time of -1 means never.
    *
-   * @param kinds all methods; {@code kind} is an index into it
-   * @param parties all senders and receivers; {@code from} and {@code to} are indices into it
+   * @param kinds all methods; {@code kind} holds indexes into this
+   * @param parties all senders and receivers; {@code from} and {@code to} hold indexes into this
    * @param sentMicros when the request was sent
-   * @param deliveredMicros when it arrived; -1: never
-   * @param answeredMicros when the reply was sent; -1: never
-   * @param arrivedMicros when the reply arrived; -1: never
-   * @param lostMicros when the request or the reply was lost; -1: never
-   * @param operation for a client's message, the index of its operation in {@link
-   *     PageData#operations}; else -1
-   * @param empty 1 for a heartbeat without a new commit index, else 0
-   * @param agreed 1 if the receiver granted its vote or accepted what was sent, 0 if it refused, -1
-   *     if unknown
+   * @param deliveredMicros when the request arrived
+   * @param answeredMicros when the reply was sent
+   * @param arrivedMicros when the reply arrived
+   * @param lostMicros when the request or the reply was lost
+   * @param operation a client RPC's index into {@link PageData#operations}; otherwise -1
+   * @param empty 1 for a heartbeat without a new commit index; otherwise 0
+   * @param agreed 1 if the receiver granted or accepted the request, 0 if not, and -1 if unknown
    * @param code the thread and the line of code that sent it; empty if unknown
    * @param what the request in one line: {@code appendEntries t7 [12..14] commit 11}
    * @param outcome the reply in one line, or why there is none
-   * @param request the JSON of the request, cut
-   * @param reply the JSON of the reply, cut; empty if there is none
+   * @param request the request's JSON, truncated
+   * @param reply the reply's JSON, truncated; empty if there is none
    */
   public record Messages(
       List<MessageKind> kinds,
@@ -245,14 +238,14 @@ public record PageData(
       String[] request,
       String[] reply) {}
 
-  /** A method of RPCs, and which of the paper's RPCs it is. */
+  /** An RPC method, and which of the paper's RPCs it is. */
   public record MessageKind(String name, RaftMessage.Kind what) {}
 
   /**
-   * A state of the network that lasts for a while.
+   * A period during which the network is partitioned or in some mode.
    *
-   * @param toMicros the end; null if it lasts until the end of the run
-   * @param sides for a partition, the groups of servers that reach each other; else empty
+   * @param toMicros null if it lasts until the end of the run
+   * @param sides the sides of a partition; otherwise empty
    */
   public record Band(
       long fromMicros,
@@ -269,10 +262,9 @@ public record PageData(
     DUPLICATING
   }
 
-  /** A step of the test, in the test's lane. More is what the text leaves out; null if nothing. */
+  /** A step in the test's lane. {@code more} has further details, or is null. */
   public record Check(long atMicros, String text, Event.StepResult result, @Nullable String more) {}
 
-  /** The JSON for the page's script. */
   String toJson() {
     return GSON.toJson(this);
   }

@@ -19,8 +19,8 @@ import labkit.timeline.Timeline;
 import labkit.timeline.Timeline.ClientCall;
 
 /**
- * Decides which time range the page shows first and what it highlights: the cause of the failure,
- * as far as it is known.
+ * Chooses the time range that the timeline opens at and what it highlights: the cause of the
+ * failure, as far as that is known.
  */
 final class PageFocus {
 
@@ -28,79 +28,76 @@ final class PageFocus {
   private static final long NANOS_PER_MILLISECOND = 1_000_000;
   private static final long NANOS_PER_SECOND = 1000 * NANOS_PER_MILLISECOND;
 
-  private static final long SHORTEST_NANOS = 20 * NANOS_PER_MILLISECOND;
+  private static final long MIN_RANGE_NANOS = 20 * NANOS_PER_MILLISECOND;
   private static final long BEFORE_FAILURE_NANOS = 1500 * NANOS_PER_MILLISECOND;
-  private static final long BEFORE_STANDSTILL_NANOS = NANOS_PER_SECOND;
-  private static final long AFTER_STANDSTILL_NANOS = 500 * NANOS_PER_MILLISECOND;
+  private static final long BEFORE_STALL_NANOS = NANOS_PER_SECOND;
+  private static final long AFTER_STALL_NANOS = 500 * NANOS_PER_MILLISECOND;
   private static final long BEFORE_PENDING_CALL_NANOS = 100 * NANOS_PER_MILLISECOND;
   private static final long WITHOUT_FAILURE_NANOS = 5 * NANOS_PER_SECOND;
   private static final long BEFORE_CONFLICT_NANOS = 200 * NANOS_PER_MILLISECOND;
-  private static final long BEFORE_FIRST_WRONG_NANOS = 250 * NANOS_PER_MILLISECOND;
+  private static final long BEFORE_VIOLATION_NANOS = 250 * NANOS_PER_MILLISECOND;
   private static final long BEFORE_MESSAGE_NANOS = 50 * NANOS_PER_MILLISECOND;
-  private static final long AFTER_FIRST_WRONG_NANOS = 120 * NANOS_PER_MILLISECOND;
-  private static final long LONGEST_CONFLICT_NANOS = 10 * NANOS_PER_SECOND;
-  private static final long LONGEST_LEAD_UP_NANOS = 2 * NANOS_PER_SECOND;
-  private static final long LONGEST_AFTER_SUSPICION_NANOS = 500 * NANOS_PER_MILLISECOND;
+  private static final long AFTER_VIOLATION_NANOS = 120 * NANOS_PER_MILLISECOND;
+  private static final long MAX_CONFLICT_NANOS = 10 * NANOS_PER_SECOND;
+  private static final long MAX_LEAD_UP_NANOS = 2 * NANOS_PER_SECOND;
+  private static final long MAX_AFTER_SUSPICION_NANOS = 500 * NANOS_PER_MILLISECOND;
   private static final long BEFORE_SUSPICION_NANOS = 1500 * NANOS_PER_MILLISECOND;
 
-  /** If more operations wait, their messages would hide each other, and are not highlighted. */
+  /** If more operations are pending, their messages would overlap, so none are highlighted. */
   private static final int MAX_PENDING = 2;
 
-  private static final int LABEL_CHARACTERS = 80;
+  private static final int MAX_LABEL_LENGTH = 80;
   private static final int LAST_ELECTIONS = 3;
-  private static final long NOT_KNOWN = -1;
+  private static final long UNKNOWN = -1;
 
   private static final long NEAR_CAUSE_MICROS = 20_000;
 
   private static final double MARGIN = 0.3;
-  private static final long LONGEST_MARGIN_NANOS = 600 * NANOS_PER_MILLISECOND;
+  private static final long MAX_MARGIN_NANOS = 600 * NANOS_PER_MILLISECOND;
 
   private final Timeline timeline;
   private final ClientRequests requests;
   private final List<ClientCall> calls;
 
-  /** The places of the operations that the checker's explanation mentions. */
+  /** The positions of the operations that the checker's explanation mentions. */
   private final List<Integer> operations;
 
   private long fromMicros;
   private long toMicros;
   private List<Integer> waiting = List.of();
-  private long wrongMicros = NOT_KNOWN;
+  private long causeMicros = UNKNOWN;
   private String key = "";
 
   /** The highlighted messages with their labels. */
   private final Map<RecordedRpc, String> rpcs = new LinkedHashMap<>();
 
-  /**
-   * @param requests finds the RPCs of an operation
-   */
   PageFocus(Timeline timeline, PageServers servers, ClientRequests requests) {
     this.timeline = timeline;
     this.requests = requests;
     calls = List.copyOf(timeline.operations().values());
-    operations = judged();
+    operations = offendingOperations();
     if (!operations.isEmpty()) {
-      aroundOperations();
+      focusOnOperations();
     }
     Optional<CommandConflict> conflict = CommandConflict.of(timeline);
-    Optional<FirstViolation> wrong = firstWrong(operations.isEmpty() && conflict.isEmpty());
-    if (wrong.isPresent()) {
-      around(wrong.get(), conflict);
+    Optional<FirstViolation> violation = firstViolation(operations.isEmpty() && conflict.isEmpty());
+    if (violation.isPresent()) {
+      focusOn(violation.get(), conflict);
     } else if (operations.isEmpty()) {
-      withoutKnownCause(conflict, servers);
+      focusWithoutCause(conflict, servers);
     }
   }
 
-  private void withoutKnownCause(Optional<CommandConflict> conflict, PageServers servers) {
+  private void focusWithoutCause(Optional<CommandConflict> conflict, PageServers servers) {
     Optional<RecordedEvent> failure = timeline.failure();
     if (conflict.isPresent()) {
-      around(conflict.get());
+      focusOn(conflict.get());
     } else if (failure.isEmpty()) {
-      range(timeline.endNanos() - WITHOUT_FAILURE_NANOS, timeline.endNanos());
+      setRange(timeline.endNanos() - WITHOUT_FAILURE_NANOS, timeline.endNanos());
     } else if (RpcCounts.of(timeline).isPresent()) {
-      range(0, failure.get().nanos());
+      setRange(0, failure.get().nanos());
     } else {
-      before(failure.get().nanos(), servers);
+      focusBeforeFailure(failure.get().nanos(), servers);
     }
   }
 
@@ -117,16 +114,16 @@ final class PageFocus {
     return Math.max(0, Math.max(fromMicros - micros, micros - toMicros));
   }
 
-  /** Whether this is so near to what was wrong first that nothing may be left out. */
-  boolean isAtCause(long micros) {
-    return wrongMicros != NOT_KNOWN && Math.abs(micros - wrongMicros) <= NEAR_CAUSE_MICROS;
+  /** Whether this time is so close to the cause that nothing there may be omitted. */
+  boolean isNearCause(long micros) {
+    return causeMicros != UNKNOWN && Math.abs(micros - causeMicros) <= NEAR_CAUSE_MICROS;
   }
 
   boolean isHighlighted(RecordedRpc rpc) {
     return rpcs.containsKey(rpc);
   }
 
-  /** The focus as data of the page, which shows these messages. */
+  /** {@code shown} lists the RPCs on the timeline, to which the result's indexes refer. */
   PageData.Focus toData(List<RecordedRpc> shown) {
     List<Integer> messages = new ArrayList<>();
     List<String> labels = new ArrayList<>();
@@ -134,13 +131,13 @@ final class PageFocus {
       String label = rpcs.get(shown.get(i));
       if (label != null) {
         messages.add(i);
-        labels.add(OneLine.of(label, LABEL_CHARACTERS));
+        labels.add(OneLine.of(label, MAX_LABEL_LENGTH));
       }
     }
     return new PageData.Focus(
         fromMicros,
         toMicros,
-        wrongMicros,
+        causeMicros,
         operations,
         waiting,
         key,
@@ -149,50 +146,51 @@ final class PageFocus {
         RpcCounts.of(timeline).isPresent());
   }
 
-  // ---- What was wrong first
+  // ---- The first violation
 
-  /** A sure violation, else a deadlock, else a suspicion if {@code suspicionsCount}. */
-  private Optional<FirstViolation> firstWrong(boolean suspicionsCount) {
-    return FirstViolation.found(timeline)
+  /** A certain violation, or a suspicion if those count; or else a deadlock or an exception. */
+  private Optional<FirstViolation> firstViolation(boolean suspicionsCount) {
+    return FirstViolation.fromMonitors(timeline)
         .filter(found -> found.isSure() || suspicionsCount)
         .or(() -> FirstViolation.deadlock(timeline))
         .or(() -> FirstViolation.thrown(timeline));
   }
 
-  private void around(FirstViolation wrong, Optional<CommandConflict> conflict) {
-    long nanos = wrong.nanos();
+  private void focusOn(FirstViolation violation, Optional<CommandConflict> conflict) {
+    long nanos = violation.nanos();
     // If messages show the cause, a shorter range shows them more clearly.
-    long beforeNanos = wrong.messages().isEmpty() ? BEFORE_FIRST_WRONG_NANOS : BEFORE_MESSAGE_NANOS;
-    boolean hasBegunBefore = wrong.foundNanos() > nanos;
+    long beforeNanos =
+        violation.messages().isEmpty() ? BEFORE_VIOLATION_NANOS : BEFORE_MESSAGE_NANOS;
+    boolean wasDetectedLater = violation.foundNanos() > nanos;
     long beginNanos =
-        nanos - (wrong.isSure() || hasBegunBefore ? beforeNanos : BEFORE_SUSPICION_NANOS);
-    wrong.messages().forEach(rpc -> rpcs.put(rpc, rpc.request().inFull()));
+        nanos - (violation.isSure() || wasDetectedLater ? beforeNanos : BEFORE_SUSPICION_NANOS);
+    violation.messages().forEach(rpc -> rpcs.put(rpc, rpc.request().describeFully()));
     conflict.ifPresent(
-        some -> some.replication().forEach(rpc -> rpcs.putIfAbsent(rpc, some.words(rpc))));
+        found -> found.replication().forEach(rpc -> rpcs.putIfAbsent(rpc, found.describe(rpc))));
     for (RecordedRpc rpc : rpcs.keySet()) {
       long leadNanos = rpc.sentNanos() - BEFORE_MESSAGE_NANOS;
-      if (nanos - leadNanos <= LONGEST_LEAD_UP_NANOS) {
+      if (nanos - leadNanos <= MAX_LEAD_UP_NANOS) {
         beginNanos = Math.min(beginNanos, leadNanos);
       }
     }
-    // Includes recent restarts, because a server may have forgotten something there.
-    for (RecordedEvent start : wrong.starts(timeline)) {
-      if (nanos - start.nanos() <= LONGEST_LEAD_UP_NANOS / 2) {
+    // Include recent restarts, because a server may have lost state in one.
+    for (RecordedEvent start : violation.recentRestarts(timeline)) {
+      if (nanos - start.nanos() <= MAX_LEAD_UP_NANOS / 2) {
         beginNanos = Math.min(beginNanos, start.nanos() - BEFORE_MESSAGE_NANOS);
       }
     }
     long afterNanos =
         Math.clamp(
-            wrong.foundNanos() - nanos, AFTER_FIRST_WRONG_NANOS, LONGEST_AFTER_SUSPICION_NANOS);
+            violation.foundNanos() - nanos, AFTER_VIOLATION_NANOS, MAX_AFTER_SUSPICION_NANOS);
     long endNanos = Math.max(nanos, Math.min(nanos + afterNanos, timeline.endNanos()));
     long bothFromNanos = Math.min(fromMicros * NANOS_PER_MICRO, beginNanos);
     long bothToNanos = Math.max(toMicros * NANOS_PER_MICRO, endNanos);
-    if (!operations.isEmpty() && bothToNanos - bothFromNanos <= LONGEST_LEAD_UP_NANOS) {
-      range(bothFromNanos, bothToNanos);
+    if (!operations.isEmpty() && bothToNanos - bothFromNanos <= MAX_LEAD_UP_NANOS) {
+      setRange(bothFromNanos, bothToNanos);
     } else {
-      range(beginNanos, endNanos);
+      setRange(beginNanos, endNanos);
     }
-    wrongMicros = nanos / NANOS_PER_MICRO;
+    causeMicros = nanos / NANOS_PER_MICRO;
     if (operations.isEmpty()) {
       timeline
           .failure()
@@ -202,8 +200,12 @@ final class PageFocus {
 
   // ---- The operations in the checker's explanation
 
-  private List<Integer> judged() {
-    return timeline.judgement().map(Event.Judged::operations).orElse(List.of()).stream()
+  private List<Integer> offendingOperations() {
+    return timeline
+        .linearizabilityViolation()
+        .map(Event.NotLinearizable::operations)
+        .orElse(List.of())
+        .stream()
         .map(number -> timeline.operations().get(number))
         .filter(call -> call != null)
         .map(calls::indexOf)
@@ -211,7 +213,7 @@ final class PageFocus {
         .toList();
   }
 
-  private void aroundOperations() {
+  private void focusOnOperations() {
     long firstNanos = Long.MAX_VALUE;
     long lastNanos = 0;
     for (int index : operations) {
@@ -219,57 +221,55 @@ final class PageFocus {
       RecordedEvent end = call.returned().map(Timeline.Return::entry).orElse(call.entry());
       firstNanos = Math.min(firstNanos, call.entry().nanos());
       lastNanos = Math.max(lastNanos, end.nanos());
-      requests.thatCount(index).forEach(rpc -> rpcs.put(rpc, ""));
+      requests.relevantRpcs(index).forEach(rpc -> rpcs.put(rpc, ""));
     }
     long marginNanos = marginNanos(lastNanos - firstNanos);
-    range(firstNanos - marginNanos, lastNanos + marginNanos);
-    wrongMicros = lastNanos / NANOS_PER_MICRO;
+    setRange(firstNanos - marginNanos, lastNanos + marginNanos);
+    causeMicros = lastNanos / NANOS_PER_MICRO;
     List<String> keys =
         operations.stream().map(i -> calls.get(i).called().key()).distinct().toList();
     key = keys.size() == 1 ? PageBuilder.key(keys.getFirst()) : "";
   }
 
   private static long marginNanos(long lengthNanos) {
-    return Math.min(Math.round(lengthNanos * MARGIN), LONGEST_MARGIN_NANOS);
+    return Math.min(Math.round(lengthNanos * MARGIN), MAX_MARGIN_NANOS);
   }
 
-  // ---- What servers have applied
+  // ---- Conflicting commands
 
-  private void around(CommandConflict conflict) {
+  private void focusOn(CommandConflict conflict) {
     long secondNanos = conflict.secondNanos();
     long firstNanos = conflict.first().map(RecordedEvent::nanos).orElse(secondNanos);
     long beginNanos =
-        secondNanos - firstNanos > LONGEST_CONFLICT_NANOS
+        secondNanos - firstNanos > MAX_CONFLICT_NANOS
             ? secondNanos - NANOS_PER_SECOND
             : Math.min(firstNanos, secondNanos);
     long endNanos = Math.max(secondNanos, conflict.entry().nanos());
     long marginNanos = marginNanos(endNanos - beginNanos);
-    range(beginNanos - Math.max(marginNanos, BEFORE_CONFLICT_NANOS), endNanos + marginNanos / 3);
-    conflict.replication().forEach(rpc -> rpcs.put(rpc, conflict.words(rpc)));
-    wrongMicros = secondNanos / NANOS_PER_MICRO;
+    setRange(beginNanos - Math.max(marginNanos, BEFORE_CONFLICT_NANOS), endNanos + marginNanos / 3);
+    conflict.replication().forEach(rpc -> rpcs.put(rpc, conflict.describe(rpc)));
+    causeMicros = secondNanos / NANOS_PER_MICRO;
   }
 
   // ---- Other failures
 
-  private void before(long failureNanos, PageServers servers) {
+  private void focusBeforeFailure(long failureNanos, PageServers servers) {
     long progressNanos = servers.lastProgressNanos();
     boolean isStuck = failureNanos - progressNanos > BEFORE_FAILURE_NANOS;
     long beginNanos =
-        isStuck
-            ? progressNanos - BEFORE_STANDSTILL_NANOS
-            : beginNanos(servers.lanes(), failureNanos);
-    long endNanos = isStuck ? progressNanos + AFTER_STANDSTILL_NANOS : failureNanos;
+        isStuck ? progressNanos - BEFORE_STALL_NANOS : beginNanos(servers.lanes(), failureNanos);
+    long endNanos = isStuck ? progressNanos + AFTER_STALL_NANOS : failureNanos;
     waiting = timeline.pendingCalls(endNanos, failureNanos);
     for (int i : waiting) {
       beginNanos = Math.min(beginNanos, calls.get(i).entry().nanos() - BEFORE_PENDING_CALL_NANOS);
       if (waiting.size() <= MAX_PENDING) {
-        requests.thatCount(i).forEach(rpc -> rpcs.put(rpc, ""));
+        requests.relevantRpcs(i).forEach(rpc -> rpcs.put(rpc, ""));
       }
     }
-    range(beginNanos, endNanos);
+    setRange(beginNanos, endNanos);
   }
 
-  /** Shortly before the failure, or before the last elections if none of them had a winner. */
+  /** Shortly before the failure, or before the last few elections if none of them had a winner. */
   private static long beginNanos(List<PageData.Server> lanes, long failureNanos) {
     Map<Integer, Long> beginNanosOfTerm = new TreeMap<>();
     long lastLeaderNanos = -1;
@@ -297,10 +297,10 @@ final class PageFocus {
     return firstNanos - (failureNanos - firstNanos) / 20;
   }
 
-  private void range(long beginNanos, long endNanos) {
-    long missingNanos = Math.max(0, SHORTEST_NANOS - (endNanos - beginNanos));
+  private void setRange(long beginNanos, long endNanos) {
+    long missingNanos = Math.max(0, MIN_RANGE_NANOS - (endNanos - beginNanos));
     long firstNanos = Math.max(0, beginNanos - missingNanos / 2);
-    long lastNanos = Math.max(endNanos + missingNanos / 2, firstNanos + SHORTEST_NANOS);
+    long lastNanos = Math.max(endNanos + missingNanos / 2, firstNanos + MIN_RANGE_NANOS);
     fromMicros = firstNanos / NANOS_PER_MICRO;
     toMicros = lastNanos / NANOS_PER_MICRO;
   }

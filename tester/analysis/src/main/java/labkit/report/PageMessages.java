@@ -22,42 +22,42 @@ import labkit.timeline.RaftReply;
 import labkit.timeline.RecordedRpc;
 import labkit.timeline.Timeline;
 
-/** Converts the RPCs to the page's columns. */
+/** Converts RPCs to the columns of {@link PageData.Messages}. */
 final class PageMessages {
 
   private static final long NEVER = -1;
-  private static final int NOT_KNOWN = -1;
+  private static final int UNKNOWN = -1;
 
-  private static final int JSON_CHARACTERS = 600;
+  private static final int MAX_JSON_LENGTH = 600;
 
-  /** The limit for all messages together. If it is exceeded, each message is cut more. */
-  private static final long ALL_JSON_CHARACTERS = 8_000_000;
+  /** If all messages together exceed this, each one is truncated further. */
+  private static final long MAX_TOTAL_JSON_LENGTH = 8_000_000;
 
-  private static final int LEAST_JSON_CHARACTERS = 60;
+  private static final int MIN_JSON_LENGTH = 60;
 
   private final List<RecordedRpc> rpcs;
   private final ClientRequests requests;
 
-  /** Messages that look like heartbeats but are the reason why entries are applied. */
+  /** Messages that look like heartbeats, but cause entries to be applied. */
   private final Set<RecordedRpc> commitAdvances;
 
-  private final int jsonCharacters;
+  private final int jsonLength;
 
   /**
-   * @param rpcs the RPCs on the page, in the order in which they were sent
+   * @param rpcs the RPCs to show, in the order in which they were sent
    */
   PageMessages(List<RecordedRpc> rpcs, ClientRequests requests, Timeline timeline) {
     this.rpcs = rpcs;
     this.commitAdvances = commitAdvances(timeline);
     this.requests = requests;
-    int characters = JSON_CHARACTERS;
-    while (characters > LEAST_JSON_CHARACTERS && allJson(characters) > ALL_JSON_CHARACTERS) {
-      characters = characters * 3 / 4;
+    int length = MAX_JSON_LENGTH;
+    while (length > MIN_JSON_LENGTH && totalJsonLength(length) > MAX_TOTAL_JSON_LENGTH) {
+      length = length * 3 / 4;
     }
-    this.jsonCharacters = characters;
+    this.jsonLength = length;
   }
 
-  /** The AppendEntries that raised the commit index that a server knows since its last start. */
+  /** The AppendEntries that raised their receiver's commit index since its last start. */
   private static Set<RecordedRpc> commitAdvances(Timeline timeline) {
     Set<RecordedRpc> advances = Collections.newSetFromMap(new IdentityHashMap<>());
     Map<Integer, Integer> known = new HashMap<>();
@@ -68,10 +68,10 @@ final class PageMessages {
         timeline
             .rpcs()
             .get(number)
-            .filter(rpc -> rpc.request().isAppend() && !rpc.isRefused())
-            .filter(rpc -> rpc.request().commit > known.getOrDefault(server, 0))
+            .filter(rpc -> rpc.request().isAppend() && !rpc.isRejected())
+            .filter(rpc -> rpc.request().leaderCommit > known.getOrDefault(server, 0))
             .ifPresent(rpc -> {
-              known.put(server, rpc.request().commit);
+              known.put(server, rpc.request().leaderCommit);
               advances.add(rpc);
             });
       }
@@ -82,9 +82,9 @@ final class PageMessages {
   PageData.Messages columns() {
     Map<PageData.MessageKind, Integer> kinds = new LinkedHashMap<>();
     Map<Caller, Integer> parties = new LinkedHashMap<>();
-    int[] kind = ints(rpc -> number(kinds, kind(rpc)));
-    int[] from = ints(rpc -> number(parties, rpc.sent().from()));
-    int[] to = ints(rpc -> number(parties, Caller.server(rpc.sent().to())));
+    int[] kind = ints(rpc -> indexOf(kinds, kind(rpc)));
+    int[] from = ints(rpc -> indexOf(parties, rpc.sent().from()));
+    int[] to = ints(rpc -> indexOf(parties, Caller.server(rpc.sent().to())));
     return new PageData.Messages(
         List.copyOf(kinds.keySet()),
         List.copyOf(parties.keySet()),
@@ -98,46 +98,47 @@ final class PageMessages {
         longs(rpc -> microsOrNever(rpc.lost())),
         ints(requests::operation),
         ints(rpc -> rpc.request().isHeartbeat() && !commitAdvances.contains(rpc) ? 1 : 0),
-        ints(rpc -> rpc.reply().map(PageMessages::agreed).orElse(NOT_KNOWN)),
-        texts(RecordedRpc::code),
-        texts(rpc -> OneLine.of(rpc.request().inFull())),
+        ints(rpc -> rpc.reply().map(PageMessages::agreed).orElse(UNKNOWN)),
+        texts(RecordedRpc::describePosition),
+        texts(rpc -> OneLine.of(rpc.request().describeFully())),
         texts(rpc -> OneLine.of(rpc.outcome())),
         texts(rpc -> json(rpc.sent().request())),
         texts(rpc -> rpc.replyPayload().map(this::json).orElse("")));
   }
 
-  private long allJson(int most) {
+  private long totalJsonLength(int maxLength) {
     long sum = 0;
     for (RecordedRpc rpc : rpcs) {
-      sum += Math.min(most, rpc.sent().request().bytes().length);
-      sum += Math.min(most, rpc.replyPayload().map(reply -> reply.bytes().length).orElse(0));
+      sum += Math.min(maxLength, rpc.sent().request().bytes().length);
+      sum += Math.min(maxLength, rpc.replyPayload().map(reply -> reply.bytes().length).orElse(0));
     }
     return sum;
   }
 
   private String json(MessageJson payload) {
     String text = payload.text();
-    return text.length() <= jsonCharacters && payload.isCut()
-        ? OneLine.cut(text + " ", text.length(), payload.size())
-        : OneLine.cut(text, jsonCharacters, payload.size());
+    return text.length() <= jsonLength && payload.isTruncated()
+        ? OneLine.abbreviate(text + " ", text.length(), payload.size())
+        : OneLine.abbreviate(text, jsonLength, payload.size());
   }
 
   private static PageData.MessageKind kind(RecordedRpc rpc) {
     RaftMessage request = rpc.request();
     return new PageData.MessageKind(
-        request.name(), request.isPiece() ? RaftMessage.Kind.INSTALL_SNAPSHOT : request.kind);
+        request.name(),
+        request.isSnapshotChunk() ? RaftMessage.Kind.INSTALL_SNAPSHOT : request.kind);
   }
 
   private static int agreed(RaftReply reply) {
     return switch (reply.result()) {
       case YES -> 1;
       case NO -> 0;
-      case PARTLY, UNKNOWN -> NOT_KNOWN;
+      case PARTLY, UNKNOWN -> UNKNOWN;
     };
   }
 
-  private static <T> int number(Map<T, Integer> numbers, T one) {
-    return numbers.computeIfAbsent(one, _ -> numbers.size());
+  private static <T> int indexOf(Map<T, Integer> indexes, T value) {
+    return indexes.computeIfAbsent(value, _ -> indexes.size());
   }
 
   private static long microsOrNever(Optional<RecordedEvent> entry) {

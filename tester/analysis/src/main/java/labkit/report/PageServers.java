@@ -29,7 +29,7 @@ import labkit.timeline.ServerState;
 import labkit.timeline.ServerStates;
 import labkit.timeline.Timeline;
 
-/** Builds the lanes of the servers and their marks. */
+/** Builds the timeline's server lanes and their marks. */
 final class PageServers {
 
   private static final String STARTED = "started";
@@ -40,7 +40,7 @@ final class PageServers {
   private final Optional<CommandConflict> conflict;
   private final IdentityHashMap<RecordedEvent, Restart> restarts;
 
-  /** Servers whose start the log has dropped, so that their first role is unknown. */
+  /** Servers whose start event was dropped, so that their initial role is unknown. */
   private final Set<Integer> withoutStart;
 
   private final Map<Integer, PageData.Server> lanes = new LinkedHashMap<>();
@@ -60,7 +60,7 @@ final class PageServers {
           server,
           new PageData.Server(server, new ArrayList<>(), new ArrayList<>(), new ArrayList<>()));
     }
-    timeline.entries().forEach(this::take);
+    timeline.entries().forEach(this::update);
   }
 
   List<PageData.Server> lanes() {
@@ -76,63 +76,62 @@ final class PageServers {
   }
 
   /**
-   * The time of the last progress before the failure, in nanoseconds. Progress is a change of role
-   * or term, a start, a crash, a partition, an applied command or snapshot, or a reply to a request
-   * that is no heartbeat.
+   * The time of the last progress before the failure: a change of role or term, a start, a crash, a
+   * partition, an apply, or a reply to anything but a heartbeat.
    */
   long lastProgressNanos() {
     return lastProgressNanos;
   }
 
   private static Set<Integer> withoutStart(Timeline timeline) {
-    Map<Integer, Event> firsts = new HashMap<>();
+    Map<Integer, Event> firstEvents = new HashMap<>();
     for (RecordedEvent entry : timeline.entries()) {
-      entry.event().lane().ifPresent(server -> firsts.putIfAbsent(server, entry.event()));
+      entry.event().lane().ifPresent(server -> firstEvents.putIfAbsent(server, entry.event()));
     }
-    firsts.values().removeIf(first -> first instanceof Event.Started);
-    return firsts.keySet();
+    firstEvents.values().removeIf(first -> first instanceof Event.Started);
+    return firstEvents.keySet();
   }
 
-  private void take(RecordedEvent entry) {
-    servers.take(entry);
-    history.take(entry);
+  private void update(RecordedEvent entry) {
+    servers.update(entry);
+    history.update(entry);
     hasFailed |= Timeline.isFailure(entry.event());
     if (isProgress(entry.event())) {
-      goesOn(entry);
+      recordProgress(entry);
     }
-    entry.event().lane().ifPresent(server -> look(server, entry));
+    entry.event().lane().ifPresent(server -> updateLane(server, entry));
     if (entry.event() instanceof Event.Parted || entry.event() instanceof Event.GroupAdded) {
-      servers.all().forEach(server -> look(server, entry));
+      servers.all().forEach(server -> updateLane(server, entry));
     }
-    mark(entry);
+    addMark(entry);
   }
 
   private boolean isProgress(Event event) {
     return switch (event) {
       case Event.Started _,
           Event.Crashed _,
-          Event.Ended _,
+          Event.Exited _,
           Event.Parted _,
           Event.Applied _,
           Event.SnapshotApplied _ ->
           true;
-      case Event.Answered(long rpc, int _, MessageJson _) -> isNoHeartbeat(rpc);
-      case Event.Arrived(long rpc, Caller _) -> isNoHeartbeat(rpc);
+      case Event.Answered(long rpc, int _, MessageJson _) -> isNotHeartbeat(rpc);
+      case Event.Arrived(long rpc, Caller _) -> isNotHeartbeat(rpc);
       default -> false;
     };
   }
 
-  private boolean isNoHeartbeat(long number) {
+  private boolean isNotHeartbeat(long number) {
     return rpcs.get(number).filter(rpc -> !rpc.request().isHeartbeat()).isPresent();
   }
 
-  private void goesOn(RecordedEvent entry) {
+  private void recordProgress(RecordedEvent entry) {
     if (!hasFailed) {
       lastProgressNanos = entry.nanos();
     }
   }
 
-  private void look(int number, RecordedEvent entry) {
+  private void updateLane(int number, RecordedEvent entry) {
     long atMicros = entry.micros();
     ServerState state = servers.of(number);
     PageData.Server lane = Objects.requireNonNull(lanes.get(number));
@@ -153,18 +152,18 @@ final class PageServers {
         lane.roles().removeLast();
       }
       lane.roles().add(now);
-      goesOn(entry);
+      recordProgress(entry);
       if (isNewRole && (state.isCandidate() || state.isLeader())) {
         marks.add(new Mark(atMicros, number, MarkKind.ELECTION, state.roleAndTerm()));
       }
     }
-    if (servers.haveLog(number)) {
-      step(lane.commit(), atMicros, state.commit());
-      step(lane.applied(), atMicros, state.applied());
+    if (servers.hasLog(number)) {
+      addStep(lane.commit(), atMicros, state.commit());
+      addStep(lane.applied(), atMicros, state.applied());
     }
   }
 
-  private static void step(List<Progress> steps, long atMicros, int index) {
+  private static void addStep(List<Progress> steps, long atMicros, int index) {
     int before = steps.isEmpty() ? Progress.UNKNOWN : steps.getLast().index();
     int now = Math.max(index, Progress.UNKNOWN);
     if (now != before) {
@@ -173,7 +172,7 @@ final class PageServers {
   }
 
   /** Adds what a server found on its disk to the mark of its last start. */
-  private void startsWith(Event.Found found) {
+  private void addRestoredState(Event.StateRestored found) {
     for (int i = marks.size() - 1; i >= 0; i--) {
       Mark start = marks.get(i);
       if (start.server() == found.server() && start.kind() == MarkKind.START) {
@@ -183,7 +182,8 @@ final class PageServers {
                 start.atMicros(),
                 start.server(),
                 start.kind(),
-                found(found, servers.of(found.server())) + start.text().substring(STARTED.length()),
+                describeRestored(found, servers.of(found.server()))
+                    + start.text().substring(STARTED.length()),
                 "",
                 start.more()));
         return;
@@ -191,7 +191,7 @@ final class PageServers {
     }
   }
 
-  private void mark(RecordedEvent entry) {
+  private void addMark(RecordedEvent entry) {
     switch (entry.event()) {
       case Event.Started(int server) -> {
         Optional<Restart> restart = Optional.ofNullable(restarts.get(entry));
@@ -200,72 +200,72 @@ final class PageServers {
                 entry.micros(),
                 server,
                 MarkKind.START,
-                STARTED + restart.flatMap(Restart::change).map(": "::concat).orElse(""),
+                STARTED + restart.flatMap(Restart::describeChange).map(": "::concat).orElse(""),
                 "",
-                restart.map(Restart::compared).orElse(null)));
+                restart.map(Restart::beforeAndAfter).orElse(null)));
       }
-      case Event.Found found -> startsWith(found);
-      case Event.Crashed(int server) -> mark(entry, server, MarkKind.CRASH, "crashed");
-      case Event.Ended(int server) -> mark(entry, server, MarkKind.ANNOTATION, "exited");
+      case Event.StateRestored found -> addRestoredState(found);
+      case Event.Crashed(int server) -> addMark(entry, server, MarkKind.CRASH, "crashed");
+      case Event.Exited(int server) -> addMark(entry, server, MarkKind.ANNOTATION, "exited");
       case Event.Saved saved ->
-          mark(
+          addMark(
               entry,
               saved.server(),
               saved.hasNewSnapshot() ? MarkKind.SNAPSHOT : MarkKind.SAVE,
-              saved(saved, servers.of(saved.server())));
+              describeSave(saved, servers.of(saved.server())));
       case Event.Applied(int server, int index, Object command) -> {
         String applied = EventFormatter.applied(index, command);
-        if (conflict.isPresent() && conflict.get().isOne(entry)) {
-          mark(entry, server, MarkKind.ERROR, applied + as(servers.of(server)));
+        if (conflict.isPresent() && conflict.get().involves(entry)) {
+          addMark(entry, server, MarkKind.ERROR, applied + roleSuffix(servers.of(server)));
         } else {
-          mark(entry, server, MarkKind.APPLY, applied);
+          addMark(entry, server, MarkKind.APPLY, applied);
         }
       }
       case Event.Conflict(int index, int first, int second) -> {
         if (conflict.isPresent() && conflict.get().second().isEmpty()) {
           String before = first == second ? "its earlier one" : "S" + first + "'s";
           String text = "applied a command at index " + index + " that differs from " + before;
-          mark(entry, second, MarkKind.ERROR, text + as(servers.of(second)));
+          addMark(entry, second, MarkKind.ERROR, text + roleSuffix(servers.of(second)));
         }
       }
       case Event.SnapshotApplied(int server, int index) ->
-          mark(entry, server, MarkKind.SNAPSHOT, "applied a snapshot through index " + index);
-      case Event.TaskEnded(int server, String exception) ->
-          mark(entry, server, MarkKind.ERROR, "a periodic task stopped: " + exception);
+          addMark(entry, server, MarkKind.SNAPSHOT, "applied a snapshot through index " + index);
+      case Event.PeriodicTaskFailed(int server, String exception) ->
+          addMark(entry, server, MarkKind.ERROR, "a periodic task stopped: " + exception);
       case Event.Threw(int server, String exception) ->
-          mark(entry, server, MarkKind.ERROR, "threw " + exception);
+          addMark(entry, server, MarkKind.ERROR, "threw " + exception);
       case Event.Annotated(int server, String text) ->
-          mark(entry, server, MarkKind.ANNOTATION, OneLine.of(text));
+          addMark(entry, server, MarkKind.ANNOTATION, OneLine.of(text));
       case Event.Logged(int server, String topic, String text) ->
-          mark(entry, server, MarkKind.LOG, LogLine.logged(topic, text));
+          addMark(entry, server, MarkKind.LOG, LogLine.topicAndText(topic, text));
       default -> {}
     }
   }
 
-  private void mark(RecordedEvent entry, int server, MarkKind kind, String text) {
+  private void addMark(RecordedEvent entry, int server, MarkKind kind, String text) {
     String shown = OneLine.of(text);
-    String more = text.length() > OneLine.CHARACTERS ? ProblemMarks.more(text, shown) : null;
-    marks.add(new Mark(entry.micros(), server, kind, shown, entry.code(), more));
+    String more = text.length() > OneLine.DEFAULT_LENGTH ? ProblemMarks.details(text, shown) : null;
+    marks.add(new Mark(entry.micros(), server, kind, shown, entry.describePosition(), more));
   }
 
-  private static String found(Event.Found found, ServerState state) {
+  private static String describeRestored(Event.StateRestored found, ServerState state) {
     return found.snapshotBytes() > 0
-        ? "starts with a snapshot" + state.snapshotUpTo()
+        ? "starts with a snapshot" + state.describeSnapshot()
         : String.format(Locale.ROOT, "starts with %,d B", found.stateBytes());
   }
 
-  private static String as(ServerState state) {
+  private static String roleSuffix(ServerState state) {
     return " (as "
         + state.roleAndTerm()
         + (state.isCutOff() && !state.isDown() ? ", isolated)" : ")");
   }
 
   // Shorter than in the text log, because there are many saves.
-  private static String saved(Event.Saved saved, ServerState state) {
+  private static String describeSave(Event.Saved saved, ServerState state) {
     if (!saved.hasNewSnapshot()) {
       return String.format(Locale.ROOT, "persisted %,d B", saved.stateBytes());
     }
-    String upTo = state.snapshotUpTo();
+    String upTo = state.describeSnapshot();
     String comma = upTo.isEmpty() ? "" : ",";
     return String.format(Locale.ROOT, "snapshot%s%s %,d B", upTo, comma, saved.snapshotBytes());
   }

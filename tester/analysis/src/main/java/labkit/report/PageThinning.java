@@ -19,23 +19,22 @@ import labkit.timeline.RecordedRpc;
 import labkit.timeline.Timeline;
 
 /**
- * Limits the size of the page. It leaves out heartbeats first, then saves, then other messages and
- * applied commands, then other marks, always those farthest from the focus first. Items within the
- * focus are left out only if that is not enough, and those around what was wrong first never. The
- * text log has everything.
+ * Limits the size of the HTML timeline. It omits heartbeats first, then saves, then other messages
+ * and applied commands, then other marks, always starting farthest from the focus. Items inside the
+ * focus go last, and those right at the cause never do. The text log still has everything.
  */
 final class PageThinning {
 
   /** A larger page is slow to open. */
   private static final int MAX_EVENTS = 100_000;
 
-  /** The most steps in a server's line of progress, besides those where the page opens. */
+  /** The most points in a server's commit or applied graph, not counting those in the focus. */
   private static final int MAX_STEPS = 4000;
 
   private static final String STATES_THINNED =
       "away from where this page opens, logs may lag the cursor by a few entries to keep the file small";
 
-  /** The kinds of items, by rank; the lowest rank is left out first. */
+  /** The lowest rank is omitted first. */
   private enum Kind {
     HEARTBEAT(0, "heartbeats"),
     SAVE(1, "state saves"),
@@ -52,10 +51,8 @@ final class PageThinning {
     }
   }
 
-  /**
-   * An item that may be left out, with its distance from the focus and the number of its events.
-   */
-  private record Item(Kind kind, long distanceMicros, int size, Object what) {
+  /** An RPC or mark that may be omitted, and its distance from the focus. */
+  private record Item(Kind kind, long distanceMicros, int eventCount, Object value) {
 
     boolean isNear() {
       return distanceMicros == 0;
@@ -64,38 +61,38 @@ final class PageThinning {
 
   private final PageFocus focus;
   private final long endMicros;
-  private final Set<Object> leftOut = Collections.newSetFromMap(new IdentityHashMap<>());
+  private final Set<Object> omitted = Collections.newSetFromMap(new IdentityHashMap<>());
   private final List<String> notes = new ArrayList<>();
 
   /**
-   * @param others how many operations and steps the page has, which are never left out
+   * @param fixedItems the number of operations and test steps, which are never omitted
    */
-  PageThinning(Timeline timeline, PageFocus focus, List<Mark> marks, int others) {
+  PageThinning(Timeline timeline, PageFocus focus, List<Mark> marks, int fixedItems) {
     this.focus = focus;
     this.endMicros = timeline.endMicros();
     notes.addAll(DroppedEvents.notes(timeline.recording().log()));
     List<Item> items = new ArrayList<>();
     int size = marks.size();
     for (RecordedRpc rpc : timeline.rpcs().all()) {
-      size += rpc.size();
-      if (!focus.isHighlighted(rpc) && !focus.isAtCause(rpc.sentMicros())) {
+      size += rpc.eventCount();
+      if (!focus.isHighlighted(rpc) && !focus.isNearCause(rpc.sentMicros())) {
         Kind kind = rpc.request().isHeartbeat() ? Kind.HEARTBEAT : Kind.MESSAGE;
-        items.add(new Item(kind, focus.distanceMicros(rpc.sentMicros()), rpc.size(), rpc));
+        items.add(new Item(kind, focus.distanceMicros(rpc.sentMicros()), rpc.eventCount(), rpc));
       }
     }
     for (Mark mark : marks) {
-      if (mark.kind() != PageData.MarkKind.ERROR && !focus.isAtCause(mark.atMicros())) {
+      if (mark.kind() != PageData.MarkKind.ERROR && !focus.isNearCause(mark.atMicros())) {
         items.add(new Item(kind(mark), focus.distanceMicros(mark.atMicros()), 1, mark));
       }
     }
-    leaveOut(items, size - Math.max(0, MAX_EVENTS - others));
+    omit(items, size - Math.max(0, MAX_EVENTS - fixedItems));
   }
 
   <T> List<T> kept(Collection<T> all) {
-    return all.stream().filter(one -> !leftOut.contains(one)).toList();
+    return all.stream().filter(item -> !omitted.contains(item)).toList();
   }
 
-  /** The lanes with fewer steps in their long lines of progress. */
+  /** Returns the lanes with fewer points in any long commit or applied graphs. */
   List<PageData.Server> lanes(List<PageData.Server> all) {
     List<PageData.Server> lanes = new ArrayList<>();
     int missing = 0;
@@ -106,7 +103,7 @@ final class PageThinning {
       missing += lane.commit().size() - commit.size() + lane.applied().size() - applied.size();
     }
     if (missing > 0) {
-      note(missing, "updates of commitIndex and lastApplied", 0);
+      addNote(missing, "updates of commitIndex and lastApplied", 0);
     }
     return lanes;
   }
@@ -125,7 +122,7 @@ final class PageThinning {
     return thinned(steps, microsOf, (_, _) -> false);
   }
 
-  // Keeps every n-th step and the last one, which is enough to draw a long line.
+  // Keeps every nth point and the last one, which is enough to draw the graph.
   private <T> List<T> thinned(
       List<T> steps, ToLongFunction<T> microsOf, BiPredicate<T, T> isMajorChange) {
     int stride = Math.ceilDiv(steps.size(), MAX_STEPS);
@@ -142,13 +139,13 @@ final class PageThinning {
     return kept;
   }
 
-  /** Sentences about what the log has dropped, and what was left out so far. */
+  /** Notes for the reader about dropped events and omitted items. */
   List<String> notes() {
     return notes;
   }
 
-  private void leaveOut(List<Item> items, int tooMany) {
-    int surplus = tooMany;
+  private void omit(List<Item> items, int excess) {
+    int surplus = excess;
     if (surplus <= 0) {
       return;
     }
@@ -163,20 +160,20 @@ final class PageThinning {
       if (surplus <= 0) {
         break;
       }
-      surplus -= item.size();
-      leftOut.add(item.what());
+      surplus -= item.eventCount();
+      omitted.add(item.value());
       (item.isNear() ? near : far).merge(item.kind(), 1, Integer::sum);
       nearestMicros.put(item.kind(), item.distanceMicros());
     }
-    far.forEach((kind, count) -> note(count, kind.label, nearestMicros.getOrDefault(kind, 0L)));
+    far.forEach((kind, count) -> addNote(count, kind.label, nearestMicros.getOrDefault(kind, 0L)));
     String between = seconds(" between", focus.fromMicros()) + seconds(" and", focus.toMicros());
     near.forEach((kind, count) ->
         notes.add(
             counted(count, kind.label) + between + " are also omitted because there are too many"));
   }
 
-  /** Notes that items were left out, the nearest one at this distance from the focus. */
-  private void note(int count, String label, long nearestMicros) {
+  /** {@code nearestMicros} is the distance from the focus to the nearest omitted item. */
+  private void addNote(int count, String label, long nearestMicros) {
     long fromMicros = focus.fromMicros() - nearestMicros;
     long toMicros = focus.toMicros() + nearestMicros;
     String before = fromMicros > 0 ? seconds(" before", fromMicros) : "";

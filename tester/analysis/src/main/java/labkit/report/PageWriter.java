@@ -18,10 +18,10 @@ import java.util.zip.GZIPOutputStream;
 import labkit.Sha256;
 
 /**
- * Writes the page of a run: one HTML file that works in any browser without a network.
+ * Writes a run's timeline as one HTML file that works offline in any browser.
  *
- * <p>The data are compressed and encoded in Base64, so values of the run cannot be read as HTML.
- * The page's security policy allows only its own script and style, and no loading.
+ * <p>The data is compressed and Base64-encoded, so no value from the run can be parsed as HTML. The
+ * content security policy allows only the page's own script and style.
  */
 final class PageWriter {
 
@@ -30,36 +30,35 @@ final class PageWriter {
   private static final List<String> STYLES =
       List.of("theme.css", "page/page.css", "page/cluster.css", "page/timeline.css");
 
-  /** The file with the names of all scripts in their order. */
+  /** Lists the scripts to concatenate, in order. */
   private static final String SCRIPTS = "page/scripts.txt";
 
-  private static final Pattern SLOT = Pattern.compile("\\{\\{([a-z-]+)}}");
+  private static final Pattern PLACEHOLDER = Pattern.compile("\\{\\{([a-z-]+)}}");
 
   private PageWriter() {}
 
-  /** Writes the page. Other processes never see an incomplete file. */
+  /** Writes through a temporary file, so that other processes never see a partial page. */
   static void write(Path file, PageData data) throws IOException {
     Path folder = file.toAbsolutePath().getParent();
     if (folder == null) {
       throw new IOException("cannot write the timeline to " + file);
     }
     Files.createDirectories(folder);
-    Path unfinished =
+    Path temporary =
         folder.resolve(file.getFileName() + "." + ProcessHandle.current().pid() + ".unfinished");
     try {
-      Files.writeString(unfinished, html(data.toJson()));
-      Files.move(unfinished, file, StandardCopyOption.REPLACE_EXISTING);
+      Files.writeString(temporary, html(data.toJson()));
+      Files.move(temporary, file, StandardCopyOption.REPLACE_EXISTING);
     } finally {
-      Files.deleteIfExists(unfinished);
+      Files.deleteIfExists(temporary);
     }
   }
 
-  /** The page with its data as JSON. */
   static String html(String data) throws IOException {
-    return html(packed(data), "", "");
+    return html(compress(data), "", "");
   }
 
-  /** The page without a run, extended by HTML that may load scripts and styles from its server. */
+  /** Returns the page without a run, plus HTML that may load scripts and styles from its server. */
   static String playground(String extension) throws IOException {
     return html("", "'self'", extension);
   }
@@ -82,12 +81,13 @@ final class PageWriter {
             "script", script,
             "data", data,
             "extension", extension);
-    return SLOT.matcher(resource("page/page.html"))
-        .replaceAll(
-            slot -> Matcher.quoteReplacement(Objects.requireNonNull(parts.get(slot.group(1)))));
+    return PLACEHOLDER
+        .matcher(resource("page/page.html"))
+        .replaceAll(placeholder ->
+            Matcher.quoteReplacement(Objects.requireNonNull(parts.get(placeholder.group(1)))));
   }
 
-  // The scripts share one function scope, apart from the global one.
+  // The scripts share one function scope, to keep their names out of the global one.
   private static String script() throws IOException {
     StringBuilder script = new StringBuilder("(() => {\n'use strict';\n\n");
     for (String name : resource(SCRIPTS).lines().toList()) {
@@ -106,12 +106,12 @@ final class PageWriter {
       if (in == null) {
         throw new IOException("the kit is missing " + FOLDER + name);
       }
-      // The browser hashes the text with \n as line end.
+      // The browser normalizes line endings before it hashes the text.
       return new String(in.readAllBytes(), StandardCharsets.UTF_8).replace("\r\n", "\n");
     }
   }
 
-  private static String packed(String data) throws IOException {
+  private static String compress(String data) throws IOException {
     ByteArrayOutputStream bytes = new ByteArrayOutputStream();
     try (OutputStream out = new GZIPOutputStream(bytes)) {
       out.write(data.getBytes(StandardCharsets.UTF_8));
@@ -119,7 +119,7 @@ final class PageWriter {
     return Base64.getEncoder().encodeToString(bytes.toByteArray());
   }
 
-  /** The hash by which the page's security policy allows its own script and style. */
+  /** The hash that allows an inline script or style in the content security policy. */
   private static String hash(String text) {
     byte[] digest = Sha256.newDigest().digest(text.getBytes(StandardCharsets.UTF_8));
     return "sha256-" + Base64.getEncoder().encodeToString(digest);

@@ -12,8 +12,8 @@ import labkit.timeline.EventFormatter;
 import labkit.timeline.Timeline;
 
 /**
- * Distinguishes a partition that healed from one whose other side crashed. {@link Event.Parted}
- * lists only running servers, so it has a single side in both cases.
+ * Distinguishes a partition that healed from one whose other side crashed. A partition event lists
+ * only running servers, so it has a single side in both cases.
  */
 final class PartitionEnds {
 
@@ -22,10 +22,12 @@ final class PartitionEnds {
   PartitionEnds(Timeline timeline) {
     Map<Integer, List<List<Integer>>> sidesByGroup = new HashMap<>();
     for (RecordedEvent entry : timeline.entries()) {
-      if (entry.event() instanceof Event.Parted parted) {
-        List<List<Integer>> before = sidesByGroup.put(parted.group(), parted.sides());
+      if (entry.event() instanceof Event.Parted partition) {
+        List<List<Integer>> before = sidesByGroup.put(partition.group(), partition.sides());
         // Healing joins sides; a crash leaves the last side as it was.
-        if (before != null && parted.sides().size() == 1 && before.containsAll(parted.sides())) {
+        if (before != null
+            && partition.sides().size() == 1
+            && before.containsAll(partition.sides())) {
           byCrash.add(entry);
         }
       }

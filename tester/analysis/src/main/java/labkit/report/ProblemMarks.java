@@ -18,53 +18,54 @@ import labkit.report.PageData.MarkKind;
 import labkit.timeline.Timeline;
 import org.jspecify.annotations.Nullable;
 
-/** Marks of what is wrong, in the lanes of the servers involved. */
+/** Adds error marks for violations and warnings to the lanes of the servers involved. */
 final class ProblemMarks {
 
-  private static final int MORE_LINES = 20;
-  private static final int MORE_CHARACTERS = 300;
+  private static final int MAX_DETAIL_LINES = 20;
+  private static final int MAX_DETAIL_LENGTH = 300;
   private static final int MAX_PER_SERVER = 3;
 
   private ProblemMarks() {}
 
-  /** What a long text says beyond the line that is shown of it; null if nothing. */
-  static @Nullable String more(String text, String shown) {
-    String more =
+  /** The full text, within limits, or null if it adds nothing to the line that is shown. */
+  static @Nullable String details(String text, String shown) {
+    String details =
         text.strip()
             .lines()
-            .limit(MORE_LINES)
-            .map(line -> OneLine.of(line, MORE_CHARACTERS))
+            .limit(MAX_DETAIL_LINES)
+            .map(line -> OneLine.of(line, MAX_DETAIL_LENGTH))
             .collect(Collectors.joining("\n"));
-    return more.isEmpty() || more.equals(shown.strip()) ? null : more;
+    return details.isEmpty() || details.equals(shown.strip()) ? null : details;
   }
 
-  /** The marks of the servers' events and of what is wrong, in order of time. */
-  static List<Mark> withThoseOf(PageServers servers, Timeline timeline) {
+  /** The servers' own marks plus the error marks, in chronological order. */
+  static List<Mark> allMarks(PageServers servers, Timeline timeline) {
     List<Mark> marks = new ArrayList<>(servers.marks());
-    // Shows warnings, which are found at the end, at the time when the run got stuck.
+    // Warnings are found at the end of a run, so show them at the time when it got stuck.
     long stoppedNanos =
         FirstViolation.deadlock(timeline)
             .map(FirstViolation::nanos)
             .orElse(servers.lastProgressNanos());
-    marks.addAll(ofWarnings(timeline, stoppedNanos / 1000));
-    FirstViolation.found(timeline)
-        .ifPresent(wrong ->
-            wrong.servers().stream()
+    marks.addAll(warningMarks(timeline, stoppedNanos / 1000));
+    FirstViolation.fromMonitors(timeline)
+        .ifPresent(violation ->
+            violation.servers().stream()
                 .filter(server -> server < 0 || timeline.servers().contains(server))
-                .map(server -> mark(wrong.nanos() / 1000, server, wrong.what(), wrong.evidence()))
+                .map(server ->
+                    mark(violation.nanos() / 1000, server, violation.label(), violation.evidence()))
                 .forEach(marks::add));
     marks.sort(Comparator.comparingLong(Mark::atMicros));
     return marks;
   }
 
-  /** A mark in the lane of each server that a warning names, with what its thread does. */
-  private static List<Mark> ofWarnings(Timeline timeline, long atMicros) {
+  /** Marks each server that a warning names with what its thread is doing. */
+  private static List<Mark> warningMarks(Timeline timeline, long atMicros) {
     List<Mark> marks = new ArrayList<>();
     for (Event.Warned warned : timeline.warnings()) {
-      // The sentence only sums up the details, if there are any.
+      // The summary adds nothing to the details, if there are any.
       List<ThreadSentence> sentences =
           warned.details().isEmpty() ? List.of(warned.what()) : warned.details();
-      marks.addAll(ofEachServer(sentences, timeline.servers(), atMicros));
+      marks.addAll(sentenceMarks(sentences, timeline.servers(), atMicros));
     }
     Map<Integer, Integer> counts = new HashMap<>();
     return marks.stream()
@@ -77,7 +78,7 @@ final class ProblemMarks {
    * Marks each sentence in the lane of the first server that it names. A server that never comes
    * first gets the first sentence that names it.
    */
-  private static List<Mark> ofEachServer(
+  private static List<Mark> sentenceMarks(
       List<ThreadSentence> sentences, List<Integer> servers, long atMicros) {
     List<Mark> marks = new ArrayList<>();
     Set<Integer> marked = new LinkedHashSet<>();
@@ -104,8 +105,8 @@ final class ProblemMarks {
     return mark(atMicros, server, text, text);
   }
 
-  private static Mark mark(long atMicros, int server, String text, String inFull) {
+  private static Mark mark(long atMicros, int server, String text, String fullText) {
     String shown = OneLine.of(text);
-    return new Mark(atMicros, server, MarkKind.ERROR, shown, "", more(inFull, shown));
+    return new Mark(atMicros, server, MarkKind.ERROR, shown, "", details(fullText, shown));
   }
 }

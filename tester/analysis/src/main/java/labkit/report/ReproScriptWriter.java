@@ -59,7 +59,7 @@ final class ReproScriptWriter {
    *
    * @param file where the script will be written
    */
-  static Optional<PageData.AsScript> of(Timeline timeline, RunSummary summary, Path file) {
+  static Optional<PageData.ReproScript> of(Timeline timeline, RunSummary summary, Path file) {
     ScriptCommand command = summary.scripts();
     boolean isScript =
         timeline.entries().stream().anyMatch(it -> it.event() instanceof Event.ScriptLine);
@@ -76,7 +76,7 @@ final class ReproScriptWriter {
     lines.add("# Message timing differs from the test, so your code may pass this script.");
     lines.addAll(new ReproScriptWriter(timeline).lines());
     return Optional.of(
-        new PageData.AsScript(
+        new PageData.ReproScript(
             String.join("\n", lines) + "\n", command.run(file), command.play(file)));
   }
 
@@ -89,7 +89,7 @@ final class ReproScriptWriter {
     List<RecordedEvent> entries = timeline.untilFailure();
     for (RecordedEvent entry : entries) {
       Optional<ServerState> before = entry.event().lane().map(states::of);
-      states.take(entry);
+      states.update(entry);
       before.ifPresent(previous -> addElection(entry, previous));
       translate(entry);
     }
@@ -113,7 +113,7 @@ final class ReproScriptWriter {
   private boolean usesServiceSnapshots() {
     return timeline.entries().stream()
             .anyMatch(it -> it.event() instanceof Event.Saved saved && saved.hasNewSnapshot())
-        && timeline.entries().stream().noneMatch(it -> it.event() instanceof Event.SnapshotMade);
+        && timeline.entries().stream().noneMatch(it -> it.event() instanceof Event.SnapshotTaken);
   }
 
   private void addElection(RecordedEvent entry, ServerState before) {
@@ -135,20 +135,20 @@ final class ReproScriptWriter {
           add(entry, server, "crash");
       case Event.GroupAdded(int group, int _) ->
           started.removeIf(server -> ServerId.groupOf(server) == group);
-      case Event.Parted parted -> addPartition(entry, parted);
-      case Event.NetworkSet(Event.Treatment treatment, boolean isOn)
-          when treatment == Event.Treatment.UNRELIABLE ->
+      case Event.Parted partition -> addPartition(entry, partition);
+      case Event.NetworkSet(Event.NetworkMode mode, boolean isOn)
+          when mode == Event.NetworkMode.UNRELIABLE ->
           lines.add(entry.nanos(), isOn ? "network unreliable" : "network reliable");
       case Event.Accepted(int server, int _, int _) ->
           lines.add(entry.nanos(), "try submit S%d x%d".formatted(server, ++commands));
-      case Event.SnapshotMade(int server, int _, int _) -> add(entry, server, "try snapshot");
+      case Event.SnapshotTaken(int server, int _, int _) -> add(entry, server, "try snapshot");
       case Event.Sent sent when sent.from().kind() == Caller.Kind.SERVER ->
           lost.linesBefore(sent).ifPresent(line -> lines.add(entry.nanos(), line));
       case Event.Called called -> addCall(entry, called);
       case Event.Returned(int operation, Event.Answer _, String _) ->
           Optional.ofNullable(timeline.operations().get(operation))
               .ifPresent(call -> returnedNanos.put(call.called().client(), entry.nanos()));
-      case Event.Reaches reaches ->
+      case Event.ClientReachChanged reaches ->
           names
               .client(reaches.client(), entry.nanos())
               .flatMap(client -> clients.connection(client, reaches))
@@ -186,22 +186,22 @@ final class ReproScriptWriter {
   }
 
   /** Stopped servers are put on the first side, since they are unreachable anyway. */
-  private void addPartition(RecordedEvent entry, Event.Parted parted) {
+  private void addPartition(RecordedEvent entry, Event.Parted partition) {
     List<Integer> first =
         new ArrayList<>(
             timeline.servers().stream()
-                .filter(server -> ServerId.groupOf(server) == parted.group())
+                .filter(server -> ServerId.groupOf(server) == partition.group())
                 .toList());
-    parted.sides().stream().skip(1).forEach(first::removeAll);
-    List<List<Integer>> all = new ArrayList<>(parted.sides());
+    partition.sides().stream().skip(1).forEach(first::removeAll);
+    List<List<Integer>> all = new ArrayList<>(partition.sides());
     all.set(0, first);
     String now =
         all.size() < 2 || names.server(first.getFirst()).isEmpty()
             ? ""
             : all.stream().map(names::servers).collect(Collectors.joining(" | ", "partition ", ""));
-    if (!now.equals(partitions.getOrDefault(parted.group(), ""))) {
+    if (!now.equals(partitions.getOrDefault(partition.group(), ""))) {
       lines.addPartition(entry.nanos(), now.isEmpty() ? "heal" : now);
     }
-    partitions.put(parted.group(), now);
+    partitions.put(partition.group(), now);
   }
 }

@@ -30,19 +30,19 @@ final class ResultText {
         summary.result(),
         sentence(timeline, summary),
         lines,
-        Stream.concat(rpcCounts(timeline), timeline.warnings().stream().map(ResultText::found))
+        Stream.concat(rpcCounts(timeline), timeline.warnings().stream().map(ResultText::finding))
             .toList());
   }
 
-  private static Stream<PageData.Found> rpcCounts(Timeline timeline) {
+  private static Stream<PageData.Finding> rpcCounts(Timeline timeline) {
     return RpcCounts.of(timeline).stream()
         .map(rpcCounts ->
-            new PageData.Found(
+            new PageData.Finding(
                 "RPCs before the failure, by type, sender and receiver", rpcCounts.lines()));
   }
 
-  private static PageData.Found found(Event.Warned warned) {
-    return new PageData.Found(
+  private static PageData.Finding finding(Event.Warned warned) {
+    return new PageData.Finding(
         line(warned.what()),
         warned.details().stream().limit(MAX_DETAILS).map(ResultText::line).toList());
   }
@@ -56,7 +56,9 @@ final class ResultText {
     return OneLine.of(
         switch (summary.result()) {
           case PASSED ->
-              firstWrong(timeline).map(wrong -> "passed, but " + wrong.headline()).orElse("passed");
+              certainViolation(timeline)
+                  .map(wrong -> "passed, but " + wrong.headline())
+                  .orElse("passed");
           case INTERRUPTED ->
               "interrupted" + firstLine(summary.reason()).map(": "::concat).orElse("");
           case SKIPPED -> summary.reason();
@@ -66,14 +68,14 @@ final class ResultText {
 
   /** The cause according to the monitors, the checker or an uncaught exception. */
   private static Optional<String> cause(Timeline timeline) {
-    return firstWrong(timeline)
+    return certainViolation(timeline)
         .map(Violation::line)
-        .or(() -> timeline.judgement().map(ResultText::of))
-        .or(() -> FirstViolation.thrown(timeline).map(FirstViolation::what));
+        .or(() -> timeline.linearizabilityViolation().map(ResultText::of))
+        .or(() -> FirstViolation.thrown(timeline).map(FirstViolation::label));
   }
 
-  static String of(Event.Judged judged) {
-    return "history is not linearizable: " + judged.form();
+  static String of(Event.NotLinearizable illegal) {
+    return "history is not linearizable: " + illegal.kind();
   }
 
   private static Optional<String> reason(Timeline timeline, RunSummary summary) {
@@ -84,15 +86,15 @@ final class ResultText {
 
   // Drops the part about threads, which is printed below.
   private static String withSuspicion(Timeline timeline, String reason) {
-    return timeline.findings().stream()
+    return timeline.explanations().stream()
         .findFirst()
         .map(suspicion -> reason.split(";", 2)[0] + "; " + suspicion.line())
         .orElse(reason);
   }
 
   /** The best explanation, if it is a certain violation rather than a suspicion. */
-  static Optional<Violation> firstWrong(Timeline timeline) {
-    return timeline.findings().stream().findFirst().filter(Violation::isSure);
+  static Optional<Violation> certainViolation(Timeline timeline) {
+    return timeline.explanations().stream().findFirst().filter(Violation::isSure);
   }
 
   private static Optional<String> recordedFailure(Timeline timeline) {

@@ -41,7 +41,7 @@ public final class RunFiles {
     java.nio.file.Files.createDirectories(page.toAbsolutePath().getParent());
     Timeline timeline = Timeline.of(recording);
     Path script = page.resolveSibling(baseName + ".play");
-    Optional<PageData.AsScript> asScript = ReproScriptWriter.of(timeline, summary, script);
+    Optional<PageData.ReproScript> asScript = ReproScriptWriter.of(timeline, summary, script);
     Files files =
         new Files(
             page,

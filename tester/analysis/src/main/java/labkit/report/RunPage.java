@@ -12,7 +12,7 @@ public final class RunPage {
 
   private RunPage() {}
 
-  /** Writes the data of a run, which the function {@code page.load} of the page takes. */
+  /** Writes a run's data as the JSON that the JavaScript function {@code page.load} takes. */
   public static void writeData(RecordedRun recording, RunSummary summary, Path file)
       throws IOException {
     Files.writeString(file, PageBuilder.build(Timeline.of(recording), summary).toJson());

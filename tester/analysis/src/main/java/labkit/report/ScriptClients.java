@@ -43,7 +43,11 @@ final class ScriptClients {
   /** The keys in the checker's explanation, plus others while the operation limit allows. */
   private static Set<String> shownKeys(Timeline timeline) {
     Map<String, Integer> calls = new LinkedHashMap<>();
-    timeline.judgement().map(Event.Judged::operations).orElse(List.of()).stream()
+    timeline
+        .linearizabilityViolation()
+        .map(Event.NotLinearizable::operations)
+        .orElse(List.of())
+        .stream()
         .map(timeline.operations()::get)
         .filter(call -> call != null)
         .forEach(call -> calls.put(call.called().key(), 0));
@@ -63,10 +67,10 @@ final class ScriptClients {
   }
 
   /** The line that changes which servers a client can reach, if a script can express it. */
-  Optional<String> connection(String client, Event.Reaches reaches) {
+  Optional<String> connection(String client, Event.ClientReachChanged reaches) {
     if (names.groupCount() > 0) { // a script cannot reconnect such a client
       names.retireName(reaches.client());
-      return reaches.areAll() ? Optional.empty() : Optional.of("disconnect " + client);
+      return reaches.reachesAll() ? Optional.empty() : Optional.of("disconnect " + client);
     }
     String servers = names.servers(reaches.servers());
     return servers.isEmpty()
@@ -76,7 +80,7 @@ final class ScriptClients {
 
   /** The lines for a call, or none if a script cannot express it. */
   List<String> call(String client, Event.Called called) {
-    String what = called.what();
+    String what = called.text();
     if (what.equals(OperationText.RECOVERY)) {
       return List.of("recover " + client);
     }
@@ -102,12 +106,12 @@ final class ScriptClients {
     if (!shownKeys.contains(called.key())) {
       return List.of();
     }
-    long version = OperationText.versionIn(called.what());
-    if (OperationText.isPut(called.what()) && version >= 0 && version != OperationText.NO_VERSION) {
+    long version = OperationText.versionIn(called.text());
+    if (OperationText.isPut(called.text()) && version >= 0 && version != OperationText.NO_VERSION) {
       return List.of(
           "put %s %s x%d %s".formatted(client, names.key(called.key()), ++valueCount, version));
     }
-    return OperationText.isGet(called.what())
+    return OperationText.isGet(called.text())
         ? List.of("get %s %s".formatted(client, names.key(called.key())))
         : List.of();
   }

@@ -31,12 +31,12 @@ public final class ScriptText {
     boolean hasBegun = false;
     for (RecordedEvent entry : timeline.entries()) {
       Event event = entry.event();
-      Optional<String> change = log.take(entry, ServerState::changeSince);
+      Optional<String> change = log.advance(entry, ServerState::changeSince);
       if (event instanceof Event.ScriptLine(int _, String text)) {
         lines.add(text);
         hasBegun = true;
       } else if (hasBegun && isIncluded(event) && !partitionEnds.isByCrash(entry)) {
-        lines.add(INDENT + formatter.lane(event) + " " + log.what(entry));
+        lines.add(INDENT + formatter.lane(event) + " " + log.describe(entry));
       }
       if (hasBegun && change.isPresent()) {
         lines.add(INDENT + formatter.lane(event) + " " + change.get());

@@ -53,15 +53,16 @@ final class TextLog {
   static void write(
       Path file, Timeline timeline, RunSummary summary, EventFormatter.Messages messages)
       throws IOException {
-    TextLog log = new TextLog(timeline, EventFormatter.inFull(timeline, messages));
+    TextLog log = new TextLog(timeline, EventFormatter.verbose(timeline, messages));
     try (Writer out = Files.newBufferedWriter(file)) {
       header(out, timeline, summary);
       for (RecordedEvent entry : timeline.entries()) {
         boolean isRedundant = log.isRedundant(entry.event());
-        Optional<String> change = log.take(entry, ServerState::changeSince);
+        Optional<String> change = log.advance(entry, ServerState::changeSince);
         if (!isRedundant) {
-          String code = entry.code().isEmpty() ? "" : "  [" + entry.code() + "]";
-          out.write(log.line(entry, log.what(entry)) + code + "\n");
+          String code =
+              entry.describePosition().isEmpty() ? "" : "  [" + entry.describePosition() + "]";
+          out.write(log.line(entry, log.describe(entry)) + code + "\n");
         }
         if (change.isPresent()) {
           out.write(log.line(entry, change.get()) + "\n");
@@ -77,7 +78,7 @@ final class TextLog {
 
   /** Whether getState() repeats the known state, which happens thousands of times. */
   private boolean isRedundant(Event event) {
-    return event instanceof Event.Observed(int server, int term, boolean isLeader)
+    return event instanceof Event.StateObserved(int server, int term, boolean isLeader)
         && servers.of(server).term() == term
         && servers.of(server).isLeader() == isLeader;
   }
@@ -88,16 +89,16 @@ final class TextLog {
    * @param change describes how a server's state differs from its previous state
    * @return the change that the event caused at its server, if any
    */
-  Optional<String> take(
+  Optional<String> advance(
       RecordedEvent entry, BiFunction<ServerState, ServerState, Optional<String>> change) {
     Optional<Integer> server = entry.event().lane();
     Optional<ServerState> before = server.map(servers::of);
-    servers.take(entry);
+    servers.update(entry);
     return before.flatMap(previous -> change.apply(servers.of(server.orElseThrow()), previous));
   }
 
   /** Describes an event in light of its server's current state. */
-  String what(RecordedEvent entry) {
+  String describe(RecordedEvent entry) {
     return partitionEnds
         .describe(entry)
         .orElseGet(() -> formatter.of(entry.event(), entry.event().lane().map(servers::of)));
@@ -118,7 +119,8 @@ final class TextLog {
 
   /** Indents a text to the last column, for lines that are not events. */
   static String remark(String text) {
-    return " ".repeat(LogLine.TIME + 1 + LANE_WIDTH + 1 + TERM_WIDTH + 1 + ROLE_WIDTH + 1) + text;
+    return " ".repeat(LogLine.TIME_WIDTH + 1 + LANE_WIDTH + 1 + TERM_WIDTH + 1 + ROLE_WIDTH + 1)
+        + text;
   }
 
   private static void header(Writer out, Timeline timeline, RunSummary summary) throws IOException {

@@ -136,7 +136,7 @@ final class TraceEvents {
 
   private void writeRequest(RecordedRpc rpc) throws IOException {
     Caller from = rpc.sent().from();
-    String name = rpc.request().what();
+    String name = rpc.request().describe();
     if (rpc.lost().isPresent()) {
       String text = name + " -> S" + rpc.sent().to() + " " + rpc.outcome();
       long atMicros = rpc.lost().get().micros();
@@ -160,10 +160,10 @@ final class TraceEvents {
     Track server = SERVERS.with(rpc.sent().to());
     long answeredMicros = rpc.answered().get().micros();
     // Handlers are asynchronous slices, because several can run at once.
-    String name = rpc.request().what();
+    String name = rpc.request().describe();
     String handlers = "S" + server.thread + " handlers";
     begin("b", name, server, rpc.delivered().get().micros());
-    endWith(id(handlers, rpc.number()), "reply", rpc.reply().map(RaftReply::what).orElse(""));
+    endWith(id(handlers, rpc.number()), "reply", rpc.reply().map(RaftReply::describe).orElse(""));
     begin("e", name, server, answeredMicros);
     id(handlers, rpc.number()).endObject();
     if (rpc.arrived().isPresent()) {
@@ -197,10 +197,10 @@ final class TraceEvents {
       busyUntilMicros.put(free, toMicros);
       String answer =
           call.returned()
-              .map(end -> EventFormatter.answer(end.event().answer(), end.event().what()))
+              .map(end -> EventFormatter.answer(end.event().answer(), end.event().text()))
               .orElse("no reply");
       String name =
-          "op%d %s: %s".formatted(call.called().operation(), call.called().what(), answer);
+          "op%d %s: %s".formatted(call.called().operation(), call.called().text(), answer);
       slice(free, fromMicros, toMicros, name);
     }
   }
@@ -211,12 +211,12 @@ final class TraceEvents {
     for (RecordedEvent entry : timeline.entries()) {
       switch (entry.event()) {
         case Event.Step _,
-            Event.Reaches _,
+            Event.ClientReachChanged _,
             Event.ScriptLine _,
             Event.GroupAdded _,
             Event.GroupRemoved _,
             Event.Failed _,
-            Event.Judged _ ->
+            Event.NotLinearizable _ ->
             instant(TEST, entry.micros(), formatter.of(entry.event()));
         case Event.Parted _, Event.NetworkSet _ ->
             instant(

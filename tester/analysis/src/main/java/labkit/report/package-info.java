@@ -1,12 +1,11 @@
 /**
- * Shows a run: as a page, as text, as a trace for Perfetto, and in the lines below a failure.
+ * Reports on a run: as an HTML timeline (the "page"), a text log, a Perfetto trace, a script that
+ * reproduces it, and the summary below a failure.
  *
- * <p>Read first: {@link labkit.report.RunFiles} writes the three files. {@link
- * labkit.report.PageBuilder} makes the {@link labkit.report.PageData} that the scripts in page/
- * draw; {@link labkit.report.PageFocus} chooses where the page opens. {@link
- * labkit.report.FailureSummary} makes the lines below a failure.
- *
- * <p>Called by {@link labkit.runner.execution.FailureArtifacts}.
+ * <p>Start with {@link labkit.report.RunFiles}, which writes the files, and {@link
+ * labkit.report.FailureSummary}. {@link labkit.report.PageBuilder} builds the {@link
+ * labkit.report.PageData} that the scripts in the resource folder page/ draw, and {@link
+ * labkit.report.PageFocus} chooses what they show first.
  */
 @NullMarked
 package labkit.report;

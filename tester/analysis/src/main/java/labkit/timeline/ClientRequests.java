@@ -10,15 +10,15 @@ import labkit.events.Caller;
 import labkit.timeline.Timeline.ClientCall;
 
 /**
- * Finds the operation that each RPC of a client belongs to: the RPC was sent while the operation
- * was pending, and has no other key.
+ * Matches each client RPC to its operation: one that was pending when the RPC was sent, and is not
+ * for a different key.
  */
 public final class ClientRequests {
 
   static final int NONE = -1;
 
   /** The most RPCs returned for one operation, since a client may retry many times. */
-  private static final int MAX_COUNTED = 30;
+  private static final int MAX_RELEVANT_RPCS = 30;
 
   /** No client has this many operations pending at once. */
   private static final int MAX_CONCURRENT = 50;
@@ -29,45 +29,45 @@ public final class ClientRequests {
 
   public ClientRequests(Timeline timeline) {
     calls = List.copyOf(timeline.operations().values());
-    Map<Integer, List<Integer>> ofClient = new HashMap<>();
+    Map<Integer, List<Integer>> callsByClient = new HashMap<>();
     for (int i = 0; i < calls.size(); i++) {
-      ofClient.computeIfAbsent(calls.get(i).called().client(), _ -> new ArrayList<>()).add(i);
+      callsByClient.computeIfAbsent(calls.get(i).called().client(), _ -> new ArrayList<>()).add(i);
     }
     for (RecordedRpc rpc : timeline.rpcs().all()) {
       Caller from = rpc.sent().from();
-      if (from.server().isEmpty() && ofClient.containsKey(from.number())) {
-        join(rpc, ofClient.get(from.number()));
+      if (from.server().isEmpty() && callsByClient.containsKey(from.number())) {
+        assign(rpc, callsByClient.get(from.number()));
       }
     }
   }
 
-  /** The index of the RPC's operation among those of the run; {@link #NONE} if there is none. */
+  /** The position of the RPC's operation in the run, or {@link #NONE}. */
   public int operation(RecordedRpc rpc) {
     return operations.getOrDefault(rpc, NONE);
   }
 
   /**
-   * The RPCs of an operation that may have executed it, and the last that was answered. A server
-   * that replies that it is not the leader has executed nothing.
+   * The RPCs that may have executed an operation, plus the last one that got a reply. A server that
+   * replies that it is not the leader has executed nothing.
    */
-  public List<RecordedRpc> thatCount(int operation) {
+  public List<RecordedRpc> relevantRpcs(int operation) {
     List<RecordedRpc> all = rpcs.getOrDefault(operation, List.of());
     Optional<RecordedRpc> last =
         all.reversed().stream().filter(rpc -> rpc.arrived().isPresent()).findFirst();
-    List<RecordedRpc> count =
+    List<RecordedRpc> relevant =
         all.stream()
             .filter(rpc -> last.equals(Optional.of(rpc)) || mayHaveBeenExecuted(rpc))
             .toList();
-    return count.subList(Math.max(0, count.size() - MAX_COUNTED), count.size());
+    return relevant.subList(Math.max(0, relevant.size() - MAX_RELEVANT_RPCS), relevant.size());
   }
 
   private static boolean mayHaveBeenExecuted(RecordedRpc rpc) {
-    return rpc.delivered().isPresent() && !rpc.isRefused();
+    return rpc.delivered().isPresent() && !rpc.isRejected();
   }
 
-  private void join(RecordedRpc rpc, List<Integer> candidates) {
+  private void assign(RecordedRpc rpc, List<Integer> candidates) {
     Optional<String> key = MessageFields.of(rpc.sent().request()).text("key");
-    int last = lastBegun(candidates, rpc.sentNanos());
+    int last = lastCalledBy(candidates, rpc.sentNanos());
     for (int i = last; i >= Math.max(0, last - MAX_CONCURRENT); i--) {
       ClientCall call = calls.get(candidates.get(i));
       boolean isOtherKey =
@@ -83,7 +83,7 @@ public final class ClientRequests {
   }
 
   /** The position of the last candidate that was called by that time; -1 if there is none. */
-  private int lastBegun(List<Integer> candidates, long nanos) {
+  private int lastCalledBy(List<Integer> candidates, long nanos) {
     int low = 0;
     int high = candidates.size();
     while (low < high) {

@@ -10,13 +10,12 @@ import labkit.events.RecordedEvent;
 import labkit.events.ServerId;
 
 /**
- * Two servers have applied different commands at an index.
+ * Two servers that applied different commands at the same index.
  *
- * @param entry the event that reports the conflict
- * @param first when the first server applied its command; empty if the log has dropped that
- * @param second when the second server applied its command; empty if it took a snapshot instead
- * @param replication for each sender, receiver and term, the first message that brought an entry
- *     for the index
+ * @param entry the event that reported the conflict
+ * @param first the first server's apply; empty if that event was dropped
+ * @param second the second server's apply; empty if it got the command in a snapshot
+ * @param replication for each sender, receiver and term, the first RPC that carried the index
  */
 public record CommandConflict(
     RecordedEvent entry,
@@ -47,8 +46,8 @@ public record CommandConflict(
     return second.orElse(entry).nanos();
   }
 
-  public boolean isOne(RecordedEvent applied) {
-    return isSame(first, applied) || isSame(second, applied);
+  public boolean involves(RecordedEvent apply) {
+    return isSame(first, apply) || isSame(second, apply);
   }
 
   // Compares references, since equals would call the student's code for the commands.
@@ -70,9 +69,9 @@ public record CommandConflict(
     List<RecordedRpc> found = new ArrayList<>();
     Set<List<Object>> known = new HashSet<>();
     for (RecordedRpc rpc : timeline.rpcs().all()) {
-      if (rpc.isAgreed()
+      if (rpc.isAccepted()
           && ServerId.groupOf(rpc.sent().to()) == ServerId.groupOf(event.second())
-          && brings(rpc.request(), event.index())
+          && carriesIndex(rpc.request(), event.index())
           && known.add(List.of(rpc.sent().from(), rpc.sent().to(), rpc.request().term))) {
         found.add(rpc);
       }
@@ -80,17 +79,17 @@ public record CommandConflict(
     return found;
   }
 
-  /** A message in words: the entries that it brings, and the term of the entry at the index. */
-  public String words(RecordedRpc rpc) {
-    String what = rpc.request().whatItBrings();
+  /** Describes an RPC's entries, and the term of its entry at the conflicting index. */
+  public String describe(RecordedRpc rpc) {
+    String what = rpc.request().describeEntries();
     int term = rpc.request().termAt(event.index());
-    return what + RaftMessage.number(" (" + event.index() + " of t", term, ")");
+    return what + RaftMessage.ifKnown(" (" + event.index() + " of t", term, ")");
   }
 
-  private static boolean brings(RaftMessage request, int index) {
+  private static boolean carriesIndex(RaftMessage request, int index) {
     return request.isAppend()
-        && request.before >= 0
-        && request.before < index
+        && request.prevLogIndex >= 0
+        && request.prevLogIndex < index
         && index <= request.end();
   }
 }

@@ -10,49 +10,47 @@ import labkit.events.LogLine;
 import labkit.events.OneLine;
 import labkit.events.ServerId;
 
-/**
- * Describes each event in one line. The text log, the page and failure reports share these words.
- */
+/** Describes each event in one line, for the text log, the timeline and failure reports. */
 public final class EventFormatter {
 
   private final Timeline timeline;
 
-  /** Repeated refusals; empty if they are not to be counted. */
-  private final Optional<RepeatedRejections> refusals;
+  /** Empty if repeated rejections should not be counted. */
+  private final Optional<RepeatedRejections> rejections;
 
-  /** How much of a message that is not the paper's is shown. */
-  private final int jsonCharacters;
+  /** How much to show of a message that is not one of the paper's RPCs. */
+  private final int maxJsonLength;
 
   public EventFormatter(Timeline timeline) {
-    this(timeline, Optional.empty(), RaftMessage.JSON_CHARACTERS);
+    this(timeline, Optional.empty(), RaftMessage.MAX_JSON_LENGTH);
   }
 
   private EventFormatter(
-      Timeline timeline, Optional<RepeatedRejections> refusals, int jsonCharacters) {
+      Timeline timeline, Optional<RepeatedRejections> rejections, int maxJsonLength) {
     this.timeline = timeline;
-    this.refusals = refusals;
-    this.jsonCharacters = jsonCharacters;
+    this.rejections = rejections;
+    this.maxJsonLength = maxJsonLength;
   }
 
-  /** The long form for the text log: with repeated refusals counted, and longer messages. */
-  public static EventFormatter inFull(Timeline timeline, Messages messages) {
+  /** Creates the text log's formatter, which counts repeated rejections and shows more JSON. */
+  public static EventFormatter verbose(Timeline timeline, Messages messages) {
     return new EventFormatter(
-        timeline, Optional.of(RepeatedRejections.of(timeline)), messages.characters);
+        timeline, Optional.of(RepeatedRejections.of(timeline)), messages.maxLength);
   }
 
-  /** How much to show of messages that are not the paper's. */
+  /** How much to show of messages that are not the paper's RPCs. */
   public enum Messages {
-    SHORT(OneLine.CHARACTERS),
+    SHORT(OneLine.DEFAULT_LENGTH),
     WHOLE(1_000_000);
 
-    private final int characters;
+    private final int maxLength;
 
-    Messages(int characters) {
-      this.characters = characters;
+    Messages(int maxLength) {
+      this.maxLength = maxLength;
     }
   }
 
-  /** The lane of an event: S2, C0, net or test. */
+  /** Who the event belongs to: S2, C0, net or test. */
   public String lane(Event event) {
     Optional<Integer> server = event.lane();
     if (server.isPresent()) {
@@ -63,34 +61,34 @@ public final class EventFormatter {
       case Event.Returned returned ->
           timeline.clientOf(returned.operation()).map(EventFormatter::client).orElse("C?");
       case Event.Sent sent -> sent.from().toString();
-      case Event.Arrived arrived -> arrived.at().toString();
+      case Event.Arrived arrived -> arrived.caller().toString();
       case Event.Lost lost -> lost.caller().toString();
       case Event.Parted _, Event.NetworkSet _ -> "net";
       default -> "test";
     };
   }
 
-  /** What happened, without what the state of the server tells. */
+  /** Describes an event without using its server's state. */
   public String of(Event event) {
     return of(event, Optional.empty());
   }
 
   /**
-   * What happened, without time and lane.
+   * Describes an event, without its time and lane.
    *
-   * @param after the state of the server after the event; empty if the event is none of a server
+   * @param after the server's state after the event; empty if the event has no server
    */
   public String of(Event event, Optional<ServerState> after) {
 
     return switch (event) {
-      case Event.Called called -> "call op" + called.operation() + " " + OneLine.of(called.what());
+      case Event.Called called -> "call op" + called.operation() + " " + OneLine.of(called.text());
       case Event.Returned returned ->
-          "return op" + returned.operation() + " " + answer(returned.answer(), returned.what());
-      case Event.Reaches(int client, List<Integer> servers, boolean areAll) ->
+          "return op" + returned.operation() + " " + answer(returned.answer(), returned.text());
+      case Event.ClientReachChanged(int client, List<Integer> servers, boolean reachesAll) ->
           "%s can reach %s"
               .formatted(
                   client == Caller.TESTER ? "the test" : "client " + client,
-                  areAll ? "all servers" : only(servers));
+                  reachesAll ? "all servers" : describeReachable(servers));
       case Event.Sent sent -> message(sent.rpc(), "->", receiver(sent.to()));
       case Event.Delivered(long rpc, int _) -> message(rpc, "<-", caller(rpc));
       case Event.CameAgain(Event.Sent copy) ->
@@ -98,57 +96,58 @@ public final class EventFormatter {
       case Event.Answered answered -> reply(answered);
       case Event.Arrived(long rpc, Caller _) -> arrived(rpc);
       case Event.Lost(long rpc, Caller _, Event.Loss why) ->
-          message(rpc, "->", receiver(rpc)) + " " + RecordedRpc.words(why);
+          message(rpc, "->", receiver(rpc)) + " " + RecordedRpc.describe(why);
       case Event.GroupAdded(int group, int servers) ->
           "group %d starts with %d servers, numbered from S%d"
               .formatted(group, servers, ServerId.of(group, 0));
       case Event.GroupRemoved(int group) -> "group " + group + " has left permanently";
       case Event.Started _ -> "started";
-      case Event.Found found -> found(found, after);
+      case Event.StateRestored found -> restored(found, after);
       case Event.Accepted(int _, int index, int term) ->
           "start: index " + index + " in term " + term;
       case Event.Crashed _ -> "crashed";
-      case Event.Ended _ -> "exited";
+      case Event.Exited _ -> "exited";
       case Event.RuleBroken(String headline, List<Integer> _) -> "wrong: " + OneLine.of(headline);
       case Event.Saved saved -> saved(saved, after);
       case Event.Applied(int _, int index, Object command) -> applied(index, command);
-      case Event.SnapshotMade(int _, int index, int bytes) ->
+      case Event.SnapshotTaken(int _, int index, int bytes) ->
           String.format(
               Locale.ROOT,
               "the service takes a snapshot through index %d (%,d bytes)",
               index,
               bytes);
       case Event.SnapshotApplied(int _, int index) -> "applied a snapshot through index " + index;
-      case Event.Observed(int _, int term, boolean isLeader) ->
+      case Event.StateObserved(int _, int term, boolean isLeader) ->
           "getState: term " + term + (isLeader ? ", leader" : ", not leader");
       case Event.Annotated(int _, String text) -> "note: " + OneLine.of(text);
-      case Event.TaskEnded(int _, String exception) -> "a periodic task stopped: " + exception;
+      case Event.PeriodicTaskFailed(int _, String exception) ->
+          "a periodic task stopped: " + exception;
       case Event.Threw(int _, String exception) -> "threw " + exception;
-      case Event.Logged(int _, String topic, String text) -> LogLine.logged(topic, text);
-      case Event.Parted parted ->
-          parted.sides().size() > 1
-              ? "partition: " + sides(parted.sides())
-              : "no partition" + (parted.group() > 0 ? " in group " + parted.group() : "");
-      case Event.NetworkSet(Event.Treatment treatment, boolean isOn) ->
-          treatment.label() + (isOn ? ": on" : ": off");
-      case Event.Step(String what, Event.StepResult result) -> step(what, result);
+      case Event.Logged(int _, String topic, String text) -> LogLine.topicAndText(topic, text);
+      case Event.Parted partition ->
+          partition.sides().size() > 1
+              ? "partition: " + sides(partition.sides())
+              : "no partition" + (partition.group() > 0 ? " in group " + partition.group() : "");
+      case Event.NetworkSet(Event.NetworkMode mode, boolean isOn) ->
+          mode.label() + (isOn ? ": on" : ": off");
+      case Event.Step(String text, Event.StepResult result) -> step(text, result);
       case Event.ScriptLine(int line, String text) -> "line " + line + ": " + OneLine.of(text);
       case Event.Conflict(int index, int first, int second) ->
           "S%d applied a different command at index %d than %s"
               .formatted(second, index, first == second ? "before" : "S" + first);
       case Event.Warned warned -> "warning: " + OneLine.of(warned.what().text());
       case Event.Failed(String why) -> "FAILED: " + OneLine.of(why.strip());
-      case Event.Judged judged -> judged(judged);
+      case Event.NotLinearizable illegal -> notLinearizable(illegal);
     };
   }
 
-  private static String only(List<Integer> servers) {
+  private static String describeReachable(List<Integer> servers) {
     return servers.isEmpty()
         ? "no server"
         : servers.stream().map(LogLine::server).collect(Collectors.joining(" ", "only ", ""));
   }
 
-  private static String found(Event.Found found, Optional<ServerState> state) {
+  private static String restored(Event.StateRestored found, Optional<ServerState> state) {
     String text =
         String.format(Locale.ROOT, "finds %,d bytes of persisted state", found.stateBytes());
     return found.snapshotBytes() == 0
@@ -167,7 +166,7 @@ public final class EventFormatter {
 
   /** What a snapshot covers, if that is known, and its size. */
   private static String snapshot(Optional<ServerState> state, int bytes) {
-    return state.map(ServerState::snapshotUpTo).orElse("")
+    return state.map(ServerState::describeSnapshot).orElse("")
         + String.format(Locale.ROOT, " (%,d bytes)", bytes);
   }
 
@@ -191,9 +190,9 @@ public final class EventFormatter {
         .collect(Collectors.joining(" | "));
   }
 
-  /** The answer of an operation, with a remark unless it was executed for sure. */
-  public static String answer(Event.Answer answer, String what) {
-    String text = OneLine.of(what);
+  /** Formats an operation's result, with a remark unless it was certainly executed. */
+  public static String answer(Event.Answer answer, String result) {
+    String text = OneLine.of(result);
     return switch (answer) {
       case DONE -> text;
       case REFUSED -> text + " (not executed)";
@@ -205,8 +204,8 @@ public final class EventFormatter {
     return client == Caller.TESTER ? "test" : "C" + client;
   }
 
-  private static String step(String what, Event.StepResult result) {
-    String text = OneLine.of(what);
+  private static String step(String description, Event.StepResult result) {
+    String text = OneLine.of(description);
     return switch (result) {
       case NONE -> text;
       case OK -> text + " ... ok";
@@ -214,40 +213,42 @@ public final class EventFormatter {
     };
   }
 
-  private static String judged(Event.Judged judged) {
+  private static String notLinearizable(Event.NotLinearizable illegal) {
     String operations =
-        judged.operations().stream().map(number -> "op" + number).collect(Collectors.joining(" "));
+        illegal.operations().stream().map(number -> "op" + number).collect(Collectors.joining(" "));
     return "the history is not linearizable: "
-        + OneLine.of(judged.form())
+        + OneLine.of(illegal.kind())
         + (operations.isEmpty() ? "" : " (" + OneLine.of(operations) + ")");
   }
 
   private String message(long number, String arrow, String other) {
-    String what =
-        rpc(number).map(rpc -> rpc.request().inFull(jsonCharacters)).orElse("an earlier request");
-    return what + " " + arrow + " " + other + " #" + number;
+    String text =
+        rpc(number)
+            .map(rpc -> rpc.request().describeFully(maxJsonLength))
+            .orElse("an earlier request");
+    return text + " " + arrow + " " + other + " #" + number;
   }
 
   private String reply(Event.Answered answered) {
-    String said =
+    String reply =
         rpc(answered.rpc())
-            .map(rpc -> rpc.reply(answered).what(jsonCharacters) + again(rpc))
-            .orElseGet(() -> RaftMessage.json(answered.reply(), RaftMessage.JSON_CHARACTERS));
-    return said + " -> " + caller(answered.rpc()) + " #" + answered.rpc();
+            .map(rpc -> rpc.reply(answered).describe(maxJsonLength) + repeatCount(rpc))
+            .orElseGet(() -> RaftMessage.json(answered.reply(), RaftMessage.MAX_JSON_LENGTH));
+    return reply + " -> " + caller(answered.rpc()) + " #" + answered.rpc();
   }
 
-  private String again(RecordedRpc rpc) {
-    int times = refusals.map(some -> some.place(rpc)).orElse(0);
+  private String repeatCount(RecordedRpc rpc) {
+    int times = rejections.map(all -> all.positionInStreak(rpc)).orElse(0);
     return times > 1 ? " (" + times + " times so far)" : "";
   }
 
   private String arrived(long number) {
-    String said =
+    String reply =
         rpc(number)
             .flatMap(RecordedRpc::reply)
-            .map(reply -> reply.what(jsonCharacters))
+            .map(it -> it.describe(maxJsonLength))
             .orElse("a reply");
-    return said + " <- " + receiver(number) + " #" + number;
+    return reply + " <- " + receiver(number) + " #" + number;
   }
 
   private Optional<RecordedRpc> rpc(long number) {
@@ -262,7 +263,7 @@ public final class EventFormatter {
     return rpc(number).map(rpc -> receiver(rpc.sent().to())).orElse("?");
   }
 
-  /** A client may name a server that there never is. */
+  /** A client may address a server that does not exist. */
   private static String receiver(int server) {
     return server < 0 ? "nobody" : LogLine.server(server);
   }

@@ -8,24 +8,24 @@ import labkit.events.LogLine;
 import labkit.events.OneLine;
 import labkit.events.RecordedEvent;
 
-/** The first difference between two runs of a test: what happens here and there at that time. */
+/** The moment at which two runs of a test diverge, and what happens then in each of them. */
 public record FirstDifference(long atMicros, String here, String there) {
 
-  private static final int TEXT_CHARACTERS = 160;
+  private static final int MAX_TEXT_LENGTH = 160;
   private static final String NOTHING = "nothing further";
 
   /** The first difference; empty if both runs have the same events. */
   public static Optional<FirstDifference> of(Timeline first, Timeline other) {
-    EventFormatter words = new EventFormatter(first);
-    EventFormatter otherWords = new EventFormatter(other);
+    EventFormatter formatter = new EventFormatter(first);
+    EventFormatter otherFormatter = new EventFormatter(other);
     List<RecordedEvent> entries = first.entries();
     List<RecordedEvent> others = other.entries();
     for (int i = 0; i < Math.max(entries.size(), others.size()); i++) {
-      String here = line(words, entries, i);
-      String there = line(otherWords, others, i);
+      String here = line(formatter, entries, i);
+      String there = line(otherFormatter, others, i);
       if (!here.equals(there)) {
         String instead =
-            i < entries.size() ? fate(other, entries.get(i).event()).orElse(there) : there;
+            i < entries.size() ? outcomeIn(other, entries.get(i).event()).orElse(there) : there;
         long micros = Math.min(micros(entries, i), micros(others, i));
         return Optional.of(new FirstDifference(micros, here, instead));
       }
@@ -33,8 +33,8 @@ public record FirstDifference(long atMicros, String here, String there) {
     return Optional.empty();
   }
 
-  /** The outcome, in the other run, of an RPC that is lost in the first one. */
-  private static Optional<String> fate(Timeline other, Event event) {
+  /** What happened in the other run to an RPC that was lost in the first. */
+  private static Optional<String> outcomeIn(Timeline other, Event event) {
     if (!(event instanceof Event.Lost(long number, Caller _, Event.Loss _))) {
       return Optional.empty();
     }
@@ -43,18 +43,18 @@ public record FirstDifference(long atMicros, String here, String there) {
         .map(entry -> time(entry) + " #" + number + " gets its reply: " + rpc.get().outcome());
   }
 
-  private static long micros(List<RecordedEvent> entries, int place) {
-    return place < entries.size() ? entries.get(place).micros() : Long.MAX_VALUE;
+  private static long micros(List<RecordedEvent> entries, int position) {
+    return position < entries.size() ? entries.get(position).micros() : Long.MAX_VALUE;
   }
 
-  private static String line(EventFormatter words, List<RecordedEvent> entries, int place) {
-    if (place >= entries.size()) {
+  private static String line(EventFormatter formatter, List<RecordedEvent> entries, int position) {
+    if (position >= entries.size()) {
       return NOTHING;
     }
-    Event event = entries.get(place).event();
-    return time(entries.get(place))
+    Event event = entries.get(position).event();
+    return time(entries.get(position))
         + " "
-        + OneLine.of(words.lane(event) + " " + words.of(event), TEXT_CHARACTERS);
+        + OneLine.of(formatter.lane(event) + " " + formatter.of(event), MAX_TEXT_LENGTH);
   }
 
   private static String time(RecordedEvent entry) {

@@ -9,7 +9,7 @@ import java.util.Arrays;
  */
 final class JsonScanner {
 
-  /** The JSON was cut or is malformed. */
+  /** The JSON is truncated or malformed. */
   static final class EndException extends RuntimeException {
     private static final long serialVersionUID = 1;
 
@@ -22,78 +22,76 @@ final class JsonScanner {
   private static final EndException END = new EndException();
 
   private static final int MAX_DIGITS = 9;
-  private static final int HASHED = 200;
+  private static final int HASHED_BYTES = 200;
 
   private final byte[] bytes;
-  private int at;
+  private int offset;
 
   JsonScanner(byte[] bytes) {
     this.bytes = bytes;
   }
 
   int position() {
-    return at;
+    return offset;
   }
 
   int end() {
     return bytes.length;
   }
 
-  byte[] part(int from, int to) {
+  byte[] slice(int from, int to) {
     return Arrays.copyOfRange(bytes, from, to);
   }
 
-  byte at(int position) {
+  byte byteAt(int position) {
     if (position >= bytes.length) {
       throw END;
     }
     return bytes[position];
   }
 
-  /** Skips blanks and returns the next byte without passing it. */
+  /** Skips whitespace, and returns the next byte without consuming it. */
   byte peek() {
-    while (at(at) <= ' ' && bytes[at] >= 0) {
-      at++;
+    while (byteAt(offset) <= ' ' && bytes[offset] >= 0) {
+      offset++;
     }
-    return bytes[at];
+    return bytes[offset];
   }
 
-  /** Passes the next byte if it is the wanted one. */
-  boolean passes(char wanted) {
-    if (peek() == wanted) {
-      at++;
+  boolean tryConsume(char expected) {
+    if (peek() == expected) {
+      offset++;
       return true;
     }
     return false;
   }
 
-  /** Passes the next byte, which must be the wanted one. */
-  void pass(char wanted) {
-    if (!passes(wanted)) {
+  void consume(char expected) {
+    if (!tryConsume(expected)) {
       throw END;
     }
   }
 
   void skipString() {
-    pass('"');
-    while (at(at) != '"') {
-      at += bytes[at] == '\\' ? 2 : 1;
+    consume('"');
+    while (byteAt(offset) != '"') {
+      offset += bytes[offset] == '\\' ? 2 : 1;
     }
-    at++;
+    offset++;
   }
 
   void skipValue() {
     switch (peek()) {
       case '"' -> skipString();
       case '{', '[' -> skipNested();
-      default -> skipWord();
+      default -> skipLiteral();
     }
   }
 
   private void skipNested() {
     int depth = 0;
     do {
-      switch (at(at)) {
+      switch (byteAt(offset)) {
         case '"' -> {
           skipString();
           continue;
@@ -102,21 +100,21 @@ final class JsonScanner {
         case '}', ']' -> depth--;
         default -> {}
       }
-      at++;
+      offset++;
     } while (depth > 0);
   }
 
-  private void skipWord() {
-    int start = at;
-    while (isOfWord(at(at))) {
-      at++;
+  private void skipLiteral() {
+    int start = offset;
+    while (isLiteralByte(byteAt(offset))) {
+      offset++;
     }
-    if (at == start) {
+    if (offset == start) {
       throw END;
     }
   }
 
-  private static boolean isOfWord(byte b) {
+  private static boolean isLiteralByte(byte b) {
     return b != ',' && b != '}' && b != ']' && b != ':' && (b > ' ' || b < 0);
   }
 
@@ -124,30 +122,30 @@ final class JsonScanner {
     return new String(bytes, from, to - from, StandardCharsets.UTF_8);
   }
 
-  /** Whether the name at [from, to) equals {@code plain}, ignoring case and underscores. */
-  boolean isName(int from, int to, String plain) {
+  /** Whether the name at [from, to) equals {@code normalized}, ignoring case and underscores. */
+  boolean isName(int from, int to, String normalized) {
     int matched = 0;
     for (int i = from; i < to; i++) {
       int b = bytes[i];
       if (b == '_') {
         continue;
       }
-      int small = b >= 'A' && b <= 'Z' ? b + ('a' - 'A') : b;
-      if (matched == plain.length() || small != plain.charAt(matched)) {
+      int lowerCase = b >= 'A' && b <= 'Z' ? b + ('a' - 'A') : b;
+      if (matched == normalized.length() || lowerCase != normalized.charAt(matched)) {
         return false;
       }
       matched++;
     }
-    return matched == plain.length();
+    return matched == normalized.length();
   }
 
-  /** A number that is not 0 and depends on the beginning and the end of [from, to). */
+  /** A nonzero hash of [from, to). The middle of a long range is skipped. */
   int hash(int from, int to) {
     int hash = to - from;
     for (int i = from; i < to; i++) {
       hash = 31 * hash + bytes[i];
-      if (i == from + HASHED && to - i > HASHED) {
-        i = to - HASHED;
+      if (i == from + HASHED_BYTES && to - i > HASHED_BYTES) {
+        i = to - HASHED_BYTES;
       }
     }
     return hash == 0 ? 1 : hash;
@@ -158,7 +156,7 @@ final class JsonScanner {
     return to - from >= 4 && isName(to - 4, to, "term");
   }
 
-  /** The number at [from, to), which may end with .0; -1 if it is no integer, negative or large. */
+  /** Parses the int at [from, to), allowing ".0". Returns -1 if it is invalid or negative. */
   int number(int from, int to) {
     int end = to - from > 2 && bytes[to - 2] == '.' && bytes[to - 1] == '0' ? to - 2 : to;
     if (end - from > MAX_DIGITS || end <= from) {

@@ -7,15 +7,15 @@ import java.util.Map;
 import java.util.TreeMap;
 
 /**
- * The terms of the entries in one server's log, as far as they are known from the entries that it
- * sent as leader, accepted as follower, or got from clients.
+ * The terms of the entries in one server's log, as far as they can be inferred from what it sent as
+ * leader, accepted as follower or received from clients.
  */
 final class KnownLogTerms {
 
-  private static final int NOT_KNOWN = 0;
+  private static final int UNKNOWN_TERM = 0;
 
-  /** The term of each run of entries with equal terms, by the index of its first entry. */
-  private final TreeMap<Integer, Integer> runs = new TreeMap<>(Map.of(0, NOT_KNOWN));
+  /** Maps the first index of each run of equal terms to that term. */
+  private final TreeMap<Integer, Integer> runs = new TreeMap<>(Map.of(0, UNKNOWN_TERM));
 
   /** The last result of {@link #runs}, and the lowest index that has changed since. */
   private final List<LogRun> cached = new ArrayList<>();
@@ -23,27 +23,26 @@ final class KnownLogTerms {
   private int firstChanged = Integer.MAX_VALUE;
 
   void put(int index, int term) {
-    if (index >= 1 && of(index) != term) {
+    if (index >= 1 && termAt(index) != term) {
       firstChanged = Math.min(firstChanged, index);
-      int next = of(index + 1);
+      int next = termAt(index + 1);
       runs.put(index, term);
       runs.put(index + 1, next);
-      join(index + 1);
-      join(index);
+      mergeWithPrevious(index + 1);
+      mergeWithPrevious(index);
     }
   }
 
-  /** Joins a run with the one before it if their terms are equal. */
-  private void join(int index) {
+  private void mergeWithPrevious(int index) {
     if (runs.lowerEntry(index).getValue().equals(runs.get(index))) {
       runs.remove(index);
     }
   }
 
-  /** The log contains the entries of a message and the entry before them. */
-  void holds(RaftMessage message) {
-    if (message.isAppend() && message.before >= 0) {
-      for (int i = message.before; i <= message.end(); i++) {
+  /** Records that the log contains a request's entries and the entry at its prevLogIndex. */
+  void learnFrom(RaftMessage message) {
+    if (message.isAppend() && message.prevLogIndex >= 0) {
+      for (int i = message.prevLogIndex; i <= message.end(); i++) {
         putKnown(i, message.termAt(i));
       }
     }
@@ -54,19 +53,19 @@ final class KnownLogTerms {
     if (index < 1 || term <= 0) {
       return;
     }
-    if (of(index) != NOT_KNOWN && of(index) != term) {
+    if (termAt(index) != UNKNOWN_TERM && termAt(index) != term) {
       runs.tailMap(index, true).clear();
-      runs.put(index, NOT_KNOWN);
+      runs.put(index, UNKNOWN_TERM);
     }
     put(index, term);
   }
 
-  /** Whether the log has had an entry of this term there. */
+  /** Whether the log is known to have had an entry with this index and term. */
   boolean has(int index, int term) {
-    return index >= 0 && term > 0 && of(index) == term;
+    return index >= 0 && term > 0 && termAt(index) == term;
   }
 
-  private int of(int index) {
+  private int termAt(int index) {
     return runs.floorEntry(index).getValue();
   }
 
@@ -115,13 +114,13 @@ final class KnownLogTerms {
   private int inferredTerm(int index) {
     int start = runs.floorKey(index);
     boolean isEnclosedGap =
-        of(index) == NOT_KNOWN && start > 0 && of(start - 1) == termAfter(index);
-    return isEnclosedGap ? termAfter(index) : of(index);
+        termAt(index) == UNKNOWN_TERM && start > 0 && termAt(start - 1) == termAfter(index);
+    return isEnclosedGap ? termAfter(index) : termAt(index);
   }
 
   /** The term of the run that follows the run with this index. */
   private int termAfter(int index) {
     Map.Entry<Integer, Integer> next = runs.higherEntry(index);
-    return next == null ? NOT_KNOWN : next.getValue();
+    return next == null ? UNKNOWN_TERM : next.getValue();
   }
 }

@@ -26,7 +26,7 @@ public final class LogCommands {
   /** The term under which applied commands are listed, since applying does not reveal a term. */
   private static final int APPLIED = 0;
 
-  private static final int MAX_CHARACTERS = 60;
+  private static final int MAX_LABEL_LENGTH = 60;
   private static final int MAX_DEPTH = 8;
   private static final List<String> PAYLOAD_FIELDS =
       List.of("command", "cmd", "req", "request", "op", "operation");
@@ -48,14 +48,14 @@ public final class LogCommands {
   private final Set<Integer> sentIndexes = new HashSet<>();
 
   /** Reads the commands of an AppendEntries. It parses the JSON only if an entry is new. */
-  public void sent(RecordedRpc rpc) {
+  public void onSent(RecordedRpc rpc) {
     RaftMessage request = rpc.request();
-    if (!request.isAppend() || request.before < 0) {
+    if (!request.isAppend() || request.prevLogIndex < 0) {
       return;
     }
     List<JsonElement> entries = List.of();
-    for (int i = 0; i < request.entries(); i++) {
-      int index = request.before + 1 + i;
+    for (int i = 0; i < request.entryCount(); i++) {
+      int index = request.prevLogIndex + 1 + i;
       Position position = new Position(index, request.termAt(index));
       if (position.term > 0 && seen.add(new Version(position, request.commandAt(index)))) {
         entries = entries.isEmpty() ? entriesIn(rpc.sent().request()) : entries;
@@ -68,12 +68,12 @@ public final class LogCommands {
   }
 
   /** Records a command that a script gave to a leader, which may never get to send it. */
-  public void accepted(Event.Accepted accepted, String command) {
+  public void onAccepted(Event.Accepted accepted, String command) {
     add(new Position(accepted.index(), accepted.term()), command);
   }
 
   /** Records an applied command that no readable message has carried. */
-  public void applied(Event.Applied applied) {
+  public void onApplied(Event.Applied applied) {
     if (!sentIndexes.contains(applied.index())) {
       add(new Position(applied.index(), APPLIED), EventFormatter.textOf(applied.command()));
     }
@@ -88,13 +88,13 @@ public final class LogCommands {
 
   private void add(Position position, String label) {
     List<String> known = labels.computeIfAbsent(position, _ -> new ArrayList<>(1));
-    String text = OneLine.of(label, MAX_CHARACTERS);
+    String text = OneLine.of(label, MAX_LABEL_LENGTH);
     if (known.size() < 2 && !known.contains(text)) {
       known.add(text);
     }
   }
 
-  /** The elements of the message's list of entries, up to where the message was truncated. */
+  /** The elements of the message's entries array, up to any truncation. */
   private static List<JsonElement> entriesIn(MessageJson message) {
     List<JsonElement> entries = new ArrayList<>();
     try (JsonReader in = new JsonReader(new StringReader(message.text()))) {
@@ -129,7 +129,7 @@ public final class LogCommands {
         .getAsJsonObject()
         .asMap()
         .forEach((name, value) -> {
-          if (!List.of("term", "index").contains(MessageFields.plain(name))) {
+          if (!List.of("term", "index").contains(MessageFields.normalize(name))) {
             rest.add(name, value);
           }
         });
@@ -152,7 +152,7 @@ public final class LogCommands {
     command
         .getAsJsonObject()
         .asMap()
-        .forEach((name, it) -> fields.put(MessageFields.plain(name), it));
+        .forEach((name, it) -> fields.put(MessageFields.normalize(name), it));
     Optional<String> subject = text(fields, "key").or(() -> text(fields, "shard"));
     if (subject.isPresent()) {
       return (type + " " + subject.get() + text(fields, "value").map("="::concat).orElse(""))

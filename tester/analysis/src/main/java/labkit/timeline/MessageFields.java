@@ -10,9 +10,9 @@ import java.util.stream.Stream;
 import labkit.events.MessageJson;
 
 /**
- * The fields of a message, which may be cut, and the terms of its entries. Names are compared
- * without case and underscores, because students choose them. Malformed JSON is no error: a field
- * that cannot be read is missing.
+ * Reads the fields of a JSON message that may be truncated. Field names are compared ignoring case
+ * and underscores, because students choose them, so pass names in {@link #normalize}d form.
+ * Malformed JSON is not an error: an unreadable field is treated as missing.
  */
 public final class MessageFields {
 
@@ -20,28 +20,28 @@ public final class MessageFields {
   public static final int UNKNOWN = -1;
 
   private static final int[] NONE = {};
-  private static final int NOWHERE = -1;
+  private static final int NOT_FOUND = -1;
 
-  /** For each field: where its name begins and ends, and where its value begins and ends. */
-  private static final int POSITIONS = 4;
+  /** Each field has four offsets: the start and end of its name, and of its value. */
+  private static final int OFFSETS_PER_FIELD = 4;
 
   private static final int MAX_FIELDS = 64;
   private static final int MAX_WRAPPERS = 2;
 
   private final JsonScanner in;
-  private int[] positions = new int[8 * POSITIONS];
+  private int[] offsets = new int[8 * OFFSETS_PER_FIELD];
   private int size;
   private int[] entryTerms = NONE;
-  private int[] entryCommands = NONE;
-  private boolean areEntriesWhole;
+  private int[] commandHashes = NONE;
+  private boolean hasAllEntries;
 
-  private int cutField = NOWHERE;
+  private int truncatedField = NOT_FOUND;
 
   private MessageFields(byte[] json) {
     in = new JsonScanner(json);
   }
 
-  /** Reads all fields up to where the message was cut. */
+  /** Reads all fields up to any truncation. */
   public static MessageFields of(MessageJson message) {
     return of(message.bytes());
   }
@@ -51,84 +51,84 @@ public final class MessageFields {
     try {
       fields.read();
     } catch (JsonScanner.EndException _) {
-      // What was read before stays.
+      // The fields read so far are still valid.
     }
     return fields;
   }
 
-  /** A field's or method's name in the form in which names are compared. */
-  static String plain(String name) {
+  /** Lowercases a field or method name, and removes its underscores. */
+  static String normalize(String name) {
     return name.replace("_", "").toLowerCase(Locale.ROOT);
   }
 
-  /** The names of all fields except arrays, in the form of {@link #plain}. */
+  /** The normalized names of all fields except arrays. */
   public Stream<String> names() {
-    return IntStream.range(0, size / POSITIONS)
-        .map(i -> i * POSITIONS)
-        .mapToObj(field -> plain(in.text(positions[field], positions[field + 1])));
+    return IntStream.range(0, size / OFFSETS_PER_FIELD)
+        .map(i -> i * OFFSETS_PER_FIELD)
+        .mapToObj(field -> normalize(in.text(offsets[field], offsets[field + 1])));
   }
 
   /** A number, which may be written as a string; {@link #UNKNOWN} if it is missing. */
-  public int number(String plainName) {
-    int field = find(plainName);
-    if (field == NOWHERE || field == cutField) {
+  public int number(String name) {
+    int field = find(name);
+    if (field == NOT_FOUND || field == truncatedField) {
       return UNKNOWN;
     }
-    int quote = in.at(positions[field + 2]) == '"' ? 1 : 0;
-    return in.number(positions[field + 2] + quote, positions[field + 3] - quote);
+    int quote = in.byteAt(offsets[field + 2]) == '"' ? 1 : 0;
+    return in.number(offsets[field + 2] + quote, offsets[field + 3] - quote);
   }
 
-  /** The same for a number of any size. */
-  public long largeNumber(String plainName) {
-    int small = number(plainName);
-    int field = find(plainName);
-    if (small != UNKNOWN || field == NOWHERE || field == cutField) {
+  /** Like {@link #number}, for values that may not fit in an int. */
+  public long largeNumber(String name) {
+    int small = number(name);
+    int field = find(name);
+    if (small != UNKNOWN || field == NOT_FOUND || field == truncatedField) {
       return small;
     }
     try {
-      String digits = in.text(positions[field + 2], positions[field + 3]);
+      String digits = in.text(offsets[field + 2], offsets[field + 3]);
       return Math.max(UNKNOWN, Long.parseLong(digits.replace("\"", "")));
     } catch (NumberFormatException _) {
       return UNKNOWN;
     }
   }
 
-  /** The highest number in any field that is no term; {@link #UNKNOWN} if there is none. */
+  /** The highest number in any field that is not a term; {@link #UNKNOWN} if there is none. */
   int highestIndex() {
     int highest = UNKNOWN;
-    for (int field = 0; field < size; field += POSITIONS) {
-      if (field != cutField && !in.endsWithTerm(positions[field], positions[field + 1])) {
-        highest = Math.max(highest, in.number(positions[field + 2], positions[field + 3]));
+    for (int field = 0; field < size; field += OFFSETS_PER_FIELD) {
+      if (field != truncatedField && !in.endsWithTerm(offsets[field], offsets[field + 1])) {
+        highest = Math.max(highest, in.number(offsets[field + 2], offsets[field + 3]));
       }
     }
     return highest;
   }
 
   /** Whether the field is true. If it is missing, neither this nor {@link #isFalse} holds. */
-  public boolean isTrue(String plainName) {
-    return begins(find(plainName), 't');
+  public boolean isTrue(String name) {
+    return valueStartsWith(find(name), 't');
   }
 
-  public boolean isFalse(String plainName) {
-    return begins(find(plainName), 'f');
+  public boolean isFalse(String name) {
+    return valueStartsWith(find(name), 'f');
   }
 
-  private boolean begins(int field, char first) {
-    return field != NOWHERE && in.at(positions[field + 2]) == first;
+  private boolean valueStartsWith(int field, char first) {
+    return field != NOT_FOUND && in.byteAt(offsets[field + 2]) == first;
   }
 
-  /** A string, of which the end may be cut, or a number as written. */
-  public Optional<String> text(String plainName) {
-    int field = find(plainName);
-    if (field == NOWHERE) {
+  /** A string, which may be truncated, or a number as it was written. */
+  public Optional<String> text(String name) {
+    int field = find(name);
+    if (field == NOT_FOUND) {
       return Optional.empty();
     }
-    String text = in.text(positions[field + 2], positions[field + 3]);
+    String text = in.text(offsets[field + 2], offsets[field + 3]);
     if (!text.startsWith("\"")) {
       char first = text.charAt(0);
       return Character.isDigit(first) || first == '-' ? Optional.of(text) : Optional.empty();
     }
-    String quoted = field == cutField ? text + '"' : text;
+    String quoted = field == truncatedField ? text + '"' : text;
     try {
       return Optional.of(
           quoted.indexOf('\\') < 0
@@ -139,52 +139,52 @@ public final class MessageFields {
     }
   }
 
-  Optional<MessageFields> nested(String plainName) {
-    int field = find(plainName);
-    return begins(field, '{')
-        ? Optional.of(of(in.part(positions[field + 2], positions[field + 3])))
+  Optional<MessageFields> nested(String name) {
+    int field = find(name);
+    return valueStartsWith(field, '{')
+        ? Optional.of(of(in.slice(offsets[field + 2], offsets[field + 3])))
         : Optional.empty();
   }
 
   /** Whether the message has the field, with any value but an array. */
-  boolean has(String plainName) {
-    return find(plainName) != NOWHERE;
+  boolean has(String name) {
+    return find(name) != NOT_FOUND;
   }
 
-  /** The message in this one if it contains nothing else, such as {@code {"m":{"Vote":{...}}}}. */
+  /** Strips wrapper objects that have a single field, as in {@code {"m":{"Vote":{...}}}}. */
   MessageFields unwrapped() {
     MessageFields message = this;
     for (int depth = 0; depth < MAX_WRAPPERS; depth++) {
-      if (message.size != POSITIONS || !message.begins(0, '{')) {
+      if (message.size != OFFSETS_PER_FIELD || !message.valueStartsWith(0, '{')) {
         return message;
       }
-      message = of(message.in.part(message.positions[2], message.positions[3]));
+      message = of(message.in.slice(message.offsets[2], message.offsets[3]));
     }
     return message;
   }
 
-  /** The terms of the entries up to the cut, {@link #UNKNOWN} where missing. */
+  /** The term of each entry up to any truncation, or {@link #UNKNOWN} for one without a term. */
   int[] entryTerms() {
     return entryTerms;
   }
 
   /** A hash of each entry's command, 0 where it is unknown. */
-  int[] entryCommands() {
-    return entryCommands;
+  int[] commandHashes() {
+    return commandHashes;
   }
 
-  /** Whether {@link #entryTerms} has all entries of the message. */
-  boolean areEntriesWhole() {
-    return areEntriesWhole;
+  /** Whether {@link #entryTerms} covers every entry in the message. */
+  boolean hasAllEntries() {
+    return hasAllEntries;
   }
 
-  private int find(String plainName) {
-    for (int field = 0; field < size; field += POSITIONS) {
-      if (in.isName(positions[field], positions[field + 1], plainName)) {
+  private int find(String name) {
+    for (int field = 0; field < size; field += OFFSETS_PER_FIELD) {
+      if (in.isName(offsets[field], offsets[field + 1], name)) {
         return field;
       }
     }
-    return NOWHERE;
+    return NOT_FOUND;
   }
 
   private void read() {
@@ -193,26 +193,26 @@ public final class MessageFields {
       return;
     }
     boolean hasEntries = false;
-    in.pass('{');
-    while (!in.passes('}') && size < MAX_FIELDS * POSITIONS) {
+    in.consume('{');
+    while (!in.tryConsume('}') && size < MAX_FIELDS * OFFSETS_PER_FIELD) {
       in.peek();
       int from = in.position() + 1;
       in.skipString();
       int to = in.position() - 1;
-      in.pass(':');
+      in.consume(':');
       if (in.peek() != '[') {
         readValue(from, to);
       } else if (!hasEntries || in.isName(from, to, "entries") || in.isName(from, to, "log")) {
         hasEntries = true;
-        areEntriesWhole = false;
+        hasAllEntries = false;
         readEntries();
-        areEntriesWhole = true;
+        hasAllEntries = true;
       } else {
         in.skipValue();
       }
-      in.passes(',');
+      in.tryConsume(',');
     }
-    areEntriesWhole = true;
+    hasAllEntries = true;
   }
 
   private void readValue(int from, int to) {
@@ -222,8 +222,8 @@ public final class MessageFields {
       in.skipValue();
       add(from, to, value, in.position());
     } catch (JsonScanner.EndException e) {
-      if (first == '"' || first == '{') { // the first digits of a number would be a wrong number
-        cutField = size;
+      if (first == '"' || first == '{') { // a truncated number would have the wrong value
+        truncatedField = size;
         add(from, to, value, in.end());
       }
       throw e;
@@ -231,25 +231,25 @@ public final class MessageFields {
   }
 
   private void add(int nameFrom, int nameTo, int from, int to) {
-    if (size == positions.length) {
-      positions = Arrays.copyOf(positions, 2 * size);
+    if (size == offsets.length) {
+      offsets = Arrays.copyOf(offsets, 2 * size);
     }
-    positions[size] = nameFrom;
-    positions[size + 1] = nameTo;
-    positions[size + 2] = from;
-    positions[size + 3] = to;
-    size += POSITIONS;
+    offsets[size] = nameFrom;
+    offsets[size + 1] = nameTo;
+    offsets[size + 2] = from;
+    offsets[size + 3] = to;
+    size += OFFSETS_PER_FIELD;
   }
 
   private void readEntries() {
     entryTerms = NONE;
-    entryCommands = NONE;
+    commandHashes = NONE;
     int[] terms = new int[4];
     int[] commands = new int[4];
     int count = 0;
-    in.pass('[');
+    in.consume('[');
     try {
-      while (!in.passes(']')) {
+      while (!in.tryConsume(']')) {
         if (count == terms.length) {
           terms = Arrays.copyOf(terms, 2 * count);
           commands = Arrays.copyOf(commands, 2 * count);
@@ -257,29 +257,29 @@ public final class MessageFields {
         terms[count] = UNKNOWN;
         readEntry(terms, commands, count);
         count++;
-        in.passes(',');
+        in.tryConsume(',');
       }
     } finally {
       entryTerms = Arrays.copyOf(terms, count);
-      entryCommands = Arrays.copyOf(commands, count);
+      commandHashes = Arrays.copyOf(commands, count);
     }
   }
 
-  /** The command is in a field of that name, or in the only one besides term and index. */
+  /** The command is in the field named command, or in the only field besides term and index. */
   private void readEntry(int[] terms, int[] commands, int entry) {
-    if (!in.passes('{')) {
+    if (!in.tryConsume('{')) {
       in.skipValue();
       return;
     }
     boolean hasCommand = false;
     int others = 0;
     int command = 0;
-    while (!in.passes('}')) {
+    while (!in.tryConsume('}')) {
       in.peek();
       int from = in.position() + 1;
       in.skipString();
       int to = in.position() - 1;
-      in.pass(':');
+      in.consume(':');
       in.peek();
       int value = in.position();
       in.skipValue();
@@ -290,7 +290,7 @@ public final class MessageFields {
         others++;
         command = in.hash(value, in.position());
       }
-      in.passes(',');
+      in.tryConsume(',');
     }
     commands[entry] = hasCommand || others == 1 ? command : 0;
   }

@@ -10,35 +10,33 @@ import labkit.events.MessageJson;
 import labkit.events.OneLine;
 
 /**
- * A request, read from the student's own message format. Fields are recognized by the paper's
- * names, and so are methods; a request of another method of Raft is recognized by its fields. Terms
- * and indices are {@link MessageFields#UNKNOWN} if the message lacks them.
+ * A request, parsed from the student's own message format. Methods and fields are recognized by the
+ * paper's names, and a Raft method with another name is recognized by its fields. Terms and indexes
+ * are {@link MessageFields#UNKNOWN} if the message lacks them.
  */
 public class RaftMessage {
 
-  static final int JSON_CHARACTERS = 60;
-  static final int VALUE_CHARACTERS = 40;
-  private static final int NAME_CHARACTERS = 30;
+  static final int MAX_JSON_LENGTH = 60;
+  static final int MAX_VALUE_LENGTH = 40;
+  private static final int MAX_NAME_LENGTH = 30;
   private static final String RAFT = "raft";
 
-  /** A reply may be sent as a request of its own. */
-  private static final Pattern OF_REPLIES = Pattern.compile("reply|response|result");
+  /** Some solutions send a reply as a separate request. */
+  private static final Pattern REPLY_NAME = Pattern.compile("reply|response|result");
 
-  /** The constant of an enumeration. */
-  private static final Pattern CONSTANT = Pattern.compile("[A-Z][A-Z_]*");
+  private static final Pattern ENUM_CONSTANT = Pattern.compile("[A-Z][A-Z_]*");
 
-  /** How methods and fields mark a request for a pre-vote. */
-  private static final Pattern OF_PRE_VOTES = Pattern.compile("pre.*vote|vote.*pre");
+  private static final Pattern PRE_VOTE_NAME = Pattern.compile("pre.*vote|vote.*pre");
 
   public enum Kind {
     REQUEST_VOTE("RequestVote"),
-    /** Only asks if the receiver would vote, before an election (Ongaro's thesis, 9.6). */
+    /** Only asks whether the receiver would vote (Ongaro's thesis, §9.6). */
     PRE_VOTE("PreVote"),
     APPEND_ENTRIES("AppendEntries"),
     INSTALL_SNAPSHOT("InstallSnapshot"),
-    /** An InstallSnapshot that is not done: nobody installs anything yet (Figure 13). */
-    SNAPSHOT_PIECE("InstallSnapshot"),
-    /** Any other request between Raft peers. It may say anything. */
+    /** An InstallSnapshot with done = false, which installs nothing yet (Figure 13). */
+    SNAPSHOT_CHUNK("InstallSnapshot"),
+    /** Any other request between Raft peers. Its meaning is unknown. */
     OTHER(""),
     /** A request to a service other than Raft, sent by a client. */
     CLIENT("");
@@ -54,34 +52,29 @@ public class RaftMessage {
   public final Kind kind;
   public final int term;
 
-  /** prevLogIndex and prevLogTerm. */
-  public final int before;
+  public final int prevLogIndex;
 
-  public final int termBefore;
+  public final int prevLogTerm;
 
-  /** leaderCommit. */
-  public final int commit;
+  public final int leaderCommit;
 
   /** lastLogIndex and lastLogTerm, or lastIncludedIndex and lastIncludedTerm of a snapshot. */
-  public final int last;
+  public final int lastIndex;
 
   public final int lastTerm;
 
-  /** Whether the terms of all its entries are known, because the message was not cut before. */
-  protected final boolean areEntriesWhole;
+  /** False if the message was truncated before the end of its entries. */
+  protected final boolean hasAllEntries;
 
-  /**
-   * In a request for a vote, the values of all fields that may say what it is really for. Empty if
-   * it has none, as in the paper.
-   */
-  final String marks;
+  /** A RequestVote's boolean and enum fields, which might mark it as a pre-vote. */
+  final String flags;
 
   private final String method;
   private final MessageJson json;
   private final int[] entryTerms;
-  private final int[] entryCommands;
+  private final int[] commandHashes;
 
-  /** Reads a request without keeping it, so that it cannot be shown in words. */
+  /** Parses a request without keeping its JSON, so the result cannot be described. */
   protected RaftMessage(Kind kind, MessageJson request) {
     this(kind, request, "", MessageJson.NONE);
   }
@@ -93,21 +86,20 @@ public class RaftMessage {
     if (kind != Kind.CLIENT) {
       fields = fields.unwrapped();
     }
-    this.kind = kindWith(fields, kind == Kind.OTHER ? kindByFields(fields) : kind);
-    marks = isVote() ? marks(fields) : "";
+    this.kind = refineKind(fields, kind == Kind.OTHER ? kindByFields(fields) : kind);
+    flags = isVote() ? flags(fields) : "";
     term = fields.number("term");
-    before = fields.number("prevlogindex");
-    termBefore = fields.number("prevlogterm");
-    commit = fields.number("leadercommit");
-    String prefix = isSnapshot() || isPiece() ? "lastincluded" : "lastlog";
-    last = fields.number(prefix + "index");
+    prevLogIndex = fields.number("prevlogindex");
+    prevLogTerm = fields.number("prevlogterm");
+    leaderCommit = fields.number("leadercommit");
+    String prefix = isSnapshot() || isSnapshotChunk() ? "lastincluded" : "lastlog";
+    lastIndex = fields.number(prefix + "index");
     lastTerm = fields.number(prefix + "term");
     entryTerms = fields.entryTerms();
-    entryCommands = fields.entryCommands();
-    areEntriesWhole = fields.areEntriesWhole();
+    commandHashes = fields.commandHashes();
+    hasAllEntries = fields.hasAllEntries();
   }
 
-  /** Reads a request of any method. */
   public static RaftMessage of(String method, MessageJson request) {
     return new RaftMessage(kind(method), request, method, request);
   }
@@ -116,9 +108,9 @@ public class RaftMessage {
   public static Kind kind(String method) {
     int dot = method.lastIndexOf('.');
     String service = dot < 0 ? RAFT : method.substring(0, dot);
-    String name = MessageFields.plain(method.substring(dot + 1));
-    if (!OF_REPLIES.matcher(name).find()) {
-      if (OF_PRE_VOTES.matcher(name).find()) {
+    String name = MessageFields.normalize(method.substring(dot + 1));
+    if (!REPLY_NAME.matcher(name).find()) {
+      if (PRE_VOTE_NAME.matcher(name).find()) {
         return Kind.PRE_VOTE;
       } else if (name.contains("requestvote")) {
         return Kind.REQUEST_VOTE;
@@ -128,12 +120,12 @@ public class RaftMessage {
         return Kind.INSTALL_SNAPSHOT;
       }
     }
-    return MessageFields.plain(service).equals(RAFT) ? Kind.OTHER : Kind.CLIENT;
+    return MessageFields.normalize(service).equals(RAFT) ? Kind.OTHER : Kind.CLIENT;
   }
 
   private static Kind kindByFields(MessageFields fields) {
     if (fields.has("success") || fields.has("votegranted")) {
-      return Kind.OTHER; // a reply that is sent as a request of its own
+      return Kind.OTHER; // a reply that is sent as a separate request
     }
     if (fields.has("lastincludedindex")) {
       return Kind.INSTALL_SNAPSHOT;
@@ -144,38 +136,38 @@ public class RaftMessage {
     return fields.has("candidateid") && fields.has("lastlogindex") ? Kind.REQUEST_VOTE : Kind.OTHER;
   }
 
-  /** One method may take two kinds, with a field that tells them apart. */
-  private static Kind kindWith(MessageFields fields, Kind kind) {
+  /** One method may handle two kinds of request, with a field that tells them apart. */
+  private static Kind refineKind(MessageFields fields, Kind kind) {
     return switch (kind) {
-      case REQUEST_VOTE -> isMarkedAsPreVote(fields) ? Kind.PRE_VOTE : kind;
-      case INSTALL_SNAPSHOT -> fields.isFalse("done") ? Kind.SNAPSHOT_PIECE : kind;
+      case REQUEST_VOTE -> hasPreVoteFlag(fields) ? Kind.PRE_VOTE : kind;
+      case INSTALL_SNAPSHOT -> fields.isFalse("done") ? Kind.SNAPSHOT_CHUNK : kind;
       default -> kind;
     };
   }
 
-  private static String marks(MessageFields fields) {
+  private static String flags(MessageFields fields) {
     return fields
         .names()
-        .filter(name -> !isNameOfPreVotes(name))
+        .filter(name -> !isPreVoteName(name))
         .filter(name ->
             fields.isTrue(name)
                 || fields.isFalse(name)
-                || CONSTANT.matcher(fields.text(name).orElse("")).matches())
+                || ENUM_CONSTANT.matcher(fields.text(name).orElse("")).matches())
         .map(name -> name + " " + fields.text(name).orElse("" + fields.isTrue(name)))
         .collect(Collectors.joining(" "));
   }
 
-  private static boolean isNameOfPreVotes(String name) {
-    return name.startsWith("pre") || OF_PRE_VOTES.matcher(name).find();
+  private static boolean isPreVoteName(String name) {
+    return name.startsWith("pre") || PRE_VOTE_NAME.matcher(name).find();
   }
 
-  private static boolean isMarkedAsPreVote(MessageFields fields) {
+  private static boolean hasPreVoteFlag(MessageFields fields) {
     return fields
         .names()
         .anyMatch(name ->
             fields.isTrue(name)
-                ? isNameOfPreVotes(name)
-                : MessageFields.plain(fields.text(name).orElse("")).contains("prevote"));
+                ? isPreVoteName(name)
+                : MessageFields.normalize(fields.text(name).orElse("")).contains("prevote"));
   }
 
   public final boolean isVote() {
@@ -190,12 +182,12 @@ public class RaftMessage {
     return kind == Kind.INSTALL_SNAPSHOT;
   }
 
-  public final boolean isPiece() {
-    return kind == Kind.SNAPSHOT_PIECE;
+  public final boolean isSnapshotChunk() {
+    return kind == Kind.SNAPSHOT_CHUNK;
   }
 
-  public final boolean isLeaders() {
-    return isAppend() || isSnapshot() || isPiece();
+  public final boolean isFromLeader() {
+    return isAppend() || isSnapshot() || isSnapshotChunk();
   }
 
   public final boolean isPreVote() {
@@ -203,126 +195,128 @@ public class RaftMessage {
   }
 
   /** Whether it is one of the paper's requests and contains its sender's term. */
-  public final boolean tellsTerm() {
-    return term >= 0 && (isVote() || isLeaders());
+  public final boolean hasTerm() {
+    return term >= 0 && (isVote() || isFromLeader());
   }
 
   /** Whether it is an AppendEntries without entries. */
   public final boolean isHeartbeat() {
-    return isAppend() && areEntriesWhole && entryTerms.length == 0;
+    return isAppend() && hasAllEntries && entryTerms.length == 0;
   }
 
-  /** The number of entries, as far as the message was kept. */
-  public final int entries() {
+  /** The number of entries, up to any truncation. */
+  public final int entryCount() {
     return entryTerms.length;
   }
 
-  /** Whether its entries, if it has any, tell their terms. */
-  final boolean tellsTermsOfEntries() {
+  /** True if there are no entries. */
+  final boolean hasEntryTerms() {
     return entryTerms.length == 0 || entryTerms[0] >= 0;
   }
 
-  /** The last index that it tells: of its entries, of the candidate's log, or of the snapshot. */
+  /** The last index of the entries, of the candidate's log, or of the snapshot. */
   public int end() {
     if (!isAppend()) {
-      return last;
+      return lastIndex;
     }
-    return before < 0 ? UNKNOWN : before + entryTerms.length;
+    return prevLogIndex < 0 ? UNKNOWN : prevLogIndex + entryTerms.length;
   }
 
   /**
-   * The term of the sender's entry at an index. It is 0 at index 0, whatever the message says:
-   * there is no entry. Term 0 counts as unknown above: no entry has it, so the sender has lost the
-   * term, for example by compaction.
+   * The term of the sender's entry at an index. Index 0 always has term 0. Elsewhere, term 0 counts
+   * as unknown: no entry has it, so the sender must have lost the real term, perhaps to compaction.
    */
   public final int termAt(int index) {
-    int told = UNKNOWN;
+    int found = UNKNOWN;
     if (index == 0) {
       return 0;
     } else if (isSnapshot()) {
-      told = index == last ? lastTerm : UNKNOWN;
-    } else if (index == before) {
-      told = termBefore;
-    } else if (before >= 0 && index > before && index <= before + entryTerms.length) {
-      told = entryTerms[index - before - 1];
+      found = index == lastIndex ? lastTerm : UNKNOWN;
+    } else if (index == prevLogIndex) {
+      found = prevLogTerm;
+    } else if (prevLogIndex >= 0
+        && index > prevLogIndex
+        && index <= prevLogIndex + entryTerms.length) {
+      found = entryTerms[index - prevLogIndex - 1];
     }
-    return told == 0 ? UNKNOWN : told;
+    return found == 0 ? UNKNOWN : found;
   }
 
-  /** A number for the command of an entry, the same for equal commands; 0 if it is unknown. */
+  /** A hash of the command at an index; 0 if it is unknown. */
   public final int commandAt(int index) {
-    int entry = index - before - 1;
-    return before >= 0 && entry >= 0 && entry < entryCommands.length ? entryCommands[entry] : 0;
+    int entry = index - prevLogIndex - 1;
+    return prevLogIndex >= 0 && entry >= 0 && entry < commandHashes.length
+        ? commandHashes[entry]
+        : 0;
   }
 
-  // ---- In words
+  // ---- Descriptions
 
-  /** The method without its service, and the paper's name if only the fields tell it. */
+  /** The method's name, followed by the paper's name if only the fields revealed it. */
   public final String name() {
-    String name = OneLine.of(method.substring(method.lastIndexOf('.') + 1), NAME_CHARACTERS);
+    String name = OneLine.of(method.substring(method.lastIndexOf('.') + 1), MAX_NAME_LENGTH);
     return kind(method).paperName.equals(kind.paperName) ? name : name + ":" + kind.paperName;
   }
 
   /** The request in one line: {@code appendEntries t7 [12..14] commit 11}. */
-  public final String what() {
-    return what(JSON_CHARACTERS);
+  public final String describe() {
+    return describe(MAX_JSON_LENGTH);
   }
 
-  private String what(int jsonCharacters) {
-    if (kind == Kind.CLIENT || !(tellsTerm() || (isPreVote() && term >= 0))) {
-      Optional<String> call = kind == Kind.CLIENT ? clientsCall() : Optional.empty();
-      return name() + " " + call.orElseGet(() -> json(json, jsonCharacters));
+  private String describe(int maxJsonLength) {
+    if (kind == Kind.CLIENT || !(hasTerm() || (isPreVote() && term >= 0))) {
+      Optional<String> call = kind == Kind.CLIENT ? describeClientCall() : Optional.empty();
+      return name() + " " + call.orElseGet(() -> json(json, maxJsonLength));
     }
     return switch (kind) {
       case REQUEST_VOTE, PRE_VOTE ->
-          name() + number(" t", term, number(" last ", last, number(" (t", lastTerm, ")")));
-      case INSTALL_SNAPSHOT -> name() + number(" t", term, number(" up to ", last, ""));
-      case SNAPSHOT_PIECE ->
-          name() + number(" t", term, number(" up to ", last, "")) + ", not done";
-      default -> whatItBrings() + number(" commit ", commit, "");
+          name() + ifKnown(" t", term, ifKnown(" last ", lastIndex, ifKnown(" (t", lastTerm, ")")));
+      case INSTALL_SNAPSHOT -> name() + ifKnown(" t", term, ifKnown(" up to ", lastIndex, ""));
+      case SNAPSHOT_CHUNK ->
+          name() + ifKnown(" t", term, ifKnown(" up to ", lastIndex, "")) + ", not done";
+      default -> describeEntries() + ifKnown(" commit ", leaderCommit, "");
     };
   }
 
   /** An AppendEntries with only its term and entries: {@code appendEntries t7 [12..14]}. */
-  public final String whatItBrings() {
-    return isAppend() && term >= 0 ? name() + " t" + term + range() : what();
+  public final String describeEntries() {
+    return isAppend() && term >= 0 ? name() + " t" + term + range() : describe();
   }
 
-  /** The same as {@link #what}, with prevLogIndex and prevLogTerm: {@code prev 11 (t6)}. */
-  public final String inFull() {
-    return inFull(JSON_CHARACTERS);
+  /** Like {@link #describe}, plus prevLogIndex and prevLogTerm: {@code prev 11 (t6)}. */
+  public final String describeFully() {
+    return describeFully(MAX_JSON_LENGTH);
   }
 
-  /** The request in full, with more or less of its JSON if it is not the paper's. */
-  final String inFull(int jsonCharacters) {
-    return isAppend() && term >= 0 && before >= 0
+  final String describeFully(int maxJsonLength) {
+    return isAppend() && term >= 0 && prevLogIndex >= 0
         ? name()
             + " t"
             + term
-            + number(" prev ", before, number(" (t", termBefore, ")"))
+            + ifKnown(" prev ", prevLogIndex, ifKnown(" (t", prevLogTerm, ")"))
             + range()
-            + number(" commit ", commit, "")
-        : what(jsonCharacters);
+            + ifKnown(" commit ", leaderCommit, "")
+        : describe(maxJsonLength);
   }
 
   private String range() {
     if (isHeartbeat()) {
       return " heartbeat";
     }
-    String more = areEntriesWhole ? "" : " and more";
-    if (before < 0) {
-      return entries() == 0 ? "" : " " + Counted.entries(entries()) + more;
+    String more = hasAllEntries ? "" : " and more";
+    if (prevLogIndex < 0) {
+      return entryCount() == 0 ? "" : " " + Counted.entries(entryCount()) + more;
     }
-    int first = before + 1;
-    if (entries() == 0) {
+    int first = prevLogIndex + 1;
+    if (entryCount() == 0) {
       return " [" + first + "..]";
     }
-    return entries() == 1 && areEntriesWhole
+    return entryCount() == 1 && hasAllEntries
         ? " [" + first + "]"
         : " [" + first + ".." + end() + "]" + more;
   }
 
-  private Optional<String> clientsCall() {
+  private Optional<String> describeClientCall() {
     MessageFields fields = MessageFields.of(json);
     return fields
         .text("key")
@@ -333,23 +327,23 @@ public class RaftMessage {
   }
 
   /** The beginning of a message as one line. */
-  static String json(MessageJson message, int most) {
-    return OneLine.of(message.text(), most);
+  static String json(MessageJson message, int maxLength) {
+    return OneLine.of(message.text(), maxLength);
   }
 
   static String quoted(String value) {
-    return "\"" + OneLine.of(value, VALUE_CHARACTERS) + "\"";
+    return "\"" + OneLine.of(value, MAX_VALUE_LENGTH) + "\"";
   }
 
   static String version(MessageFields fields) {
     return fields
         .text("version")
-        .map(version -> " version " + OneLine.of(version, VALUE_CHARACTERS))
+        .map(version -> " version " + OneLine.of(version, MAX_VALUE_LENGTH))
         .orElse("");
   }
 
-  /** The number between two texts; empty if it is unknown. */
-  static String number(String before, int number, String after) {
-    return number < 0 ? "" : before + number + after;
+  /** The number with a prefix and a suffix, or an empty string if it is unknown. */
+  static String ifKnown(String prefix, int number, String suffix) {
+    return number < 0 ? "" : prefix + number + suffix;
   }
 }

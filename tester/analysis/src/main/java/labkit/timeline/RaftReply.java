@@ -5,20 +5,19 @@ import labkit.events.MessageJson;
 import labkit.events.OneLine;
 
 /**
- * The contents of a reply, interpreted with its request. The term may be unknown.
+ * A reply, interpreted in light of its request. The term may be unknown.
  *
- * @param mostTold an upper limit for the last index that it tells of the replier's log, whatever
- *     the field is called; unknown if it tells none
+ * @param maxIndex an upper bound on any log index that it reports, whatever the field is called
  */
 public record RaftReply(
-    RaftMessage.Kind kind, int term, Result result, int mostTold, MessageJson json) {
+    RaftMessage.Kind kind, int term, Result result, int maxIndex, MessageJson json) {
 
   public enum Result {
     /** The replier granted its vote or accepted what the leader sent. */
     YES,
-    /** The replier has only some of the entries, and says how many (as etcd's followers do). */
+    /** The follower accepted only some of the entries, and says how many, as in etcd. */
     PARTLY,
-    /** The replier refused, or told a client that it is not the leader. */
+    /** The server rejected the request, or told a client that it is not the leader. */
     NO,
     UNKNOWN
   }
@@ -30,24 +29,24 @@ public record RaftReply(
     Result result =
         switch (request.kind) {
           case REQUEST_VOTE, PRE_VOTE -> result(fields, "votegranted");
-          case APPEND_ENTRIES -> ofEntries(request, fields);
-          case INSTALL_SNAPSHOT, SNAPSHOT_PIECE -> ofSnapshot(request.term, term, fields);
-          case CLIENT -> WrongLeader.isSaidBy(fields) ? Result.NO : Result.UNKNOWN;
+          case APPEND_ENTRIES -> appendResult(request, fields);
+          case INSTALL_SNAPSHOT, SNAPSHOT_CHUNK -> snapshotResult(request.term, term, fields);
+          case CLIENT -> WrongLeaderReplies.matches(fields) ? Result.NO : Result.UNKNOWN;
           case OTHER -> Result.UNKNOWN;
         };
     return new RaftReply(request.kind, term, result, fields.highestIndex(), json);
   }
 
-  // Only a server in a later term refuses a snapshot (Figure 13), or one that lacks a piece of it.
-  private static Result ofSnapshot(int leadersTerm, int term, MessageFields fields) {
-    if (leadersTerm < 0 || term < 0) {
+  // A snapshot is rejected only for a stale term (Figure 13) or a missing chunk.
+  private static Result snapshotResult(int leaderTerm, int term, MessageFields fields) {
+    if (leaderTerm < 0 || term < 0) {
       return Result.UNKNOWN;
     }
     boolean isRefused = fields.isFalse("success") || fields.isFalse("accepted");
-    return term <= leadersTerm && !isRefused ? Result.YES : Result.NO;
+    return term <= leaderTerm && !isRefused ? Result.YES : Result.NO;
   }
 
-  private static Result ofEntries(RaftMessage request, MessageFields fields) {
+  private static Result appendResult(RaftMessage request, MessageFields fields) {
     Result result = result(fields, "success");
     int match = fields.number("matchindex");
     return result == Result.YES && match >= 0 && match < request.end() ? Result.PARTLY : result;
@@ -61,7 +60,7 @@ public record RaftReply(
   }
 
   /** Whether it has a readable voteGranted or success. */
-  public boolean tellsResult() {
+  public boolean hasResult() {
     return result != Result.UNKNOWN;
   }
 
@@ -74,25 +73,24 @@ public record RaftReply(
   }
 
   /** The reply in one line: {@code ok t7}. */
-  public String what() {
-    return what(RaftMessage.JSON_CHARACTERS);
+  public String describe() {
+    return describe(RaftMessage.MAX_JSON_LENGTH);
   }
 
-  /** The reply with more or less of its JSON if it cannot be interpreted. */
-  String what(int jsonCharacters) {
+  String describe(int maxJsonLength) {
     if (kind == RaftMessage.Kind.CLIENT) {
-      return toClient().orElseGet(() -> RaftMessage.json(json, jsonCharacters));
+      return describeClientReply().orElseGet(() -> RaftMessage.json(json, maxJsonLength));
     }
     if (result == Result.UNKNOWN || result == Result.PARTLY) {
-      return RaftMessage.json(json, jsonCharacters);
+      return RaftMessage.json(json, maxJsonLength);
     }
     boolean isVote = kind == RaftMessage.Kind.REQUEST_VOTE;
     String answer =
         isYes() ? (isVote ? "vote granted" : "ok") : isVote ? "vote denied" : "rejected";
-    return answer + RaftMessage.number(" t", term, "");
+    return answer + RaftMessage.ifKnown(" t", term, "");
   }
 
-  private Optional<String> toClient() {
+  private Optional<String> describeClientReply() {
     MessageFields fields = MessageFields.of(json);
     return fields
         .text("err")
@@ -101,6 +99,6 @@ public record RaftReply(
                 ? error
                     + fields.text("value").map(value -> " " + RaftMessage.quoted(value)).orElse("")
                     + RaftMessage.version(fields)
-                : OneLine.of(error, RaftMessage.VALUE_CHARACTERS));
+                : OneLine.of(error, RaftMessage.MAX_VALUE_LENGTH));
   }
 }

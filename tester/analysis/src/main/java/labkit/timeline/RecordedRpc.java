@@ -10,8 +10,8 @@ import labkit.events.RecordedEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One RPC: its request, its reply and their events. If the network delivers the request twice, the
- * first delivery and the first reply count. Events that the log has dropped are missing.
+ * One RPC, with its request, its reply and their events. If the request was delivered twice, only
+ * the first delivery and reply count. Events that the log has dropped are missing.
  */
 public final class RecordedRpc {
 
@@ -19,7 +19,7 @@ public final class RecordedRpc {
   private final Event.Sent sent;
   private final RaftMessage request;
 
-  /** The log has the receiver's events only from this time on. */
+  /** The receiver's events before this time were dropped. */
   private final long receiverKeptFromNanos;
 
   private @Nullable RecordedEvent delivered;
@@ -36,7 +36,7 @@ public final class RecordedRpc {
     this.receiverKeptFromNanos = receiverKeptFromNanos;
   }
 
-  /** The number of the RPC that an event after its request belongs to; -1 for any other event. */
+  /** The RPC that this event delivers, answers or ends; -1 for any other event. */
   public static long numberIn(Event event) {
     return switch (event) {
       case Event.Delivered delivered -> delivered.rpc();
@@ -56,8 +56,8 @@ public final class RecordedRpc {
   }
 
   /** The thread and the line of code that sent the request; empty if unknown. */
-  public String code() {
-    return sentEntry.code();
+  public String describePosition() {
+    return sentEntry.describePosition();
   }
 
   public long sentNanos() {
@@ -88,21 +88,21 @@ public final class RecordedRpc {
     return Optional.ofNullable(lost);
   }
 
-  /** The reply that its handler sent first. */
+  /** The first reply that the handler sent. */
   public Optional<RaftReply> reply() {
     return Optional.ofNullable(reply);
   }
 
   /** Whether the receiver granted its vote or accepted what was sent. */
-  public boolean isAgreed() {
+  public boolean isAccepted() {
     return reply != null && reply.isYes();
   }
 
-  public boolean isRefused() {
+  public boolean isRejected() {
     return reply != null && reply.isNo();
   }
 
-  /** The contents of one of the replies; there are several if the request was delivered twice. */
+  /** Parses a specific reply. There are several if the request was delivered twice. */
   public RaftReply reply(Event.Answered event) {
     return reply != null && answered != null && answered.event().equals(event)
         ? reply
@@ -113,7 +113,7 @@ public final class RecordedRpc {
     return reply().map(RaftReply::json);
   }
 
-  public int size() {
+  public int eventCount() {
     return 1
         + (int)
             Stream.of(delivered(), answered(), arrived(), lost())
@@ -123,24 +123,23 @@ public final class RecordedRpc {
 
   /** The outcome of the RPC in one line. */
   public String outcome() {
-    String said = reply == null ? "" : OneLine.of(reply.what());
+    String replyText = reply == null ? "" : OneLine.of(reply.describe());
     if (arrived != null) {
-      return said.isEmpty() ? "arrived" : said;
+      return replyText.isEmpty() ? "arrived" : replyText;
     }
     if (lost != null && lost.event() instanceof Event.Lost(long _, Caller _, Event.Loss why)) {
-      return words(why) + (said.isEmpty() ? "" : " (" + said + ")");
+      return describe(why) + (replyText.isEmpty() ? "" : " (" + replyText + ")");
     }
     if (sentNanos() < receiverKeptFromNanos && answered == null) {
       return "the outcome was not recorded";
     }
     if (answered != null) {
-      return "reply in flight" + (said.isEmpty() ? "" : " (" + said + ")");
+      return "reply in flight" + (replyText.isEmpty() ? "" : " (" + replyText + ")");
     }
     return delivered == null ? "still in flight" : "no reply yet";
   }
 
-  /** The reason for a missing reply in words. */
-  public static String words(Event.Loss why) {
+  public static String describe(Event.Loss why) {
     return switch (why) {
       case UNREACHABLE -> "lost: receiver unreachable";
       case REQUEST_LOST -> "lost: request dropped";
@@ -150,7 +149,7 @@ public final class RecordedRpc {
     };
   }
 
-  void take(RecordedEvent entry) {
+  void add(RecordedEvent entry) {
     switch (entry.event()) {
       case Event.Delivered _ -> delivered = first(delivered, entry);
       case Event.Answered(long _, int _, MessageJson payload) -> {

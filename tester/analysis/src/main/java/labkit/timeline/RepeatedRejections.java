@@ -8,80 +8,80 @@ import java.util.Map;
 import java.util.Optional;
 
 /**
- * Finds AppendEntries that are refused again and again with the same previous index. The leader
- * should have decremented nextIndex (§5.3).
+ * Finds AppendEntries that are rejected over and over with the same prevLogIndex. The leader should
+ * have decremented nextIndex (§5.3).
  */
 public final class RepeatedRejections {
 
-  private static final int MANY = 10;
+  private static final int MIN_STREAK = 10;
 
-  private record Pair(int from, int to) {}
+  private record Link(int from, int to) {}
 
-  /** Equal refusals in a row between two servers, in the order in which they were sent. */
-  public record Row(int from, int to, List<RecordedRpc> rpcs) {
+  /** Consecutive identical rejections between two servers, in the order of their requests. */
+  public record Streak(int from, int to, List<RecordedRpc> rpcs) {
 
-    /** The row in words, as said of the receiver. */
-    public String words() {
+    /** Describes the streak, with the follower as the implied subject. */
+    public String describe() {
       RaftMessage first = rpcs.getFirst().request();
       return String.format(
           Locale.ROOT,
           "rejects S%d's AppendEntries with prevLogIndex %s, %d times since %.3f s",
           from,
-          first.before < 0 ? "?" : String.valueOf(first.before),
+          first.prevLogIndex < 0 ? "?" : String.valueOf(first.prevLogIndex),
           rpcs.size(),
           rpcs.getFirst().sentNanos() / 1e9);
     }
   }
 
-  private final Map<Pair, Row> open = new HashMap<>();
+  private final Map<Link, Streak> open = new HashMap<>();
 
-  /** Each refused RPC's place in its row, by the RPC's number. */
-  private final Map<Long, Integer> places = new HashMap<>();
+  /** By RPC number, each rejection's position in its streak. */
+  private final Map<Long, Integer> positions = new HashMap<>();
 
-  private final List<Row> rows = new ArrayList<>();
+  private final List<Streak> streaks = new ArrayList<>();
 
   private RepeatedRejections() {}
 
   public static RepeatedRejections of(Timeline timeline) {
-    RepeatedRejections refusals = new RepeatedRejections();
-    timeline.rpcs().all().forEach(refusals::take);
-    return refusals;
+    RepeatedRejections rejections = new RepeatedRejections();
+    timeline.rpcs().all().forEach(rejections::add);
+    return rejections;
   }
 
-  /** The place of an RPC in its row, from 1; 0 if it was not refused. */
-  public int place(RecordedRpc rpc) {
-    return places.getOrDefault(rpc.number(), 0);
+  /** Counts from 1. Returns 0 if the RPC was not rejected. */
+  public int positionInStreak(RecordedRpc rpc) {
+    return positions.getOrDefault(rpc.number(), 0);
   }
 
-  /** The longest row; empty if none is long. */
-  public Optional<Row> longest() {
-    return rows.stream()
-        .filter(row -> row.rpcs.size() >= MANY)
+  /** The longest streak, if it is long enough to matter. */
+  public Optional<Streak> longest() {
+    return streaks.stream()
+        .filter(streak -> streak.rpcs.size() >= MIN_STREAK)
         .reduce((one, other) -> other.rpcs.size() > one.rpcs.size() ? other : one);
   }
 
-  private void take(RecordedRpc rpc) {
+  private void add(RecordedRpc rpc) {
     RaftMessage request = rpc.request();
     Optional<Integer> from = rpc.sent().from().server();
     if (!request.isAppend() || rpc.reply().isEmpty() || from.isEmpty()) {
       return;
     }
-    Pair pair = new Pair(from.get(), rpc.sent().to());
-    if (!rpc.isRefused() || rpc.reply().get().term() != request.term) {
-      open.remove(pair);
+    Link link = new Link(from.get(), rpc.sent().to());
+    if (!rpc.isRejected() || rpc.reply().get().term() != request.term) {
+      open.remove(link);
       return;
     }
-    Row row = open.get(pair);
-    if (row == null || !isSame(row.rpcs.getFirst().request(), request)) {
-      row = new Row(pair.from, pair.to, new ArrayList<>());
-      rows.add(row);
-      open.put(pair, row);
+    Streak streak = open.get(link);
+    if (streak == null || !isSame(streak.rpcs.getFirst().request(), request)) {
+      streak = new Streak(link.from, link.to, new ArrayList<>());
+      streaks.add(streak);
+      open.put(link, streak);
     }
-    row.rpcs.add(rpc);
-    places.put(rpc.number(), row.rpcs.size());
+    streak.rpcs.add(rpc);
+    positions.put(rpc.number(), streak.rpcs.size());
   }
 
   private static boolean isSame(RaftMessage one, RaftMessage other) {
-    return one.term == other.term && one.before == other.before;
+    return one.term == other.term && one.prevLogIndex == other.prevLogIndex;
   }
 }

@@ -13,39 +13,37 @@ import labkit.events.Event;
 import labkit.events.RecordedEvent;
 import labkit.events.ServerId;
 
-/**
- * What a server had when it went down, and what its messages and its service showed first after it
- * had started again.
- */
+/** Compares a server's state at a crash with the first signs of its state after the restart. */
 public final class Restart {
 
   private final ServerState before;
   private int term = UNKNOWN;
-  private int last = UNKNOWN;
+  private int lastIndex = UNKNOWN;
   private int applied = UNKNOWN;
   private int snapshot = UNKNOWN;
 
-  /** Whether a leader has sent it entries since, so that its log says nothing about its disk. */
-  private boolean hasHeardLeader;
+  /** If so, its log no longer shows what it restored from disk. */
+  private boolean hasHeardFromLeader;
 
   private Restart(ServerState before) {
     this.before = before;
   }
 
-  /** The restarts of a run by their {@link Event.Started}. First starts are none. */
+  /** A run's restarts, keyed by their {@link Event.Started}. A first start is not a restart. */
   public static IdentityHashMap<RecordedEvent, Restart> of(Timeline timeline) {
     IdentityHashMap<RecordedEvent, Restart> all = new IdentityHashMap<>();
     Map<Integer, ServerState> crashed = new HashMap<>();
     Map<Integer, Restart> latest = new HashMap<>();
     ServerStates servers = new ServerStates(timeline);
     for (RecordedEvent entry : timeline.entries()) {
-      if (entry.event() instanceof Event.GroupAdded(int group, int _)) { // with empty disks
+      if (entry.event()
+          instanceof Event.GroupAdded(int group, int _)) { // a new group has empty disks
         crashed.keySet().removeIf(server -> ServerId.groupOf(server) == group);
       }
       int server = entry.event().lane().orElse(UNKNOWN);
       ServerState before = crashed.get(server);
       Restart current = latest.get(server);
-      if (entry.event() instanceof Event.Crashed || entry.event() instanceof Event.Ended) {
+      if (entry.event() instanceof Event.Crashed || entry.event() instanceof Event.Exited) {
         crashed.put(server, servers.of(server));
         latest.remove(server);
       } else if (entry.event() instanceof Event.Started && before != null) {
@@ -53,63 +51,62 @@ public final class Restart {
         latest.put(server, restart);
         all.put(entry, restart);
       } else if (current != null) {
-        current.take(entry.event(), timeline.rpcs());
+        current.update(entry.event(), timeline.rpcs());
       }
-      servers.take(entry);
+      servers.update(entry);
     }
     return all;
   }
 
-  private void take(Event event, RecordedRpcs rpcs) {
+  private void update(Event event, RecordedRpcs rpcs) {
     boolean hasApplied = applied >= 0 || snapshot >= 0;
     switch (event) {
-      case Event.Sent sent -> rpcs.get(sent.rpc()).map(RecordedRpc::request).ifPresent(this::sends);
+      case Event.Sent sent ->
+          rpcs.get(sent.rpc()).map(RecordedRpc::request).ifPresent(this::onSent);
       case Event.Delivered(long rpc, int _) ->
-          hasHeardLeader |= rpcs.get(rpc).filter(each -> !each.request().isVote()).isPresent();
-      case Event.Observed(int _, int itsTerm, boolean _) -> term = term < 0 ? itsTerm : term;
+          hasHeardFromLeader |= rpcs.get(rpc).filter(each -> !each.request().isVote()).isPresent();
+      case Event.StateObserved(int _, int observed, boolean _) -> term = term < 0 ? observed : term;
       case Event.Applied(int _, int index, Object _) -> applied = hasApplied ? applied : index;
       case Event.SnapshotApplied(int _, int index) -> snapshot = hasApplied ? snapshot : index;
       default -> {}
     }
   }
 
-  private void sends(RaftMessage message) {
+  private void onSent(RaftMessage message) {
     term = term < 0 ? message.term : term;
-    if (message.isVote() && last < 0 && !hasHeardLeader) {
-      last = message.last;
+    if (message.isVote() && lastIndex < 0 && !hasHeardFromLeader) {
+      lastIndex = message.lastIndex;
     }
   }
 
-  /** What is not as before, of its log or else of its term; empty if that is not known. */
-  public Optional<String> change() {
-    if (last >= 0 && before.last() >= 0 && last != before.last()) {
-      return Optional.of("has %s, had %d".formatted(Counted.entries(last), before.last()));
+  /** How the restart changed the log, or else the term; empty if no change is known. */
+  public Optional<String> describeChange() {
+    if (lastIndex >= 0 && before.lastIndex() >= 0 && lastIndex != before.lastIndex()) {
+      return Optional.of(
+          "has %s, had %d".formatted(Counted.entries(lastIndex), before.lastIndex()));
     }
     return term >= 0 && term < before.term()
         ? Optional.of("in term %d, was in %d".formatted(term, before.term()))
         : Optional.empty();
   }
 
-  /**
-   * What it had before and after, in two lines: {@code went down with: term 5, entries up to 12,
-   * applied 12}.
-   */
-  public String compared() {
-    List<String> had = new ArrayList<>();
-    add(had, "term %d", before.term());
-    add(had, "vote for S%d", before.votedFor());
-    add(had, "entries through index %d", before.last());
+  /** Two lines, such as {@code crashed with: term 5, ...} and {@code restarted with: term 5}. */
+  public String beforeAndAfter() {
+    List<String> atCrash = new ArrayList<>();
+    add(atCrash, "term %d", before.term());
+    add(atCrash, "vote for S%d", before.votedFor());
+    add(atCrash, "entries through index %d", before.lastIndex());
     if (before.snapshotBytes() > 0) {
-      add(had, "a snapshot through index %d", before.snapshot());
+      add(atCrash, "a snapshot through index %d", before.snapshot());
     }
-    add(had, "applied %d", Math.max(0, before.applied()));
-    List<String> shows = new ArrayList<>();
-    add(shows, "term %d", term);
-    add(shows, "entries through index %d", last);
-    add(shows, "applies %d first", applied);
-    add(shows, "applies a snapshot through index %d first", snapshot);
+    add(atCrash, "applied %d", Math.max(0, before.applied()));
+    List<String> afterRestart = new ArrayList<>();
+    add(afterRestart, "term %d", term);
+    add(afterRestart, "entries through index %d", lastIndex);
+    add(afterRestart, "applies %d first", applied);
+    add(afterRestart, "applies a snapshot through index %d first", snapshot);
     return "crashed with: %s\nrestarted with: %s"
-        .formatted(String.join(", ", had), String.join(", ", shows));
+        .formatted(String.join(", ", atCrash), String.join(", ", afterRestart));
   }
 
   private static void add(List<String> parts, String format, int value) {

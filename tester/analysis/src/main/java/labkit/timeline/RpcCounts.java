@@ -10,7 +10,7 @@ import java.util.TreeMap;
 import java.util.stream.Collectors;
 import labkit.events.Harm;
 
-/** Counts the RPCs by kind and by sender and receiver, to explain a failure about their number. */
+/** Counts RPCs by kind, sender and receiver, to explain a failure for sending too many. */
 public final class RpcCounts {
 
   private static final long SLOT_NANOS = 100_000_000;
@@ -38,7 +38,7 @@ public final class RpcCounts {
 
   /** The counts in one line: {@code appendEntries 80: S0->S1 40, S0->S2 40; busiest 0.1 s: ...}. */
   public String line() {
-    return String.join("; ", kinds(rpcs)) + burst().map(burst -> "; " + words(burst)).orElse("");
+    return String.join("; ", kinds(rpcs)) + burst().map(burst -> "; " + describe(burst)).orElse("");
   }
 
   /** A line for each kind of RPC, and one for the busiest tenth of a second. */
@@ -46,13 +46,13 @@ public final class RpcCounts {
     List<String> lines = new ArrayList<>(kinds(rpcs));
     burst()
         .ifPresent(burst -> {
-          List<RecordedRpc> then = rpcs.stream().filter(rpc -> slot(rpc) == burst.slot).toList();
-          lines.add(words(burst) + ": " + String.join("; ", kinds(then)));
+          List<RecordedRpc> inBurst = rpcs.stream().filter(rpc -> slot(rpc) == burst.slot).toList();
+          lines.add(describe(burst) + ": " + String.join("; ", kinds(inBurst)));
         });
     return lines;
   }
 
-  private static String words(Burst burst) {
+  private static String describe(Burst burst) {
     return String.format(
         Locale.ROOT, "busiest 0.1 s: %,d RPCs starting at %.1f s", burst.count, burst.slot / 10.0);
   }
@@ -68,12 +68,12 @@ public final class RpcCounts {
         .max(
             Map.Entry.<Long, Long>comparingByValue()
                 .thenComparing(Map.Entry.<Long, Long>comparingByKey().reversed()))
-        .map(most -> new Burst(most.getKey(), most.getValue()));
+        .map(busiest -> new Burst(busiest.getKey(), busiest.getValue()));
   }
 
-  private static List<String> kinds(List<RecordedRpc> some) {
+  private static List<String> kinds(List<RecordedRpc> selected) {
     Map<String, List<RecordedRpc>> kinds =
-        some.stream()
+        selected.stream()
             .collect(Collectors.groupingBy(RpcCounts::kind, TreeMap::new, Collectors.toList()));
     return kinds.entrySet().stream()
         .sorted(Comparator.comparingInt(kind -> -kind.getValue().size()))
@@ -93,20 +93,20 @@ public final class RpcCounts {
         : rpc.request().name();
   }
 
-  private static String pairs(List<RecordedRpc> some) {
+  private static String pairs(List<RecordedRpc> selected) {
     Map<String, Long> pairs =
-        some.stream()
+        selected.stream()
             .collect(
                 Collectors.groupingBy(
                     rpc -> rpc.sent().from() + "->S" + rpc.sent().to(),
                     TreeMap::new,
                     Collectors.counting()));
-    String most =
+    String busiest =
         pairs.entrySet().stream()
             .sorted(Map.Entry.<String, Long>comparingByValue().reversed())
             .limit(MAX_PAIRS)
             .map(pair -> String.format(Locale.ROOT, "%s %,d", pair.getKey(), pair.getValue()))
             .collect(Collectors.joining(", "));
-    return pairs.size() > MAX_PAIRS ? most + ", …" : most;
+    return pairs.size() > MAX_PAIRS ? busiest + ", …" : busiest;
   }
 }

@@ -4,13 +4,13 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The result of a run and what is printed about it.
+ * The result of a run, and what is printed about it.
  *
  * @param reason why the run failed or was stopped, in one line; may be empty
  * @param lines what the runner prints about the failure; empty if there is none
  * @param replay the command that repeats the run
  * @param isSimulated whether the seed alone determines the run
- * @param scripts how a script is run on the same solution; null: the lab runs none
+ * @param scripts how to run a script on the same solution; null if the lab has no scripts
  */
 public record RunSummary(
     Result result,
@@ -20,7 +20,7 @@ public record RunSummary(
     boolean isSimulated,
     @Nullable ScriptCommand scripts) {
 
-  /** A run of a lab that runs no scripts. */
+  /** Creates a summary for a lab that has no scripts. */
   public RunSummary(
       Result result, String reason, List<String> lines, String replay, boolean isSimulated) {
     this(result, reason, lines, replay, isSimulated, null);

@@ -8,47 +8,45 @@ import java.util.Map;
 import labkit.events.Event;
 
 /**
- * The last entry that the snapshot on a server's disk covers, as far as that is certain.
+ * Infers the last index of the snapshot on a server's disk, which a save does not reveal.
  *
- * <p>A save does not tell it. It is certain if the snapshot is one of the test's service; if the
- * service was giving it to its Raft at that moment; or if it came from the leader. A Raft that
- * saves its snapshots later, on a thread of its own, shows it only when it sends the snapshot or
- * starts with it.
+ * <p>The index is certain if the test's own service took the snapshot, if it was saved during the
+ * service's snapshot() call, or if it came from the leader. If Raft saves snapshots in the
+ * background, the index shows only when the server sends the snapshot or restarts from it.
  */
 public final class SavedSnapshot {
 
-  /** 0 without a snapshot. */
   private int index;
 
-  /** If the index is unknown, it is not higher than this. */
-  private int most;
+  /** An upper bound, used while the index is unknown. */
+  private int maxIndex;
 
   private int stateBytes = UNKNOWN;
   private int bytes = UNKNOWN;
 
-  /** The ends of the snapshots in requests of leaders that the server has not answered. */
-  private final List<Integer> offers = new ArrayList<>();
+  /** The last index of each InstallSnapshot that the server has not answered yet. */
+  private final List<Integer> pendingInstalls = new ArrayList<>();
 
-  /** The highest end of any such snapshot, answered or not. */
-  private int offeredEver = UNKNOWN;
+  /** The highest last index of any InstallSnapshot since its start. */
+  private int maxReceivedIndex = UNKNOWN;
 
-  /** Whether the server may have saved a snapshot of a leader that its service has not taken. */
-  private boolean mayHaveOffered;
+  /** Whether it may have saved a leader's snapshot that its service has not received yet. */
+  private boolean mayHaveLeaderSnapshot;
 
-  /** Whether the server has saved a snapshot at an unknown moment after it was taken. */
-  private boolean isSavedLater;
+  /** Whether it has ever saved a snapshot at some unknown time after it was taken. */
+  private boolean savesInBackground;
 
   /** 0 without a snapshot; unknown if it is not certain. */
   public int index() {
     return index;
   }
 
-  /** The last entry that it may cover; unknown if it may be any. */
-  public int mostCovered() {
-    return index == UNKNOWN ? most : index;
+  /** An upper bound on the index; unknown if there is none. */
+  public int maxIndex() {
+    return index == UNKNOWN ? maxIndex : index;
   }
 
-  /** Whether the server has saved none, or one without content. */
+  /** Whether the server has saved no snapshot, or an empty one. */
   public boolean isEmpty() {
     return bytes <= 0;
   }
@@ -62,82 +60,81 @@ public final class SavedSnapshot {
   }
 
   /**
-   * The server has saved its state, with or without a new snapshot.
+   * Handles a save, with or without a new snapshot.
    *
-   * @param applied what its service has applied
-   * @param made the ends of the snapshots that the test's services have made, by their sizes
+   * @param applied the service's last applied index
+   * @param indexBySize the last index of each snapshot that the test's services took, by its size
    */
-  public void saved(Event.Saved event, int applied, Map<Integer, Integer> made) {
-    // A new snapshot may have the same bytes as the last one; then only the log is shorter.
+  public void onSaved(Event.Saved event, int applied, Map<Integer, Integer> indexBySize) {
+    // A new snapshot may equal the previous one, in which case only the log shrinks.
     boolean isShorter = event.stateBytes() < stateBytes;
     boolean mayBeNew = event.isNewSnapshot() || isShorter;
     stateBytes = event.stateBytes();
     bytes = event.snapshotBytes();
-    // A leader's snapshot of what the service has applied already is not installed.
-    int offered = offers.stream().filter(end -> end > applied).reduce(UNKNOWN, Math::max);
-    boolean mayBeOffered = mayBeNew && offeredEver > applied;
-    mayHaveOffered |= mayBeOffered;
+    // A server does not install a snapshot of entries that it has already applied.
+    int pending =
+        pendingInstalls.stream()
+            .filter(lastIndex -> lastIndex > applied)
+            .reduce(UNKNOWN, Math::max);
+    boolean mayBeFromLeader = mayBeNew && maxReceivedIndex > applied;
+    mayHaveLeaderSnapshot |= mayBeFromLeader;
     if (bytes == 0) {
       index = 0;
-    } else if (made.containsKey(bytes)) {
-      index = made.get(bytes);
-    } else if (event.snapshotCall() >= 0) {
-      is(offered < 0 ? event.snapshotCall() : UNKNOWN, applied);
+    } else if (indexBySize.containsKey(bytes)) {
+      index = indexBySize.get(bytes);
+    } else if (event.snapshotIndex() >= 0) {
+      setIndex(pending < 0 ? event.snapshotIndex() : UNKNOWN, applied);
     } else if (event.isNewSnapshot()) {
-      is(isSavedLater ? UNKNOWN : offered, applied);
-      isSavedLater |= !mayBeOffered;
-    } else if (index == 0 || mayBeOffered || (isShorter && isSavedLater)) {
-      is(UNKNOWN, applied);
+      setIndex(savesInBackground ? UNKNOWN : pending, applied);
+      savesInBackground |= !mayBeFromLeader;
+    } else if (index == 0 || mayBeFromLeader || (isShorter && savesInBackground)) {
+      setIndex(UNKNOWN, applied);
     }
   }
 
-  private void is(int newIndex, int applied) {
+  private void setIndex(int newIndex, int applied) {
     index = newIndex;
-    most = applied < 0 ? UNKNOWN : Math.max(applied, offeredEver);
+    maxIndex = applied < 0 ? UNKNOWN : Math.max(applied, maxReceivedIndex);
   }
 
-  /** A request of a leader brings a snapshot. */
-  public void offered(int end) {
-    offers.add(end);
-    arrivesLate(end);
+  public void onInstallDelivered(int lastIndex) {
+    pendingInstalls.add(lastIndex);
+    onInstallRedelivered(lastIndex);
   }
 
-  /** A copy of such a request arrives, which nobody sees answered. */
-  public void arrivesLate(int end) {
-    offeredEver = Math.max(offeredEver, end);
+  /** Handles a late or duplicate InstallSnapshot, whose reply is not tracked. */
+  public void onInstallRedelivered(int lastIndex) {
+    maxReceivedIndex = Math.max(maxReceivedIndex, lastIndex);
   }
 
-  /** The server has answered such a request. */
-  public void answered(int end) {
-    offers.remove(Integer.valueOf(end));
+  public void onInstallAnswered(int lastIndex) {
+    pendingInstalls.remove(Integer.valueOf(lastIndex));
   }
 
-  /** The server starts with this snapshot. */
-  public void started() {
-    offers.clear();
-    offeredEver = UNKNOWN;
-    mayHaveOffered = false;
+  public void onStarted() {
+    pendingInstalls.clear();
+    maxReceivedIndex = UNKNOWN;
+    mayHaveLeaderSnapshot = false;
   }
 
-  /** The service has taken a snapshot from its Raft, which has saved it before. */
-  public void installed(int end) {
-    if (index == UNKNOWN || bytes == UNKNOWN || (mayHaveOffered && end > index)) {
-      index = end;
+  /** Raft saves a snapshot before it passes it to the service. */
+  public void onSnapshotApplied(int lastIndex) {
+    if (index == UNKNOWN || bytes == UNKNOWN || (mayHaveLeaderSnapshot && lastIndex > index)) {
+      index = lastIndex;
     }
-    mayHaveOffered = false;
+    mayHaveLeaderSnapshot = false;
   }
 
-  /** The server sends its snapshot to another one. */
-  public void sent(int end) {
+  public void onSent(int lastIndex) {
     if (index == UNKNOWN || bytes == UNKNOWN) {
-      index = Math.max(index, end);
+      index = Math.max(index, lastIndex);
     }
   }
 
-  /** The first entry that the service applies after a start follows its snapshot. */
-  public void isFollowedBy(int entry) {
-    if (index == UNKNOWN && entry > 1) {
-      index = entry - 1;
+  /** The first entry that a service applies after a start comes right after its snapshot. */
+  public void onFirstApply(int appliedIndex) {
+    if (index == UNKNOWN && appliedIndex > 1) {
+      index = appliedIndex - 1;
     }
   }
 }

@@ -3,20 +3,20 @@ package labkit.timeline;
 import java.nio.file.Path;
 
 /**
- * How a user runs a script on the solution that was tested.
+ * Builds the commands that run a script on the solution under test.
  *
- * @param program what is typed first
- * @param variables what chooses the solution, with a blank at the end; may be empty
- * @param lab the target
+ * @param program the command's first word, such as make
+ * @param variables the variables that select the solution, with a trailing space; may be empty
+ * @param lab the lab's make target
  */
 public record ScriptCommand(String program, String variables, String lab) {
 
-  /** Runs it as a test. */
+  /** The command that runs the script as a test. */
   public String run(Path script) {
     return "%s SCRIPT=%s %s%s".formatted(program, script, variables, lab);
   }
 
-  /** Opens it on the page on which a cluster is driven. */
+  /** The command that opens the script in the playground. */
   public String play(Path script) {
     return "%s SCRIPT=%s %splay %s".formatted(program, script, variables, lab);
   }

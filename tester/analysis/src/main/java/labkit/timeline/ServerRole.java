@@ -3,8 +3,7 @@ package labkit.timeline;
 import java.util.Locale;
 
 /**
- * The roles of a server in the paper (Figure 4), {@link #DOWN} for a server that does not run, and
- * {@link #RUNNING} for one that has no Raft.
+ * The paper's roles (Figure 4), plus {@link #DOWN}, and {@link #RUNNING} for a server without Raft.
  */
 public enum ServerRole {
   DOWN,

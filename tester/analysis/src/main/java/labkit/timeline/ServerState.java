@@ -3,39 +3,33 @@ package labkit.timeline;
 import java.util.Optional;
 
 /**
- * The state of a server at some moment, as seen from outside: from its messages, from what its
- * service applied, and from what {@code getState} returned. Numbers are {@link
- * MessageFields#UNKNOWN} if they are unknown.
+ * A server's state at some moment, inferred from its messages, from what its service applied and
+ * from {@code getState}. Numbers are {@link MessageFields#UNKNOWN} if they are unknown.
  *
- * @param votedFor the server that it voted for in its term
- * @param first index of the first entry of its log; unknown if the last index of its snapshot is
- * @param last index of the last entry of its log; one less than {@code first} if there is none
- * @param commit the highest index that it certainly knows to be committed: it said so as leader, or
- *     its service applied it
- * @param told the highest committed index that a leader has told it, limited to entries that it has
- * @param applied the highest index that its service applied
- * @param appliedBefore the same at its last crash, until its service applies something again; else
- *     unknown
+ * @param firstIndex the first index in its log; unknown if the snapshot's last index is unknown
+ * @param lastIndex the last index in its log; {@code firstIndex - 1} if the log is empty
+ * @param commit the highest index that it has applied, or announced as committed while leader
+ * @param announcedCommit the highest leaderCommit that it accepted, capped at the entries it had
+ * @param appliedBeforeCrash its applied index at its last crash, until it applies something again
  * @param isCutOff whether it cannot reach a majority
- * @param stateBytes the size of its last saved state
+ * @param stateBytes the size of its last persisted state
  */
 public record ServerState(
     ServerRole role,
     int term,
     int votedFor,
-    int first,
-    int last,
+    int firstIndex,
+    int lastIndex,
     int commit,
-    int told,
+    int announcedCommit,
     int applied,
-    int appliedBefore,
+    int appliedBeforeCrash,
     boolean isCutOff,
     int stateBytes,
     int snapshotBytes) {
 
-  /** Whether it was told a higher commit index than it certainly knows. */
-  public boolean wasToldMore() {
-    return told > Math.max(0, commit);
+  public boolean hasHigherAnnouncedCommit() {
+    return announcedCommit > Math.max(0, commit);
   }
 
   public boolean isLeader() {
@@ -54,25 +48,22 @@ public record ServerState(
     return role == other.role && term == other.term;
   }
 
-  /**
-   * The last entry that its snapshot covers: 0 without a snapshot; unknown if it has one and never
-   * showed what that covers.
-   */
+  /** The last index in its snapshot; 0 if it has none, and unknown if it never revealed it. */
   public int snapshot() {
-    return first < 0 ? MessageFields.UNKNOWN : first - 1;
+    return firstIndex < 0 ? MessageFields.UNKNOWN : firstIndex - 1;
   }
 
-  /** The same in words: {@code " up to 120"}; empty if it is unknown or there is no snapshot. */
-  public String snapshotUpTo() {
+  /** Returns {@code " through index 120"}, or an empty string if there is no known snapshot. */
+  public String describeSnapshot() {
     return snapshot() > 0 ? " through index " + snapshot() : "";
   }
 
   /** The role and term: {@code leader of t7}. */
   public String roleAndTerm() {
-    return role.label() + RaftMessage.number(" of t", term, "");
+    return role.label() + RaftMessage.ifKnown(" of t", term, "");
   }
 
-  /** What has changed in an election: a new candidate, a new leader, or a leader's end. */
+  /** Describes becoming a candidate, becoming leader or stepping down, if that happened. */
   public Optional<String> electionSince(ServerState before) {
     if (isSameRoleAs(before) || isDown()) {
       return Optional.empty();
@@ -85,7 +76,9 @@ public record ServerState(
         : Optional.empty();
   }
 
-  /** Every change of role except starts and crashes, which are events of their own. */
+  /**
+   * Describes any change of role or term, except starts and crashes, which have their own events.
+   */
   public Optional<String> changeSince(ServerState before) {
     if (before.isDown() || isDown() || isSameRoleAs(before)) {
       return Optional.empty();

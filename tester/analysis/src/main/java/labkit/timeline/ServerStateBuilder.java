@@ -11,79 +11,79 @@ import labkit.events.RecordedEvent;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The state of one server, updated event by event. It is derived from what the server itself sends
- * and replies: a later term that it was told of counts only when its own messages show that term.
+ * Infers one server's state, event by event, from its own requests and replies. A later term that
+ * it receives counts only once its own messages show that term.
  *
- * <p>Unlike the facts of the monitors, this is the most probable state, also if the log has dropped
- * events.
+ * <p>The monitors' facts are certain. This is only the most likely state, but it is available even
+ * if events were dropped.
  */
 final class ServerStateBuilder {
 
   private final int me;
-  private final ServerRole firstRole;
+  private final ServerRole initialRole;
 
-  /** If not, {@link #last} is only a lower bound, and is reported as unknown. */
+  /** If not, {@link #lastIndex} is only a lower bound, and is reported as unknown. */
   private final boolean isLogVisible;
 
-  /** See {@link SavedSnapshot#saved}. */
-  private final Map<Integer, Integer> made;
+  /** See {@link SavedSnapshot#onSaved}. */
+  private final Map<Integer, Integer> snapshotIndexBySize;
 
-  /** Whether there was an event: if not, it has not started or the log has dropped its start. */
-  private boolean isKnown;
+  /** If not, either the server has not started or its start event was dropped. */
+  private boolean hasEvents;
 
   private ServerRole role = ServerRole.DOWN;
   private int term = UNKNOWN;
   private int votedFor = UNKNOWN;
 
-  /** The term in which it last followed a leader, and that of the leader whose entries it took. */
+  /** The last term in which it followed a leader, and the last in which it accepted entries. */
   private int followedTerm = UNKNOWN;
 
   private int entriesTerm = UNKNOWN;
 
-  /** When it last started: replies to requests from before that are ignored. */
+  /** Replies to requests that arrived before this start are ignored. */
   private long startedNanos;
 
-  /** The number of the event in which it last saved its state. */
-  private long savedAt = -1;
+  private long lastSaveEvent = -1;
 
   private SavedSnapshot snapshot = new SavedSnapshot();
 
-  /** Whether the log has dropped events, which may have been saves. */
+  /** True once events were dropped, since they may have included saves. */
   private boolean mayHaveSaved;
 
   /** The first entry that it has acknowledged since its last save. */
   private int firstUnsaved = Integer.MAX_VALUE;
 
   private final KnownLogTerms log = new KnownLogTerms();
-  private int last = UNKNOWN;
+  private int lastIndex = UNKNOWN;
 
   /** The last command that it accepted as leader, which no message may have shown yet. */
   private Event.@Nullable Accepted accepted;
 
   private int commit = UNKNOWN;
 
-  /** The commit index that leaders have told it. The server may have ignored it. */
-  private int told = UNKNOWN;
+  /** The server may have ignored this. */
+  private int announcedCommit = UNKNOWN;
 
   private int applied = UNKNOWN;
 
-  /** Whether its service has applied nothing since its start, and what it had applied before. */
-  private boolean isNew;
+  private boolean isAwaitingFirstApply;
 
-  private int appliedBefore = UNKNOWN;
+  private int appliedBeforeCrash = UNKNOWN;
 
-  /** As a leader: the last index known to be replicated, by follower (matchIndex). */
-  final Map<Integer, Integer> matches = new TreeMap<>();
+  /** By follower, while this server is leader. */
+  final Map<Integer, Integer> matchIndex = new TreeMap<>();
 
   boolean isCutOff;
 
-  /** A server of which nothing is known yet, and that has this role when it starts. */
   ServerStateBuilder(
-      int me, ServerRole firstRole, boolean isLogVisible, Map<Integer, Integer> made) {
+      int me,
+      ServerRole initialRole,
+      boolean isLogVisible,
+      Map<Integer, Integer> snapshotIndexBySize) {
     this.isLogVisible = isLogVisible;
     this.me = me;
-    this.firstRole = firstRole;
-    this.made = made;
+    this.initialRole = initialRole;
+    this.snapshotIndexBySize = snapshotIndexBySize;
   }
 
   ServerState state() {
@@ -93,11 +93,11 @@ final class ServerStateBuilder {
         term,
         votedFor,
         first,
-        isLogVisible ? last : UNKNOWN,
+        isLogVisible ? lastIndex : UNKNOWN,
         commit,
-        told,
+        announcedCommit,
         applied,
-        isNew ? appliedBefore : UNKNOWN,
+        isAwaitingFirstApply ? appliedBeforeCrash : UNKNOWN,
         isCutOff,
         snapshot.stateBytes(),
         snapshot.bytes());
@@ -105,80 +105,79 @@ final class ServerStateBuilder {
 
   /** See {@link ServerStates#log}. */
   List<LogRun> log() {
-    int first = Math.max(0, snapshot.mostCovered()) + 1;
+    int first = Math.max(0, snapshot.maxIndex()) + 1;
     int end =
         accepted != null && log.has(accepted.index(), accepted.term())
-            ? Math.max(last, accepted.index())
-            : last;
-    return snapshot.mostCovered() < 0 ? List.of() : log.runs(first, end);
+            ? Math.max(lastIndex, accepted.index())
+            : lastIndex;
+    return snapshot.maxIndex() < 0 ? List.of() : log.runs(first, end);
   }
 
-  /**
-   * The log has dropped events before the next one: if the server was down, it may have started.
-   */
-  void hasGap() {
+  /** Called after a gap in the events. If the server was down, it may have started since. */
+  void onEventsDropped() {
     mayHaveSaved = true;
-    isKnown &= role != ServerRole.DOWN;
+    hasEvents &= role != ServerRole.DOWN;
   }
 
-  void take(RecordedEvent entry, RecordedRpcs rpcs) {
-    if (!isKnown) { // if this is no start, the log has dropped it
-      isKnown = true;
-      role = firstRole;
+  void update(RecordedEvent entry, RecordedRpcs rpcs) {
+    if (!hasEvents) { // unless this event is the start, the start was dropped
+      hasEvents = true;
+      role = initialRole;
     }
     switch (entry.event()) {
-      case Event.Started _ -> started(entry.nanos());
-      case Event.Crashed _, Event.Ended _ -> role = ServerRole.DOWN;
-      case Event.Sent sent -> rpcs.get(sent.rpc()).ifPresent(rpc -> sent(rpc.request()));
+      case Event.Started _ -> onStarted(entry.nanos());
+      case Event.Crashed _, Event.Exited _ -> role = ServerRole.DOWN;
+      case Event.Sent sent -> rpcs.get(sent.rpc()).ifPresent(rpc -> onSent(rpc.request()));
       case Event.Delivered(long rpc, int _) ->
           rpcs.get(rpc)
               .map(RecordedRpc::request)
               .filter(RaftMessage::isSnapshot)
-              .ifPresent(request -> snapshot.offered(request.last));
+              .ifPresent(request -> snapshot.onInstallDelivered(request.lastIndex));
       case Event.CameAgain(Event.Sent copy) ->
           rpcs.get(copy.rpc())
               .map(RecordedRpc::request)
               .filter(RaftMessage::isSnapshot)
-              .ifPresent(request -> snapshot.arrivesLate(request.last));
+              .ifPresent(request -> snapshot.onInstallRedelivered(request.lastIndex));
       case Event.Answered event ->
-          rpcs.get(event.rpc()).ifPresent(rpc -> answered(rpc, rpc.reply(event)));
-      case Event.Arrived(long rpc, Caller _) -> rpcs.get(rpc).ifPresent(this::arrived);
+          rpcs.get(event.rpc()).ifPresent(rpc -> onAnswered(rpc, rpc.reply(event)));
+      case Event.Arrived(long rpc, Caller _) -> rpcs.get(rpc).ifPresent(this::onReplyArrived);
       case Event.Accepted event -> {
         log.put(event.index(), event.term());
         accepted = event;
       }
-      case Event.Observed event when role != ServerRole.DOWN -> observed(event);
-      case Event.SnapshotMade(int _, int index, int bytes) -> made.put(bytes, index);
-      case Event.Saved event -> saved(event, entry.number());
+      case Event.StateObserved event when role != ServerRole.DOWN -> onObserved(event);
+      case Event.SnapshotTaken(int _, int index, int bytes) ->
+          snapshotIndexBySize.put(bytes, index);
+      case Event.Saved event -> onSaved(event, entry.number());
       case Event.Applied(int _, int index, Object _) -> {
-        if (isNew) {
-          snapshot.isFollowedBy(index);
+        if (isAwaitingFirstApply) {
+          snapshot.onFirstApply(index);
         }
-        applied(index);
+        onApplied(index);
       }
       case Event.SnapshotApplied(int _, int index) -> {
-        snapshot.installed(index);
-        applied(index);
+        snapshot.onSnapshotApplied(index);
+        onApplied(index);
       }
       default -> {}
     }
   }
 
-  private void started(long nanos) {
+  private void onStarted(long nanos) {
     startedNanos = nanos;
-    matches.clear();
-    role = firstRole;
+    matchIndex.clear();
+    role = initialRole;
     followedTerm = UNKNOWN;
     forgetUnsaved();
     commit = snapshot.index();
-    told = UNKNOWN;
-    snapshot.started();
-    appliedBefore = Math.max(appliedBefore, applied);
+    announcedCommit = UNKNOWN;
+    snapshot.onStarted();
+    appliedBeforeCrash = Math.max(appliedBeforeCrash, applied);
     applied = snapshot.index();
-    isNew = true;
+    isAwaitingFirstApply = true;
   }
 
-  /** A server that starts has only what it had saved. */
+  /** A restarted server has only what it persisted. */
   private void forgetUnsaved() {
     if (snapshot.stateBytes() <= 0 && !mayHaveSaved) {
       term = UNKNOWN;
@@ -186,89 +185,90 @@ final class ServerStateBuilder {
       entriesTerm = UNKNOWN;
       snapshot = new SavedSnapshot();
       accepted = null;
-      last = Math.min(last, 0);
+      lastIndex = Math.min(lastIndex, 0);
     } else {
-      last = Math.min(last, firstUnsaved - 1);
+      lastIndex = Math.min(lastIndex, firstUnsaved - 1);
     }
     firstUnsaved = Integer.MAX_VALUE;
   }
 
-  private void sent(RaftMessage message) {
+  private void onSent(RaftMessage message) {
     ServerState before = state();
-    if (role != ServerRole.DOWN && message.tellsTerm() && message.term >= term) {
-      sentInItsTerm(message);
+    if (role != ServerRole.DOWN && message.hasTerm() && message.term >= term) {
+      onSentInCurrentTerm(message);
     }
     if (!state().isSameRoleAs(before)) {
-      matches.clear();
+      matchIndex.clear();
     }
     if (role == ServerRole.LEADER) {
-      log.holds(message);
+      log.learnFrom(message);
     }
   }
 
-  private void sentInItsTerm(RaftMessage message) {
-    adopt(message.term);
-    if (message.isLeaders()) {
+  private void onSentInCurrentTerm(RaftMessage message) {
+    adoptTerm(message.term);
+    if (message.isFromLeader()) {
       role = ServerRole.LEADER;
     } else if (role != ServerRole.LEADER && followedTerm != message.term) {
       role = ServerRole.CANDIDATE;
       votedFor = me;
-      last = message.last < 0 ? last : message.last;
-      accepted = message.last < 0 ? accepted : null;
+      lastIndex = message.lastIndex < 0 ? lastIndex : message.lastIndex;
+      accepted = message.lastIndex < 0 ? accepted : null;
     }
     if (message.isAppend()) {
-      last = Math.max(last, message.end());
-      commit = Math.max(commit, message.commit);
+      lastIndex = Math.max(lastIndex, message.end());
+      commit = Math.max(commit, message.leaderCommit);
     } else if (message.isSnapshot()) {
-      snapshot.sent(message.last);
-      reached(message.last);
+      snapshot.onSent(message.lastIndex);
+      markCommitted(message.lastIndex);
     }
   }
 
-  private void arrived(RecordedRpc rpc) {
+  private void onReplyArrived(RecordedRpc rpc) {
     RaftMessage request = rpc.request();
-    if (!request.isVote() && rpc.isAgreed() && request.term == term && request.end() >= 0) {
-      matches.merge(rpc.sent().to(), request.end(), Math::max);
+    if (!request.isVote() && rpc.isAccepted() && request.term == term && request.end() >= 0) {
+      matchIndex.merge(rpc.sent().to(), request.end(), Math::max);
     }
   }
 
-  private void answered(RecordedRpc rpc, RaftReply reply) {
+  private void onAnswered(RecordedRpc rpc, RaftReply reply) {
     if (rpc.delivered().filter(it -> it.nanos() < startedNanos).isPresent()) {
       return;
     }
     RaftMessage request = rpc.request();
-    int firstNew = Math.max(last, request.before) + 1;
-    replied(rpc.sent().from().server().orElse(UNKNOWN), request, reply);
-    if (last >= firstNew && rpc.delivered().filter(it -> it.number() > savedAt).isPresent()) {
+    int firstNew = Math.max(lastIndex, request.prevLogIndex) + 1;
+    learnFromReply(rpc.sent().from().server().orElse(UNKNOWN), request, reply);
+    if (lastIndex >= firstNew
+        && rpc.delivered().filter(it -> it.number() > lastSaveEvent).isPresent()) {
       firstUnsaved = Math.min(firstUnsaved, firstNew);
     }
     if (reply.isYes()) {
-      log.holds(request);
-    } else if (reply.isNo() && reply.term() == request.term && mayHaveLostEntryBefore(request)) {
-      last = request.before - 1;
+      log.learnFrom(request);
+    } else if (reply.isNo() && reply.term() == request.term && mayHaveLostPrevEntry(request)) {
+      lastIndex = request.prevLogIndex - 1;
     }
   }
 
-  /** If it refuses what follows an entry that it has had, it has lost that entry. */
-  private boolean mayHaveLostEntryBefore(RaftMessage request) {
-    return log.has(request.before, request.termBefore)
-        && last >= request.before
-        && request.before > Math.max(0, commit);
+  /** Rejecting a prevLogIndex that used to match suggests that the entry was lost. */
+  private boolean mayHaveLostPrevEntry(RaftMessage request) {
+    return log.has(request.prevLogIndex, request.prevLogTerm)
+        && lastIndex >= request.prevLogIndex
+        && request.prevLogIndex > Math.max(0, commit);
   }
 
-  /** It answers a request from a server, or from a client if {@code from} is unknown. */
-  private void replied(int from, RaftMessage message, RaftReply reply) {
-    if (role == ServerRole.DOWN || !(message.isVote() || message.isLeaders())) {
+  /** {@code from} is unknown if the request came from a client. */
+  private void learnFromReply(int from, RaftMessage message, RaftReply reply) {
+    if (role == ServerRole.DOWN || !(message.isVote() || message.isFromLeader())) {
       return;
     }
     if (message.isSnapshot()) {
-      snapshot.answered(message.last);
+      snapshot.onInstallAnswered(message.lastIndex);
     }
-    adopt(reply.term());
-    if (!message.tellsTerm() || !agrees(message, reply)) {
+    adoptTerm(reply.term());
+    if (!message.hasTerm() || !isReplyInSameTerm(message, reply)) {
       return;
     }
-    adopt(message.term);
+    adoptTerm(message.term);
     if (message.isVote()) {
       if (reply.isYes() && message.term == term) {
         votedFor = from < 0 ? votedFor : from;
@@ -280,12 +280,12 @@ final class ServerStateBuilder {
       role = ServerRole.FOLLOWER;
     }
     if (message.isAppend() && reply.isYes()) {
-      took(message);
+      onEntriesAccepted(message);
     }
   }
 
-  /** Takes over what {@code getState} returned. It does not tell candidates from followers. */
-  private void observed(Event.Observed event) {
+  /** {@code getState} does not distinguish candidates from followers. */
+  private void onObserved(Event.StateObserved event) {
     boolean isCandidate = role == ServerRole.CANDIDATE && term == event.term();
     if (term != event.term()) {
       term = event.term();
@@ -298,28 +298,27 @@ final class ServerStateBuilder {
     }
   }
 
-  private void saved(Event.Saved event, long number) {
-    savedAt = number;
+  private void onSaved(Event.Saved event, long number) {
+    lastSaveEvent = number;
     firstUnsaved = Integer.MAX_VALUE;
-    snapshot.saved(event, applied, made);
+    snapshot.onSaved(event, applied, snapshotIndexBySize);
     if (snapshot.index() > 0) {
-      reached(snapshot.index());
+      markCommitted(snapshot.index());
     }
   }
 
-  private void applied(int index) {
-    isNew = false;
+  private void onApplied(int index) {
+    isAwaitingFirstApply = false;
     applied = index;
-    reached(index);
+    markCommitted(index);
   }
 
-  // Whether the server replied in the sender's term. A reply to an outdated request comes from a
-  // later term and says nothing more.
-  private static boolean agrees(RaftMessage message, RaftReply reply) {
+  // A reply to a stale request comes from a later term, and reveals nothing else.
+  private static boolean isReplyInSameTerm(RaftMessage message, RaftReply reply) {
     return reply.term() < 0 ? reply.isYes() : reply.term() == message.term;
   }
 
-  private void adopt(int newTerm) {
+  private void adoptTerm(int newTerm) {
     if (newTerm > term) {
       term = newTerm;
       votedFor = UNKNOWN;
@@ -329,22 +328,22 @@ final class ServerStateBuilder {
 
   // The log now equals the leader's up to the message's last entry. Later entries are dropped if
   // the leader is new; they stay if the message was only delayed (§5.3, Figure 2).
-  private void took(RaftMessage message) {
+  private void onEntriesAccepted(RaftMessage message) {
     int upTo = message.end();
     if (upTo < 0) {
       return;
     }
     boolean isReplaced = !message.isHeartbeat() && message.term > entriesTerm;
-    last = isReplaced ? upTo : Math.max(last, upTo);
+    lastIndex = isReplaced ? upTo : Math.max(lastIndex, upTo);
     if (!message.isHeartbeat()) {
       entriesTerm = message.term;
       accepted = isReplaced ? null : accepted;
     }
-    told = Math.max(told, Math.min(message.commit, upTo));
+    announcedCommit = Math.max(announcedCommit, Math.min(message.leaderCommit, upTo));
   }
 
-  private void reached(int index) {
-    last = Math.max(last, index);
+  private void markCommitted(int index) {
+    lastIndex = Math.max(lastIndex, index);
     commit = Math.max(commit, index);
   }
 }

@@ -17,47 +17,51 @@ public final class ServerStates {
   private final RecordedRpcs rpcs;
   private final List<Integer> all;
 
-  private final Set<Integer> withoutLog;
+  private final Set<Integer> groupsWithoutLog;
   private final boolean areLogsVisible;
   private final boolean areLogsReadable;
   private final Map<Integer, ServerStateBuilder> servers = new HashMap<>();
 
-  /** By server: the end of the time whose events the log has dropped. */
+  /** By server, the time before which its events were dropped. */
   private final Map<Integer, Long> keptFromNanos = new HashMap<>();
 
-  /** The groups that have left for good. */
-  private final Set<Integer> left = new HashSet<>();
+  private final Set<Integer> removedGroups = new HashSet<>();
 
-  /** The ends of the snapshots that the test's services have made, by their sizes. */
-  private final Map<Integer, Integer> made = new HashMap<>();
+  /** The last index of each snapshot that the test's services took, by its size in bytes. */
+  private final Map<Integer, Integer> snapshotIndexBySize = new HashMap<>();
 
   public ServerStates(Timeline timeline) {
     rpcs = timeline.rpcs();
     all = timeline.servers();
-    withoutLog = timeline.groupsWithoutLog();
-    areLogsVisible = !UnreadMessages.hideLogs(rpcs);
-    areLogsReadable = areLogsVisible && UnreadMessages.areEntriesReadable(rpcs);
+    groupsWithoutLog = timeline.groupsWithoutLog();
+    areLogsVisible = !UnrecognizedMessages.areLogsHidden(rpcs);
+    areLogsReadable = areLogsVisible && UnrecognizedMessages.areEntriesReadable(rpcs);
     all.forEach(server -> servers.put(server, newServer(server)));
     timeline
         .recording()
         .log()
         .gaps()
-        .forEach(gap -> keptFromNanos.put(gap.lane(), gap.keptFromNanos()));
+        .forEach(gap -> keptFromNanos.put(gap.bufferId(), gap.keptFromNanos()));
   }
 
   private ServerStateBuilder newServer(int id) {
     return new ServerStateBuilder(
-        id, haveLog(id) ? ServerRole.FOLLOWER : ServerRole.RUNNING, areLogsVisible, made);
+        id,
+        hasLog(id) ? ServerRole.FOLLOWER : ServerRole.RUNNING,
+        areLogsVisible,
+        snapshotIndexBySize);
   }
 
-  /** The ids of all servers, in order. */
+  /** The IDs of all servers, in order. */
   public List<Integer> all() {
     return all;
   }
 
-  /** The ids of the servers whose groups have not left for good. */
+  /** The IDs of the servers whose groups have not been removed. */
   public List<Integer> remaining() {
-    return all.stream().filter(server -> !left.contains(ServerId.groupOf(server))).toList();
+    return all.stream()
+        .filter(server -> !removedGroups.contains(ServerId.groupOf(server)))
+        .toList();
   }
 
   public ServerState of(int server) {
@@ -68,7 +72,7 @@ public final class ServerStates {
     return Objects.requireNonNull(servers.get(id), "a server that no event mentions");
   }
 
-  private List<Integer> ofGroup(int group) {
+  private List<Integer> serversIn(int group) {
     return all.stream().filter(server -> ServerId.groupOf(server) == group).toList();
   }
 
@@ -86,42 +90,42 @@ public final class ServerStates {
     return areLogsReadable;
   }
 
-  /** The last index that each follower has confirmed to this leader, by follower (matchIndex). */
-  public Map<Integer, Integer> matches(int server) {
-    return Collections.unmodifiableMap(server(server).matches);
+  /** A leader's matchIndex, by follower. */
+  public Map<Integer, Integer> matchIndex(int server) {
+    return Collections.unmodifiableMap(server(server).matchIndex);
   }
 
-  /** Whether the servers of a group replicate a log, so that it can be committed and applied. */
-  public boolean haveLog(int server) {
-    return !withoutLog.contains(ServerId.groupOf(server));
+  /** Whether the server's group replicates a log. */
+  public boolean hasLog(int server) {
+    return !groupsWithoutLog.contains(ServerId.groupOf(server));
   }
 
-  public void take(RecordedEvent entry) {
-    entry.event().lane().ifPresent(server -> take(server, entry));
+  public void update(RecordedEvent entry) {
+    entry.event().lane().ifPresent(server -> update(server, entry));
     switch (entry.event()) {
-      case Event.Parted parted -> part(parted.sides(), ofGroup(parted.group()));
+      case Event.Parted partition -> partition(partition.sides(), serversIn(partition.group()));
       case Event.GroupAdded(int group, int _) -> {
-        left.remove(group);
-        ofGroup(group).forEach(server -> servers.put(server, newServer(server)));
+        removedGroups.remove(group);
+        serversIn(group).forEach(server -> servers.put(server, newServer(server)));
       }
-      case Event.GroupRemoved(int group) -> left.add(group);
+      case Event.GroupRemoved(int group) -> removedGroups.add(group);
       default -> {}
     }
   }
 
-  private void take(int server, RecordedEvent entry) {
+  private void update(int server, RecordedEvent entry) {
     if (entry.nanos() >= keptFromNanos.getOrDefault(server, Long.MAX_VALUE)) {
       keptFromNanos.remove(server);
-      server(server).hasGap();
+      server(server).onEventsDropped();
     }
-    server(server).take(entry, rpcs);
+    server(server).update(entry, rpcs);
   }
 
-  private void part(List<List<Integer>> sides, List<Integer> group) {
+  private void partition(List<List<Integer>> sides, List<Integer> group) {
     group.forEach(server -> server(server).isCutOff = false);
     for (List<Integer> side : sides) {
-      // A single side contains all running servers: if it has no majority, servers have crashed,
-      // and nobody is cut off.
+      // A single side holds all running servers. If it is not a majority, the cause is crashes
+      // rather than a partition.
       if (sides.size() > 1 && 2 * side.size() <= group.size()) {
         side.forEach(server -> server(server).isCutOff = true);
       }

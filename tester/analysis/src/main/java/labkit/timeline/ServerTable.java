@@ -9,7 +9,7 @@ import labkit.events.DroppedEvents;
 import labkit.events.ServerId;
 
 /**
- * Prints the state of the servers at the failure of a test as a table:
+ * Formats the servers' state at a test's failure as a table:
  *
  * <pre>
  * server  role       term  votedFor  log        commit  applied
@@ -18,13 +18,9 @@ import labkit.events.ServerId;
  * S2      down          6  S1        [1..9]          9        9
  * </pre>
  *
- * <p>Servers of groups that have left for good are not shown. If there are many servers, a group in
- * which all have the same log has one line: {@code group 3 S302 leads}. If a server has a snapshot,
- * a column before the log has the last entry that it covers.
- *
- * <p>A {@code -} means unknown. The table is derived from messages and from what the services
- * applied, so it shows what the servers have said, not what is in their memory. A last line says
- * which events the log has dropped, if any.
+ * <p>A {@code -} means unknown. The table shows what the servers' messages and applied commands
+ * revealed, not what is in their memory. Removed groups are omitted, and a snapshot column appears
+ * if any server has a snapshot.
  */
 public final class ServerTable {
 
@@ -35,11 +31,11 @@ public final class ServerTable {
   private static final int SERVER_WIDTH = 6;
   private static final int ROLE_WIDTH = 9;
 
-  /** With more servers, a group whose servers are all alike has one line. */
+  /** Above this many servers, a group whose servers all agree is collapsed to one row. */
   private static final int MANY_SERVERS = 12;
 
   /** A server, or a whole group. */
-  private record Row(String who, String role, ServerState state) {
+  private record Row(String name, String role, ServerState state) {
 
     static Row of(int server, ServerState state) {
       return new Row("S" + server, state.role().label(), state);
@@ -47,7 +43,7 @@ public final class ServerTable {
 
     List<String> cells() {
       return List.of(
-          who,
+          name,
           role,
           number("", state.term()),
           number("S", state.votedFor()),
@@ -61,32 +57,32 @@ public final class ServerTable {
 
   private ServerTable() {}
 
-  /** The lines of the table; none if all servers just run, and replicate nothing. */
+  /** Returns no lines if the servers have no logs and are all up and connected. */
   public static List<String> of(Timeline timeline) {
     ServerStates servers = new ServerStates(timeline);
-    timeline.untilFailure().forEach(servers::take);
+    timeline.untilFailure().forEach(servers::update);
     List<Integer> shown = servers.remaining();
-    return shown.stream().noneMatch(servers::haveLog)
-        ? ofPlainServers(servers, shown)
-        : ofReplicas(timeline, servers, shown);
+    return shown.stream().noneMatch(servers::hasLog)
+        ? plainTable(servers, shown)
+        : replicaTable(timeline, servers, shown);
   }
 
-  /** Servers without a log are up or down, or cut off. */
-  private static List<String> ofPlainServers(ServerStates servers, List<Integer> shown) {
+  /** Servers without a log can only be up, down or isolated. */
+  private static List<String> plainTable(ServerStates servers, List<Integer> shown) {
     List<String> lines = new ArrayList<>(List.of("server  role"));
-    boolean isAnyOther = false;
+    boolean isAnyFaulty = false;
     for (int server : shown) {
       ServerState state = servers.of(server);
-      isAnyOther |= state.isDown() || state.isCutOff();
+      isAnyFaulty |= state.isDown() || state.isCutOff();
       lines.add(
           "%-6s  %-9s  %s"
               .formatted("S" + server, state.role().label(), remark(state))
               .stripTrailing());
     }
-    return isAnyOther ? lines : List.of();
+    return isAnyFaulty ? lines : List.of();
   }
 
-  private static List<String> ofReplicas(
+  private static List<String> replicaTable(
       Timeline timeline, ServerStates servers, List<Integer> shown) {
     List<Row> rows = rows(servers, shown);
     List<List<String>> cells = new ArrayList<>(List.of(HEADINGS));
@@ -101,14 +97,16 @@ public final class ServerTable {
             + "%6s  %7s  %s";
     List<String> lines = new ArrayList<>();
     cells.forEach(row -> lines.add(format.formatted(row.toArray()).stripTrailing()));
-    DroppedEvents.ofServers(timeline.recording().log()).ifPresent(lines::add);
+    DroppedEvents.serverSummary(timeline.recording().log()).ifPresent(lines::add);
     return lines;
   }
 
   /** The format of a column that is as wide as its widest cell. */
-  private static String column(List<List<String>> cells, String heading, int least) {
+  private static String column(List<List<String>> cells, String heading, int minWidth) {
     int at = HEADINGS.indexOf(heading);
-    return "%-" + cells.stream().map(row -> row.get(at).length()).reduce(least, Math::max) + "s  ";
+    return "%-"
+        + cells.stream().map(row -> row.get(at).length()).reduce(minWidth, Math::max)
+        + "s  ";
   }
 
   private static List<Row> rows(ServerStates servers, List<Integer> shown) {
@@ -117,19 +115,20 @@ public final class ServerTable {
             .collect(
                 Collectors.groupingBy(ServerId::groupOf, LinkedHashMap::new, Collectors.toList()));
     List<Row> rows = new ArrayList<>();
-    groups.forEach((group, its) -> {
-      List<ServerState> states = its.stream().map(servers::of).toList();
-      if (shown.size() > MANY_SERVERS && its.size() > 1 && areAlike(states)) {
-        int leader = its.stream().filter(id -> servers.of(id).isLeader()).findFirst().orElseThrow();
+    groups.forEach((group, members) -> {
+      List<ServerState> states = members.stream().map(servers::of).toList();
+      if (shown.size() > MANY_SERVERS && members.size() > 1 && areAlike(states)) {
+        int leader =
+            members.stream().filter(id -> servers.of(id).isLeader()).findFirst().orElseThrow();
         rows.add(new Row("group " + group, "S" + leader + " leads", servers.of(leader)));
       } else {
-        its.forEach(server -> rows.add(Row.of(server, servers.of(server))));
+        members.forEach(server -> rows.add(Row.of(server, servers.of(server))));
       }
     });
     return rows;
   }
 
-  /** Whether one leads, the others follow, and there is nothing else to tell of them. */
+  /** Whether one server leads, and the others follow it with the same state and no remarks. */
   private static boolean areAlike(List<ServerState> states) {
     ServerState first = states.getFirst();
     return states.stream().filter(ServerState::isLeader).count() == 1
@@ -137,8 +136,8 @@ public final class ServerTable {
             .allMatch(state ->
                 (state.isLeader() || state.role() == ServerRole.FOLLOWER)
                     && state.term() == first.term()
-                    && state.first() == first.first()
-                    && state.last() == first.last()
+                    && state.firstIndex() == first.firstIndex()
+                    && state.lastIndex() == first.lastIndex()
                     && state.commit() == first.commit()
                     && state.applied() == first.applied()
                     && remark(state).isEmpty());
@@ -149,28 +148,28 @@ public final class ServerTable {
     if (state.isCutOff() && !state.isDown()) {
       remarks.add("isolated");
     }
-    if (state.appliedBefore() > Math.max(0, state.applied())) {
-      remarks.add("had applied " + state.appliedBefore() + " before its restart");
+    if (state.appliedBeforeCrash() > Math.max(0, state.applied())) {
+      remarks.add("had applied " + state.appliedBeforeCrash() + " before its restart");
     }
-    if (state.wasToldMore()) {
-      remarks.add("was told that " + state.told() + " is committed");
+    if (state.hasHigherAnnouncedCommit()) {
+      remarks.add("was told that " + state.announcedCommit() + " is committed");
     }
     return String.join(", ", remarks);
   }
 
   private static String log(ServerState state) {
-    if (state.last() < 0) {
+    if (state.lastIndex() < 0) {
       return "-";
     }
-    if (state.first() < 0) {
-      return "[..%d]".formatted(state.last());
+    if (state.firstIndex() < 0) {
+      return "[..%d]".formatted(state.lastIndex());
     }
-    return state.first() > state.last()
+    return state.firstIndex() > state.lastIndex()
         ? "empty"
-        : "[%d..%d]".formatted(state.first(), state.last());
+        : "[%d..%d]".formatted(state.firstIndex(), state.lastIndex());
   }
 
-  private static String number(String before, int number) {
-    return number < 0 ? "-" : before + number;
+  private static String number(String prefix, int number) {
+    return number < 0 ? "-" : prefix + number;
   }
 }

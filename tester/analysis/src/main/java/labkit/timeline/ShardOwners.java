@@ -14,36 +14,30 @@ import labkit.events.EventLog;
 import labkit.events.RecordedEvent;
 import labkit.timeline.ShardStep.Kind;
 
-/**
- * Which groups have served each shard of Lab 5, as far as their answers to the steps of the moves
- * tell.
- */
+/** Infers which groups served each Lab 5 shard over time, from their replies to migration steps. */
 public final class ShardOwners {
 
   private static final int FIRST_GROUP = 1;
 
-  /** A move takes less. */
-  private static final long LONG_MICROS = 1_000_000;
+  /** Longer than a migration should take. */
+  private static final long STUCK_MICROS = 1_000_000;
 
   /**
-   * Who has the shard from some time on.
+   * A shard's ownership from some time on.
    *
-   * @param serving the groups that serve it; more than one is a mistake
+   * @param serving the groups that serve it; more than one is a bug
    * @param frozen if none serves it, the groups that have frozen it
-   * @param missing if none serves it for long, the step that is missing; else empty
+   * @param missing if it stays unserved for long, the step that it is waiting for; otherwise empty
    */
   public record Phase(long atMicros, List<Integer> serving, List<Integer> frozen, String missing) {}
 
-  /** A step of a move that a group has confirmed. */
-  public record Done(long atMicros, String what) {}
+  public record ConfirmedStep(long atMicros, String what) {}
 
-  /** What is known of one shard. */
-  public record Shard(List<Phase> phases, List<Done> steps) {}
+  public record Shard(List<Phase> phases, List<ConfirmedStep> steps) {}
 
-  /** A request for a step. */
-  private record Asked(ShardStep step, RecordedRpc rpc) {
+  private record StepRequest(ShardStep step, RecordedRpc rpc) {
 
-    /** What the group has answered; empty if it has not. */
+    /** Empty if the group has not replied. */
     Optional<String> outcome() {
       return rpc.replyPayload().flatMap(reply -> MessageFields.of(reply).text("outcome"));
     }
@@ -53,73 +47,73 @@ public final class ShardOwners {
     }
   }
 
-  private final List<Asked> asked = new ArrayList<>();
+  private final List<StepRequest> requests = new ArrayList<>();
 
   private final SortedMap<Integer, Shard> shards = new TreeMap<>();
 
-  /** By shard and group: the step of the newest change. */
-  private final Map<Integer, SortedMap<Integer, ShardStep>> changes = new TreeMap<>();
+  /** By shard and group, the step for the newest configuration. */
+  private final Map<Integer, SortedMap<Integer, ShardStep>> latestSteps = new TreeMap<>();
 
   private ShardOwners() {}
 
   /**
-   * By the number of the shard, from 0 on; empty if the run has no moves.
+   * Returns each shard's history by shard number, or an empty map if no shard ever moved.
    *
-   * @param count the number of shards, of which some may never have moved
+   * @param count the number of shards, including those that never moved
    */
   public static SortedMap<Integer, Shard> of(Timeline timeline, int count) {
     ShardOwners owners = new ShardOwners();
     for (RecordedRpc rpc : timeline.rpcs().all()) {
-      ShardStep.of(rpc.sent()).ifPresent(step -> owners.asked.add(new Asked(step, rpc)));
+      ShardStep.of(rpc.sent()).ifPresent(step -> owners.requests.add(new StepRequest(step, rpc)));
     }
-    Map<Long, Asked> answers = owners.confirmed();
-    boolean areAllRead = UnreadMessages.ofMoves(timeline).isEmpty();
-    if (!areAllRead && answers.values().stream().noneMatch(Asked::isInstall)) {
-      return Collections.emptySortedMap(); // the groups get their shards in another way
+    Map<Long, StepRequest> answers = owners.confirmed();
+    boolean areAllRecognized = UnrecognizedMessages.shardNote(timeline).isEmpty();
+    if (!areAllRecognized && answers.values().stream().noneMatch(StepRequest::isInstall)) {
+      return Collections.emptySortedMap(); // the solution moves shards with its own RPCs
     }
     IntStream.range(0, answers.isEmpty() ? 0 : count).forEach(owners::shard);
     answers.values().forEach(answer -> owners.shard(answer.step.shard()));
-    // If events are missing, nobody knows who had the shards before the first steps.
+    // If events were dropped, the owners before the first known step are unknown.
     EventLog log = timeline.recording().log();
-    boolean isComplete = log.isWatched() || log.gaps().stream().allMatch(gap -> gap.lane() < 0);
+    boolean isComplete = log.isWatched() || log.gaps().stream().allMatch(gap -> gap.bufferId() < 0);
     for (RecordedEvent entry : timeline.entries()) {
       switch (entry.event()) {
-        case Event.GroupAdded(int group, int _) -> owners.begin(entry, group, isComplete);
-        case Event.GroupRemoved(int group) -> owners.end(entry, group);
+        case Event.GroupAdded(int group, int _) -> owners.onGroupAdded(entry, group, isComplete);
+        case Event.GroupRemoved(int group) -> owners.onGroupRemoved(entry, group);
         case Event.Answered _ when answers.containsKey(entry.number()) ->
-            owners.take(entry, answers.get(entry.number()));
+            owners.onStepConfirmed(entry, answers.get(entry.number()));
         default -> {}
       }
     }
-    if (areAllRead) {
+    if (areAllRecognized) {
       owners.shards.keySet().forEach(shard -> owners.addMissingSteps(shard, timeline.endMicros()));
     }
     return Collections.unmodifiableSortedMap(owners.shards);
   }
 
-  /** The steps that groups have confirmed, by the number of the event of the answer. */
-  private Map<Long, Asked> confirmed() {
-    return asked.stream()
+  /** The confirmed steps, keyed by the event number of their reply. */
+  private Map<Long, StepRequest> confirmed() {
+    return requests.stream()
         .filter(it ->
             it.rpc.replyPayload().map(MessageFields::of).filter(ShardStep::isDone).isPresent())
         .collect(Collectors.toMap(it -> it.rpc.answered().orElseThrow().number(), it -> it));
   }
 
-  /** Finds the step for which a shard waits that no group serves for long. */
+  /** Finds the missing step for each long phase in which no group serves the shard. */
   private void addMissingSteps(int shard, long endMicros) {
     List<Phase> phases = shard(shard).phases;
     for (int i = 0; i < phases.size(); i++) {
       Phase phase = phases.get(i);
       long untilMicros = i + 1 < phases.size() ? phases.get(i + 1).atMicros : endMicros;
-      if (phase.serving.isEmpty() && untilMicros - phase.atMicros >= LONG_MICROS) {
-        String missing = missing(shard, phase.atMicros, untilMicros);
+      if (phase.serving.isEmpty() && untilMicros - phase.atMicros >= STUCK_MICROS) {
+        String missing = describeMissingStep(shard, phase.atMicros, untilMicros);
         phases.set(i, new Phase(phase.atMicros, phase.serving, phase.frozen, missing));
       }
     }
   }
 
-  private String missing(int shard, long fromMicros, long untilMicros) {
-    return asked.reversed().stream()
+  private String describeMissingStep(int shard, long fromMicros, long untilMicros) {
+    return requests.reversed().stream()
         .filter(it -> it.isInstall() && it.step.shard() == shard)
         .filter(it -> fromMicros <= it.rpc.sentMicros() && it.rpc.sentMicros() < untilMicros)
         .findFirst()
@@ -135,39 +129,39 @@ public final class ShardOwners {
     return shards.computeIfAbsent(number, _ -> new Shard(new ArrayList<>(), new ArrayList<>()));
   }
 
-  private SortedMap<Integer, ShardStep> changesOf(int shard) {
-    return changes.computeIfAbsent(shard, _ -> new TreeMap<>());
+  private SortedMap<Integer, ShardStep> latestStepsOf(int shard) {
+    return latestSteps.computeIfAbsent(shard, _ -> new TreeMap<>());
   }
 
-  /** Group 1 serves all shards when it is new, and other groups none. */
-  private void begin(RecordedEvent entry, int group, boolean isKnown) {
+  /** Group 1 starts with all shards, and other groups with none. */
+  private void onGroupAdded(RecordedEvent entry, int group, boolean isKnown) {
     for (int shard : shards.keySet()) {
-      changesOf(shard).remove(group);
+      latestStepsOf(shard).remove(group);
       if (group == FIRST_GROUP && isKnown) {
-        changesOf(shard).put(group, new ShardStep(Kind.INSTALL, shard, group, 1));
+        latestStepsOf(shard).put(group, new ShardStep(Kind.INSTALL, shard, group, 1));
       }
-      note(entry, shard);
+      recordPhase(entry, shard);
     }
   }
 
-  private void end(RecordedEvent entry, int group) {
+  private void onGroupRemoved(RecordedEvent entry, int group) {
     for (int shard : shards.keySet()) {
-      changesOf(shard).remove(group);
-      note(entry, shard);
+      latestStepsOf(shard).remove(group);
+      recordPhase(entry, shard);
     }
   }
 
-  private void take(RecordedEvent entry, Asked answer) {
+  private void onStepConfirmed(RecordedEvent entry, StepRequest answer) {
     ShardStep step = answer.step;
-    SortedMap<Integer, ShardStep> ofGroups = changesOf(step.shard());
+    SortedMap<Integer, ShardStep> byGroup = latestStepsOf(step.shard());
     ShardStep before =
-        ofGroups.getOrDefault(
+        byGroup.getOrDefault(
             step.group(), new ShardStep(Kind.DELETE, step.shard(), step.group(), 0));
-    boolean isAgain =
+    boolean isRepeat =
         step.kind() == Kind.DELETE ? before.kind() != Kind.FREEZE : step.num() <= before.num();
-    if (!isAgain) {
-      ofGroups.put(step.group(), step);
-      note(entry, step.shard());
+    if (!isRepeat) {
+      byGroup.put(step.group(), step);
+      recordPhase(entry, step.shard());
     }
     String what =
         "%s at group %d for configuration %d%s, by %s"
@@ -175,27 +169,27 @@ public final class ShardOwners {
                 step.kind().label(),
                 step.group(),
                 step.num(),
-                isAgain ? " again" : "",
+                isRepeat ? " again" : "",
                 answer.rpc.sent().from());
-    shard(step.shard()).steps.add(new Done(entry.micros(), what));
+    shard(step.shard()).steps.add(new ConfirmedStep(entry.micros(), what));
   }
 
-  private void note(RecordedEvent entry, int shard) {
+  private void recordPhase(RecordedEvent entry, int shard) {
     List<Phase> phases = shard(shard).phases;
-    List<Integer> serving = with(shard, Kind.INSTALL);
-    List<Integer> frozen = serving.isEmpty() ? with(shard, Kind.FREEZE) : List.of();
-    boolean isNews =
+    List<Integer> serving = groupsAfter(shard, Kind.INSTALL);
+    List<Integer> frozen = serving.isEmpty() ? groupsAfter(shard, Kind.FREEZE) : List.of();
+    boolean hasChanged =
         phases.isEmpty()
             ? !serving.isEmpty() || !frozen.isEmpty()
             : !phases.getLast().serving.equals(serving) || !phases.getLast().frozen.equals(frozen);
-    if (isNews) {
+    if (hasChanged) {
       phases.add(new Phase(entry.micros(), serving, frozen, ""));
     }
   }
 
   /** The groups whose last step for a shard was of this kind. */
-  private List<Integer> with(int shard, Kind kind) {
-    return changesOf(shard).values().stream()
+  private List<Integer> groupsAfter(int shard, Kind kind) {
+    return latestStepsOf(shard).values().stream()
         .filter(step -> step.kind() == kind)
         .map(ShardStep::group)
         .toList();

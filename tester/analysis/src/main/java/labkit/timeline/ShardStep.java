@@ -10,14 +10,14 @@ import labkit.events.Event;
 import labkit.events.ServerId;
 
 /**
- * A request that moves a shard of Lab 5 from one group to another.
+ * One of the requests that move a Lab 5 shard between groups.
  *
- * @param group the group that is asked
+ * @param group the group that receives the request
  * @param num the number of the configuration that moves the shard
  */
 public record ShardStep(Kind kind, int shard, int group, int num) {
 
-  /** The steps of a move, in their order. */
+  /** The steps of a migration, in order. */
   public enum Kind {
     FREEZE,
     INSTALL,
@@ -28,10 +28,10 @@ public record ShardStep(Kind kind, int shard, int group, int num) {
     }
   }
 
-  /** The handlers of the lab that move nothing. */
+  /** The lab's handlers that do not move shards. */
   private static final Set<String> OPERATIONS = Set.of("get", "put");
 
-  /** The step that a request asks for; empty if it is another request. */
+  /** Parses a request, or returns empty if it is not a migration step. */
   public static Optional<ShardStep> of(Event.Sent sent) {
     Optional<Kind> kind =
         switch (handler(sent)) {
@@ -47,11 +47,8 @@ public record ShardStep(Kind kind, int shard, int group, int num) {
     });
   }
 
-  /**
-   * Whether a request comes to a group from outside and is none of the lab's. Solutions may have
-   * messages of their own: such a one may move one shard or several.
-   */
-  public static boolean isUnread(Event.Sent sent) {
+  /** Whether this is one of the solution's own RPCs into a group, which might move any shards. */
+  public static boolean isCustomRequest(Event.Sent sent) {
     int group = ServerId.groupOf(sent.to());
     boolean isFromOutside =
         sent.from().kind() == Caller.Kind.CLIENT || ServerId.groupOf(sent.from().number()) != group;
@@ -63,11 +60,12 @@ public record ShardStep(Kind kind, int shard, int group, int num) {
   }
 
   /**
-   * Whether an install has brought this version of a key; version 0: not the key.
+   * Whether an install request contains this version of a key. Version 0 means that it lacks the
+   * key.
    *
-   * @param value what it must have brought; empty: any
+   * @param value the required value; empty to accept any
    */
-  public static boolean hasBrought(
+  public static boolean hasInstalled(
       Event.Sent install, String key, Optional<String> value, long version) {
     try {
       JsonObject message = JsonParser.parseString(install.request().text()).getAsJsonObject();
@@ -78,11 +76,11 @@ public record ShardStep(Kind kind, int shard, int group, int num) {
           : entry.get("version").getAsLong() == version
               && value.filter(it -> !entry.get("value").getAsString().equals(it)).isEmpty();
     } catch (RuntimeException _) {
-      return false; // the message was cut
+      return false; // the message was truncated
     }
   }
 
-  /** What the group has answered; empty if it has not, or if that cannot be read. */
+  /** The group's reply, such as OK; empty if it is missing or unreadable. */
   public static String outcome(MessageFields reply) {
     return reply.text("outcome").orElse("");
   }

@@ -2,5 +2,5 @@ package labkit.timeline;
 
 import labkit.events.RecordedRun;
 
-/** A passing run that is almost the same as a failed one, described by the label. */
+/** A passing run that differs only slightly from a failed one. The label says how. */
 public record SimilarRun(RecordedRun recording, String label) {}

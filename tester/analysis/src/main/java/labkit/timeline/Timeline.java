@@ -19,10 +19,10 @@ import labkit.events.ServerId;
 import labkit.events.Violation;
 
 /**
- * The events of a run in order of time, joined into RPCs and operations. All reports are made from
- * this.
+ * A run's events in chronological order, grouped into RPCs and operations. Every report is built
+ * from this.
  *
- * @param servers the ids of all servers, in order
+ * @param servers the IDs of all servers, in order
  */
 public record Timeline(
     RecordedRun recording,
@@ -34,9 +34,9 @@ public record Timeline(
   /** One screen is enough, and the first warnings matter most. */
   private static final int MAX_WARNINGS = 20;
 
-  private static final long LONGEST_PENDING_NANOS = 5_000_000_000L;
+  private static final long MAX_PENDING_NANOS = 5_000_000_000L;
 
-  /** An operation of a client; it has not returned if it was pending at the end. */
+  /** A client operation. {@code returned} is empty if it was still pending at the end. */
   public record ClientCall(RecordedEvent entry, Event.Called called, Optional<Return> returned) {
 
     public boolean isPendingAt(long nanos) {
@@ -49,8 +49,8 @@ public record Timeline(
 
   public static Timeline of(RecordedRun recording) {
     List<RecordedEvent> entries = new ArrayList<>(recording.log().entries());
-    // An entry gets its number before its time, so concurrent entries may have them in different
-    // orders. The time decides because reports show it.
+    // An event gets its number before its time, so concurrent events may have them in different
+    // orders. Sort by time, because that is what reports show.
     entries.sort(
         Comparator.comparingLong(RecordedEvent::nanos).thenComparingLong(RecordedEvent::number));
     RecordedRpcs rpcs = RecordedRpcs.of(entries, recording.log().gaps());
@@ -65,19 +65,18 @@ public record Timeline(
     return entries.isEmpty() ? 0 : entries.getLast().micros();
   }
 
-  /** The first event that says that the test has failed. */
+  /** The first event that marks the test as failed. */
   public Optional<RecordedEvent> failure() {
     return entries.stream().filter(entry -> isFailure(entry.event())).findFirst();
   }
 
-  /** What the monitors have found that can explain the failure, the best explanation first. */
-  public List<Violation> findings() {
+  /** The violations that can explain the failure, best first. */
+  public List<Violation> explanations() {
     return recording.log().explanation();
   }
 
-  /** What the checker said of the history of the clients, if it was wrong. */
-  public Optional<Event.Judged> judgement() {
-    return events(Event.Judged.class).findFirst();
+  public Optional<Event.NotLinearizable> linearizabilityViolation() {
+    return events(Event.NotLinearizable.class).findFirst();
   }
 
   /** The first problems that are reported even if a test passes, such as deadlocks. */
@@ -96,37 +95,40 @@ public record Timeline(
   }
 
   /**
-   * The positions of operations that were called shortly before a time and pending at the failure.
+   * The positions of the operations that began shortly before {@code endNanos} and never finished.
    */
   public List<Integer> pendingCalls(long endNanos, long failureNanos) {
     List<ClientCall> calls = List.copyOf(operations.values());
     return IntStream.range(0, calls.size())
         .filter(i -> calls.get(i).isPendingAt(failureNanos))
         .filter(i -> calls.get(i).entry().nanos() <= endNanos)
-        .filter(i -> calls.get(i).entry().nanos() >= endNanos - LONGEST_PENDING_NANOS)
+        .filter(i -> calls.get(i).entry().nanos() >= endNanos - MAX_PENDING_NANOS)
         .boxed()
         .toList();
   }
 
   /**
-   * The groups whose servers replicate no log as far as events show it: they answer clients, or
-   * have nobody to replicate it to.
+   * The groups that show no sign of a replicated log: they only serve clients, or have one server.
    */
   Set<Integer> groupsWithoutLog() {
-    Set<Integer> asked = new HashSet<>();
+    Set<Integer> unreplicated = new HashSet<>();
     Set<Integer> replicas = new HashSet<>();
     for (RecordedEvent entry : entries) {
       switch (entry.event()) {
         case Event.Sent sent when RaftMessage.kind(sent.method()) != RaftMessage.Kind.CLIENT ->
             replicas.add(sent.to());
-        case Event.Sent sent -> asked.add(sent.to());
-        case Event.Ended(int server) -> asked.add(server);
-        case Event.Observed _, Event.Applied _, Event.Saved _, Event.Found _, Event.Accepted _ ->
+        case Event.Sent sent -> unreplicated.add(sent.to());
+        case Event.Exited(int server) -> unreplicated.add(server);
+        case Event.StateObserved _,
+            Event.Applied _,
+            Event.Saved _,
+            Event.StateRestored _,
+            Event.Accepted _ ->
             entry.event().lane().ifPresent(replicas::add);
         default -> {}
       }
     }
-    Set<Integer> groups = asked.stream().map(ServerId::groupOf).collect(Collectors.toSet());
+    Set<Integer> groups = unreplicated.stream().map(ServerId::groupOf).collect(Collectors.toSet());
     servers.stream()
         .collect(Collectors.groupingBy(ServerId::groupOf, Collectors.counting()))
         .forEach((group, size) -> {
@@ -138,14 +140,14 @@ public record Timeline(
     return groups;
   }
 
-  /** The client that called an operation; empty if the log has dropped the call. */
+  /** The client that called an operation; empty if the call event was dropped. */
   Optional<Integer> clientOf(int operation) {
     return Optional.ofNullable(operations.get(operation)).map(call -> call.called().client());
   }
 
   public static boolean isFailure(Event event) {
     return switch (event) {
-      case Event.Failed _, Event.Judged _ -> true;
+      case Event.Failed _, Event.NotLinearizable _ -> true;
       case Event.Step(String _, Event.StepResult result) -> result == Event.StepResult.FAILED;
       default -> false;
     };
@@ -176,13 +178,13 @@ public record Timeline(
   private static List<Integer> servers(List<RecordedEvent> entries) {
     Map<Integer, Integer> highest = new TreeMap<>();
     for (RecordedEvent entry : entries) {
-      entry.event().lane().ifPresent(server -> mention(server, highest));
+      entry.event().lane().ifPresent(server -> noteServer(server, highest));
       switch (entry.event()) {
-        case Event.Sent sent -> mention(sent.to(), highest);
+        case Event.Sent sent -> noteServer(sent.to(), highest);
         case Event.GroupAdded(int group, int servers) ->
-            mention(ServerId.of(group, servers - 1), highest);
+            noteServer(ServerId.of(group, servers - 1), highest);
         case Event.Parted(List<List<Integer>> sides) ->
-            sides.forEach(side -> side.forEach(server -> mention(server, highest)));
+            sides.forEach(side -> side.forEach(server -> noteServer(server, highest)));
         default -> {}
       }
     }
@@ -192,7 +194,7 @@ public record Timeline(
         .toList();
   }
 
-  private static void mention(int server, Map<Integer, Integer> highest) {
+  private static void noteServer(int server, Map<Integer, Integer> highest) {
     if (server >= 0) {
       highest.merge(ServerId.groupOf(server), server, Math::max);
     }

@@ -1,13 +1,10 @@
 /**
- * Interprets the recorded events of a run.
+ * Interprets a run's recorded events for the reports. The monitors also use its message parsers.
  *
- * <p>Read first: {@link labkit.timeline.Timeline} has the events in order of time, joined into
- * operations and {@link labkit.timeline.RecordedRpc}s. {@link labkit.timeline.RaftMessage} and
- * {@link labkit.timeline.RaftReply} read the messages of any student. {@link
- * labkit.timeline.ServerStates} derives the state of each server. {@link
- * labkit.timeline.EventFormatter} describes each event in words.
- *
- * <p>Called by the reports. The monitors read messages in the same way.
+ * <p>Start with {@link labkit.timeline.Timeline}, which groups events into operations and RPCs.
+ * {@link labkit.timeline.RaftMessage} and {@link labkit.timeline.RaftReply} parse any student's
+ * messages, {@link labkit.timeline.ServerStates} infers each server's state, and {@link
+ * labkit.timeline.EventFormatter} describes events in words.
  */
 @NullMarked
 package labkit.timeline;

@@ -3,14 +3,14 @@ package labkit.events;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.List;
-import labkit.timeline.Script;
+import labkit.timeline.SyntheticRun;
 import org.junit.jupiter.api.Test;
 
-/** What is kept of a flood of events, and what is said of the rest. */
+/** Which events a long run keeps, and how the dropped ones are reported. */
 class EventLogTest {
 
   @Test
-  void aFullRingDropsTheOldest() {
+  void fullBufferDropsTheOldestEvents() {
     RingBuffer ring = new RingBuffer(1000, 1_000_000);
     for (int i = 0; i < 2500; i++) {
       ring.add(new RecordedEvent(i, i, new Event.Started(0), null));
@@ -23,7 +23,7 @@ class EventLogTest {
   }
 
   @Test
-  void aRingHoldsOnlySoManyBytesOfMessages() {
+  void bufferLimitsMessageBytes() {
     RingBuffer ring = new RingBuffer(1000, 10_000);
     MessageJson payload = new MessageJson(new byte[1000], 1000);
     for (int i = 0; i < 50; i++) {
@@ -36,40 +36,41 @@ class EventLogTest {
   }
 
   @Test
-  void oneEventIsKeptHoweverLargeItIs() {
+  void keepsASingleOversizedEvent() {
     RingBuffer ring = new RingBuffer(1000, 10);
     ring.add(new RecordedEvent(0, 0, new Event.Logged(0, "", "x".repeat(100)), null));
     assertThat(ring.entries()).hasSize(1);
   }
 
   @Test
-  void aFloodOfMessagesWashesAwayNeitherTheTestNorOtherServers() {
-    Script script = new Script().start(2).call(0, "Put").done("OK").parted(List.of(List.of(0, 1)));
+  void floodEvictsOnlyThatServersEvents() {
+    SyntheticRun run =
+        new SyntheticRun().start(2).call(0, "Put").done("OK").partition(List.of(List.of(0, 1)));
     for (int i = 0; i < 70_000; i++) {
-      script.add(new Event.Delivered(i, 0));
+      run.add(new Event.Delivered(i, 0));
     }
-    EventLog log = script.recording().log();
+    EventLog log = run.recording().log();
     assertThat(log.gaps().getFirst().dropped()).isEqualTo(70_001 - 60_000);
     assertThat(log.entries()).hasSize(60_000 + 4);
     assertThat(log.entries().getFirst().event()).isEqualTo(new Event.Started(1));
   }
 
   @Test
-  void whatIsMissingIsSaidOfWhomAndUntilWhen() {
-    Script script = new Script().start(2);
+  void reportsWhoseEventsWereDroppedAndUntilWhen() {
+    SyntheticRun run = new SyntheticRun().start(2);
     for (int i = 0; i < 60_000; i++) {
-      script.add(new Event.Delivered(i, 0));
+      run.add(new Event.Delivered(i, 0));
     }
-    assertThat(DroppedEvents.notes(script.recording().log()))
+    assertThat(DroppedEvents.notes(run.recording().log()))
         .singleElement()
         .asString()
         .contains("S0", "0.002 s", "1 event");
-    assertThat(DroppedEvents.notes(new Script().start(2).recording().log())).isEmpty();
+    assertThat(DroppedEvents.notes(new SyntheticRun().start(2).recording().log())).isEmpty();
   }
 
   @Test
-  void whatHappenedAroundTheFirstFindingIsKept() {
-    KeptEvents kept = new KeptEvents();
+  void pinsEventsAroundTheFirstViolation() {
+    RetainedEvents kept = new RetainedEvents();
     Violation found =
         new Violation(7, 7, Violation.Certainty.SURE, "OneVote", "S0 votes twice", "", List.of(0));
     for (int i = 0; i < 80_000; i++) {
@@ -85,10 +86,10 @@ class EventLogTest {
   }
 
   @Test
-  void nothingIsAddedAfterItWasTurnedOff() {
-    Script script = new Script().start(1);
-    script.recording().log().turnOff();
-    script.start(1);
-    assertThat(script.recording().log().entries()).hasSize(1);
+  void ignoresEventsAfterTurnOff() {
+    SyntheticRun run = new SyntheticRun().start(1);
+    run.recording().log().turnOff();
+    run.start(1);
+    assertThat(run.recording().log().entries()).hasSize(1);
   }
 }

@@ -15,23 +15,23 @@ import java.util.stream.Stream;
 import labkit.GoldenFile;
 import labkit.events.RuleId;
 import labkit.timeline.EventFormatter;
-import labkit.timeline.MadeUpRun;
-import labkit.timeline.Script;
 import labkit.timeline.ServerStates;
 import labkit.timeline.ServerTable;
 import labkit.timeline.ShardOwners;
+import labkit.timeline.SyntheticRun;
+import labkit.timeline.SyntheticRunParser;
 import labkit.timeline.Timeline;
-import labkit.timeline.UnreadMessages;
+import labkit.timeline.UnrecognizedMessages;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /**
- * Checks the analysis of synthetic runs. You write a title and the steps of a {@link MadeUpRun},
- * and {@code make golden} regenerates the indented answers. A {@code ?} line, or the end of the
- * run, lists the violations. {@code S1?} shows S1's role, term, vote, log, commit index and last
- * applied index. See {@link #answer} for the other questions.
+ * Checks the analysis of synthetic runs. You write a title and the steps for {@link
+ * SyntheticRunParser}, and {@code make golden} regenerates the indented answers. A {@code ?} line,
+ * or the end of the run, lists the violations. {@code S1?} shows S1's role, term, vote, log, commit
+ * index and last applied index. See {@link #answer} for the other questions.
  */
 @Tag("golden")
 class MadeUpRunsTest {
@@ -62,9 +62,9 @@ class MadeUpRunsTest {
   static Set<RuleId> rulesViolated() throws IOException {
     Set<RuleId> rules = new HashSet<>();
     for (Run known : runs()) {
-      MadeUpRun run = new MadeUpRun();
+      SyntheticRunParser run = new SyntheticRunParser();
       known.text.lines().filter(line -> !line.matches("[ #].*|.*\\?")).forEach(run::step);
-      monitors(run.script()).violations().forEach(violation -> rules.add(violation.rule()));
+      monitors(run.run()).violations().forEach(violation -> rules.add(violation.rule()));
     }
     return rules;
   }
@@ -72,19 +72,19 @@ class MadeUpRunsTest {
   @ParameterizedTest
   @MethodSource("runs")
   void matchesTheRecordedAnswers(Run known) throws IOException {
-    MadeUpRun run = new MadeUpRun();
+    SyntheticRunParser run = new SyntheticRunParser();
     List<String> actual = new ArrayList<>();
     List<String> input = known.text.lines().filter(it -> !it.startsWith(" ")).toList();
     for (String line : input) {
       actual.add(line);
       if (line.endsWith("?")) {
-        answer(line, run.script()).forEach(row -> actual.add("    " + row));
+        answer(line, run.run()).forEach(row -> actual.add("    " + row));
       } else if (!line.startsWith("#")) {
         run.step(line);
       }
     }
     if (input.stream().noneMatch(line -> line.endsWith("?"))) {
-      violations(run.script()).forEach(row -> actual.add("    " + row));
+      violations(run.run()).forEach(row -> actual.add("    " + row));
     }
     String text = String.join("\n", actual);
     if (GoldenFile.isRewriting()) {
@@ -94,10 +94,10 @@ class MadeUpRunsTest {
     }
   }
 
-  private static List<String> answer(String question, Script script) {
-    Timeline timeline = script.timeline();
+  private static List<String> answer(String question, SyntheticRun synthetic) {
+    Timeline timeline = synthetic.timeline();
     return switch (question) {
-      case "?" -> violations(script);
+      case "?" -> violations(synthetic);
       case "S0?", "S1?", "S2?" ->
           ServerTable.of(timeline).stream()
               .filter(row -> row.startsWith(question.substring(0, 2)))
@@ -106,9 +106,9 @@ class MadeUpRunsTest {
       case "the last event of S0?" ->
           List.of(
               new EventFormatter(timeline)
-                  .of(timeline.entries().getLast().event(), Optional.of(script.state(0))));
-      case "who waits?" -> List.of(monitors(script).whoWaits().orElse("nobody"));
-      case "what is unread?" -> List.of(UnreadMessages.of(timeline).orElse("nothing"));
+                  .of(timeline.entries().getLast().event(), Optional.of(synthetic.state(0))));
+      case "who waits?" -> List.of(monitors(synthetic).whoWaits().orElse("nobody"));
+      case "what is unread?" -> List.of(UnrecognizedMessages.of(timeline).orElse("nothing"));
       case "shard 0?" -> shard(ShardOwners.of(timeline, 2).get(0));
       case "shard 1?" -> shard(ShardOwners.of(timeline, 2).get(1));
       default -> throw new IllegalArgumentException("no answer to " + question);
@@ -123,17 +123,17 @@ class MadeUpRunsTest {
 
   private static ServerStates states(Timeline timeline) {
     ServerStates states = new ServerStates(timeline);
-    timeline.entries().forEach(states::take);
+    timeline.entries().forEach(states::update);
     return states;
   }
 
-  private static ClusterMonitors monitors(Script script) {
-    return script.shownTo(new ClusterMonitors(MonitorRunner.Pace.STEADY));
+  private static ClusterMonitors monitors(SyntheticRun synthetic) {
+    return synthetic.replayTo(new ClusterMonitors(MonitorRunner.Pace.STEADY));
   }
 
-  private static List<String> violations(Script script) {
+  private static List<String> violations(SyntheticRun synthetic) {
     List<String> found =
-        monitors(script).violations().stream()
+        monitors(synthetic).violations().stream()
             .map(it ->
                 "%.3f s [%s] %s%s"
                     .formatted(
@@ -155,7 +155,7 @@ class MadeUpRunsTest {
                     "served by %s, frozen by %s %s"
                         .formatted(it.serving(), it.frozen(), it.missing())
                         .strip()),
-            shard.steps().stream().map(ShardOwners.Done::what))
+            shard.steps().stream().map(ShardOwners.ConfirmedStep::what))
         .toList();
   }
 }

@@ -5,27 +5,27 @@ import static org.assertj.core.api.Assertions.assertThat;
 import labkit.events.Event;
 import labkit.events.Violation;
 import labkit.events.ViolationKind;
-import labkit.timeline.MadeUpRun;
-import labkit.timeline.Script;
+import labkit.timeline.SyntheticRun;
+import labkit.timeline.SyntheticRunParser;
 import org.junit.jupiter.api.Test;
 
-/** The cases that the text format of {@link MadeUpRunsTest} cannot express. */
+/** The cases that the text format of the synthetic runs cannot express. */
 class MonitorRunnerTest {
 
-  private static Violation firstViolationIn(Script script) {
-    return script.shownTo(new ClusterMonitors(MonitorRunner.Pace.STEADY)).violations().getFirst();
+  private static Violation firstViolationIn(SyntheticRun script) {
+    return script.replayTo(new ClusterMonitors(MonitorRunner.Pace.STEADY)).violations().getFirst();
   }
 
   @Test
   void attributesAViolationToTheServerInItsGroup() {
-    MadeUpRun run = new MadeUpRun();
+    SyntheticRunParser run = new SyntheticRunParser();
     run.step("group 2 begins; S200 asks S201 t1 0: granted; S202 asks S201 t1 0: granted");
-    assertThat(firstViolationIn(run.script()).servers()).containsExactly(201);
+    assertThat(firstViolationIn(run.run()).servers()).containsExactly(201);
   }
 
   @Test
   void neverCallsACommandsMethods() {
-    Script script = new Script().start(3);
+    SyntheticRun script = new SyntheticRun().start(3);
     script
         .add(new Event.Applied(0, 1, new ThrowingCommand(1)))
         .add(new Event.Applied(1, 1, new ThrowingCommand(2)));

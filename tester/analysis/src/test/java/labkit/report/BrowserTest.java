@@ -9,13 +9,13 @@ import java.net.URI;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
-import labkit.timeline.Script;
+import labkit.timeline.SyntheticRun;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 
-/** Tests of pages in a real browser. Without one they are skipped. */
+/** The base class for tests that open pages in a real browser. They are skipped without one. */
 @Tag("long")
 abstract class BrowserTest {
 
@@ -27,7 +27,7 @@ abstract class BrowserTest {
   @TempDir Path folder;
 
   @BeforeAll
-  static void startTheBrowser() throws IOException {
+  static void startBrowser() throws IOException {
     started = Chromium.start();
     if (started.isEmpty()) {
       System.err.println(Chromium.MISSING);
@@ -36,7 +36,7 @@ abstract class BrowserTest {
   }
 
   @AfterAll
-  static void endTheBrowser() {
+  static void stopBrowser() {
     started.ifPresent(Chromium::close);
   }
 
@@ -60,16 +60,16 @@ abstract class BrowserTest {
     open(data, WIDTH, HEIGHT);
   }
 
-  void open(Script failed) throws IOException {
-    open(PageBuilder.build(failed.timeline(), Script.failed("wrong")));
+  void open(SyntheticRun failed) throws IOException {
+    open(PageBuilder.build(failed.timeline(), SyntheticRun.failed("wrong")));
   }
 
-  /** The value of an expression in the page. */
+  /** Evaluates a JavaScript expression in the page. */
   static double number(String expression) {
     return browser().number(expression);
   }
 
-  /** The same as text; the elements of a list are separated by commas. */
+  /** Like {@link #number}, as a string. An array's elements are separated by commas. */
   static String text(String expression) {
     return browser().text("String(" + expression + ")");
   }
@@ -114,17 +114,17 @@ abstract class BrowserTest {
     return number("page.lane('" + lane + "').height");
   }
 
-  /** The texts that are drawn beside what stands out. */
+  /** The labels that are drawn next to highlighted items. */
   static String labels() {
     return text("page.drawn.labels.join('\\n')");
   }
 
-  /** Where an item is in the window. */
-  record Place(double x, double y) {}
+  /** An item's position in the window. */
+  record Point(double x, double y) {}
 
-  static Place placeOf(String type, int index) {
-    String place = "page.placeOf('" + type + "', " + index + ")";
-    return new Place(number(place + ".x"), number(place + ".y") + canvasTop());
+  static Point positionOf(String type, int index) {
+    String point = "page.placeOf('" + type + "', " + index + ")";
+    return new Point(number(point + ".x"), number(point + ".y") + canvasTop());
   }
 
   static double canvasWidth() {
@@ -151,11 +151,11 @@ abstract class BrowserTest {
     browser().frame();
   }
 
-  static void click(Place place) {
-    browser().click(place.x, place.y);
+  static void click(Point point) {
+    browser().click(point.x, point.y);
   }
 
-  /** The filter whose name ends like this. */
+  /** A JavaScript expression for the filter whose label ends with this name. */
   static String chip(String name) {
     return "[...document.querySelectorAll('.chip')].find(it => it.textContent.endsWith('%s'))"
         .formatted(name);

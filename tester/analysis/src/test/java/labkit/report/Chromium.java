@@ -30,14 +30,13 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A real browser without a window, with one page at a time: opens it, types and clicks in it, looks
- * at it. Speaks Chromium's own protocol, of which this is the little that is needed.
+ * Drives a headless Chromium, one page at a time, through a small part of the DevTools protocol.
  *
- * <p>Threading: one thread uses it.
+ * <p>Threading: not thread-safe.
  */
 final class Chromium implements AutoCloseable {
 
-  /** What to do where there is none. */
+  /** The message for a machine without Chromium. */
   static final String MISSING =
       "no Chromium here, so the pages are not tested: apt-get install chromium, or set CHROMIUM";
 
@@ -58,13 +57,13 @@ final class Chromium implements AutoCloseable {
           "--disable-extensions",
           "--remote-debugging-port=0");
 
-  /** Modifier keys, as the protocol's bit mask has them. */
+  /** The protocol's bit masks for modifier keys. */
   static final int CTRL = 2;
 
   static final int SHIFT = 8;
 
   private static final String LISTENING = "DevTools listening on ";
-  private static final long PATIENCE_S = 60;
+  private static final long TIMEOUT_SECONDS = 60;
 
   private final Process process;
   private final Path folder;
@@ -73,7 +72,7 @@ final class Chromium implements AutoCloseable {
   private final Inbox inbox = new Inbox();
   private int commands;
 
-  // About the current page.
+  // The state of the current page.
   private final List<String> problems = new ArrayList<>();
   private @Nullable String session;
   private boolean isBlank = true;
@@ -86,7 +85,7 @@ final class Chromium implements AutoCloseable {
     command.addAll(FLAGS);
     command.addAll(List.of("--user-data-dir=" + folder, "about:blank"));
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
-    // Whatever it keeps goes where its other files go.
+    // Keep everything that the browser writes in the temporary folder.
     builder.environment().put("HOME", folder.toString());
     process = builder.start();
     try {
@@ -97,7 +96,7 @@ final class Chromium implements AutoCloseable {
     }
   }
 
-  /** Starts one, if there is one. */
+  /** Starts the browser, or returns empty if none is installed. */
   static Optional<Chromium> start() throws IOException {
     Optional<Path> program = find();
     return program.isPresent() ? Optional.of(new Chromium(program.get())) : Optional.empty();
@@ -110,33 +109,33 @@ final class Chromium implements AutoCloseable {
     }
     String path = System.getenv().getOrDefault("PATH", "");
     return Stream.of(path.split(File.pathSeparator))
-        .flatMap(place -> NAMES.stream().map(name -> Path.of(place, name)))
+        .flatMap(directory -> NAMES.stream().map(name -> Path.of(directory, name)))
         .filter(Files::isExecutable)
         .findFirst();
   }
 
-  // It says where it listens; what else it says must be read, too, or it would wait.
+  // Chromium prints its address. The rest of its output must be drained, or it would block.
   private URI address() throws IOException {
     BufferedReader output = process.inputReader();
-    List<String> said = new ArrayList<>();
+    List<String> lines = new ArrayList<>();
     for (String line = output.readLine(); line != null; line = output.readLine()) {
-      said.add(line);
+      lines.add(line);
       if (line.startsWith(LISTENING)) {
         Thread.startVirtualThread(new FutureTask<>(() -> output.transferTo(Writer.nullWriter())));
         return URI.create(line.substring(LISTENING.length()));
       }
     }
-    throw new IOException("Chromium has ended: " + said);
+    throw new IOException("Chromium has ended: " + lines);
   }
 
   // ---- The page
 
-  /** Opens a page, in place of the one before, and waits until its first frame is drawn. */
+  /** Replaces the current page, and waits until the first frame is drawn. */
   void open(Path file, int width, int height) {
     open(file.toUri(), width, height);
   }
 
-  /** The same for a page that a server of this computer has. */
+  /** The same for a URL, such as that of a local server. */
   void open(URI address, int width, int height) {
     if (session != null) {
       send("Page.close", Map.of());
@@ -148,41 +147,40 @@ final class Chromium implements AutoCloseable {
     problems.clear();
     List.of("Runtime", "Log", "Page").forEach(events -> send(events + ".enable", Map.of()));
     resize(width, height);
-    arrive(() -> send("Page.navigate", Map.of("url", address.toString())));
+    navigate(() -> send("Page.navigate", Map.of("url", address.toString())));
   }
 
-  /** Clicks a link, which is an expression, and waits for what is behind it. */
+  /** Clicks the link that an expression returns, and waits for the next page to load. */
   void follow(String link) {
-    // Later, since a page that has gone cannot reply.
-    arrive(() -> evaluate("void setTimeout(() => " + link + ".click())"));
+    // Click asynchronously, because a page that has been unloaded cannot reply.
+    navigate(() -> evaluate("void setTimeout(() => " + link + ".click())"));
   }
 
-  // An expression that is evaluated while one page takes the other's place fails: so the browser
-  // says when the new one is there, and the page is not asked.
-  private void arrive(Runnable departure) {
+  // Evaluating an expression fails during a navigation, so wait for the browser's load event
+  // instead of polling the page.
+  private void navigate(Runnable navigation) {
     hasLoaded = false;
-    departure.run();
+    navigation.run();
     while (!hasLoaded) {
       receive("the next page");
     }
     evaluate("typeof page === 'undefined' || page.ready.catch(() => null)");
   }
 
-  /** The window gets another size. */
   void resize(int width, int height) {
     send(
         "Emulation.setDeviceMetricsOverride",
         Map.of("width", width, "height", height, "deviceScaleFactor", 1, "mobile", false));
   }
 
-  /** Whether people are said to like this page dark or light, which is what they begin with. */
+  /** Emulates the user's preferred color scheme: dark or light. */
   void prefer(String scheme) {
     Map<String, String> feature = Map.of("name", "prefers-color-scheme", "value", scheme);
     send("Emulation.setEmulatedMedia", Map.of("features", List.of(feature)));
     frame();
   }
 
-  /** What the console said of errors, and what was thrown, since the page was opened. */
+  /** The console errors and uncaught exceptions since the page was opened. */
   List<String> problems() {
     evaluate("0"); // receives the events up to now
     return List.copyOf(problems);
@@ -211,7 +209,7 @@ final class Chromium implements AutoCloseable {
 
   /** Waits until an expression is true. */
   void await(String condition) {
-    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(PATIENCE_S);
+    long end = System.nanoTime() + TimeUnit.SECONDS.toNanos(TIMEOUT_SECONDS);
     while (!evaluate("Boolean(" + condition + ")").getAsBoolean()) {
       if (System.nanoTime() > end) {
         throw new IllegalStateException("waited in vain for " + condition);
@@ -220,7 +218,7 @@ final class Chromium implements AutoCloseable {
     }
   }
 
-  /** Waits until all that has been asked for is drawn. */
+  /** Waits until all pending drawing is done. */
   void frame() {
     evaluate(
         "new Promise(done => requestAnimationFrame(() => requestAnimationFrame(() => done())))");
@@ -286,7 +284,6 @@ final class Chromium implements AutoCloseable {
     drag(x, y, x, y);
   }
 
-  /** Presses at one place and releases at another. */
   void drag(double x1, double y1, double x2, double y2) {
     mouse("mouseMoved", x1, y1, "none", 0);
     mouse("mousePressed", x1, y1, "left", 1);
@@ -298,10 +295,10 @@ final class Chromium implements AutoCloseable {
     frame();
   }
 
-  void wheel(double x, double y, double by) {
+  void wheel(double x, double y, double deltaY) {
     send(
         "Input.dispatchMouseEvent",
-        Map.of("type", "mouseWheel", "x", x, "y", y, "deltaX", 0, "deltaY", by));
+        Map.of("type", "mouseWheel", "x", x, "y", y, "deltaX", 0, "deltaY", deltaY));
     frame();
   }
 
@@ -312,7 +309,7 @@ final class Chromium implements AutoCloseable {
             "type", type, "x", x, "y", y, "button", button, "buttons", buttons, "clickCount", 1));
   }
 
-  /** The page as a picture. */
+  /** Takes a screenshot. */
   byte[] png() {
     JsonObject answer = send("Page.captureScreenshot", Map.of("format", "png"));
     return Base64.getDecoder().decode(string(answer, "data"));
@@ -337,11 +334,11 @@ final class Chromium implements AutoCloseable {
   private record Command(
       int id, String method, @Nullable String sessionId, Map<String, ?> params) {}
 
-  /** The next message of the browser: a reply, or an event, which is noted. */
+  /** Reads the browser's next reply or event, and handles it if it is an event. */
   private JsonObject receive(Object awaited) {
     String text;
     try {
-      text = inbox.messages.poll(PATIENCE_S, TimeUnit.SECONDS);
+      text = inbox.messages.poll(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     } catch (InterruptedException e) {
       Thread.currentThread().interrupt();
       throw new IllegalStateException(e);
@@ -351,12 +348,12 @@ final class Chromium implements AutoCloseable {
     }
     JsonObject message = JsonParser.parseString(text).getAsJsonObject();
     if (message.has("method")) {
-      note(string(message, "method"), message.getAsJsonObject("params"));
+      onBrowserEvent(string(message, "method"), message.getAsJsonObject("params"));
     }
     return message;
   }
 
-  private void note(String event, JsonObject parameters) {
+  private void onBrowserEvent(String event, JsonObject parameters) {
     if (event.equals("Page.frameNavigated")) {
       JsonObject frame = parameters.getAsJsonObject("frame");
       isBlank = frame.has("parentId") ? isBlank : string(frame, "url").startsWith("about:");
@@ -379,7 +376,7 @@ final class Chromium implements AutoCloseable {
     return from.get(name).getAsString();
   }
 
-  /** Ends the browser. It leaves nothing. */
+  /** Kills the browser, and deletes its files. */
   @Override
   public void close() {
     socket.abort();
@@ -399,7 +396,7 @@ final class Chromium implements AutoCloseable {
     }
   }
 
-  /** Joins the pieces of each message, on the thread of the socket. */
+  /** Reassembles fragmented messages on the socket's thread. */
   private static final class Inbox implements WebSocket.Listener {
 
     private final BlockingQueue<String> messages = new LinkedBlockingQueue<>();

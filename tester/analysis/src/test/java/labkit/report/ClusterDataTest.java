@@ -12,14 +12,14 @@ import labkit.report.ClusterData.Step;
 import labkit.report.ScriptOutline.Scene;
 import labkit.timeline.LogCommands;
 import labkit.timeline.LogRun;
-import labkit.timeline.Script;
+import labkit.timeline.SyntheticRun;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
 class ClusterDataTest {
 
-  private static ClusterData cluster(Script run) {
+  private static ClusterData cluster(SyntheticRun run) {
     return ScriptedRuns.passed(run).cluster();
   }
 
@@ -54,14 +54,14 @@ class ClusterDataTest {
 
   @Test
   void dropsAnUnsentEntryThatANewLeaderOverwrites() {
-    Script run = ScriptedRuns.story("x").add(new Event.Accepted(0, 3, 1));
+    SyntheticRun run = ScriptedRuns.story("x").add(new Event.Accepted(0, 3, 1));
     run.appendEntries(1, 0, 2, 1, 1, 0).accept(0, 2);
     assertThat(finalLog(cluster(run), 0)).containsExactly(new LogRun(1, 1, 1), new LogRun(2, 2, 2));
   }
 
   @Test
   void fillsAGapOnlyBetweenEqualTerms() {
-    Script run = new Script().start(2).appendEntries(0, 1, 1, 0, 2, 0).accept(1, 1);
+    SyntheticRun run = new SyntheticRun().start(2).appendEntries(0, 1, 1, 0, 2, 0).accept(1, 1);
     run.appendEntries(0, 1, 1, 9, 1, 0).accept(1, 1);
     String heartbeat = "{'term':2,'prevLogIndex':20,'prevLogTerm':2,'entries':[],'leaderCommit':0}";
     run.send(0, 1, "Raft.appendEntries", heartbeat).accept(1, 2);
@@ -84,15 +84,15 @@ class ClusterDataTest {
           {'a':1,'b':2} | {"a":1,"b":2}
           """)
   void labelsCommands(String json, String label) {
-    Script run =
-        new Script().start(2).send(0, 1, "Raft.appendEntries", ScriptedRuns.append(0, json));
+    SyntheticRun run =
+        new SyntheticRun().start(2).send(0, 1, "Raft.appendEntries", ScriptedRuns.append(0, json));
     assertThat(cluster(run).commands().getFirst().entries())
         .containsExactly(new LogCommands.Entry(1, 1, label));
   }
 
   @Test
   void listsBothCommandsIfALeaderReusesAnIndex() {
-    Script run = new Script().start(2);
+    SyntheticRun run = new SyntheticRun().start(2);
     run.send(0, 1, "Raft.appendEntries", ScriptedRuns.append(0, "'a'"));
     run.send(0, 1, "Raft.appendEntries", ScriptedRuns.append(0, "'b'"));
     assertThat(cluster(run).commands().getFirst().entries())
@@ -101,8 +101,9 @@ class ClusterDataTest {
 
   @Test
   void claimsNoLogIfItCannotReadTheRequestsOrTheReplies() {
-    Script customReplies = new Script().start(2).appendEntries(0, 1, 1, 0, 2, 0);
-    for (Script run : List.of(ScriptedRuns.customNames(), customReplies.answer(1, "{'x':'y'}"))) {
+    SyntheticRun customReplies = new SyntheticRun().start(2).appendEntries(0, 1, 1, 0, 2, 0);
+    for (SyntheticRun run :
+        List.of(ScriptedRuns.customNames(), customReplies.answer(1, "{'x':'y'}"))) {
       assertThat(cluster(run).areLogsReadable()).isFalse();
       assertThat(cluster(run).logs()).isEmpty();
     }

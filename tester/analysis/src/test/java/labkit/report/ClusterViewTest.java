@@ -4,7 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
 import java.util.List;
-import labkit.timeline.Script;
+import labkit.timeline.SyntheticRun;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -22,11 +22,12 @@ class ClusterViewTest extends BrowserTest {
   }
 
   private static PageData divergedLogs() {
-    return PageBuilder.build(ScriptedRuns.divergedLogs().timeline(), Script.failed("different"));
+    return PageBuilder.build(
+        ScriptedRuns.divergedLogs().timeline(), SyntheticRun.failed("different"));
   }
 
   @AfterEach
-  void nothingWasThrown() {
+  void assertNoScriptErrors() {
     assertThat(browser().problems()).isEmpty();
   }
 
@@ -121,7 +122,7 @@ class ClusterViewTest extends BrowserTest {
 
   @Test
   void aListCountsTheRowsThatDoNotFitAndShowsThemOnRequest() throws IOException {
-    Script elections = new Script().start(3);
+    SyntheticRun elections = new SyntheticRun().start(3);
     for (int term = 1; term <= 16; term++) {
       elections.requestVote(0, 1, term, 0).vote(1, term).arrive(0);
     }
@@ -171,7 +172,7 @@ class ClusterViewTest extends BrowserTest {
 
   @Test
   void drawsEachGroupWithItsOwnLogs() throws IOException {
-    openCluster(PageBuilder.build(GroupsOfServersTest.run().timeline(), Script.failed("no")));
+    openCluster(PageBuilder.build(GroupsOfServersTest.run().timeline(), SyntheticRun.failed("no")));
     press("End");
     assertThat(texts(".group .title")).containsExactly("Group 2");
     assertThat(textOf("network")).isEqualTo("partition S200 | S201 S202");

@@ -10,8 +10,8 @@ import labkit.events.Event;
 import labkit.monitors.ClusterMonitors;
 import labkit.monitors.MonitorRunner;
 import labkit.timeline.EventFormatter;
-import labkit.timeline.MadeUpRun;
-import labkit.timeline.Script;
+import labkit.timeline.SyntheticRun;
+import labkit.timeline.SyntheticRunParser;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
@@ -52,18 +52,20 @@ class ExtremeNumbersTest {
   @ParameterizedTest
   @MethodSource("steps")
   void monitorsAndReportsCope(String step) throws IOException {
-    MadeUpRun run = new MadeUpRun();
+    SyntheticRunParser run = new SyntheticRunParser();
     run.step("S0 sends S1 t1 0+3 commit 0: ok");
     run.step(step);
     run.step("wait 2; S0 sends S1 t1 3+1 commit 3: ok; S1 applies 1-3; S1 crashes; S1 starts");
-    Script script = run.script().add(new Event.RuleBroken("still watched", List.of(0))).fail("no");
+    SyntheticRun script =
+        run.run().add(new Event.RuleBroken("still watched", List.of(0))).fail("no");
 
-    assertThat(script.shownTo(new ClusterMonitors(MonitorRunner.Pace.STEADY)).violations())
+    assertThat(script.replayTo(new ClusterMonitors(MonitorRunner.Pace.STEADY)).violations())
         .anyMatch(violation -> violation.headline().equals("still watched"));
     assertThat(FailureSummary.of(script.recording(), 0)).isNotEmpty();
-    assertThat(PageBuilder.build(script.timeline(), Script.failed("no")).toJson()).isNotEmpty();
+    assertThat(PageBuilder.build(script.timeline(), SyntheticRun.failed("no")).toJson())
+        .isNotEmpty();
     Path log = folder.resolve("run.log");
-    TextLog.write(log, script.timeline(), Script.failed("no"), EventFormatter.Messages.SHORT);
+    TextLog.write(log, script.timeline(), SyntheticRun.failed("no"), EventFormatter.Messages.SHORT);
     assertThat(log).isNotEmptyFile();
   }
 }

@@ -8,27 +8,27 @@ import labkit.GoldenFile;
 import labkit.events.Event;
 import labkit.events.Harm;
 import labkit.timeline.RpcCounts;
-import labkit.timeline.Script;
 import labkit.timeline.ServerTable;
+import labkit.timeline.SyntheticRun;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** What a failing test prints besides its failure. */
+/** The summary that is printed below a failure. */
 @Tag("golden")
 class FailureSummaryTest {
 
-  private final Script script = new Script();
+  private final SyntheticRun script = new SyntheticRun();
 
   private static void assertGolden(String name, List<String> lines) {
     GoldenFile.assertMatches("failure-summary/" + name, String.join("\n", lines));
   }
 
   @Test
-  void theTableShowsWhatIsKnownOfEachServer() {
+  void tableShowsEachServersState() {
     script.start(4).requestVote(0, 1, 7, 11).vote(1, 7).requestVote(0, 2, 7, 11).vote(2, 7);
     script.appendEntries(0, 1, 7, 11, 3, 11).accept(1, 7);
     script.add(new Event.Applied(0, 11, "x")).add(new Event.Applied(1, 10, "x"));
-    script.add(new Event.Crashed(2)).parted(List.of(List.of(0, 3), List.of(1)));
+    script.add(new Event.Crashed(2)).partition(List.of(List.of(0, 3), List.of(1)));
     assertGolden("servers", ServerTable.of(script.timeline()));
   }
 
@@ -46,7 +46,7 @@ class FailureSummaryTest {
   }
 
   @Test
-  void theTableSaysThatEventsWereNotKept() throws InterruptedException {
+  void tableMentionsDroppedEvents() throws InterruptedException {
     script.start(2).add(new Event.Applied(0, 5, "x"));
     // The log walks the stack for each event, so use a new thread, whose stack is short.
     Event saved = new Event.Saved(0, 10, 0, false);
@@ -63,12 +63,13 @@ class FailureSummaryTest {
     script.start(6).fail("here");
     assertThat(LastEvents.of(script.timeline(), 20))
         .anyMatch(line -> line.endsWith("… 4 more starts"));
-    Script both = new Script().start(2).add(new Event.Crashed(0)).start(1).start(1).fail("here");
+    SyntheticRun both =
+        new SyntheticRun().start(2).add(new Event.Crashed(0)).start(1).start(1).fail("here");
     assertThat(LastEvents.of(both.timeline(), 20))
         .anyMatch(line -> line.endsWith("… 3 more crashes and starts"));
-    Script heals = new Script().start(1);
+    SyntheticRun heals = new SyntheticRun().start(1);
     for (int i = 0; i < 5; i++) {
-      heals.parted(List.of(List.of(0), List.of(1))).parted(List.of(List.of(0, 1)));
+      heals.partition(List.of(List.of(0), List.of(1))).partition(List.of(List.of(0, 1)));
     }
     assertThat(LastEvents.of(heals.timeline(), 20))
         .anyMatch(line -> line.endsWith("… 8 more heals and partitions"));
@@ -77,14 +78,14 @@ class FailureSummaryTest {
   @Test
   void printsNothingWithoutServersOrEvents() {
     assertThat(ServerTable.of(script.call(0, "Put").timeline())).isEmpty();
-    assertThat(LastEvents.of(new Script().timeline(), 10)).isEmpty();
+    assertThat(LastEvents.of(new SyntheticRun().timeline(), 10)).isEmpty();
   }
 
   @Test
   void selectsTheRelevantEvents() {
     script.start(2).call(0, "Put(\"x\")").done("OK").call(1, "Get(\"x\")");
     script.requestVote(0, 1, 7, 0).vote(1, 7).appendEntries(0, 1, 7, 0, 0, 0).accept(1, 7);
-    script.parted(List.of(List.of(0), List.of(1)));
+    script.partition(List.of(List.of(0), List.of(1)));
     script.add(new Event.Annotated(1, "look here")).add(new Event.Applied(0, 1, "x"));
     script.requestVote(1, 0, 8, 0).answer(0, "{'term':8,'voteGranted':false}");
     script.fail("no agreement").add(new Event.Crashed(0));
@@ -105,7 +106,7 @@ class FailureSummaryTest {
   @Test
   void includesTheOperationsThatTheCheckerNames() {
     script.call(0, "Put(\"x\")").done("OK").call(1, "Get(\"x\")").done("old").call(2, "Get(\"y\")");
-    script.add(new Event.Judged("stale read", List.of(), List.of(2)));
+    script.add(new Event.NotLinearizable("stale read", List.of(), List.of(2)));
     assertGolden("not-linearizable", LastEvents.of(script.timeline(), 20));
   }
 
@@ -149,7 +150,7 @@ class FailureSummaryTest {
     }
     script.fail("no agreement");
     assertGolden("repeated-rejections", LastEvents.of(script.timeline(), 8));
-    assertThat(LastEvents.of(new Script().start(2).fail("").timeline(), 8)).hasSize(3);
+    assertThat(LastEvents.of(new SyntheticRun().start(2).fail("").timeline(), 8)).hasSize(3);
   }
 
   @Test
@@ -162,7 +163,7 @@ class FailureSummaryTest {
     assertThat(RpcCounts.of(script.timeline())).as("the wording does not decide").isEmpty();
     script.recording().log().shows(Harm.MESSAGES);
     assertGolden("too-many-rpcs", FailureSummary.of(script.recording(), 3));
-    assertThat(FailureSummary.of(new Script().start(1).fail("no leader").recording(), 3))
+    assertThat(FailureSummary.of(new SyntheticRun().start(1).fail("no leader").recording(), 3))
         .noneMatch(line -> line.contains("RPCs"));
   }
 }

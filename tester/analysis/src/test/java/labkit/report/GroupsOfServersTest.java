@@ -9,8 +9,8 @@ import java.util.List;
 import labkit.GoldenFile;
 import labkit.events.Event;
 import labkit.timeline.EventFormatter;
-import labkit.timeline.Script;
 import labkit.timeline.ServerTable;
+import labkit.timeline.SyntheticRun;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -21,15 +21,15 @@ class GroupsOfServersTest {
 
   @TempDir Path folder;
 
-  /** Group 0 has one server; in group 2, S201 leads, and S200 is cut off. */
-  static Script run() {
-    Script script = new Script().start(1).add(new Event.GroupAdded(2, 3));
+  /** Group 0 has one server. In group 2, S201 leads and S200 is isolated. */
+  static SyntheticRun run() {
+    SyntheticRun script = new SyntheticRun().start(1).add(new Event.GroupAdded(2, 3));
     for (int server = 200; server < 203; server++) {
       script.add(new Event.Started(server));
     }
     script.requestVote(201, 202, 7, 11).vote(202, 7).arrive(201);
     script.appendEntries(201, 202, 7, 11, 3, 11).accept(202, 7).arrive(201);
-    script.parted(List.of(List.of(200), List.of(201, 202)));
+    script.partition(List.of(List.of(200), List.of(201, 202)));
     return script.add(new Event.Crashed(0));
   }
 
@@ -40,7 +40,7 @@ class GroupsOfServersTest {
   }
 
   /** A new group elects its second server. */
-  private static void elect(Script script, int group) {
+  private static void elect(SyntheticRun script, int group) {
     int first = 100 * group;
     script.add(new Event.GroupAdded(group, 3));
     for (int server = first; server < first + 3; server++) {
@@ -55,8 +55,8 @@ class GroupsOfServersTest {
   }
 
   @Test
-  void aGroupOfManyHasOneLineIfItsServersAreAlike() {
-    Script script = new Script().start(1);
+  void collapsesAUniformGroupInALargeCluster() {
+    SyntheticRun script = new SyntheticRun().start(1);
     for (int group = 1; group <= 4; group++) {
       elect(script, group);
     }
@@ -70,7 +70,7 @@ class GroupsOfServersTest {
 
   @Test
   void thePageHasALaneForEachServerOfAGroup() {
-    PageData page = PageBuilder.build(run().timeline(), Script.failed("no"));
+    PageData page = PageBuilder.build(run().timeline(), SyntheticRun.failed("no"));
     assertThat(page.servers())
         .extracting(PageData.Server::number)
         .containsExactly(0, 200, 201, 202);
@@ -80,9 +80,9 @@ class GroupsOfServersTest {
 
   @Test
   void aBandShowsThePartitionsOfAllGroups() {
-    Script script = run().parted(List.of(List.of(0), List.of(1)));
-    script.parted(List.of(List.of(200, 201, 202))).parted(List.of(List.of(0, 1)));
-    assertThat(PageBuilder.build(script.timeline(), Script.failed("no")).bands())
+    SyntheticRun script = run().partition(List.of(List.of(0), List.of(1)));
+    script.partition(List.of(List.of(200, 201, 202))).partition(List.of(List.of(0, 1)));
+    assertThat(PageBuilder.build(script.timeline(), SyntheticRun.failed("no")).bands())
         .extracting(PageData.Band::text)
         .containsExactly(
             "partition S200 | S201 S202",
@@ -91,12 +91,12 @@ class GroupsOfServersTest {
   }
 
   @Test
-  void aNewGroupKnowsNothingOfAnEarlierOneOfItsNumber() {
-    Script script = run().add(new Event.Crashed(201)).add(new Event.GroupAdded(2, 3));
+  void reusedGroupNumberStartsWithFreshState() {
+    SyntheticRun script = run().add(new Event.Crashed(201)).add(new Event.GroupAdded(2, 3));
     script.add(new Event.Started(201));
     assertThat(ServerTable.of(script.timeline()))
         .contains("S201    follower      -  -         -               0        0");
-    assertThat(PageBuilder.build(script.timeline(), Script.failed("no")).marks())
+    assertThat(PageBuilder.build(script.timeline(), SyntheticRun.failed("no")).marks())
         .filteredOn(mark -> mark.server() == 201 && mark.kind() == PageData.MarkKind.START)
         .extracting(PageData.Mark::text, PageData.Mark::more)
         .containsOnly(org.assertj.core.api.Assertions.tuple("started", null));
@@ -105,8 +105,8 @@ class GroupsOfServersTest {
   @Test
   void theLogNamesGroupsAndTheirServers() throws IOException {
     Path log = folder.resolve("run.log");
-    Script script = run().parted(List.of(List.of(200, 201, 202)));
-    TextLog.write(log, script.timeline(), Script.failed("no"), EventFormatter.Messages.SHORT);
+    SyntheticRun script = run().partition(List.of(List.of(200, 201, 202)));
+    TextLog.write(log, script.timeline(), SyntheticRun.failed("no"), EventFormatter.Messages.SHORT);
     GoldenFile.assertMatches("text-log/groups", Files.readString(log));
   }
 }

@@ -27,25 +27,24 @@ import labkit.report.PageData.Phase;
 import labkit.report.PageData.Progress;
 import labkit.timeline.RaftMessage;
 import labkit.timeline.RunSummary;
-import labkit.timeline.Script;
 import labkit.timeline.ServerRole;
+import labkit.timeline.SyntheticRun;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What the page gets of a run. */
 class PageBuilderTest {
 
-  private static final ThreadMXBean PROCESSOR = ManagementFactory.getThreadMXBean();
+  private static final ThreadMXBean THREADS = ManagementFactory.getThreadMXBean();
 
-  private static final String LEFT_OUT =
+  private static final String OMITTED =
       " are omitted to keep the timeline small; see the text log for them";
 
-  private final Script script = new Script();
+  private final SyntheticRun run = new SyntheticRun();
 
   @Test
-  void nothingIsAPage() {
+  void buildsAPageForAnEmptyRun() {
     PageData page = passed();
     assertThat(page.endMicros()).isZero();
     assertThat(page.servers()).isEmpty();
@@ -54,12 +53,12 @@ class PageBuilderTest {
   }
 
   @Test
-  void aServersRolesFollowEachOtherWithoutGaps() {
-    script.at(0.001).start(2);
-    script.requestVote(0, 1, 3, 0).vote(1, 3);
-    script.appendEntries(0, 1, 3, 0, 1, 0);
-    script.parted(List.of(List.of(0), List.of(1)));
-    script.add(new Event.Crashed(0));
+  void rolesHaveNoGaps() {
+    run.at(0.001).start(2);
+    run.requestVote(0, 1, 3, 0).vote(1, 3);
+    run.appendEntries(0, 1, 3, 0, 1, 0);
+    run.partition(List.of(List.of(0), List.of(1)));
+    run.add(new Event.Crashed(0));
     assertThat(passed().servers().getFirst().roles())
         .containsExactly(
             new Phase(0, ServerRole.DOWN, 0, false),
@@ -78,12 +77,12 @@ class PageBuilderTest {
 
   @Test
   @Tag("golden")
-  void marksSayWhatHappened() {
-    script.start(1).requestVote(0, 1, 3, 0).appendEntries(0, 1, 3, 0, 1, 0);
-    script.add(new Event.Saved(0, 1234, 0, false)).add(new Event.Saved(0, 1234, 500, true));
-    script.add(new Event.Applied(0, 1, "x=1")).add(new Event.SnapshotApplied(0, 9));
-    script.add(new Event.Annotated(0, "look\nhere")).add(new Event.Logged(0, "vote", "got 2"));
-    script.add(new Event.Annotated(Caller.TESTER, "now")).add(new Event.Crashed(0));
+  void describesEachMark() {
+    run.start(1).requestVote(0, 1, 3, 0).appendEntries(0, 1, 3, 0, 1, 0);
+    run.add(new Event.Saved(0, 1234, 0, false)).add(new Event.Saved(0, 1234, 500, true));
+    run.add(new Event.Applied(0, 1, "x=1")).add(new Event.SnapshotApplied(0, 9));
+    run.add(new Event.Annotated(0, "look\nhere")).add(new Event.Logged(0, "vote", "got 2"));
+    run.add(new Event.Annotated(Caller.TESTER, "now")).add(new Event.Crashed(0));
     GoldenFile.assertMatches(
         "timeline-marks",
         passed().marks().stream()
@@ -92,17 +91,17 @@ class PageBuilderTest {
   }
 
   @Test
-  void aStartTellsWhatIsOnTheDisk() {
-    script.add(new Event.Started(0)).add(new Event.Started(1)).add(new Event.Crashed(1));
-    script.add(new Event.Started(1)).add(new Event.Found(1, 30, 4046));
+  void startMarkShowsTheRestoredState() {
+    run.add(new Event.Started(0)).add(new Event.Started(1)).add(new Event.Crashed(1));
+    run.add(new Event.Started(1)).add(new Event.StateRestored(1, 30, 4046));
     assertThat(passed().marks().stream().map(PageData.Mark::text))
         .containsExactly("started", "started", "crashed", "starts with a snapshot");
   }
 
   @Test
-  void progressIsWhatWasCommittedAndApplied() {
-    script.start(2).appendEntries(0, 1, 3, 0, 4, 3).accept(1, 3);
-    script.add(new Event.Applied(1, 1, "")).add(new Event.Applied(1, 2, ""));
+  void tracksCommitAndAppliedIndexes() {
+    run.start(2).appendEntries(0, 1, 3, 0, 4, 3).accept(1, 3);
+    run.add(new Event.Applied(1, 1, "")).add(new Event.Applied(1, 2, ""));
     PageData.Server follower = passed().servers().get(1);
     assertThat(follower.commit())
         .containsExactly(new Progress(1000, 0), new Progress(5000, 1), new Progress(6000, 2));
@@ -111,9 +110,9 @@ class PageBuilderTest {
   }
 
   @Test
-  void messagesAreColumns() {
-    script.start(2).appendEntries(0, 1, 3, 0, 0, 3).accept(1, 3).arrive(0);
-    script.requestVote(1, 0, 4, 0).lose(1, Event.Loss.REQUEST_LOST);
+  void storesMessagesAsColumns() {
+    run.start(2).appendEntries(0, 1, 3, 0, 0, 3).accept(1, 3).arrive(0);
+    run.requestVote(1, 0, 4, 0).lose(1, Event.Loss.REQUEST_LOST);
     PageData.Messages messages = passed().messages();
     assertThat(messages.kinds())
         .containsExactly(
@@ -128,7 +127,7 @@ class PageBuilderTest {
     assertThat(messages.answeredMicros()).containsExactly(4000, -1);
     assertThat(messages.arrivedMicros()).containsExactly(5000, -1);
     assertThat(messages.lostMicros()).containsExactly(-1, 7000);
-    assertThat(messages.empty()).containsExactly(0, 0); // it moves the commit index
+    assertThat(messages.empty()).containsExactly(0, 0); // it advances the commit index
     assertThat(messages.agreed()).containsExactly(1, -1);
     assertThat(messages.what())
         .containsExactly(
@@ -138,16 +137,16 @@ class PageBuilderTest {
   }
 
   @Test
-  void longJsonIsCutAndSaysHowLongItIs() {
-    script.start(2).send(0, 1, "Raft.appendEntries", "{'data':'" + "x".repeat(5000) + "'}");
+  void truncatesLongJsonAndShowsItsSize() {
+    run.start(2).send(0, 1, "Raft.appendEntries", "{'data':'" + "x".repeat(5000) + "'}");
     String[] requests = passed().messages().request();
     assertThat(requests[0]).hasSize(600 + 15).endsWith("xx… (5,011 bytes)");
   }
 
   @Test
-  void operationsAreWhatClientsCalled() {
-    script.call(3, "Put(\"x\")").add(new Event.Returned(1, Event.Answer.MAYBE, "ErrMaybe"));
-    script.call(-1, "Get(\"x\")");
+  void listsClientOperations() {
+    run.call(3, "Put(\"x\")").add(new Event.Returned(1, Event.Answer.MAYBE, "ErrMaybe"));
+    run.call(-1, "Get(\"x\")");
     PageData page = passed();
     assertThat(page.clients()).containsExactly(-1, 3);
     assertThat(page.operations())
@@ -157,13 +156,13 @@ class PageBuilderTest {
   }
 
   @Test
-  void bandsLastUntilTheyEnd() {
+  void bandsSpanEachNetworkCondition() {
     List<List<Integer>> sides = List.of(List.of(0, 1), List.of(2));
-    script.add(new Event.NetworkSet(Event.Treatment.UNRELIABLE, true));
-    script.parted(sides).parted(sides).parted(List.of(List.of(0, 1, 2)));
-    script.add(new Event.NetworkSet(Event.Treatment.UNRELIABLE, false));
+    run.add(new Event.NetworkSet(Event.NetworkMode.UNRELIABLE, true));
+    run.partition(sides).partition(sides).partition(List.of(List.of(0, 1, 2)));
+    run.add(new Event.NetworkSet(Event.NetworkMode.UNRELIABLE, false));
     List<List<Integer>> alone = List.of(List.of(0), List.of(1), List.of(2));
-    script.parted(alone);
+    run.partition(alone);
     assertThat(passed().bands())
         .containsExactly(
             new Band(0, 4000L, BandKind.UNRELIABLE, "unreliable", List.of()),
@@ -172,21 +171,21 @@ class PageBuilderTest {
   }
 
   @Test
-  void stepsAndFailuresAreChecks() {
-    script.add(new Event.Step("checking for a leader", Event.StepResult.OK));
-    script.fail("no leader\nat all");
+  void listsStepsAndFailuresAsChecks() {
+    run.add(new Event.Step("checking for a leader", Event.StepResult.OK));
+    run.fail("no leader\nat all");
     assertThat(failed("no leader").checks())
         .containsExactly(
             new Check(0, "checking for a leader", Event.StepResult.OK, null),
             new Check(1000, "no leader", Event.StepResult.FAILED, "no leader\nat all"));
   }
 
-  // ---- Where it opens, and what it says
+  // ---- The focus and the verdict
 
   @Test
-  void thePageOpensAtTheOperationsOfTheExplanation() {
-    script.at(1).call(0, "Put").at(2).call(1, "Get").at(3).done("OK").at(50);
-    script.add(new Event.Judged("stale read", List.of("because"), List.of(2, 99)));
+  void focusesOnTheOffendingOperations() {
+    run.at(1).call(0, "Put").at(2).call(1, "Get").at(3).done("OK").at(50);
+    run.add(new Event.NotLinearizable("stale read", List.of("because"), List.of(2, 99)));
     PageData page = failed("history is wrong");
     assertThat(new Gson().toJson(page.focus()))
         .isEqualTo(
@@ -198,17 +197,17 @@ class PageBuilderTest {
   }
 
   @Test
-  void aTinyRangeIsMadeWider() {
-    script.at(1).call(0, "Put").done("OK").at(5);
-    script.add(new Event.Judged("lost write", List.of(), List.of(1)));
+  void widensATinyRange() {
+    run.at(1).call(0, "Put").done("OK").at(5);
+    run.add(new Event.NotLinearizable("lost write", List.of(), List.of(1)));
     PageData.Focus focus = failed("wrong").focus();
     assertThat(focus.toMicros() - focus.fromMicros()).isEqualTo(20_000);
     assertThat(focus.fromMicros()).isLessThan(1_000_000);
   }
 
   @Test
-  void thePageOpensBeforeTheFailure() {
-    script.at(9).start(1).at(10).fail("no leader\nfor 5 s").at(12).start(1);
+  void focusesJustBeforeTheFailure() {
+    run.at(9).start(1).at(10).fail("no leader\nfor 5 s").at(12).start(1);
     PageData page = failed("\n  no leader\nfor 5 s");
     assertThat(page.focus()).isEqualTo(focusOf(8_500_000, 10_000_000));
     assertThat(page.verdict().sentence()).isEqualTo("no leader");
@@ -216,55 +215,55 @@ class PageBuilderTest {
   }
 
   @Test
-  void thePageOpensAtAPendingCallThatIsNotLongAgo() {
-    script.at(1).call(0, "long ago").at(6).call(1, "pending").at(9).start(1).at(10).fail("stuck");
+  void focusIncludesARecentPendingCall() {
+    run.at(1).call(0, "long ago").at(6).call(1, "pending").at(9).start(1).at(10).fail("stuck");
     assertThat(failed().focus()).isEqualTo(focusOf(5_900_000, 10_000_000, 1));
   }
 
   @Test
-  void thePageOfAPassedRunOpensAtItsEnd() {
-    script.at(20).start(1);
+  void focusesOnTheEndOfAPassingRun() {
+    run.at(20).start(1);
     assertThat(passed().focus()).isEqualTo(focusOf(15_000_000, 20_000_000));
     assertThat(passed().verdict().sentence()).isEqualTo("passed");
   }
 
   @ParameterizedTest
   @CsvSource({"a, a", "b, ''"})
-  void thePageOpensWithAKeyOnlyIfAllItsOperationsAreAboutIt(String secondKey, String shown) {
-    script.call(0, "a", "Get").call(1, secondKey, "Get").call(2, "b", "Get");
-    script.add(new Event.Judged("stale read", List.of(), List.of(1, 2)));
+  void selectsAKeyOnlyIfAllOffendingOperationsShareIt(String secondKey, String shown) {
+    run.call(0, "a", "Get").call(1, secondKey, "Get").call(2, "b", "Get");
+    run.add(new Event.NotLinearizable("stale read", List.of(), List.of(1, 2)));
     assertThat(failed().focus().key()).isEqualTo(shown);
   }
 
   @Test
-  void aClientsMessageBelongsToItsOperationWithThatKey() {
-    script.start(1).request(0, "x").call(1, "Get").call(0, "Get").request(0, "y").request(0, "x");
-    script.request(1, "x").done("1").request(0, "x").appendEntries(0, 0, 1, 0, 0, 0);
+  void matchesClientRpcsToOperationsByKey() {
+    run.start(1).request(0, "x").call(1, "Get").call(0, "Get").request(0, "y").request(0, "x");
+    run.request(1, "x").done("1").request(0, "x").appendEntries(0, 0, 1, 0, 0, 0);
     assertThat(passed().messages().operation()).containsExactly(-1, -1, 1, 0, -1, -1);
   }
 
   @Test
-  void whereAnOperationMayHaveBeenExecutedStandsOut() {
-    script.start(2).call(0, "Get");
-    script.request(0, "x").answer(0, "{'err':'ErrWrongLeader'}").arrived();
-    script.request(0, "x").lose(0, Event.Loss.REQUEST_LOST);
-    script.request(0, "x").answer(0, "{'err':'OK','value':'1'}").lose(0, Event.Loss.REPLY_LOST);
-    script.request(0, "x").add(new Event.Delivered(4, 0));
-    script.request(0, "x").answer(0, "{'err':'ErrNoKey'}").arrived().done("no key");
-    script.request(0, "x").answer(0, "{'err':'OK'}").arrived();
-    script.add(new Event.Judged("stale read", List.of(), List.of(1)));
+  void highlightsRpcsThatMayHaveExecutedAnOperation() {
+    run.start(2).call(0, "Get");
+    run.request(0, "x").answer(0, "{'err':'ErrWrongLeader'}").arrived();
+    run.request(0, "x").lose(0, Event.Loss.REQUEST_LOST);
+    run.request(0, "x").answer(0, "{'err':'OK','value':'1'}").lose(0, Event.Loss.REPLY_LOST);
+    run.request(0, "x").add(new Event.Delivered(4, 0));
+    run.request(0, "x").answer(0, "{'err':'ErrNoKey'}").arrived().done("no key");
+    run.request(0, "x").answer(0, "{'err':'OK'}").arrived();
+    run.add(new Event.NotLinearizable("stale read", List.of(), List.of(1)));
     assertThat(failed().focus().messages()).containsExactly(2, 3, 4);
   }
 
-  // ---- Servers that have applied different commands
+  // ---- Conflicting commands
 
   @Test
-  void thePageOpensAtBothServersThatHaveAppliedDifferentCommands() {
-    script.at(1).start(3).at(2).appendEntries(0, 1, 3, 4, 2, 0).accept(1, 3);
-    script.at(3).add(new Event.Applied(0, 5, "a")).add(new Event.Applied(1, 4, "other"));
-    script.at(4).appendEntries(2, 1, 4, 5, 1, 0).accept(1, 4).appendEntries(2, 1, 4, 4, 0, 0);
-    script.appendEntries(2, 1, 4, 4, 1, 0).refuse(1, 4);
-    script.at(5).add(new Event.Applied(2, 5, "b")).add(new Event.Conflict(5, 0, 2)).fail("wrong");
+  void focusesOnBothConflictingApplies() {
+    run.at(1).start(3).at(2).appendEntries(0, 1, 3, 4, 2, 0).accept(1, 3);
+    run.at(3).add(new Event.Applied(0, 5, "a")).add(new Event.Applied(1, 4, "other"));
+    run.at(4).appendEntries(2, 1, 4, 5, 1, 0).accept(1, 4).appendEntries(2, 1, 4, 4, 0, 0);
+    run.appendEntries(2, 1, 4, 4, 1, 0).refuse(1, 4);
+    run.at(5).add(new Event.Applied(2, 5, "b")).add(new Event.Conflict(5, 0, 2)).fail("wrong");
     PageData page = failed();
     assertThat(page.focus().fromMicros()).isBetween(2_000_000L, 2_800_000L);
     assertThat(page.focus().toMicros()).isBetween(5_001_000L, 6_000_000L);
@@ -277,18 +276,18 @@ class PageBuilderTest {
   }
 
   @Test
-  void ofTwoCommandsThatWereAppliedLongAfterEachOtherTheSecondIsShown() {
-    script.start(2).at(1).add(new Event.Applied(0, 5, "a"));
-    script.at(50).add(new Event.Applied(1, 5, "b")).add(new Event.Conflict(5, 0, 1)).fail("wrong");
+  void focusesOnTheSecondApplyIfTheyAreFarApart() {
+    run.start(2).at(1).add(new Event.Applied(0, 5, "a"));
+    run.at(50).add(new Event.Applied(1, 5, "b")).add(new Event.Conflict(5, 0, 1)).fail("wrong");
     PageData page = failed();
     assertThat(page.focus().fromMicros()).isGreaterThan(47_000_000);
     assertThat(errors(page)).hasSize(2);
   }
 
   @Test
-  void whatASnapshotBroughtIsAnErrorToo() {
-    script.start(2).at(1).add(new Event.Applied(0, 5, "a"));
-    script.at(2).add(new Event.Conflict(5, 0, 1)).fail("wrong");
+  void marksAConflictThatCameFromASnapshot() {
+    run.start(2).at(1).add(new Event.Applied(0, 5, "a"));
+    run.at(2).add(new Event.Conflict(5, 0, 1)).fail("wrong");
     assertThat(errors(failed()))
         .extracting(PageData.Mark::server, PageData.Mark::text)
         .containsExactly(
@@ -296,49 +295,48 @@ class PageBuilderTest {
             tuple(1, "applied a command at index 5 that differs from S0's (as follower)"));
   }
 
-  // ---- Where nothing goes on
+  // ---- Stalled runs
 
   @Test
-  void afterAStandstillThePageOpensAtTheLastProgress() {
-    script.start(2).at(20).requestVote(0, 1, 3, 0).at(21).vote(1, 3).arrive(0);
-    script.at(90).appendEntries(0, 1, 3, 0, 0, 0).accept(1, 3).arrive(0);
-    // The first heartbeat made it a leader; these say nothing new, nor does a request without
-    // reply.
-    script.at(110).appendEntries(0, 1, 3, 0, 0, 0).accept(1, 3).arrive(0);
-    script.requestVote(1, 0, 3, 0).add(new Event.Delivered(4, 0));
-    script.at(120).fail("test took longer than 120 seconds");
+  void focusesOnTheLastProgressBeforeAStall() {
+    run.start(2).at(20).requestVote(0, 1, 3, 0).at(21).vote(1, 3).arrive(0);
+    run.at(90).appendEntries(0, 1, 3, 0, 0, 0).accept(1, 3).arrive(0);
+    // The first heartbeat shows a new leader. Later ones and unanswered requests are not progress.
+    run.at(110).appendEntries(0, 1, 3, 0, 0, 0).accept(1, 3).arrive(0);
+    run.requestVote(1, 0, 3, 0).add(new Event.Delivered(4, 0));
+    run.at(120).fail("test took longer than 120 seconds");
     assertThat(failed().focus()).isEqualTo(focusOf(89_000_000, 90_500_000));
   }
 
   @Test
-  void operationsThatWaitSinceTheLastProgressStandOut() {
-    script.at(1).call(0, "done").done("OK").at(4).call(1, "stuck").at(5).start(1);
-    script.at(60).call(2, "later").at(120).fail("test took longer than 120 seconds");
+  void highlightsOperationsPendingSinceTheLastProgress() {
+    run.at(1).call(0, "done").done("OK").at(4).call(1, "stuck").at(5).start(1);
+    run.at(60).call(2, "later").at(120).fail("test took longer than 120 seconds");
     assertThat(failed().focus()).isEqualTo(focusOf(3_900_000, 5_500_000, 1));
   }
 
   @Test
-  void ofElectionsThatCameToNothingTheLastThreeAreShown() {
-    script.start(2);
+  void focusesOnTheLastThreeFailedElections() {
+    run.start(2);
     for (int term = 1; term <= 9; term++) {
-      script.at(term).requestVote(0, 1, term, 0).requestVote(1, 0, term, 0);
+      run.at(term).requestVote(0, 1, term, 0).requestVote(1, 0, term, 0);
     }
-    script.at(10).fail("expected one leader, got none");
+    run.at(10).fail("expected one leader, got none");
     assertThat(failed().focus().fromMicros()).isBetween(6_500_000L, 7_000_000L);
   }
 
-  // ---- What is wrong in any case
+  // ---- Warnings
 
   @Test
-  void whatWasFoundIsToldAndMarkedInTheLanesOfItsServers() {
-    script.at(3).start(3).at(120);
-    script.add(SampleRuns.deadlock());
-    script.add(warning(Warning.BUSY_LOOP, "busy loop in ", raft(2), " and ", raft(77)));
-    script.add(warning(Warning.LOCK_ACROSS_RPC, "a lock is held across an RPC, not by server-0-1"));
-    script.fail("test took longer than 120 seconds");
+  void listsWarningsAndMarksTheirServers() {
+    run.at(3).start(3).at(120);
+    run.add(SampleRuns.deadlock());
+    run.add(warning(Warning.BUSY_LOOP, "busy loop in ", raft(2), " and ", raft(77)));
+    run.add(warning(Warning.LOCK_ACROSS_RPC, "a lock is held across an RPC, not by server-0-1"));
+    run.fail("test took longer than 120 seconds");
     PageData page = failed("Fatal: test took longer than 120 seconds");
     assertThat(page.verdict().found())
-        .extracting(PageData.Found::sentence)
+        .extracting(PageData.Finding::sentence)
         .containsExactly(
             "deadlock: raft of server-0-0 waits for itself, in the end",
             "busy loop in raft of server-0-2 and raft of server-0-77",
@@ -354,27 +352,27 @@ class PageBuilderTest {
             error(2, "busy loop in raft and raft of S77"));
   }
 
-  // A server's number is not looked for in texts, which may hold anything.
+  // A thread's name may contain anything, so server numbers are never parsed from text.
   @Test
-  void whatLooksLikeAServerInATextIsNone() {
-    script.at(3).start(2);
+  void ignoresServerNamesInPlainText() {
+    run.at(3).start(2);
     var odd = new ThreadSentence.ServerThread(1, "server-0-0", "server-0-0 of Ann");
-    script.add(warning(Warning.BUSY_LOOP, "    busy loop: ", odd, " (server-9-0)"));
+    run.add(warning(Warning.BUSY_LOOP, "    busy loop: ", odd, " (server-9-0)"));
     PageData page = passed();
     assertThat(page.verdict().found())
         .containsExactly(
-            new PageData.Found("    busy loop: server-0-0 of Ann (server-9-0)", List.of()));
+            new PageData.Finding("    busy loop: server-0-0 of Ann (server-9-0)", List.of()));
     assertThat(errors(page)).containsExactly(error(1, "    busy loop: server-0-0 (server-9-0)"));
   }
 
   @Test
-  void aServerThatIsOnlyNamedIsMarkedOnce() {
-    script.at(3).start(2);
+  void marksAMerelyMentionedServerOnce() {
+    run.at(3).start(2);
     List<ThreadSentence> details =
         List.of(
             ThreadSentence.of(raft(0), " waits for ", raft(1)),
             ThreadSentence.of(raft(0), " waits, too"));
-    script.add(new Event.Warned(Event.Warning.DEADLOCK, ThreadSentence.of("all wait"), details));
+    run.add(new Event.Warned(Event.Warning.DEADLOCK, ThreadSentence.of("all wait"), details));
     assertThat(errors(passed()))
         .containsExactly(
             error(0, "raft waits for raft of S1"),
@@ -382,7 +380,7 @@ class PageBuilderTest {
             error(1, "raft of S0 waits for raft"));
   }
 
-  /** At the start of S1: since then nothing went on at S0 and S1. */
+  /** An error mark at the start of S1, which was the last progress. */
   private static PageData.Mark error(int server, String text) {
     return new PageData.Mark(3_001_000, server, MarkKind.ERROR, text);
   }
@@ -392,8 +390,8 @@ class PageBuilderTest {
   }
 
   @Test
-  void theSentenceIsTheReasonWhateverIsPrinted() {
-    script.fail("no leader\nat all");
+  void verdictUsesTheReasonRatherThanThePrintedLines() {
+    run.fail("no leader\nat all");
     List<String> printed = List.of("Fatal: no agreement", "    RaftTest.java:7");
     RunSummary summary =
         new RunSummary(RunSummary.Result.FAILED, "panic: is what it says", printed, "", true);
@@ -407,10 +405,10 @@ class PageBuilderTest {
   }
 
   @Test
-  void hostileTextsAreShortLines() {
+  void sanitizesAndTruncatesHostileText() {
     String text = "a\u0007\n\u202e</script>".repeat(100_000);
-    script.start(1).add(new Event.Logged(0, text, text)).add(new Event.Annotated(0, text));
-    script.add(new Event.Applied(0, 1, text)).call(0, text).done(text).fail(text);
+    run.start(1).add(new Event.Logged(0, text, text)).add(new Event.Annotated(0, text));
+    run.add(new Event.Applied(0, 1, text)).call(0, text).done(text).fail(text);
     PageData page = failed(text);
     assertThat(page.toJson()).hasSizeLessThan(10_000);
     assertThat(page.marks())
@@ -420,26 +418,26 @@ class PageBuilderTest {
                 .doesNotContainPattern("[\\p{Cntrl}\u202e]"));
   }
 
-  // ---- Too much of it
+  // ---- Long runs
 
   @Tag("long")
   @Test
-  void aLongRunIsThinnedWithANote() {
-    script.start(3);
+  void thinsALongRunAndSaysSo() {
+    run.start(3);
     for (int i = 0; i < 19_900; i++) {
-      script.appendEntries(0, 1 + i % 2, 3, i, i % 2, i).accept(1 + i % 2, 3).arrive(0);
-      script.add(new Event.Applied(0, i + 1, "x")).add(new Event.Applied(1 + i % 2, i + 1, "x"));
+      run.appendEntries(0, 1 + i % 2, 3, i, i % 2, i).accept(1 + i % 2, 3).arrive(0);
+      run.add(new Event.Applied(0, i + 1, "x")).add(new Event.Applied(1 + i % 2, i + 1, "x"));
     }
-    script.fail("at last").at(400);
-    // Of the processor: how long it takes on a busy machine says nothing.
-    long beforeNanos = PROCESSOR.getCurrentThreadCpuTime();
+    run.fail("at last").at(400);
+    // Measure CPU time, because elapsed time means nothing on a busy machine.
+    long beforeNanos = THREADS.getCurrentThreadCpuTime();
     PageData page = failed("at last");
-    assertThat(PROCESSOR.getCurrentThreadCpuTime() - beforeNanos).isLessThan(10_000_000_000L);
+    assertThat(THREADS.getCurrentThreadCpuTime() - beforeNanos).isLessThan(10_000_000_000L);
 
     assertThat(page.notes())
-        .anyMatch(note -> note.matches("[0-9,]+ heartbeats before [0-9.]+ s" + LEFT_OUT))
+        .anyMatch(note -> note.matches("[0-9,]+ heartbeats before [0-9.]+ s" + OMITTED))
         .anyMatch(note -> note.matches("[0-9,]+ .*commitIndex.* before .*"));
-    assertThat(points(page)).isBetween(99_000L, 100_000L);
+    assertThat(drawnPoints(page)).isBetween(99_000L, 100_000L);
     assertThat(page.servers().getFirst().applied()).hasSizeLessThan(4600);
     // Near the failure nothing is missing.
     long fromMicros = page.focus().fromMicros();
@@ -449,44 +447,44 @@ class PageBuilderTest {
 
   @Tag("long")
   @Test
-  void messagesGoWhenNoHeartbeatsAreLeft() {
-    script.start(2);
+  void omitsOtherMessagesAfterHeartbeats() {
+    run.start(2);
     for (int i = 0; i < 30_000; i++) {
-      script.appendEntries(0, 1, 3, i, 1, i).accept(1, 3).arrive(0);
+      run.appendEntries(0, 1, 3, i, 1, i).accept(1, 3).arrive(0);
     }
-    script.fail("at last");
+    run.fail("at last");
     PageData page = failed("at last");
     assertThat(page.notes()).anySatisfy(note -> assertThat(note).contains(" messages before "));
-    assertThat(points(page)).isBetween(99_000L, 100_000L);
+    assertThat(drawnPoints(page)).isBetween(99_000L, 100_000L);
   }
 
   @Test
   @Tag("long")
-  void whereThePageOpensHeartbeatsGoFirst() {
-    script.start(2).call(0, "Put");
+  void omitsHeartbeatsFirstWithinTheFocus() {
+    run.start(2).call(0, "Put");
     for (int i = 0; i < 14_000; i++) {
-      script.appendEntries(0, 1, 3, i / 2, i % 2, i / 2).accept(1, 3).arrive(0);
-      script.add(new Event.Applied(0, i, "x")).add(new Event.Applied(1, i, "x"));
-      script.add(new Event.Saved(1, i, 0, false)).add(new Event.Saved(1, i, 0, false));
+      run.appendEntries(0, 1, 3, i / 2, i % 2, i / 2).accept(1, 3).arrive(0);
+      run.add(new Event.Applied(0, i, "x")).add(new Event.Applied(1, i, "x"));
+      run.add(new Event.Saved(1, i, 0, false)).add(new Event.Saved(1, i, 0, false));
     }
-    script.done("OK").add(new Event.Judged("stale read", List.of(), List.of(1)));
+    run.done("OK").add(new Event.NotLinearizable("stale read", List.of(), List.of(1)));
     PageData page = failed("wrong");
     assertThat(page.notes())
         .anySatisfy(note -> assertThat(note).matches("[0-9,]+ heartbeats between .*"))
         .noneSatisfy(note -> assertThat(note).matches("[0-9,]+ messages .*"));
-    assertThat(points(page)).isBetween(99_000L, 100_000L);
+    assertThat(drawnPoints(page)).isBetween(99_000L, 100_000L);
   }
 
   @Tag("long")
   @Test
-  void whatStandsOutIsNeverLeftOut() {
-    script.start(2).call(0, "Get").request(0, "x").answer(0, "{'err':'OK'}").arrived().done("OK");
-    script.add(new Event.Judged("stale read", List.of(), List.of(1)));
+  void neverOmitsHighlightedMessages() {
+    run.start(2).call(0, "Get").request(0, "x").answer(0, "{'err':'OK'}").arrived().done("OK");
+    run.add(new Event.NotLinearizable("stale read", List.of(), List.of(1)));
     for (int i = 0; i < 30_000; i++) {
-      script.appendEntries(0, 1, 3, i, 1, i).accept(1, 3).arrive(0);
+      run.appendEntries(0, 1, 3, i, 1, i).accept(1, 3).arrive(0);
     }
     PageData page = failed("wrong");
-    assertThat(points(page)).isBetween(99_000L, 100_000L);
+    assertThat(drawnPoints(page)).isBetween(99_000L, 100_000L);
     assertThat(page.focus().messages()).containsExactly(0);
     assertThat(page.messages().what()[0]).startsWith("get");
   }
@@ -505,15 +503,15 @@ class PageBuilderTest {
   }
 
   private PageData failed(String... lines) {
-    return build(Script.failed(lines));
+    return build(SyntheticRun.failed(lines));
   }
 
   private PageData build(RunSummary summary) {
-    return PageBuilder.build(script.timeline(), summary);
+    return PageBuilder.build(run.timeline(), summary);
   }
 
   // What is drawn: each time of a message, each mark, operation and step.
-  private static long points(PageData page) {
+  private static long drawnPoints(PageData page) {
     PageData.Messages all = page.messages();
     long times =
         Stream.of(

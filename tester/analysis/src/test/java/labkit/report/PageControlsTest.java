@@ -13,7 +13,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
-/** What keys, the pointer and the tools do on the page of a run with a stale read. */
+/** The timeline's keyboard, mouse and filter controls, on a run with a stale read. */
 class PageControlsTest extends BrowserTest {
 
   private static final PageData RUN = SampleRuns.staleRead(3);
@@ -29,7 +29,7 @@ class PageControlsTest extends BrowserTest {
   }
 
   @AfterEach
-  void nothingWasThrown() {
+  void assertNoScriptErrors() {
     assertThat(browser().problems()).isEmpty();
   }
 
@@ -38,19 +38,19 @@ class PageControlsTest extends BrowserTest {
     assertThat(textOf("seed")).contains(Long.toString(SampleRuns.SEED));
   }
 
-  // ---- Looking around
+  // ---- Zooming and panning
 
   @Test
   void zoomsAroundThePointer() {
     double before = span();
-    Place place = placeOf("operation", GET);
-    browser().wheel(place.x(), place.y(), -300);
+    Point point = positionOf("operation", GET);
+    browser().wheel(point.x(), point.y(), -300);
     assertThat(span()).isLessThan(before * 0.7);
-    assertThat(placeOf("operation", GET).x()).isCloseTo(place.x(), within(60.0));
+    assertThat(positionOf("operation", GET).x()).isCloseTo(point.x(), within(60.0));
   }
 
   @Test
-  void zoomsAndMovesByKeys() {
+  void zoomsAndPansByKeyboard() {
     double before = span();
     press("+");
     assertThat(span()).isLessThan(before);
@@ -68,7 +68,7 @@ class PageControlsTest extends BrowserTest {
   }
 
   @Test
-  void movesWithThePointer() {
+  void pansByDragging() {
     double from = from();
     browser().drag(600, 680, 800, 680);
     assertThat(from()).isLessThan(from);
@@ -76,7 +76,7 @@ class PageControlsTest extends BrowserTest {
   }
 
   @Test
-  void zoomsToATimeThatIsMarkedOnTheTimeLine() {
+  void zoomsToARangeDraggedOnTheAxis() {
     double before = span();
     double y = canvasTop() + 10;
     browser().drag(400, y, 600, y);
@@ -84,7 +84,7 @@ class PageControlsTest extends BrowserTest {
   }
 
   @Test
-  void keepsItsTimesWhenTheWindowChanges() {
+  void keepsItsRangeOnResize() {
     double from = from();
     browser().resize(900, 600);
     browser().await("document.getElementById('lanes').width === 900");
@@ -92,7 +92,7 @@ class PageControlsTest extends BrowserTest {
     assertThat(from()).isCloseTo(from, within(1.0));
   }
 
-  // ---- Choosing
+  // ---- Filters
 
   @Test
   void showsHeartbeatsOnlyWhenAsked() {
@@ -118,10 +118,10 @@ class PageControlsTest extends BrowserTest {
     assertThat(number("page.drawn.operations")).isEqualTo(4);
   }
 
-  // ---- Finding
+  // ---- Search and navigation
 
   @Test
-  void findsCentresAndTellsWhatWasHeardBefore() {
+  void searchCentersTheHitAndShowsEarlierMessages() {
     find("leader of t8");
     assertThat(textOf("hits")).isEqualTo("1 of 1");
     assertThat(text("page.selected.type")).isEqualTo("mark");
@@ -130,7 +130,7 @@ class PageControlsTest extends BrowserTest {
   }
 
   @Test
-  void goesFromHitToHit() {
+  void stepsThroughSearchHits() {
     find("voteGranted\":true");
     assertThat(textOf("hits")).isEqualTo("1 of 6");
     press("Enter");
@@ -138,7 +138,7 @@ class PageControlsTest extends BrowserTest {
   }
 
   @Test
-  void goesFromErrorToError() {
+  void stepsThroughErrors() {
     assertThat(number("page.errors")).isEqualTo(4);
     press("n");
     assertThat(number("page.selected.index")).isEqualTo(PUT);
@@ -154,8 +154,8 @@ class PageControlsTest extends BrowserTest {
 
   @Test
   void showsAMessageWhenItIsClicked() {
-    // The message of S2 that brings the Put.
-    click(placeOf("message", Arrays.binarySearch(RUN.messages().sentMicros(), 2_612_000)));
+    // S2's message that carries the Put.
+    click(positionOf("message", Arrays.binarySearch(RUN.messages().sentMicros(), 2_612_000)));
     assertThat(text("page.selected.type")).isEqualTo("message");
     assertThat(textOf("details")).contains("Sent", "\"leaderId\": 2", "\"success\": true");
     press("Escape");
@@ -163,8 +163,8 @@ class PageControlsTest extends BrowserTest {
   }
 
   @Test
-  void goesToTheNextThingInTheLane() {
-    click(placeOf("operation", PUT));
+  void stepsThroughALanesItems() {
+    click(positionOf("operation", PUT));
     assertThat(number("page.selected.index")).isEqualTo(PUT);
     press(".");
     assertThat(number("page.selected.index")).isEqualTo(GET + 1);
@@ -173,7 +173,7 @@ class PageControlsTest extends BrowserTest {
   }
 
   @Test
-  void reachesLanesAndMessagesByKeys() {
+  void reachesLanesAndMessagesByKeyboard() {
     click("all-keys");
     press("n", "ArrowDown");
     assertThat(textOf("title")).startsWith("C2: Put");
@@ -184,7 +184,7 @@ class PageControlsTest extends BrowserTest {
   }
 
   @Test
-  void findsWhatIsHiddenToo() {
+  void searchFindsHiddenItems() {
     toggle("saves");
     press("w");
     find("persisted 412");
@@ -209,16 +209,16 @@ class PageControlsTest extends BrowserTest {
   }
 
   @Test
-  void saysWhatIsUnderThePointer() {
-    Place place = placeOf("operation", GET);
-    browser().move(place.x(), place.y());
+  void showsATooltipOnHover() {
+    Point point = positionOf("operation", GET);
+    browser().move(point.x(), point.y());
     assertThat(textOf("tooltip")).contains("C2: Get(\"x\") → \"1\", version 1", "12.00 ms");
   }
 
-  // ---- Looks
+  // ---- Appearance
 
   @Test
-  void isDarkForThoseWhoLikeIt() throws IOException {
+  void followsThePreferredColorScheme() throws IOException {
     assertThat(brightness()).isGreaterThan(150);
     browser().prefer("dark");
     browser().await("document.documentElement.dataset.scheme === 'dark'");
@@ -238,10 +238,10 @@ class PageControlsTest extends BrowserTest {
     return to() - from();
   }
 
-  // Of a place below all lanes' names, where the ground is.
+  // Samples a pixel that shows the page's background.
   private static double brightness() throws IOException {
     BufferedImage image = ImageIO.read(new ByteArrayInputStream(browser().png()));
-    Color ground = new Color(image.getRGB(WIDTH - 3, 20));
-    return (ground.getRed() + ground.getGreen() + ground.getBlue()) / 3.0;
+    Color background = new Color(image.getRGB(WIDTH - 3, 20));
+    return (background.getRed() + background.getGreen() + background.getBlue()) / 3.0;
   }
 }

@@ -5,15 +5,15 @@ import static org.assertj.core.api.Assertions.within;
 
 import java.io.IOException;
 import labkit.events.Event;
-import labkit.timeline.Script;
+import labkit.timeline.SyntheticRun;
 import org.junit.jupiter.api.Test;
 
-/** The page's cursor of time, its two runs and its picture. */
+/** The timeline's cursor, its comparison with a passing run, and its SVG export. */
 class PageCursorTest extends BrowserTest {
 
-  /** S0 gets entry 6 committed, and then something is wrong on S1. */
-  private static Script run() {
-    Script run = new Script().start(3);
+  /** S0 commits entry 6, and then S1 throws. */
+  private static SyntheticRun run() {
+    SyntheticRun run = new SyntheticRun().start(3);
     for (int follower = 0; follower < 2; follower++) {
       run.at(0.1).appendEntries(2, follower, 1, 0, 5, 0).accept(follower, 1).arrive(2);
     }
@@ -26,7 +26,7 @@ class PageCursorTest extends BrowserTest {
   }
 
   @Test
-  void theCursorStandsWhereSomethingWasWrongAndTellsTheStateOfAllServers() throws IOException {
+  void cursorStartsAtTheProblemAndShowsAllServerStates() throws IOException {
     open(run().fail("wrong"));
     assertThat(number("page.cursor.micros")).isEqualTo(440_000);
     assertThat(states())
@@ -37,9 +37,9 @@ class PageCursorTest extends BrowserTest {
   }
 
   @Test
-  void aTrimmedLogIsToldWithWhatItsSnapshotCovers() throws IOException {
+  void showsTheSnapshotOfATrimmedLog() throws IOException {
     String snapshot = "{'term':2,'lastIncludedIndex':120,'lastIncludedTerm':1}";
-    Script run = run().at(0.2).send(0, 2, "Raft.installSnapshot", snapshot);
+    SyntheticRun run = run().at(0.2).send(0, 2, "Raft.installSnapshot", snapshot);
     run.answer(2, "{'term':2}").add(new Event.SnapshotApplied(2, 120));
     open(run.fail("wrong"));
     assertThat(states())
@@ -60,7 +60,7 @@ class PageCursorTest extends BrowserTest {
   }
 
   @Test
-  void aClickSetsTheCursorAndTheAddressTellsIt() throws IOException {
+  void clickMovesTheCursorAndUpdatesTheUrl() throws IOException {
     open(run().fail("wrong"));
     browser().click(300, 680);
     double shown = canvasWidth() - 46;
@@ -72,7 +72,7 @@ class PageCursorTest extends BrowserTest {
   }
 
   @Test
-  void aClickOnTheFlagOfAnErrorPutsTheCursorAtTheEvent() throws IOException {
+  void clickOnAnErrorLabelMovesTheCursorThere() throws IOException {
     open(run().fail("wrong"));
     press("[");
     String label = "page.drawn.taken[0]";
@@ -84,8 +84,8 @@ class PageCursorTest extends BrowserTest {
   }
 
   @Test
-  void operationsThatWaitAreToldOnceAndNotOverTheServers() throws IOException {
-    Script run = run();
+  void summarizesPendingOperationsInOneLabel() throws IOException {
+    SyntheticRun run = run();
     for (int i = 0; i < 37; i++) {
       run.at(0.25 + 0.001 * i).call(i % 2, "Put(\"k\")");
     }
@@ -98,7 +98,7 @@ class PageCursorTest extends BrowserTest {
   }
 
   @Test
-  void theIndicesStayWhereLanesAreLow() throws IOException {
+  void showsIndexesEvenInNarrowLanes() throws IOException {
     open(SampleRuns.staleRead(15), WIDTH, 560);
     assertThat(height("S0")).isLessThan(40);
     assertThat(text("page.drawn.texts.map(({ text }) => text).join()"))
@@ -106,23 +106,23 @@ class PageCursorTest extends BrowserTest {
   }
 
   @Test
-  void aKindOfMessageHasItsColourWhereverItComes() throws IOException {
+  void messageColorsAreTheSameInEveryRun() throws IOException {
     open(SampleRuns.staleRead(3));
-    String first = colourOf("appendEntries");
+    String first = colorOf("appendEntries");
     open(SampleRuns.splitVotes());
-    assertThat(colourOf("requestVote")).isEqualTo("var(--message-1)").isNotEqualTo(first);
+    assertThat(colorOf("requestVote")).isEqualTo("var(--message-1)").isNotEqualTo(first);
     assertThat(first).isEqualTo("var(--message-0)");
   }
 
-  private static String colourOf(String kind) {
+  private static String colorOf(String kind) {
     return text(chip(kind) + ".querySelector('i').style.color");
   }
 
   @Test
-  void theRunThatPassesStandsBelowWithTheFirstDifferenceMarked() throws IOException {
-    Script passing = run().at(0.25).call(0, "Put(\"k\")").at(0.295).done("OK");
-    Script failing = run().at(0.25).call(0, "Put(\"k\")").at(2).fail("wrong");
-    open(SampleRuns.beside(failing, passing));
+  void showsThePassingRunAndMarksTheFirstDifference() throws IOException {
+    SyntheticRun passing = run().at(0.25).call(0, "Put(\"k\")").at(0.295).done("OK");
+    SyntheticRun failing = run().at(0.25).call(0, "Put(\"k\")").at(2).fail("wrong");
+    open(SampleRuns.withPassingRun(failing, passing));
     assertThat(textOf("difference")).contains("S0 requestVote t2", "C0 return op1 OK");
     press("b");
     assertThat(number("page.panes.length")).isEqualTo(2);
@@ -135,13 +135,13 @@ class PageCursorTest extends BrowserTest {
   }
 
   @Test
-  void anItemOfTheRunThatPassesIsSelectedOnlyThere() throws IOException {
-    Script passing =
+  void selectionInThePassingRunStaysInItsPane() throws IOException {
+    SyntheticRun passing =
         run().at(0.25).call(0, "Put").at(0.26).done("OK").call(1, "Get").at(0.295).done("1");
-    open(SampleRuns.beside(run().at(0.25).call(0, "Put").at(2).fail("wrong"), passing));
+    open(SampleRuns.withPassingRun(run().at(0.25).call(0, "Put").at(2).fail("wrong"), passing));
     press("b");
     browser().move(300, HEIGHT - 100);
-    click(placeOf("operation", 1));
+    click(positionOf("operation", 1));
     assertThat(textOf("title")).startsWith("C1: Get");
     browser().move(300, canvasTop() + 60);
     press("+", ".", "b");
@@ -150,7 +150,7 @@ class PageCursorTest extends BrowserTest {
   }
 
   @Test
-  void whatIsShownIsASvgThatHoldsWhatTheCanvasHolds() throws IOException {
+  void svgExportMatchesTheCanvas() throws IOException {
     open(SampleRuns.staleRead(15));
     String parsed = "new DOMParser().parseFromString(page.svg(), 'image/svg+xml')";
     assertThat(number(parsed + ".querySelectorAll('parsererror').length")).isZero();

@@ -9,13 +9,13 @@ import java.util.List;
 import java.util.stream.Stream;
 import labkit.events.Caller;
 import labkit.events.Event;
-import labkit.timeline.Script;
+import labkit.timeline.SyntheticRun;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import shardkv.ShardConfig;
 
-/** The page of a run. */
+/** The HTML timeline, in a browser. */
 class PageWriterTest extends BrowserTest {
 
   // ---- Opening
@@ -29,7 +29,7 @@ class PageWriterTest extends BrowserTest {
         SampleRuns.longRun(),
         SampleRuns.crowd(),
         SampleRuns.conflict(),
-        SampleRuns.standstill(),
+        SampleRuns.deadlockedRun(),
         SampleRuns.splitVotes(),
         SampleRuns.pending());
   }
@@ -75,7 +75,7 @@ class PageWriterTest extends BrowserTest {
   }
 
   @Test
-  void opensWithTheKeyOfTheVerdictAndShowsAllKeysAtAClick() throws IOException {
+  void filtersByTheOffendingKeyUntilAllKeysIsClicked() throws IOException {
     open(SampleRuns.crowd());
     assertThat(text(element("key") + ".value")).isEqualTo("x");
     assertThat(number("page.drawn.operations")).isEqualTo(2);
@@ -91,7 +91,7 @@ class PageWriterTest extends BrowserTest {
   }
 
   @Test
-  void showsManyMessagesAsBarsUnlessAllAreWanted() throws IOException {
+  void drawsDenseMessagesAsBarsByDefault() throws IOException {
     open(SampleRuns.crowd());
     assertThat(number("page.drawn.bars")).isGreaterThan(300);
     assertThat(number("page.drawn.focusedMessages")).isEqualTo(2);
@@ -101,7 +101,7 @@ class PageWriterTest extends BrowserTest {
   }
 
   @Test
-  void marksWhatIsWrongWhateverIsHidden() throws IOException {
+  void alwaysShowsErrorMarks() throws IOException {
     open(SampleRuns.conflict());
     assertThat(labels())
         .contains("applied 5: a (as leader of t3)", "applied 5: b", "S1, follower t3: ");
@@ -112,17 +112,17 @@ class PageWriterTest extends BrowserTest {
   }
 
   @Test
-  void saysThatTheFailureCameLater() throws IOException {
-    open(SampleRuns.standstill());
+  void pointsToAFailureBeyondTheView() throws IOException {
+    open(SampleRuns.deadlockedRun());
     assertThat(labels()).contains("✗ failed at 120.000 s ▸");
-    click(placeOf("check", 0));
+    click(positionOf("check", 0));
     assertThat(number("page.view.toMicros")).isGreaterThan(120_000_000);
     assertThat(labels()).contains("✗ test took longer than 120 seconds");
   }
 
   @Test
-  void saysWhatWasFoundWhileTheTestRan() throws IOException {
-    open(SampleRuns.standstill());
+  void showsWarnings() throws IOException {
+    open(SampleRuns.deadlockedRun());
     assertThat(textOf("why")).contains("deadlock: ");
     assertThat(labels()).contains("waits for the reply of ", "waits for a lock");
     open(SampleRuns.staleRead(3));
@@ -130,10 +130,11 @@ class PageWriterTest extends BrowserTest {
   }
 
   @Test
-  void tellsRefusedVotesOfServersThatAskAtTheSameTimeApart() throws IOException {
+  void separatesSimultaneousVoteRequests() throws IOException {
     open(SampleRuns.splitVotes());
     assertThat(text("page.drawn.said")).contains("vote denied t4");
-    assertThat(Math.abs(placeOf("message", 0).x() - placeOf("message", 1).x())).isGreaterThan(3);
+    assertThat(Math.abs(positionOf("message", 0).x() - positionOf("message", 1).x()))
+        .isGreaterThan(3);
   }
 
   @Test
@@ -157,7 +158,7 @@ class PageWriterTest extends BrowserTest {
   }
 
   @Test
-  void saysSoWhenTheDataAreDamaged() throws IOException {
+  void reportsCorruptData() throws IOException {
     Path page = write(SampleRuns.empty());
     Files.writeString(page, Files.readString(page).replaceFirst("base64\">....", "base64\">AAAA"));
     browser().open(page, WIDTH, HEIGHT);
@@ -167,7 +168,7 @@ class PageWriterTest extends BrowserTest {
   // ---- Several groups of servers
 
   @Test
-  void hidesAllServersOfAGroupAtAClick() throws IOException {
+  void togglesAWholeGroup() throws IOException {
     open(GroupsOfServersTest.run());
     assertThat(height("S201")).isPositive();
     toggle("group 2");
@@ -175,36 +176,36 @@ class PageWriterTest extends BrowserTest {
     assertThat(height("S0")).isPositive();
   }
 
-  /** Two groups, after one has left. */
-  private static Script groups() {
-    Script script = new Script().start(1);
+  /** Three groups, of which the third has been removed. */
+  private static SyntheticRun groups() {
+    SyntheticRun run = new SyntheticRun().start(1);
     for (int group = 1; group <= 3; group++) {
-      script.add(new Event.GroupAdded(group, 3));
+      run.add(new Event.GroupAdded(group, 3));
       for (int server = 0; server < 3; server++) {
-        script.add(new Event.Started(100 * group + server));
+        run.add(new Event.Started(100 * group + server));
       }
     }
-    return script.add(new Event.GroupRemoved(3)).at(2);
+    return run.add(new Event.GroupRemoved(3)).at(2);
   }
 
-  private static Script freeze(Script script, int shard) {
+  private static SyntheticRun freeze(SyntheticRun run, int shard) {
     String request = "{'shard':%d,'num':2}".formatted(shard);
-    script.send(Caller.client(7), 100, "ShardServer.freezeShard", request);
-    return script.answer(100, "{'outcome':'OK'}");
+    run.send(Caller.client(7), 100, "ShardServer.freezeShard", request);
+    return run.answer(100, "{'outcome':'OK'}");
   }
 
-  /** Group 1 has frozen shard 5, and nobody goes on. */
-  private static Script unfinishedMove() {
+  /** Group 1 has frozen shard 5, and no controller finishes the move. */
+  private static SyntheticRun unfinishedMove() {
     return freeze(groups(), 5).at(9).fail("nobody serves shard 5");
   }
 
   @Test
-  void theNextRunHasNoStepsOfTheRunBefore() throws IOException {
+  void loadingARunClearsEarlierMigrationSteps() throws IOException {
     int shard = ShardConfig.shardOf("x");
     open(freeze(groups(), shard).fail("wrong"));
-    Script next = groups().call(0, "x", "Get").call(1, "y", "Get").request(1, "y");
-    freeze(next, shard).add(new Event.Judged("stale read", List.of(), List.of(1)));
-    String data = PageBuilder.build(next.timeline(), Script.failed()).toJson();
+    SyntheticRun next = groups().call(0, "x", "Get").call(1, "y", "Get").request(1, "y");
+    freeze(next, shard).add(new Event.NotLinearizable("stale read", List.of(), List.of(1)));
+    String data = PageBuilder.build(next.timeline(), SyntheticRun.failed()).toJson();
     browser().evaluate("page.load(" + data + ")");
     browser().frame();
     assertThat(number("page.drawn.messages")).as("the step, not the Get of y").isEqualTo(1);
@@ -227,10 +228,10 @@ class PageWriterTest extends BrowserTest {
     assertThat(height("S100")).isZero();
   }
 
-  // ---- Careless values, and many
+  // ---- Hostile values and large runs
 
   @Test
-  void showsHostileValuesAsTexts() throws IOException {
+  void showsHostileValuesAsText() throws IOException {
     open(SampleRuns.hostile());
     press("w", "n", "n", "n", "n", "n", "n", "n", "n");
     find("window.injected");
@@ -261,7 +262,7 @@ class PageWriterTest extends BrowserTest {
   }
 
   @Test
-  void leavesNothingBesideThePage() throws IOException {
+  void leavesNoTemporaryFile() throws IOException {
     write(SampleRuns.empty());
     try (Stream<Path> files = Files.list(folder)) {
       assertThat(files.toList()).hasSize(1);

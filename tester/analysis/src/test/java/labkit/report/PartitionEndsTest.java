@@ -7,22 +7,23 @@ import java.nio.file.Path;
 import java.util.List;
 import labkit.events.Event;
 import labkit.timeline.EventFormatter;
-import labkit.timeline.Script;
+import labkit.timeline.SyntheticRun;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 class PartitionEndsTest {
 
-  private final Script script = new Script().start(3).parted(List.of(List.of(0, 1), List.of(2)));
+  private final SyntheticRun script =
+      new SyntheticRun().start(3).partition(List.of(List.of(0, 1), List.of(2)));
 
   @Test
   void aCrashOfTheIsolatedServerIsNotReportedAsHealing(@TempDir Path folder) throws IOException {
     script.add(new Event.ScriptLine(1, "crash S2")).add(new Event.Crashed(2));
-    script.parted(List.of(List.of(0, 1)));
+    script.partition(List.of(List.of(0, 1)));
 
     assertThat(ScriptText.of(script.recording())).noneMatch(line -> line.contains("partition"));
     Path log = folder.resolve("run.log");
-    TextLog.write(log, script.timeline(), Script.failed("no"), EventFormatter.Messages.SHORT);
+    TextLog.write(log, script.timeline(), SyntheticRun.failed("no"), EventFormatter.Messages.SHORT);
     assertThat(log)
         .content()
         .contains("partition: S0 S1 | the other servers are down")
@@ -31,7 +32,7 @@ class PartitionEndsTest {
 
   @Test
   void healingIsReported() {
-    script.add(new Event.ScriptLine(1, "heal")).parted(List.of(List.of(0, 1, 2)));
+    script.add(new Event.ScriptLine(1, "heal")).partition(List.of(List.of(0, 1, 2)));
 
     assertThat(ScriptText.of(script.recording())).contains("    net no partition");
   }

@@ -23,8 +23,8 @@ import labkit.events.Event;
 import labkit.events.RecordedRun;
 import labkit.timeline.EventFormatter;
 import labkit.timeline.RunSummary;
-import labkit.timeline.Script;
 import labkit.timeline.ScriptCommand;
+import labkit.timeline.SyntheticRun;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -51,7 +51,7 @@ class RunFilesTest {
 
   @TempDir Path folder;
 
-  private final Script script = new Script();
+  private final SyntheticRun script = new SyntheticRun();
 
   @Test
   void namesFilesAfterTestAndSeed() throws IOException {
@@ -73,9 +73,9 @@ class RunFilesTest {
 
   @Test
   void writesAScriptThatRepeatsTheRun() throws IOException {
-    script.start(3).at(0.41).add(new Event.Observed(1, 1, true));
+    script.start(3).at(0.41).add(new Event.StateObserved(1, 1, true));
     script.at(0.5).add(new Event.Accepted(1, 1, 1));
-    script.at(0.7).parted(List.of(List.of(0, 2), List.of(1))).at(0.701).fail("no");
+    script.at(0.7).partition(List.of(List.of(0, 2), List.of(1))).at(0.701).fail("no");
     ScriptCommand scripts = new ScriptCommand("make", "RACE=1 ", "raft1");
     RunSummary summary =
         new RunSummary(RunSummary.Result.FAILED, "no", List.of(), "", true, scripts);
@@ -187,7 +187,7 @@ class RunFilesTest {
     script.appendEntries(0, 1, 7, 14, 0, 11).accept(1, 7).lose(0, Event.Loss.REPLY_LOST);
     script.requestVote(1, 0, 8, 14).lose(1, Event.Loss.REQUEST_LOST);
     script.add(new Event.Applied(0, 1, "x")).add(new Event.Annotated(-1, "look"));
-    script.parted(List.of(List.of(0), List.of(1))).fail("no");
+    script.partition(List.of(List.of(0), List.of(1))).fail("no");
   }
 
   private Trace trace() throws IOException {
@@ -205,7 +205,7 @@ class RunFilesTest {
 
   private static RunFiles.Files write(RecordedRun recording, Path folder, Optional<Path> page)
       throws IOException {
-    return write(recording, Script.failed("no"), folder, page);
+    return write(recording, SyntheticRun.failed("no"), folder, page);
   }
 
   private static RunFiles.Files write(

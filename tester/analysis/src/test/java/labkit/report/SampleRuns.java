@@ -11,14 +11,14 @@ import labkit.events.RecordedRun;
 import labkit.events.ThreadSentence;
 import labkit.events.ThreadSentence.ServerThread;
 import labkit.timeline.RunSummary;
-import labkit.timeline.Script;
 import labkit.timeline.SimilarRun;
+import labkit.timeline.SyntheticRun;
 import labkit.timeline.Timeline;
 
-/** Runs that were made up, to be shown on a page. */
+/** Synthetic runs for the timeline's tests. */
 final class SampleRuns {
 
-  /** JavaScript cannot hold it in a number. */
+  /** Too large for a JavaScript number. */
   static final long SEED = 7_234_567_890_123_456_789L;
 
   static final RunSummary PASSED =
@@ -26,28 +26,26 @@ final class SampleRuns {
 
   private SampleRuns() {}
 
-  private static PageData page(Script run, String... lines) {
+  private static PageData page(SyntheticRun run, String... lines) {
     return page("TestSample", run, lines);
   }
 
-  private static PageData page(String test, Script run, String... lines) {
+  private static PageData page(String test, SyntheticRun run, String... lines) {
     RecordedRun recording = new RecordedRun(test, SEED, run.recording().log());
-    return PageBuilder.build(Timeline.of(recording), Script.failed(lines));
+    return PageBuilder.build(Timeline.of(recording), SyntheticRun.failed(lines));
   }
 
-  /** A run that has failed, with one that passes beside it. */
-  static PageData beside(Script failing, Script passing) {
+  /** A failed run, with a passing one for comparison. */
+  static PageData withPassingRun(SyntheticRun failing, SyntheticRun passing) {
     Optional<SimilarRun> similar = Optional.of(new SimilarRun(passing.recording(), "passes"));
-    return PageBuilder.build(failing.timeline(), Script.failed("wrong"), similar, Optional.empty());
+    return PageBuilder.build(
+        failing.timeline(), SyntheticRun.failed("wrong"), similar, Optional.empty());
   }
 
-  /**
-   * A leader that is cut off answers a Get by itself, after the others have a new leader and a new
-   * value.
-   */
+  /** An isolated leader serves a Get locally, after a new leader has changed the value. */
   static PageData staleRead(int clients) {
-    Script run = new Script().start(5);
-    run.at(0.01).add(new Event.NetworkSet(Event.Treatment.UNRELIABLE, true));
+    SyntheticRun run = new SyntheticRun().start(5);
+    run.at(0.01).add(new Event.NetworkSet(Event.NetworkMode.UNRELIABLE, true));
     elect(run, 0.25, 0, 7, List.of(1, 2, 3, 4));
     int index = 0;
     for (int i = 0; i < 60; i++) { // commands and heartbeats in turn
@@ -62,7 +60,7 @@ final class SampleRuns {
         run.at(at + 0.022).add(new Event.Applied(server, index, "x"));
       }
     }
-    run.at(2.1).parted(List.of(List.of(0, 1), List.of(2, 3, 4)));
+    run.at(2.1).partition(List.of(List.of(0, 1), List.of(2, 3, 4)));
     elect(run, 2.45, 2, 8, List.of(3, 4));
     for (int to = 0; to < 2; to++) {
       run.at(2.45).requestVote(2, to, 8, index).at(2.472).lose(2, Event.Loss.UNREACHABLE);
@@ -74,7 +72,7 @@ final class SampleRuns {
     append(run, 2.612, 2, 3, 8, index, 1, false);
     run.at(2.744).add(new Event.Annotated(0, "read from my own state: I am leader"));
     run.at(2.8).add(new Event.Crashed(4)).at(3.1).add(new Event.Started(4));
-    run.at(3.3).parted(List.of(List.of(0, 1, 2, 3, 4)));
+    run.at(3.3).partition(List.of(List.of(0, 1, 2, 3, 4)));
     append(run, 3.32, 2, 0, 8, index, 1, false);
     Random random = new Random(1);
     for (double at = 0.9; at < 2.56; at += 0.023) {
@@ -87,11 +85,12 @@ final class SampleRuns {
     call(run, 2, 0, "x", 2.74, 2.752, "Get(\"x\")", "\"1\", version 1");
     int get = run.lastOperation();
     run.at(2.78).call(1, "x", "Get(\"x\")").at(2.83).done("\"2\", version 2");
-    run.at(3.8).add(new Event.Judged("stale read", List.of("because"), List.of(put, get)));
+    run.at(3.8).add(new Event.NotLinearizable("stale read", List.of("because"), List.of(put, get)));
     return page(run.fail("history is not linearizable"), "history is not linearizable");
   }
 
-  private static void elect(Script run, double at, int leader, int term, List<Integer> voters) {
+  private static void elect(
+      SyntheticRun run, double at, int leader, int term, List<Integer> voters) {
     for (int voter : voters) {
       run.at(at).requestVote(leader, voter, term, 20);
       run.at(at + 0.006).vote(voter, term).at(at + 0.012).arrive(leader);
@@ -99,8 +98,15 @@ final class SampleRuns {
   }
 
   private static void append(
-      Script run, double at, int from, int to, int term, int before, int entries, boolean isLost) {
-    run.at(at).appendEntries(from, to, term, before, entries, before);
+      SyntheticRun run,
+      double at,
+      int from,
+      int to,
+      int term,
+      int prevLogIndex,
+      int entries,
+      boolean isLost) {
+    run.at(at).appendEntries(from, to, term, prevLogIndex, entries, prevLogIndex);
     if (isLost) {
       run.at(at + 0.009).lose(from, Event.Loss.REQUEST_LOST);
     } else {
@@ -108,9 +114,9 @@ final class SampleRuns {
     }
   }
 
-  /** An operation, with the request that a server answers. */
+  /** Adds an operation, with its request and the server's reply. */
   private static void call(
-      Script run,
+      SyntheticRun run,
       int client,
       int server,
       String key,
@@ -125,13 +131,13 @@ final class SampleRuns {
     run.at(to - 0.001).add(new Event.Arrived(run.lastRpc(), Caller.client(client)));
   }
 
-  /** Many clients with many keys, and many messages: two operations on one key are wrong. */
+  /** Many clients, keys and messages, with a stale read on one key. */
   static PageData crowd() {
-    Script run = new Script().start(7);
+    SyntheticRun run = new SyntheticRun().start(7);
     append(run, 0.02, 0, 1, 1, 0, 0, false);
     call(run, 0, 0, "x", 0.4, 0.45, "Put(\"x\", \"2\", version 1)", "OK");
     call(run, 1, 0, "x", 0.47, 0.5, "Get(\"x\")", "\"1\", version 1");
-    run.at(0.9).add(new Event.Judged("stale read", List.of(), List.of(1, 2)));
+    run.at(0.9).add(new Event.NotLinearizable("stale read", List.of(), List.of(1, 2)));
     for (int client = 2; client < 45; client++) {
       run.at(0.3).call(client, "k" + client, "Get(\"k" + client + "\")").at(0.6).done("ErrNoKey");
       for (int i = 0; i < 10; i++) {
@@ -147,7 +153,7 @@ final class SampleRuns {
 
   /** Two servers have applied different commands. */
   static PageData conflict() {
-    Script run = new Script().start(3);
+    SyntheticRun run = new SyntheticRun().start(3);
     append(run, 1, 0, 1, 3, 4, 1, false);
     run.at(1.02).add(new Event.Applied(0, 5, "a")).at(1.7).add(new Event.Applied(2, 5, "b"));
     for (int i = 6; i < 300; i++) {
@@ -157,9 +163,10 @@ final class SampleRuns {
     return page(run.fail("server 2 applied b at index 5, where server 0 applied a"));
   }
 
-  /** Two servers wait for each other; long after that the test ends. */
-  static PageData standstill() {
-    Script run = new Script().start(2).at(0.9).requestVote(0, 1, 1, 0).at(1).deliver(1).at(119.999);
+  /** Two servers deadlock, and the test times out much later. */
+  static PageData deadlockedRun() {
+    SyntheticRun run =
+        new SyntheticRun().start(2).at(0.9).requestVote(0, 1, 1, 0).at(1).deliver(1).at(119.999);
     return page(run.add(deadlock()).fail("test took longer than 120 seconds"));
   }
 
@@ -179,28 +186,28 @@ final class SampleRuns {
     return new ServerThread(server, name, name + " of server-0-" + server);
   }
 
-  /** A warning without details, of texts and threads. */
+  /** A warning without details, built from strings and threads. */
   static Event warning(Event.Warning kind, Object... parts) {
     return new Event.Warned(kind, ThreadSentence.of(parts), List.of());
   }
 
   /** Two candidates ask each other for votes at the same time. */
   static PageData splitVotes() {
-    Script run = new Script().start(2);
+    SyntheticRun run = new SyntheticRun().start(2);
     for (int server = 0; server < 2; server++) {
       run.at(0.49999).add(new Event.Saved(server, 62, 0, false));
       run.at(0.5).requestVote(server, 1 - server, 4, 0).at(0.5003).deliver(1 - server);
-      var refused = Script.json("{'term':4,'voteGranted':false}");
+      var refused = SyntheticRun.json("{'term':4,'voteGranted':false}");
       run.at(0.50031).add(new Event.Answered(run.lastRpc(), 1 - server, refused));
       run.at(0.5006).arrive(server);
     }
     return page(run.at(1).fail("expected one leader, got none"));
   }
 
-  /** A whole lot: of five events three are messages, one an operation, one a mark. */
+  /** A large run. Of every five items, three are messages, one an operation and one a mark. */
   static PageData large(int events) {
     Random random = new Random(2);
-    Script run = new Script().start(5);
+    SyntheticRun run = new SyntheticRun().start(5);
     for (int i = 0; i < events / 5; i++) {
       double at = 0.01 + 0.0012 * i;
       int term = 1 + i / 2_000;
@@ -221,7 +228,7 @@ final class SampleRuns {
     return page(run.fail("at last"));
   }
 
-  /** Values that would be HTML, scripts or nonsense if a page were careless. */
+  /** Values that would inject HTML or scripts, or garble the page, if they were not escaped. */
   static PageData hostile() {
     List<String> values = new ArrayList<>();
     values.add("</script><script>window.injected = 1</script>");
@@ -231,7 +238,7 @@ final class SampleRuns {
     values.add(
         "\uD83D\uDE00 emoji, half of one \uD83D, \u202Eturned\u202C, \u05E9\u05DC\u05D5\u05DD");
     values.add("long ".repeat(20_000));
-    Script run = new Script().start(3);
+    SyntheticRun run = new SyntheticRun().start(3);
     for (int i = 0; i < values.size(); i++) {
       String value = values.get(i);
       run.at(0.1 + 0.1 * i).call(i % 2, value, value).at(0.18 + 0.1 * i).done(value);
@@ -240,33 +247,32 @@ final class SampleRuns {
       run.send(Caller.server(i % 3), (i + 1) % 3, "Raft." + value, "{'data':'" + value + "'}");
       run.answer((i + 1) % 3, "{'data':'" + value + "'}").arrive(i % 3);
     }
-    run.add(new Event.Judged(values.getFirst(), values, List.of(1, 2, 3, 4, 5, 6)));
+    run.add(new Event.NotLinearizable(values.getFirst(), values, List.of(1, 2, 3, 4, 5, 6)));
     return page(values.getFirst(), run.fail(values.get(1)), values.toArray(String[]::new));
   }
 
-  /** Nothing has happened. */
   static PageData empty() {
-    return page(new Script());
+    return page(new SyntheticRun());
   }
 
   /** One mark on the only server. */
   static PageData singleEvent() {
-    return page(new Script().start(1));
+    return page(new SyntheticRun().start(1));
   }
 
   /** Two minutes, of which 20 ms matter; no operation is named. */
   static PageData longRun() {
-    Script run = new Script().start(3);
+    SyntheticRun run = new SyntheticRun().start(3);
     for (int i = 0; i < 480; i++) {
       run.at(0.25 * i).call(0, "x", "Get(\"x\")").at(0.25 * i + 0.2).done("\"" + i + "\"");
     }
-    run.at(60).add(new Event.Observed(0, 3, true)).add(new Event.Observed(2, 3, true));
+    run.at(60).add(new Event.StateObserved(0, 3, true)).add(new Event.StateObserved(2, 3, true));
     return page(run.fail("Two leaders in term 3: S0 and S2.").at(120).start(1));
   }
 
   /** Operations that never returned, more than one at a time. */
   static PageData pending() {
-    Script run = new Script().start(3);
+    SyntheticRun run = new SyntheticRun().start(3);
     for (int i = 0; i < 6; i++) {
       run.at(0.05 + 0.02 * i).call(i % 2, "k" + i, "Put(\"k" + i + "\", \"v\", version 0)");
     }

@@ -3,9 +3,9 @@ package labkit.report;
 import java.util.List;
 import labkit.events.Event;
 import labkit.timeline.RunSummary;
-import labkit.timeline.Script;
+import labkit.timeline.SyntheticRun;
 
-/** Made-up runs for the cluster view. */
+/** Synthetic runs for the cluster view. */
 final class ScriptedRuns {
 
   private static final RunSummary PASSED =
@@ -13,7 +13,7 @@ final class ScriptedRuns {
 
   private ScriptedRuns() {}
 
-  static PageData passed(Script run) {
+  static PageData passed(SyntheticRun run) {
     return PageBuilder.build(run.timeline(), PASSED);
   }
 
@@ -22,8 +22,8 @@ final class ScriptedRuns {
    *
    * @param text appears as the question, a caption and a command
    */
-  static Script story(String text) {
-    Script run = new Script().start(3);
+  static SyntheticRun story(String text) {
+    SyntheticRun run = new SyntheticRun().start(3);
     run.recording()
         .log()
         .setScript(
@@ -43,7 +43,7 @@ final class ScriptedRuns {
             """
                 .formatted(text));
     run.add(new Event.ScriptLine(4, "elect S0")).requestVote(0, 1, 1, 0).vote(1, 1).arrive(0);
-    run.add(new Event.Observed(0, 1, true)).add(new Event.ScriptLine(5, "submit S0 first"));
+    run.add(new Event.StateObserved(0, 1, true)).add(new Event.ScriptLine(5, "submit S0 first"));
     for (int follower = 1; follower <= 2; follower++) {
       run.send(0, follower, "Raft.appendEntries", append(0, "'" + text + "'"));
       run.accept(follower, 1).arrive(0);
@@ -69,8 +69,8 @@ final class ScriptedRuns {
   }
 
   /** Two servers whose logs of 300 entries agree up to index 120, and one with a snapshot. */
-  static Script divergedLogs() {
-    Script run = new Script().start(3);
+  static SyntheticRun divergedLogs() {
+    SyntheticRun run = new SyntheticRun().start(3);
     for (int before = 0; before < 300; before += 60) {
       run.appendEntries(0, 1, 1, before, 60, 0).accept(1, 1);
     }
@@ -83,8 +83,8 @@ final class ScriptedRuns {
   }
 
   /** The RPCs and their fields have names that the kit does not know. */
-  static Script customNames() {
-    Script run = new Script().start(3);
+  static SyntheticRun customNames() {
+    SyntheticRun run = new SyntheticRun().start(3);
     run.send(0, 1, "Raft.sync", "{'era':1,'after':0,'items':[{'era':1},{'era':1},{'era':1}]}");
     return run.answer(1, "{'fine':true}").add(new Event.Applied(0, 1, "x"));
   }

@@ -13,7 +13,7 @@ import labkit.events.Event;
 import labkit.events.OneLine;
 import labkit.timeline.EventFormatter;
 import labkit.timeline.RunSummary;
-import labkit.timeline.Script;
+import labkit.timeline.SyntheticRun;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -23,26 +23,28 @@ class TextLogTest {
 
   @TempDir Path folder;
 
-  private final Script script = new Script();
+  private final SyntheticRun script = new SyntheticRun();
 
   @Test
   void writesOneLinePerEventInOrder() throws IOException {
     script.start(2).at(1.305213).appendEntries(0, 1, 7, 11, 3, 11).accept(1, 7).arrive(0);
     script.requestVote(1, 0, 8, 14).lose(1, Event.Loss.REQUEST_LOST);
     script.call(0, "Put(\"x\", \"a\")").add(new Event.Returned(1, Event.Answer.MAYBE, "ErrMaybe"));
-    script.parted(List.of(List.of(0), List.of(1)));
-    script.add(new Event.NetworkSet(Event.Treatment.UNRELIABLE, true));
-    script.add(new Event.Observed(0, 7, true)).add(new Event.Logged(1, "election", "2 votes\n"));
+    script.partition(List.of(List.of(0), List.of(1)));
+    script.add(new Event.NetworkSet(Event.NetworkMode.UNRELIABLE, true));
+    script
+        .add(new Event.StateObserved(0, 7, true))
+        .add(new Event.Logged(1, "election", "2 votes\n"));
     script.add(new Event.Saved(0, 1234, 0, false)).add(new Event.Annotated(-1, "look"));
     script.add(new Event.Step("checking for a leader", Event.StepResult.FAILED));
-    script.add(new Event.Judged("stale read", List.of("because"), List.of(1, 2)));
+    script.add(new Event.NotLinearizable("stale read", List.of("because"), List.of(1, 2)));
     script.add(new Event.Crashed(1)).fail("no\nleader");
-    assertGolden("all-events", written(Script.failed("no leader", "  at all")));
+    assertGolden("all-events", written(SyntheticRun.failed("no leader", "  at all")));
   }
 
   @Test
   void writesOrphanedEvents() throws IOException {
-    script.add(new Event.Answered(9, 0, Script.json("{'term':3}")));
+    script.add(new Event.Answered(9, 0, SyntheticRun.json("{'term':3}")));
     script.add(new Event.Arrived(9, Caller.server(0))).add(new Event.Delivered(8, 0));
     script.add(new Event.Returned(9, Event.Answer.REFUSED, "ErrVersion"));
     assertGolden("orphaned-events", written(PASSED));
@@ -51,11 +53,11 @@ class TextLogTest {
   @Test
   void namesTheSenderOfADuplicateRequest() throws IOException {
     script.start(2);
-    var request = Script.json("{'term':3,'lastLogIndex':4,'lastLogTerm':2}");
+    var request = SyntheticRun.json("{'term':3,'lastLogIndex':4,'lastLogTerm':2}");
     script.add(
         new Event.CameAgain(new Event.Sent(9, Caller.server(0), 1, "Raft.requestVote", request)));
-    script.add(new Event.Answered(9, 1, Script.json("{'term':3,'voteGranted':true}")));
-    assertThat(written(Script.failed("no leader")))
+    script.add(new Event.Answered(9, 1, SyntheticRun.json("{'term':3,'voteGranted':true}")));
+    assertThat(written(SyntheticRun.failed("no leader")))
         .anyMatch(line -> line.matches(".* S1 .* requestVote t3 last 4 \\(t2\\) again <- S0 #9"))
         .anyMatch(line -> line.matches(".* S1 .* vote granted t3 -> S0 #9"));
   }
@@ -63,9 +65,9 @@ class TextLogTest {
   @Test
   void omitsRedundantGetStateResults() throws IOException {
     script.start(1).requestVote(0, 0, 7, 0);
-    script.add(new Event.Observed(0, 7, false)).add(new Event.Observed(0, 7, true));
-    script.add(new Event.Observed(0, 7, true)).add(new Event.Observed(0, 8, false));
-    assertThat(written(Script.failed()).stream().filter(line -> line.contains("getState")))
+    script.add(new Event.StateObserved(0, 7, false)).add(new Event.StateObserved(0, 7, true));
+    script.add(new Event.StateObserved(0, 7, true)).add(new Event.StateObserved(0, 8, false));
+    assertThat(written(SyntheticRun.failed()).stream().filter(line -> line.contains("getState")))
         .extracting(line -> line.substring(32))
         .containsExactly("getState: term 7, leader", "getState: term 8, not leader");
   }
@@ -77,23 +79,23 @@ class TextLogTest {
       script.appendEntries(0, 1, 7, 11, 1, 0).refuse(1, 7);
     }
     script.appendEntries(0, 1, 7, 10, 2, 0).refuse(1, 7);
-    assertGolden("repeated-rejections", written(Script.failed()));
+    assertGolden("repeated-rejections", written(SyntheticRun.failed()));
   }
 
   @Test
   void showsTheContentsOfCustomRpcs() throws IOException {
     String data = "x".repeat(150);
     script.start(2).send(0, 1, "Raft.gossip", "{'data':'" + data + "'}");
-    assertThat(written(Script.failed())).anyMatch(line -> line.contains(data));
+    assertThat(written(SyntheticRun.failed())).anyMatch(line -> line.contains(data));
   }
 
   @Test
   void showsLongMessagesInFullOnRequest() throws IOException {
     String data = "x".repeat(3000);
     script.start(2).send(0, 1, "Raft.gossip", "{'data':'" + data + "'}");
-    assertThat(written(Script.failed())).noneMatch(line -> line.contains(data));
+    assertThat(written(SyntheticRun.failed())).noneMatch(line -> line.contains(data));
     Path file = folder.resolve("whole.log");
-    TextLog.write(file, script.timeline(), Script.failed(), EventFormatter.Messages.WHOLE);
+    TextLog.write(file, script.timeline(), SyntheticRun.failed(), EventFormatter.Messages.WHOLE);
     assertThat(Files.readAllLines(file)).anyMatch(line -> line.contains(data + "\"} -> S1 #1"));
   }
 
@@ -102,7 +104,7 @@ class TextLogTest {
     String text = "a\u001b[2J\r\n\u2028".repeat(100_000);
     script.start(1).add(new Event.Logged(0, text, text)).add(new Event.Annotated(0, text));
     script.call(0, text).done(text).add(new Event.Applied(0, 1, text)).fail(text);
-    List<String> lines = written(Script.failed(text));
+    List<String> lines = written(SyntheticRun.failed(text));
     assertThat(lines)
         .hasSize(5 + 7)
         .allSatisfy(
@@ -124,7 +126,7 @@ class TextLogTest {
     assertThat(OneLine.of("😀😀😀", 4)).isEqualTo("😀…");
     assertThat(OneLine.of("abcd", 4)).isEqualTo("abcd");
     assertThat(OneLine.of("abcde", 4)).isEqualTo("abc…");
-    assertThat(OneLine.cut("a😀b", 2, 1_048_576)).isEqualTo("a… (1,048,576 bytes)");
+    assertThat(OneLine.abbreviate("a😀b", 2, 1_048_576)).isEqualTo("a… (1,048,576 bytes)");
     assertThat(OneLine.of("\ud83d", 10)).isEqualTo("\\ud83d");
   }
 

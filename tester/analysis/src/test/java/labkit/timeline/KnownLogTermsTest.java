@@ -21,8 +21,9 @@ class KnownLogTermsTest {
         int term = random.nextInt(1, 4);
         RaftMessage append =
             RaftMessage.of(
-                "Raft.appendEntries", Script.json(Script.appendEntries(0, term, index, 2, 0)));
-        changes.add(random.nextInt(4) > 0 ? it -> it.put(index, term) : it -> it.holds(append));
+                "Raft.appendEntries",
+                SyntheticRun.json(SyntheticRun.appendEntries(0, term, index, 2, 0)));
+        changes.add(random.nextInt(4) > 0 ? it -> it.put(index, term) : it -> it.learnFrom(append));
         changes.getLast().accept(log);
         KnownLogTerms fresh = new KnownLogTerms();
         changes.forEach(change -> change.accept(fresh));

@@ -9,11 +9,10 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** A message is read as far as it goes, and quickly. */
 class MessageFieldsTest {
 
   @Test
-  void namesCountWithoutCaseAndUnderscores() {
+  void ignoresCaseAndUnderscoresInNames() {
     MessageFields fields = of("{'Term': 7, 'prev_log_index':12,'VoteGranted':true,'ok':false}");
     assertThat(fields.number("term")).isEqualTo(7);
     assertThat(fields.number("prevlogindex")).isEqualTo(12);
@@ -25,7 +24,7 @@ class MessageFieldsTest {
   }
 
   @Test
-  void aNumberThatIsNoneIsNotKnown() {
+  void treatsInvalidNumbersAsUnknown() {
     MessageFields fields = of("{'a':-1,'b':1.5,'c':99999999999,'d':'12','e':'x','f':null}");
     assertThat(fields.number("a")).isEqualTo(MessageFields.UNKNOWN);
     assertThat(fields.number("b")).isEqualTo(MessageFields.UNKNOWN);
@@ -36,7 +35,7 @@ class MessageFieldsTest {
   }
 
   @Test
-  void textsAreWhatTheySay() {
+  void decodesStrings() {
     MessageFields fields = of("{'key':'a\\\\b\\u00e4','n':3,'o':{'x':['}',']']},'value':'}'}");
     assertThat(fields.text("key")).contains("a\\bä");
     assertThat(fields.text("n")).contains("3");
@@ -45,7 +44,7 @@ class MessageFieldsTest {
   }
 
   @Test
-  void theTermsOfEntriesAreRead() {
+  void readsEntryTerms() {
     assertThat(terms("{'entries':[{'term':1,'command':{'term':9}},{'command':5,'TERM':2}]}"))
         .containsExactly(1, 2);
     assertThat(terms("{'peers':[1,2],'entries':[{'term':3}]}")).containsExactly(3);
@@ -57,17 +56,17 @@ class MessageFieldsTest {
 
   @ParameterizedTest
   @ValueSource(ints = {1, 12, 20, 31, 40, 52, 60})
-  void whatWasCutIsReadAsFarAsItGoes(int length) {
+  void readsATruncatedMessageUpToTheCut(int length) {
     byte[] whole = bytes("{'term':1234,'leader':true,'entries':[{'term':1},{'term':2}],'x':5}");
     MessageFields fields =
         MessageFields.of(new MessageJson(Arrays.copyOf(whole, length), whole.length));
-    assertThat(fields.areEntriesWhole()).isEqualTo(length > 58);
+    assertThat(fields.hasAllEntries()).isEqualTo(length > 58);
     assertThat(fields.number("term")).isEqualTo(length > 12 ? 1234 : MessageFields.UNKNOWN);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"", "7", "nonsense", "{", "{'a'", "{'a':}", "{7:8}", "[1]", "{'a':1 2}"})
-  void nothingIsAnError(String text) {
+  void toleratesMalformedJson(String text) {
     MessageFields fields = of(text);
     assertThat(fields.number("term")).isEqualTo(MessageFields.UNKNOWN);
     assertThat(fields.text("b")).isEmpty();

@@ -12,18 +12,17 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What messages tell, whoever has written them. */
 class RaftMessageTest {
 
   private static final String ENTRY = "{'term':7,'command':{'Op':{'id':4,'command':'x'}}}";
 
   @Test
-  void anAppendEntriesTellsItsEntriesByTheirIndices() {
-    assertThat(what("Raft.appendEntries", appendEntries(ENTRY + "," + ENTRY + "," + ENTRY)))
+  void describesEntriesByIndexRange() {
+    assertThat(describe("Raft.appendEntries", appendEntries(ENTRY + "," + ENTRY + "," + ENTRY)))
         .isEqualTo("appendEntries t7 [12..14] commit 11");
-    assertThat(what("Raft.appendEntries", appendEntries(ENTRY)))
+    assertThat(describe("Raft.appendEntries", appendEntries(ENTRY)))
         .isEqualTo("appendEntries t7 [12] commit 11");
-    assertThat(what("Raft.appendEntries", appendEntries("")))
+    assertThat(describe("Raft.appendEntries", appendEntries("")))
         .isEqualTo("appendEntries t7 heartbeat commit 11");
   }
 
@@ -58,29 +57,29 @@ class RaftMessageTest {
           KvServer.put | {"key":"x","value":"abc","version":3} | put "x"="abc" version 3
           Counter.add  | {"by":4}                              | add {"by":4}
           """)
-  void aRequestIsKnownByItsMethodOrByItsFields(String method, String request, String words) {
-    assertThat(what(method, request)).isEqualTo(words);
+  void recognizesRequestsByMethodOrFields(String method, String request, String expected) {
+    assertThat(describe(method, request)).isEqualTo(expected);
   }
 
   @Test
-  void thereIsNoEntryZeroWhateverItsTerm() {
+  void indexZeroAlwaysHasTermZero() {
     String request = "{'term':7,'prevLogIndex':0,'prevLogTerm':7,'entries':[{'term':7}]}";
-    RaftMessage message = RaftMessage.of("Raft.appendEntries", Script.json(request));
+    RaftMessage message = RaftMessage.of("Raft.appendEntries", SyntheticRun.json(request));
     assertThat(IntStream.rangeClosed(0, 1).map(message::termAt)).containsExactly(0, 7);
   }
 
   @Test
-  void theOnlyArrayIsTheEntriesWhateverItsName() {
+  void treatsTheOnlyArrayAsTheEntries() {
     RaftMessage message =
         RaftMessage.of(
-            "Raft.appendEntries", Script.json("{'term':1,'prevLogIndex':4,'log':[1,2]}"));
+            "Raft.appendEntries", SyntheticRun.json("{'term':1,'prevLogIndex':4,'log':[1,2]}"));
     assertThat(message.end()).isEqualTo(6);
   }
 
   @Test
-  void whatIsLongIsCut() {
-    assertThat(what("Raft.timeoutNow", "{'text':'" + "x".repeat(100) + "'}")).hasSize(11 + 60);
-    assertThat(what("KvServer.put", "{'key':'a\\nb','value':'" + "v".repeat(100) + "'}"))
+  void truncatesLongDescriptions() {
+    assertThat(describe("Raft.timeoutNow", "{'text':'" + "x".repeat(100) + "'}")).hasSize(11 + 60);
+    assertThat(describe("KvServer.put", "{'key':'a\\nb','value':'" + "v".repeat(100) + "'}"))
         .isEqualTo("put \"a\\nb\"=\"" + "v".repeat(39) + "…\"");
   }
 
@@ -103,23 +102,23 @@ class RaftMessageTest {
           KvServer.put         | {"err":"OK"}                  | OK
           KvServer.other       | [1,2]                         | [1,2]
           """)
-  void repliesHaveWords(String method, String reply, String words) {
-    RaftMessage request = RaftMessage.of(method, Script.json("{'term':7}"));
-    assertThat(RaftReply.of(request, Script.json(reply)).what()).isEqualTo(words);
+  void describesReplies(String method, String reply, String expected) {
+    RaftMessage request = RaftMessage.of(method, SyntheticRun.json("{'term':7}"));
+    assertThat(RaftReply.of(request, SyntheticRun.json(reply)).describe()).isEqualTo(expected);
   }
 
   @Test
-  void whatWasReadBeforeTheCutIsKnown() {
+  void readsFieldsBeforeTheTruncation() {
     String whole = appendEntries(ENTRY + "," + ENTRY).replace('\'', '"');
     int secondEntry = whole.lastIndexOf("{\"term\"");
     RaftMessage message = RaftMessage.of("Raft.appendEntries", cut(whole, secondEntry + 5));
-    assertThat(message.what()).isEqualTo("appendEntries t7 [12..12] and more");
+    assertThat(message.describe()).isEqualTo("appendEntries t7 [12..12] and more");
     assertThat(message.isHeartbeat()).isFalse();
-    assertThat(message.commit).isEqualTo(MessageFields.UNKNOWN);
+    assertThat(message.leaderCommit).isEqualTo(MessageFields.UNKNOWN);
   }
 
   @Test
-  void aNumberThatWasCutIsNotKnown() {
+  void treatsATruncatedNumberAsUnknown() {
     String whole = "{\"term\":712}";
     assertThat(RaftMessage.of("Raft.appendEntries", cut(whole, 9)).term)
         .isEqualTo(MessageFields.UNKNOWN);
@@ -128,9 +127,9 @@ class RaftMessageTest {
   }
 
   @Test
-  void aStringThatWasCutHasABeginning() {
+  void keepsThePrefixOfATruncatedString() {
     String whole = "{\"key\":\"x\",\"value\":\"abcdef\"}";
-    assertThat(RaftMessage.of("KvServer.put", cut(whole, whole.length() - 4)).what())
+    assertThat(RaftMessage.of("KvServer.put", cut(whole, whole.length() - 4)).describe())
         .isEqualTo("put \"x\"=\"abcd\"");
   }
 
@@ -155,30 +154,30 @@ class RaftMessageTest {
         "\u0000\u0007\ud800",
         "{\"key\":null,\"err\":7}",
       })
-  void nothingThatCanBeSentIsAnError(String text) {
-    look(MessageJson.whole(text.getBytes(StandardCharsets.UTF_8)).kept());
+  void toleratesMalformedJson(String text) {
+    assertDescribable(MessageJson.whole(text.getBytes(StandardCharsets.UTF_8)).truncated());
   }
 
   @Test
-  void deepNestingIsNoError() {
-    look(Script.json("{'term':1,'entries':" + "[".repeat(4000)));
-    look(Script.json("{'term':1,'entries':" + "{'a':".repeat(800)));
+  void toleratesDeepNesting() {
+    assertDescribable(SyntheticRun.json("{'term':1,'entries':" + "[".repeat(4000)));
+    assertDescribable(SyntheticRun.json("{'term':1,'entries':" + "{'a':".repeat(800)));
   }
 
   @Test
-  void noCutAndNoDamageIsAnError() {
+  void toleratesTruncationAndCorruption() {
     Random random = new Random(1);
     String whole = appendEntries(ENTRY + "," + ENTRY).replace('\'', '"').replace("x", "é😀\\n");
     byte[] bytes = whole.getBytes(StandardCharsets.UTF_8);
     for (int i = 0; i < bytes.length; i++) {
-      look(new MessageJson(Arrays.copyOf(bytes, i), bytes.length));
+      assertDescribable(new MessageJson(Arrays.copyOf(bytes, i), bytes.length));
       byte[] damaged = bytes.clone();
       damaged[i] = (byte) random.nextInt(256);
-      look(new MessageJson(damaged, damaged.length));
+      assertDescribable(new MessageJson(damaged, damaged.length));
     }
   }
 
-  private static void look(MessageJson payload) {
+  private static void assertDescribable(MessageJson payload) {
     for (String method :
         new String[] {
           "Raft.appendEntries",
@@ -190,12 +189,12 @@ class RaftMessageTest {
           "."
         }) {
       RaftMessage message = RaftMessage.of(method, payload);
-      isALine(message.what());
-      isALine(RaftReply.of(message, payload).what());
+      assertOneShortLine(message.describe());
+      assertOneShortLine(RaftReply.of(message, payload).describe());
     }
   }
 
-  private static void isALine(String text) {
+  private static void assertOneShortLine(String text) {
     assertThat(text).hasSizeLessThan(200).doesNotContainPattern("\\p{Cntrl}");
   }
 
@@ -205,8 +204,8 @@ class RaftMessageTest {
         + "],'leaderCommit':11}";
   }
 
-  private static String what(String method, String request) {
-    return RaftMessage.of(method, Script.json(request)).what();
+  private static String describe(String method, String request) {
+    return RaftMessage.of(method, SyntheticRun.json(request)).describe();
   }
 
   private static MessageJson cut(String text, int length) {
@@ -215,11 +214,13 @@ class RaftMessageTest {
   }
 
   @Test
-  void theTermOfAnEntryIsReadAsFarAsTheMessageGoes() {
+  void readsEntryTermsUpToTheTruncation() {
     String entries = "'prevLogIndex':4,'prevLogTerm':2,'entries':[{'term':3},{'x':[],'Term':4}";
-    RaftMessage whole = RaftMessage.of("Raft.appendEntries", Script.json("{" + entries + "]}"));
+    RaftMessage whole =
+        RaftMessage.of("Raft.appendEntries", SyntheticRun.json("{" + entries + "]}"));
     assertThat(IntStream.rangeClosed(3, 7).map(whole::termAt)).containsExactly(-1, 2, 3, 4, -1);
-    RaftMessage cut = RaftMessage.of("Raft.appendEntries", Script.json("{" + entries + ",{'te"));
+    RaftMessage cut =
+        RaftMessage.of("Raft.appendEntries", SyntheticRun.json("{" + entries + ",{'te"));
     assertThat(IntStream.rangeClosed(3, 7).map(cut::termAt)).containsExactly(-1, 2, 3, 4, -1);
   }
 }

@@ -8,77 +8,77 @@ import labkit.events.RecordedEvent;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The events of one RPC find each other. */
 class RecordedRpcsTest {
 
-  private final Script script = new Script().start(2);
+  private final SyntheticRun run = new SyntheticRun().start(2);
 
   @Test
-  void anRpcIsJoinedFromItsEvents() {
-    script.appendEntries(0, 1, 7, 0, 0, 0).accept(1, 7).arrive(0);
-    RecordedRpc rpc = only();
+  void assemblesAnRpcFromItsEvents() {
+    run.appendEntries(0, 1, 7, 0, 0, 0).accept(1, 7).arrive(0);
+    RecordedRpc rpc = onlyRpc();
     assertThat(rpc.sentNanos()).isEqualTo(2_000_000);
     assertThat(rpc.delivered().orElseThrow().nanos()).isEqualTo(3_000_000);
     assertThat(rpc.answered().orElseThrow().nanos()).isEqualTo(4_000_000);
     assertThat(rpc.arrived().orElseThrow().nanos()).isEqualTo(5_000_000);
     assertThat(rpc.lost()).isEmpty();
     assertThat(rpc.outcome()).isEqualTo("ok t7");
-    assertThat(rpc.size()).isEqualTo(4);
+    assertThat(rpc.eventCount()).isEqualTo(4);
   }
 
   @Test
   @Tag("golden")
-  void whatBecameOfARequestIsSaid() {
-    Script other = new Script().appendEntries(0, 1, 7, 0, 0, 0).lose(0, Event.Loss.UNREACHABLE);
+  void describesEachOutcome() {
+    SyntheticRun other =
+        new SyntheticRun().appendEntries(0, 1, 7, 0, 0, 0).lose(0, Event.Loss.UNREACHABLE);
     GoldenFile.assertMatches(
         "rpc-outcomes",
         String.join(
             "\n",
-            "sent: " + only(script.appendEntries(0, 1, 7, 0, 0, 0)).outcome(),
-            "delivered: " + only(script.deliver(1)).outcome(),
-            "replied: " + only(script.accept(1, 7)).outcome(),
-            "reply lost: " + only(script.lose(0, Event.Loss.REPLY_LOST)).outcome(),
-            "unreachable: " + only(other).outcome()));
+            "sent: " + onlyRpc(run.appendEntries(0, 1, 7, 0, 0, 0)).outcome(),
+            "delivered: " + onlyRpc(run.deliver(1)).outcome(),
+            "replied: " + onlyRpc(run.accept(1, 7)).outcome(),
+            "reply lost: " + onlyRpc(run.lose(0, Event.Loss.REPLY_LOST)).outcome(),
+            "unreachable: " + onlyRpc(other).outcome()));
   }
 
   @Test
-  void ofARequestThatCameTwiceTheFirstCounts() {
-    script.appendEntries(0, 1, 7, 0, 0, 0).accept(1, 7).refuse(1, 8).arrive(0).arrive(0);
-    RecordedRpc rpc = only();
+  void usesTheFirstDeliveryOfADuplicate() {
+    run.appendEntries(0, 1, 7, 0, 0, 0).accept(1, 7).refuse(1, 8).arrive(0).arrive(0);
+    RecordedRpc rpc = onlyRpc();
     assertThat(rpc.outcome()).isEqualTo("ok t7");
     assertThat(rpc.delivered().orElseThrow().nanos()).isEqualTo(3_000_000);
-    assertThat(script.state(1).term()).isEqualTo(8);
+    assertThat(run.state(1).term()).isEqualTo(8);
   }
 
   @Test
-  void whatBelongsToADroppedRequestIsLeftOut() {
-    script.accept(1, 7).arrive(0).lose(0, Event.Loss.CUT);
-    assertThat(script.timeline().rpcs().all()).isEmpty();
-    assertThat(script.state(1).term()).isEqualTo(MessageFields.UNKNOWN);
+  void ignoresEventsOfADroppedRequest() {
+    run.accept(1, 7).arrive(0).lose(0, Event.Loss.CUT);
+    assertThat(run.timeline().rpcs().all()).isEmpty();
+    assertThat(run.state(1).term()).isEqualTo(MessageFields.UNKNOWN);
   }
 
   @Test
-  void anAnswerThatWasDroppedIsNotCalledMissing() {
-    script.appendEntries(0, 1, 7, 0, 0, 0);
+  void doesNotReportADroppedReplyEventAsMissing() {
+    run.appendEntries(0, 1, 7, 0, 0, 0);
     for (int i = 0; i < 60_000; i++) {
-      script.add(new Event.Saved(1, 1, 0, false));
+      run.add(new Event.Saved(1, 1, 0, false));
     }
-    assertThat(only().outcome()).isEqualTo("the outcome was not recorded");
-    assertThat(only(script.arrive(0)).outcome()).isEqualTo("arrived");
+    assertThat(onlyRpc().outcome()).isEqualTo("the outcome was not recorded");
+    assertThat(onlyRpc(run.arrive(0)).outcome()).isEqualTo("arrived");
   }
 
   @Test
-  void eventsAreInTheOrderOfTimeEvenIfTheyWereNumberedOtherwise() {
-    script.at(2).call(0, "Put").at(1).call(0, "Get");
-    assertThat(script.timeline().entries()).extracting(RecordedEvent::nanos).isSorted();
+  void sortsEventsByTimeRatherThanNumber() {
+    run.at(2).call(0, "Put").at(1).call(0, "Get");
+    assertThat(run.timeline().entries()).extracting(RecordedEvent::nanos).isSorted();
   }
 
-  private RecordedRpc only() {
-    return only(script);
+  private RecordedRpc onlyRpc() {
+    return onlyRpc(run);
   }
 
-  private static RecordedRpc only(Script script) {
-    assertThat(script.timeline().rpcs().all()).hasSize(1);
-    return script.timeline().rpcs().all().iterator().next();
+  private static RecordedRpc onlyRpc(SyntheticRun synthetic) {
+    assertThat(synthetic.timeline().rpcs().all()).hasSize(1);
+    return synthetic.timeline().rpcs().all().iterator().next();
   }
 }

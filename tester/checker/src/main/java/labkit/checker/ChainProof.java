@@ -21,8 +21,8 @@ final class ChainProof {
   /**
    * Builds the proof.
    *
-   * @param chain the contradiction in the history up to its first illegal stamp
-   * @param culprit the operation that returned at that stamp
+   * @param chain the contradiction in the shortest prefix of the history that is not linearizable
+   * @param culprit the operation whose return ends that prefix
    * @param fullHistory used only for hints
    */
   static Proof of(Contradiction chain, KeyOperation culprit, List<KeyOperation> fullHistory) {

@@ -31,7 +31,7 @@ final class KeyExplainer {
     return key;
   }
 
-  /** The stamp of the return with which the history stopped being linearizable. */
+  /** The sequence number of the return with which the history stopped being linearizable. */
   long firstIllegalStamp() {
     return firstIllegalStamp;
   }

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * An operation on one key, flattened for the checker, as it was known at some point in the history.
+ * Times are stamps, the sequence numbers defined by {@link Operation}.
  *
  * @param operation the original operation, which may include a later return
  * @param kind the combination of request and reply

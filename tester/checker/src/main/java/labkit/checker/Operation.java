@@ -6,8 +6,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * A client's call and, unless it is pending, its return.
  *
- * <p>Stamps order all calls and returns in a history: x precedes y if and only if x's end is less
- * than y's call. Times in seconds are only for display and never affect a verdict.
+ * <p>A stamp is a sequence number that orders all calls and returns in a history: x precedes y if
+ * and only if x's end is less than y's call. Times in seconds are only for display.
  *
  * @param id unique within the history
  * @param client the caller, which runs at most one operation at a time

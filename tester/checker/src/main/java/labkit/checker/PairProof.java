@@ -17,7 +17,7 @@ final class PairProof {
   /**
    * Returns the proof, or empty if two facts are not enough.
    *
-   * @param facts from the history up to its first illegal stamp; must have no conflict
+   * @param facts from the shortest prefix that is not linearizable; must have no conflict
    * @param fullHistory in call order; used only for hints
    */
   static Optional<Proof> of(VersionFacts facts, List<KeyOperation> fullHistory) {

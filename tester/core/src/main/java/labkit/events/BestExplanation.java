@@ -5,74 +5,73 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decides which violations explain the failure of a test, and which one does so best. The lines
- * below a failure, the page, the tables of a sweep and the grader take it from here.
+ * Ranks the violations that can explain a test's failure. The failure report, the timeline, sweeps
+ * and the grader all use this ranking.
  *
- * <p>A violation explains a failure only if its harm can have reached it. What still lasts explains
- * it better than what was over before. Only a wrong answer can have an old cause: data that are
- * lost stay lost.
+ * <p>A violation counts only if its {@link Harm} could have caused the failure. Ongoing violations
+ * rank above those that have ended, except for a wrong answer, since lost data stays lost.
  *
  * <p>Threading: any thread.
  */
 final class BestExplanation {
 
-  /** What the failure shows; null if that is unknown. */
-  private volatile @Nullable Harm shown;
+  /** The kind of harm that the failure demonstrates; null if unknown. */
+  private volatile @Nullable Harm failureHarm;
 
-  /** Whether the failure says which threads keep the others waiting. */
-  private volatile boolean areThreadsNamed;
+  /** Whether the failure already names the threads that block the others. */
+  private volatile boolean areBlockedThreadsKnown;
 
-  /** When the last event happened without which the test passes; 0 if none is known. */
-  private volatile long neededNanos;
+  /** The time of the last injected fault without which the test passes; 0 if unknown. */
+  private volatile long triggerNanos;
 
-  /** Whether the test also passes for servers that save nothing. */
-  private volatile boolean isWithoutDisk;
+  /** Whether the test can pass even if servers persist nothing. */
+  private volatile boolean isPersistenceOptional;
 
-  void shows(Harm harm) {
-    shown = harm;
+  void setFailureHarm(Harm harm) {
+    failureHarm = harm;
   }
 
-  boolean isShown(Harm harm) {
-    return shown == harm;
+  boolean isFailureHarm(Harm harm) {
+    return failureHarm == harm;
   }
 
-  void namesThreads() {
-    areThreadsNamed = true;
+  void markBlockedThreadsKnown() {
+    areBlockedThreadsKnown = true;
   }
 
-  void needsNoDisk() {
-    isWithoutDisk = true;
+  void markPersistenceOptional() {
+    isPersistenceOptional = true;
   }
 
-  void needs(long nanos) {
-    neededNanos = nanos;
+  void setTriggerTime(long nanos) {
+    triggerNanos = nanos;
   }
 
-  /** The violations that can explain the failure, the best one first. */
-  List<Violation> of(List<Violation> all) {
+  /** The violations that can explain the failure, best first. */
+  List<Violation> rank(List<Violation> all) {
     Comparator<Violation> byCertainty = Comparator.comparing(Violation::certainty);
     Comparator<Violation> byTime = Comparator.comparingLong(Violation::nanos);
     return all.stream()
-        .filter(this::canLeadToIt)
+        .filter(this::canExplainFailure)
         .sorted(
-            (shown == Harm.DATA ? byCertainty : Comparator.comparing(Violation::isOver))
+            (failureHarm == Harm.DATA ? byCertainty : Comparator.comparing(Violation::isOver))
                 .thenComparing(byCertainty)
                 .thenComparing(byTime))
         .toList();
   }
 
-  private boolean canLeadToIt(Violation violation) {
-    boolean isConsequence = areThreadsNamed;
-    boolean isAlsoInRunThatPasses = violation.nanos() < neededNanos;
-    if (!violation.isSure() && (isConsequence || isAlsoInRunThatPasses)) {
+  private boolean canExplainFailure(Violation violation) {
+    boolean isConsequence = areBlockedThreadsKnown;
+    boolean precedesTrigger = violation.nanos() < triggerNanos;
+    if (!violation.isSure() && (isConsequence || precedesTrigger)) {
       return false;
     }
     return switch (violation.harm()) {
       case DATA -> true;
       case DATA_IN_CRASH -> false;
-      case DATA_OVER_RESTART -> !isWithoutDisk;
-      case PROGRESS -> shown != Harm.DATA && !violation.isOver();
-      case TIME, MESSAGES, SPACE -> violation.harm() == shown;
+      case DATA_OVER_RESTART -> !isPersistenceOptional;
+      case PROGRESS -> failureHarm != Harm.DATA && !violation.isOver();
+      case TIME, MESSAGES, SPACE -> violation.harm() == failureHarm;
     };
   }
 }

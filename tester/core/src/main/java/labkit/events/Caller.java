@@ -5,10 +5,9 @@ import java.util.Optional;
 /** The server or client that sends a request. */
 public record Caller(Kind kind, int number) {
 
-  /** The test itself, where a client's or server's number is expected. */
+  /** Stands for the test itself in place of a client or server number. */
   public static final int TESTER = -1;
 
-  /** Whether it is a server or a client. */
   public enum Kind {
     SERVER,
     CLIENT
@@ -22,16 +21,16 @@ public record Caller(Kind kind, int number) {
     return new Caller(Kind.CLIENT, number);
   }
 
-  /** The server's number; empty for a client. */
+  /** The server's ID; empty for a client. */
   public Optional<Integer> server() {
     return kind == Kind.SERVER ? Optional.of(number) : Optional.empty();
   }
 
-  int ring() {
-    return kind == Kind.SERVER ? number : EventLog.CLIENTS_MESSAGES;
+  int bufferId() {
+    return kind == Kind.SERVER ? number : EventLog.CLIENT_MESSAGE_BUFFER;
   }
 
-  /** The name in the log: S2 or C0, or test. */
+  /** The name used in reports: S2, C0 or test. */
   @Override
   public String toString() {
     return number == TESTER ? "test" : (kind == Kind.SERVER ? "S" : "C") + number;

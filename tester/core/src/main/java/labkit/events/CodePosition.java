@@ -12,8 +12,8 @@ import labkit.UserCode;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The thread that caused an event, and the lines of the student's code that it was in, innermost
- * first, such as {@code Journal.java:31}.
+ * The thread that caused an event, and the student's source lines on its stack, innermost first,
+ * such as {@code Journal.java:31}.
  */
 public record CodePosition(String thread, List<String> lines) {
 
@@ -25,52 +25,57 @@ public record CodePosition(String thread, List<String> lines) {
 
   private static final StackWalker STACK = StackWalker.getInstance();
 
-  /**
-   * Whether a class is the student's. A cache, because each frame of each event needs the answer.
-   */
-  private static final Map<String, Boolean> OF_USER = new ConcurrentHashMap<>();
+  /** Cached by class name, because it is looked up for every frame of every event. */
+  private static final Map<String, Boolean> IS_USER_CLASS = new ConcurrentHashMap<>();
 
   public CodePosition {
     lines = List.copyOf(lines);
   }
 
   /** The position of the calling thread; null if none of the student's code is on its stack. */
-  static @Nullable CodePosition here() {
+  static @Nullable CodePosition current() {
     List<String> lines = STACK.walk(CodePosition::userLines);
     return lines.isEmpty() ? null : new CodePosition(Thread.currentThread().getName(), lines);
   }
 
-  /** What a thread has thrown, with the lines of the student's code: in one line. */
-  public static String ofThrown(Thread thread, Throwable thrown) {
+  /** Describes an exception in one line, with the thread and the student's source lines. */
+  public static String describeThrown(Thread thread, Throwable thrown) {
     List<String> lines = linesOf(thrown);
-    String what = thrown.toString().lines().findFirst().orElse("").replaceFirst("^[a-z.]+\\.", "");
-    return lines.isEmpty() ? what : what + IN_THREAD + new CodePosition(thread.getName(), lines);
+    String summary =
+        thrown.toString().lines().findFirst().orElse("").replaceFirst("^[a-z.]+\\.", "");
+    return lines.isEmpty()
+        ? summary
+        : summary + IN_THREAD + new CodePosition(thread.getName(), lines);
   }
 
-  /** Whether {@link #ofThrown} wrote this text for an RPC handler's thread. */
+  /** Whether a result of {@link #describeThrown} is about an RPC handler's thread. */
   public static boolean isThrownByHandler(String thrown) {
     return thrown.contains(IN_THREAD + HANDLER);
   }
 
-  /** The innermost line of the student's code where it was thrown; empty if there is none. */
-  public static String firstOf(Throwable thrown) {
+  /** The innermost line of the student's code in the stack trace; empty if there is none. */
+  public static String throwSite(Throwable thrown) {
     return linesOf(thrown).stream().findFirst().orElse("");
   }
 
   private static List<String> linesOf(Throwable thrown) {
-    List<StackTraceElement> users =
-        Stream.of(thrown.getStackTrace()).filter(frame -> isOfUser(frame.getClassName())).toList();
-    return UserCode.withSource(users).stream().limit(MAX_LINES).map(UserCode::place).toList();
+    List<StackTraceElement> userFrames =
+        Stream.of(thrown.getStackTrace())
+            .filter(frame -> isUserClass(frame.getClassName()))
+            .toList();
+    return UserCode.withSource(userFrames).stream().limit(MAX_LINES).map(UserCode::place).toList();
   }
 
-  /** The lines whose source the student has; if there are none, the innermost compiled one. */
+  /**
+   * The lines that the student has source for, or else the innermost line in a compiled library.
+   */
   private static List<String> userLines(Stream<StackFrame> frames) {
     List<String> lines = new ArrayList<>();
     String compiled = "";
     for (Iterator<StackFrame> all = frames.iterator();
         all.hasNext() && lines.size() < MAX_LINES; ) {
       StackFrame frame = all.next();
-      if (isOfUser(frame.getClassName())) {
+      if (isUserClass(frame.getClassName())) {
         String place =
             UserCode.place(frame.getClassName(), frame.getFileName(), frame.getLineNumber());
         if (UserCode.jarOf(frame.getClassName()).isEmpty()) {
@@ -83,12 +88,12 @@ public record CodePosition(String thread, List<String> lines) {
     return lines.isEmpty() && !compiled.isEmpty() ? List.of(compiled) : lines;
   }
 
-  // Not with computeIfAbsent, which may lock: most classes are already in the map.
-  private static boolean isOfUser(String className) {
-    Boolean known = OF_USER.get(className);
+  // Avoids computeIfAbsent, which may lock even though most classes are already cached.
+  private static boolean isUserClass(String className) {
+    Boolean known = IS_USER_CLASS.get(className);
     if (known == null) {
       known = CodeOrigin.of(className) == CodeOrigin.USER;
-      OF_USER.put(className, known);
+      IS_USER_CLASS.put(className, known);
     }
     return known;
   }

@@ -1,13 +1,13 @@
 package labkit.events;
 
-/** Numbers in sentences, with the right form of what is counted. */
+/** Formats counts with the right singular or plural noun. */
 public final class Counted {
 
   private Counted() {}
 
   /** For example {@code 1 entry} or {@code 3 entries}. */
-  public static String of(int number, String one, String more) {
-    return number + " " + (number == 1 ? one : more);
+  public static String of(int number, String singular, String plural) {
+    return number + " " + (number == 1 ? singular : plural);
   }
 
   public static String entries(int number) {

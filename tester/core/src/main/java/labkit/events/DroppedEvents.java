@@ -5,7 +5,7 @@ import java.util.Locale;
 import java.util.Optional;
 import java.util.stream.Collectors;
 
-/** Describes in words which events the log has dropped. */
+/** Tells the reader which events were dropped to save memory. */
 public final class DroppedEvents {
 
   private static final double NANOS_PER_SECOND = 1e9;
@@ -16,19 +16,19 @@ public final class DroppedEvents {
     return log.gaps().stream().map(gap -> note(gap, log.kept.hasPinned())).toList();
   }
 
-  /** The dropped events of servers in one line; empty if there are none. */
-  public static Optional<String> ofServers(EventLog log) {
-    List<EventLog.Gap> gaps = log.gaps().stream().filter(gap -> gap.lane() >= 0).toList();
+  /** One line about the servers' dropped events; empty if none were dropped. */
+  public static Optional<String> serverSummary(EventLog log) {
+    List<EventLog.Gap> gaps = log.gaps().stream().filter(gap -> gap.bufferId() >= 0).toList();
     if (gaps.isEmpty()) {
       return Optional.empty();
     }
-    String whose =
+    String servers =
         gaps.stream()
             .map(gap ->
                 String.format(
                     Locale.ROOT,
                     "S%d before %.3f s",
-                    gap.lane(),
+                    gap.bufferId(),
                     gap.keptFromNanos() / NANOS_PER_SECOND))
             .collect(Collectors.joining(", "));
     long dropped = gaps.stream().mapToLong(EventLog.Gap::dropped).sum();
@@ -38,25 +38,25 @@ public final class DroppedEvents {
             "(%,d %s dropped: %s)",
             dropped,
             dropped == 1 ? "event was" : "events were",
-            whose));
+            servers));
   }
 
   private static String note(EventLog.Gap gap, boolean hasPinned) {
     return String.format(
         Locale.ROOT,
         "%s before %.3f s were dropped%s (%,d %s)",
-        whose(gap.lane()),
+        describeBuffer(gap.bufferId()),
         gap.keptFromNanos() / NANOS_PER_SECOND,
         hasPinned ? ", except around the first violation" : "",
         gap.dropped(),
         gap.dropped() == 1 ? "event" : "events");
   }
 
-  private static String whose(int lane) {
-    return switch (lane) {
-      case EventLog.TEST -> "client operations and test steps";
-      case EventLog.CLIENTS_MESSAGES -> "client messages";
-      default -> "S" + lane + "'s messages and other events";
+  private static String describeBuffer(int bufferId) {
+    return switch (bufferId) {
+      case EventLog.TEST_BUFFER -> "client operations and test steps";
+      case EventLog.CLIENT_MESSAGE_BUFFER -> "client messages";
+      default -> "S" + bufferId + "'s messages and other events";
     };
   }
 }

@@ -5,65 +5,61 @@ import java.util.Optional;
 import java.util.stream.Stream;
 
 /**
- * Something that happened in a test. The text log, the page and the trace are made from events
- * alone. The number of a server is its {@link ServerId}.
+ * Something that happened during a test. The text log, the timeline and the trace are built from
+ * events alone. Servers are identified by their {@link ServerId}.
  */
 public sealed interface Event {
 
   // ---- Clients
 
-  /**
-   * A client, or {@link Caller#TESTER}, calls an operation: {@code Put("a", version 4)}. The key
-   * may be empty.
-   */
-  record Called(int client, int operation, String key, String what) implements Event {
+  /** A client or the test calls an operation, such as {@code Get("a")}. The key may be empty. */
+  record Called(int client, int operation, String key, String text) implements Event {
     @Override
     public int bytes() {
-      return key.length() + what.length();
+      return key.length() + text.length();
     }
   }
 
-  /** The operation returns an answer, as shown to people. */
-  record Returned(int operation, Answer answer, String what) implements Event {
+  /** An operation returns. The text is its result, formatted for display. */
+  record Returned(int operation, Answer answer, String text) implements Event {
     @Override
     public int bytes() {
-      return what.length();
+      return text.length();
     }
   }
 
   /**
-   * From now on a client reaches only these servers.
+   * From now on, a client can reach only these servers.
    *
-   * @param areAll whether it reaches all; then they need not be named
+   * @param reachesAll whether it can reach every server, in which case the list may be empty
    */
-  record Reaches(int client, List<Integer> servers, boolean areAll) implements Event {
-    public Reaches {
+  record ClientReachChanged(int client, List<Integer> servers, boolean reachesAll)
+      implements Event {
+    public ClientReachChanged {
       servers = List.copyOf(servers);
     }
   }
 
   enum Answer {
     DONE,
-    /** It was certainly not executed: wrong version, no such key, or not the leader. */
+    /** Certainly not executed: wrong version, no such key, or not the leader. */
     REFUSED,
-    /** Nobody knows whether it was executed. */
+    /** May or may not have been executed. */
     MAYBE
   }
 
   // ---- Messages. An RPC is a request and, unless something goes wrong, a reply.
 
-  /**
-   * A request of a method such as {@code Raft.appendEntries} is sent, and may or may not arrive.
-   */
+  /** A request is sent to a method such as {@code Raft.appendEntries}. It may never arrive. */
   record Sent(long rpc, Caller from, int to, String method, MessageJson request) implements Event {
     @Override
-    public boolean isOfCode() {
+    public boolean hasCodePosition() {
       return true;
     }
 
     @Override
-    public int ring() {
-      return from.ring();
+    public int bufferId() {
+      return from.bufferId();
     }
 
     @Override
@@ -72,26 +68,23 @@ public sealed interface Event {
     }
 
     @Override
-    public Event kept() {
-      return request.isShort() ? this : new Sent(rpc, from, to, method, request.kept());
+    public Event truncated() {
+      return request.isShort() ? this : new Sent(rpc, from, to, method, request.truncated());
     }
   }
 
-  /** A request has arrived, and its handler begins. */
-  record Delivered(long rpc, int server) implements OfServer {
+  /** A request arrives, and its handler starts. */
+  record Delivered(long rpc, int server) implements ServerEvent {
     @Override
-    public boolean isMove() {
+    public boolean isProgress() {
       return false;
     }
   }
 
-  /**
-   * A copy of a request, with its own number, has arrived late or once more. Nobody waits for the
-   * reply.
-   */
+  /** A late or duplicate request arrives under a new RPC number. Nobody waits for its reply. */
   record CameAgain(Sent copy) implements Event {
     @Override
-    public int ring() {
+    public int bufferId() {
       return copy.to();
     }
 
@@ -101,152 +94,150 @@ public sealed interface Event {
     }
 
     @Override
-    public Event kept() {
-      return copy.request().isShort() ? this : new CameAgain((Sent) copy.kept());
+    public Event truncated() {
+      return copy.request().isShort() ? this : new CameAgain((Sent) copy.truncated());
     }
   }
 
-  /** The handler has returned; the reply is on its way and may get lost. */
-  record Answered(long rpc, int server, MessageJson reply) implements OfServer {
+  /** The handler returns. Its reply is now in flight, and may still be lost. */
+  record Answered(long rpc, int server, MessageJson reply) implements ServerEvent {
     @Override
     public int bytes() {
       return reply.bytes().length;
     }
 
     @Override
-    public Event kept() {
-      return reply.isShort() ? this : new Answered(rpc, server, reply.kept());
+    public Event truncated() {
+      return reply.isShort() ? this : new Answered(rpc, server, reply.truncated());
     }
   }
 
-  /** The reply has arrived. */
-  record Arrived(long rpc, Caller at) implements Event {
+  /** The reply reaches the caller. */
+  record Arrived(long rpc, Caller caller) implements Event {
     @Override
-    public int ring() {
-      return at.ring();
+    public int bufferId() {
+      return caller.bufferId();
     }
   }
 
-  /** No reply will come. If the caller still waits, it learns this now. */
-  record Lost(long rpc, Caller caller, Loss why) implements Event {
+  /** The RPC fails without a reply. */
+  record Lost(long rpc, Caller caller, Loss reason) implements Event {
     @Override
-    public boolean isMove() {
+    public boolean isProgress() {
       return false;
     }
 
     @Override
-    public int ring() {
-      return caller.ring();
+    public int bufferId() {
+      return caller.bufferId();
     }
   }
 
-  /** What became of a message that did not arrive. */
+  /** Why an RPC got no reply. */
   enum Loss {
-    /** The receiver was cut off, crashed or not started when the request was sent. */
+    /** The receiver was disconnected or down when the request was sent. */
     UNREACHABLE,
     REQUEST_LOST,
     REPLY_LOST,
     /** The receiver's handler threw something. */
     HANDLER_FAILED,
-    /** The sender or the receiver was cut off or crashed in the meantime. */
+    /** The sender or the receiver was disconnected or crashed while the RPC was in flight. */
     CUT
   }
 
   // ---- Servers
 
-  /**
-   * The test adds a group of servers to the first one, which is group 0. If there was a group of
-   * that number before, it has nothing to do with that one.
-   */
+  /** The test adds a group of servers. It is unrelated to any earlier group with that number. */
   record GroupAdded(int group, int servers) implements Event {}
 
-  /** The servers of a group have crashed for good. */
+  /** A group's servers are shut down permanently. */
   record GroupRemoved(int group) implements Event {}
 
-  /** A server starts or restarts with what is on its disk. */
-  record Started(int server) implements OfServer {}
+  /** A server starts or restarts. */
+  record Started(int server) implements ServerEvent {}
 
-  /** What a starting server finds on its disk, if anything; sizes in bytes. */
-  record Found(int server, int stateBytes, int snapshotBytes) implements OfServer {}
+  /** A starting server finds persisted state on its disk. */
+  record StateRestored(int server, int stateBytes, int snapshotBytes) implements ServerEvent {}
 
-  /** A server, as leader of a term, has appended a command of the test to its log. */
-  record Accepted(int server, int index, int term) implements OfServer {}
+  /** A leader's {@code start()} appends one of the test's commands to its log. */
+  record Accepted(int server, int index, int term) implements ServerEvent {}
 
-  /** A server crashes and loses everything that it has not saved. */
-  record Crashed(int server) implements OfServer {}
+  /** A server crashes, and loses everything that it has not persisted. */
+  record Crashed(int server) implements ServerEvent {}
 
-  /** The program of a server has returned, and the server is down. */
-  record Ended(int server) implements OfServer {}
+  /** A server's main program returns, which stops the server. */
+  record Exited(int server) implements ServerEvent {}
 
   /**
-   * A server has saved its state. Only listeners get the beginning of what was written.
+   * A server persists its state.
    *
-   * @param isNewSnapshot whether the bytes of the snapshot have changed
-   * @param snapshotCall the last entry that the snapshot covers, if the service was giving one to
-   *     its Raft at this moment; else {@link #NO_SNAPSHOT_CALL}
+   * @param isNewSnapshot whether the snapshot's bytes changed
+   * @param snapshotIndex the snapshot's last index if this save happened inside {@code
+   *     RaftPeer.snapshot}, or else {@link #NO_SNAPSHOT_INDEX}
+   * @param statePrefix the first bytes written; listeners see them, but the log does not keep them
    */
   record Saved(
       int server,
       int stateBytes,
       int snapshotBytes,
       boolean isNewSnapshot,
-      int snapshotCall,
-      MessageJson written)
-      implements OfServer {
+      int snapshotIndex,
+      MessageJson statePrefix)
+      implements ServerEvent {
 
-    public static final int NO_SNAPSHOT_CALL = -1;
+    public static final int NO_SNAPSHOT_INDEX = -1;
 
-    /** A save outside a call of {@code RaftPeer.snapshot}, whose written bytes are unknown. */
+    /** A save outside {@code RaftPeer.snapshot}, with unknown contents. */
     public Saved(int server, int stateBytes, int snapshotBytes, boolean isNewSnapshot) {
-      this(server, stateBytes, snapshotBytes, isNewSnapshot, NO_SNAPSHOT_CALL, MessageJson.NONE);
+      this(server, stateBytes, snapshotBytes, isNewSnapshot, NO_SNAPSHOT_INDEX, MessageJson.NONE);
     }
 
-    /** Whether it has a new snapshot, perhaps with the same bytes as the last one. */
+    /** Whether a snapshot was taken, even one with the same bytes as the previous one. */
     public boolean hasNewSnapshot() {
-      return isNewSnapshot || snapshotCall >= 0;
+      return isNewSnapshot || snapshotIndex >= 0;
     }
 
     @Override
-    public Event kept() {
+    public Event truncated() {
       return new Saved(
-          server, stateBytes, snapshotBytes, isNewSnapshot, snapshotCall, MessageJson.NONE);
+          server, stateBytes, snapshotBytes, isNewSnapshot, snapshotIndex, MessageJson.NONE);
     }
 
     @Override
-    public boolean isOfCode() {
+    public boolean hasCodePosition() {
       return true;
     }
   }
 
-  /** The service took a command from Raft. It is converted to text only when it is shown. */
-  record Applied(int server, int index, Object command) implements OfServer {}
+  /** The service receives a command from Raft. The command is formatted only when it is shown. */
+  record Applied(int server, int index, Object command) implements ServerEvent {}
 
   /**
-   * The test's own service gives a snapshot to Raft that covers the log up to {@code index}. No two
-   * indices have snapshots of the same size. Services of solutions do this without an event.
+   * The test's own service gives Raft a snapshot through {@code index}. Its size identifies it,
+   * because each index has a different one. A solution's service produces no such event.
    */
-  record SnapshotMade(int server, int index, int bytes) implements OfServer {
+  record SnapshotTaken(int server, int index, int bytes) implements ServerEvent {
     @Override
-    public boolean isMove() {
+    public boolean isProgress() {
       return false;
     }
   }
 
-  /** The service took a snapshot from Raft that covers the log up to {@code index}. */
-  record SnapshotApplied(int server, int index) implements OfServer {}
+  /** The service receives a snapshot through {@code index} from Raft. */
+  record SnapshotApplied(int server, int index) implements ServerEvent {}
 
-  /** What {@code RaftPeer.getState()} returned; recorded only when it changes. */
-  record Observed(int server, int term, boolean isLeader) implements OfServer {
+  /** A result of {@code RaftPeer.getState()}. */
+  record StateObserved(int server, int term, boolean isLeader) implements ServerEvent {
     @Override
-    public boolean isMove() {
+    public boolean isProgress() {
       return false;
     }
   }
 
-  /** A remark that the student's code made. */
-  record Annotated(int server, String text) implements OfServer {
+  /** The student's code adds an annotation to the timeline. */
+  record Annotated(int server, String text) implements ServerEvent {
     @Override
-    public boolean isOfCode() {
+    public boolean hasCodePosition() {
       return true;
     }
 
@@ -256,26 +247,26 @@ public sealed interface Event {
     }
   }
 
-  /** A periodic task of a server's executor threw an exception and will not run again. */
-  record TaskEnded(int server, String exception) implements OfServer {
+  /** A periodic task on a server's executor throws, so it will not run again. */
+  record PeriodicTaskFailed(int server, String exception) implements ServerEvent {
     @Override
     public int bytes() {
       return exception.length();
     }
   }
 
-  /** An exception has ended a thread of a server. */
-  record Threw(int server, String exception) implements OfServer {
+  /** An uncaught exception kills one of a server's threads. */
+  record Threw(int server, String exception) implements ServerEvent {
     @Override
     public int bytes() {
       return exception.length();
     }
   }
 
-  /** A line of the student's log. */
-  record Logged(int server, String topic, String text) implements OfServer {
+  /** The student's code logs a line. */
+  record Logged(int server, String topic, String text) implements ServerEvent {
     @Override
-    public boolean isOfCode() {
+    public boolean hasCodePosition() {
       return true;
     }
 
@@ -287,26 +278,22 @@ public sealed interface Event {
 
   // ---- The network
 
-  /**
-   * The running servers of a group are now divided into these sides; a single side means no
-   * partition.
-   */
+  /** A group's running servers are now split into these sides. One side means no partition. */
   record Parted(List<List<Integer>> sides) implements Event {
     public Parted {
       sides = sides.stream().map(List::copyOf).toList();
     }
 
-    /** The number of the group. */
     public int group() {
       return sides.stream().flatMap(List::stream).findFirst().map(ServerId::groupOf).orElse(0);
     }
   }
 
-  /** The network starts or stops to treat messages in a special way. */
-  record NetworkSet(Treatment treatment, boolean isOn) implements Event {}
+  /** A network mode is switched on or off. */
+  record NetworkSet(NetworkMode mode, boolean isOn) implements Event {}
 
-  /** How a network can treat messages. */
-  enum Treatment {
+  /** The ways in which the network can mistreat messages. */
+  enum NetworkMode {
     UNRELIABLE("unreliable"),
     LONG_REORDERING("long reordering"),
     LONG_DELAYS("long delays"),
@@ -314,7 +301,7 @@ public sealed interface Event {
 
     private final String label;
 
-    Treatment(String label) {
+    NetworkMode(String label) {
       this.label = label;
     }
 
@@ -325,41 +312,34 @@ public sealed interface Event {
 
   // ---- The test
 
-  /** The test does or checks something: {@code checking for a single leader}. */
-  record Step(String what, StepResult result) implements Event {}
+  /** The test does or checks something, such as {@code checking for a single leader}. */
+  record Step(String text, StepResult result) implements Event {}
 
   /**
-   * The test begins with a line of its script. The line lasts until the next one begins, or until
-   * the test ends.
+   * A script line starts. It lasts until the next line starts or the test ends.
    *
-   * @param line its number in the file, from 1
+   * @param line the line number, from 1
    */
   record ScriptLine(int line, String text) implements Event {}
 
   enum StepResult {
-    /** The step has begun or is done, and has no result of its own. */
+    /** The step is not a check. */
     NONE,
     OK,
     FAILED
   }
 
-  /** A test has seen that servers break a rule of its lab. */
+  /** A lab's own test reports that servers violated one of its invariants. */
   record RuleBroken(String headline, List<Integer> servers) implements Event {
     public RuleBroken {
       servers = List.copyOf(servers);
     }
   }
 
-  /**
-   * Two servers have applied different commands at an index: State Machine Safety (Figure 3) is
-   * broken. The test fails with it.
-   */
+  /** Two servers applied different commands at one index, which fails the test (Figure 3). */
   record Conflict(int index, int first, int second) implements Event {}
 
-  /**
-   * Something that is wrong in the student's code whether or not the test passes. The details,
-   * often none, are the findings that the sentence sums up.
-   */
+  /** A bug that is reported even if the test passes. The details are often empty. */
   record Warned(Warning kind, ThreadSentence what, List<ThreadSentence> details) implements Event {
     public Warned {
       details = List.copyOf(details);
@@ -374,7 +354,6 @@ public sealed interface Event {
     }
   }
 
-  /** The kinds of problems that are reported even if the test passes. */
   enum Warning {
     /** Threads wait for each other's locks in a cycle. */
     DEADLOCK,
@@ -382,72 +361,74 @@ public sealed interface Event {
     BUSY_LOOP,
     /** A thread holds a lock while it waits for the reply to an RPC. */
     LOCK_ACROSS_RPC,
-    /** Two threads access a variable without a happens-before order; one detail for each race. */
+    /** Two threads access a variable with no happens-before order. Each race is one detail. */
     DATA_RACE,
-    /** A thread waits while holding a lock that other threads want. */
+    /** A thread blocks while holding a lock that other threads need. */
     LOCK_IN_DEMAND,
-    /** All threads of an executor wait for results while other tasks wait to run on it. */
+    /** All of an executor's threads are blocked while other tasks are queued for it. */
     EXECUTOR_IN_DEMAND
   }
 
-  record Failed(String why) implements Event {}
+  record Failed(String message) implements Event {}
 
   /**
-   * The history of the clients is not linearizable: the kind of fault in a few words, why, and the
-   * operations that the explanation mentions.
+   * The checker finds that the client history is not linearizable.
+   *
+   * @param kind the violation in a few words, such as "stale read"
+   * @param operations the operations that the explanation mentions
    */
-  record Judged(String form, List<String> explanation, List<Integer> operations) implements Event {
-    public Judged {
+  record NotLinearizable(String kind, List<String> explanation, List<Integer> operations)
+      implements Event {
+    public NotLinearizable {
       explanation = List.copyOf(explanation);
       operations = List.copyOf(operations);
     }
   }
 
-  /** An event in the lane of a server. */
-  sealed interface OfServer extends Event {
+  /** An event that happens on one server. */
+  sealed interface ServerEvent extends Event {
     int server();
 
     @Override
-    default int ring() {
+    default int bufferId() {
       return server();
     }
   }
 
-  /** The server in whose lane the event is shown; empty if it belongs to no server. */
+  /** The server in whose timeline row the event is shown; empty if it belongs to no server. */
   default Optional<Integer> lane() {
-    int ring = ring();
-    return ring >= 0 ? Optional.of(ring) : Optional.empty();
+    int buffer = bufferId();
+    return buffer >= 0 ? Optional.of(buffer) : Optional.empty();
   }
 
   /**
-   * Whether the event is progress of the test. Events that also occur while servers are stuck, such
-   * as requests for votes that nobody grants, are not.
+   * Whether the event shows that the test is making progress. Events that also occur while servers
+   * are stuck, such as unanswered vote requests, do not.
    */
-  default boolean isMove() {
-    return !isOfCode();
+  default boolean isProgress() {
+    return !hasCodePosition();
   }
 
-  // The EventLog calls these methods millions of times: a switch over the types would be slower.
+  // EventLog calls these millions of times, and a switch over the types would be slower.
 
-  /** Whether the thread that adds the event is also the thread that caused it. */
-  default boolean isOfCode() {
+  /** Whether the thread that records the event also caused it, so that its stack is relevant. */
+  default boolean hasCodePosition() {
     return false;
   }
 
   /**
-   * The ring of the {@link EventLog} that keeps the event: a server's number or a negative
-   * constant.
+   * Which of the {@link EventLog}'s buffers keeps the event: a server ID or a negative constant.
    */
-  default int ring() {
-    return EventLog.TEST;
+  default int bufferId() {
+    return EventLog.TEST_BUFFER;
   }
 
-  /** The event as the log keeps it, with long messages cut. */
-  default Event kept() {
+  /** The event with long messages truncated, as the log keeps it. */
+  default Event truncated() {
     return this;
   }
 
-  /** The approximate size of the event's messages and texts in bytes. */
+  /** The approximate size of the event's messages and text. */
   default int bytes() {
     return 0;
   }

@@ -3,31 +3,29 @@ package labkit.events;
 import java.util.List;
 import java.util.Optional;
 
-/** Receives each event of a run as it happens, with whole messages. */
+/** Receives each event of a run as it happens, before its messages are truncated. */
 public interface EventListener {
 
-  /** Takes an event. An event always comes after the events that caused it. */
+  /** Called for each event, always after the events that caused it. */
   void take(RecordedEvent entry);
 
   void end();
 
-  /** The violations that the last event has shown; none if the listener looks at events later. */
-  default List<Violation> latest() {
+  /** The violations that the last event revealed; empty if events are processed asynchronously. */
+  default List<Violation> latestViolations() {
     return List.of();
   }
 
-  /** The events that reports need however many came later. The log may drop all others. */
+  /** Events that reports need however old they are. The log may drop any others. */
   default List<RecordedEvent> lasting() {
     return List.of();
   }
 
-  /**
-   * A sentence about the client that waits longest, with the reason; empty if none waits for long.
-   */
+  /** Says which client has been blocked longest and why; empty if none has been for long. */
   default Optional<String> whoWaits() {
     return Optional.empty();
   }
 
-  /** The violations in the events so far, in order of time. */
+  /** The violations found so far. */
   List<Violation> violations();
 }

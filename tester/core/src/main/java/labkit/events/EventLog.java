@@ -11,58 +11,58 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The events of one test, during and after its run. {@link KeptEvents} says which of them can be
- * read afterwards.
+ * Records the events of one test run. {@link RetainedEvents} decides which ones remain available
+ * afterward.
  *
- * <p>Adding an event is cheap; interpreting the events is left to others.
+ * <p>Adding an event is cheap, because interpreting it is left to listeners and reports.
  *
  * <p>Threading: any thread.
  */
 public final class EventLog {
 
-  /** Rings that belong to no server. */
-  static final int TEST = -1;
+  /** The IDs of the buffers that belong to no server. */
+  static final int TEST_BUFFER = -1;
 
-  static final int CLIENTS_MESSAGES = -2;
+  static final int CLIENT_MESSAGE_BUFFER = -2;
 
   private static final int MAX_WARNINGS = 50;
 
-  private static volatile @Nullable Supplier<EventListener> listeners;
+  private static volatile @Nullable Supplier<EventListener> listenerFactory;
 
   private final LongSupplier clock;
   private final Traces traces;
   private final @Nullable EventListener listener;
-  private final AtomicLong next = new AtomicLong();
-  private final AtomicLong moves = new AtomicLong();
-  final KeptEvents kept = new KeptEvents();
-  private final BestExplanation best = new BestExplanation();
+  private final AtomicLong nextNumber = new AtomicLong();
+  private final AtomicLong progressCount = new AtomicLong();
+  final RetainedEvents kept = new RetainedEvents();
+  private final BestExplanation explanations = new BestExplanation();
   private final List<String> warnings = new CopyOnWriteArrayList<>();
   private final AtomicReference<WorkDone> work = new AtomicReference<>(WorkDone.NONE);
-  private volatile @Nullable String whyUnsuited;
+  private volatile @Nullable String skipReason;
   private volatile String script = "";
-  private volatile @Nullable Alarm alarm;
+  private volatile @Nullable Trigger trigger;
   private volatile boolean isOn;
-  private volatile boolean holdsCommands = true;
+  private volatile boolean retainsCommands = true;
 
-  /** Creates a log for later reading. The clock tells nanoseconds since the start of the test. */
+  /** Creates a log without a listener. The clock returns nanoseconds since the test started. */
   public EventLog(LongSupplier clock) {
     this(clock, Traces.KEPT, null);
   }
 
   public EventLog(LongSupplier clock, Traces traces) {
-    this(clock, traces, traces == Traces.KEPT || traces == Traces.WATCHED ? listeners : null);
+    this(clock, traces, traces == Traces.KEPT || traces == Traces.WATCHED ? listenerFactory : null);
   }
 
-  private EventLog(LongSupplier clock, Traces traces, @Nullable Supplier<EventListener> maker) {
+  private EventLog(LongSupplier clock, Traces traces, @Nullable Supplier<EventListener> factory) {
     this.clock = clock;
     this.traces = traces;
-    listener = maker == null ? null : maker.get();
+    listener = factory == null ? null : factory.get();
     isOn = traces != Traces.NONE;
   }
 
-  /** Gives a new listener to each log that is created from now on. */
-  public static void watchWith(Supplier<EventListener> maker) {
-    listeners = maker;
+  /** Gives every log that is created from now on its own listener. */
+  public static void watchWith(Supplier<EventListener> factory) {
+    listenerFactory = factory;
   }
 
   /** Whether a listener sees each event as it happens. */
@@ -75,66 +75,60 @@ public final class EventLog {
     return traces == Traces.KEPT || traces == Traces.SKETCHED;
   }
 
-  /** All that the listener has found: sure violations first, then suspicions. */
+  /** Everything that the listener has found: certain violations first, then suspicions. */
   public List<Violation> violations() {
     return listener == null ? List.of() : listener.violations();
   }
 
-  /** Those that can explain the failure of the test, the best one first. */
+  /** The violations that can explain the test's failure, best first. */
   public List<Violation> explanation() {
-    return best.of(violations());
+    return explanations.rank(violations());
   }
 
-  /** The failure shows this harm. */
+  /** Records the kind of harm that the test's failure demonstrates. */
   public void shows(Harm harm) {
-    best.shows(harm);
+    explanations.setFailureHarm(harm);
   }
 
-  /** Whether the failure is known to show this harm. */
   public boolean isShowing(Harm harm) {
-    return best.isShown(harm);
+    return explanations.isFailureHarm(harm);
   }
 
-  /** The failure says which threads keep the others waiting. */
-  public void namesThreads() {
-    best.namesThreads();
+  /** Records that the failure names the blocked threads, so suspicions are only consequences. */
+  public void markBlockedThreadsKnown() {
+    explanations.markBlockedThreadsKnown();
   }
 
   /**
-   * The test also passes for servers that save nothing, since that is a later part of the lab. So
-   * what a server has lost in a restart does not explain a failure.
+   * Declares that this test does not require persistence, which comes later in the lab. State that
+   * is lost in a restart is then never blamed for a failure.
    */
   public void needsNoDisk() {
-    best.needsNoDisk();
+    explanations.markPersistenceOptional();
   }
 
-  /**
-   * Without an event at this time, the test passes. So an earlier suspicion does not explain it.
-   */
+  /** Records that the test passes without a fault at this time, ruling out earlier suspicions. */
   public void needs(long nanos) {
-    best.needs(nanos);
+    explanations.setTriggerTime(nanos);
   }
 
-  /** Which client waits for what, if the listener knows one that has waited for long. */
-  public Optional<String> whoWaits() {
+  /** Says which client is blocked and why, if one has been for long. */
+  public Optional<String> describeBlockedClient() {
     return listener == null ? Optional.empty() : listener.whoWaits();
   }
 
-  /** What is to be done when the listener finds something. */
-  private record Alarm(Predicate<Violation> which, Runnable action) {}
+  private record Trigger(Predicate<Violation> filter, Runnable action) {}
 
-  /**
-   * Runs an action as soon as the listener finds such a violation, on the thread that caused it.
-   */
-  public void atNext(Predicate<Violation> which, Runnable action) {
-    alarm = new Alarm(which, action);
+  /** Runs an action once, at the next matching violation, on the thread that caused it. */
+  public void onNextViolation(Predicate<Violation> filter, Runnable action) {
+    trigger = new Trigger(filter, action);
   }
 
-  private void soundAlarm(EventListener found) {
-    Alarm set = alarm;
-    if (set != null && found.latest().stream().anyMatch(set.which)) {
-      alarm = null;
-      set.action.run();
+  private void fireTrigger(EventListener source) {
+    Trigger armed = trigger;
+    if (armed != null && source.latestViolations().stream().anyMatch(armed.filter)) {
+      trigger = null;
+      armed.action.run();
     }
   }
 
@@ -146,14 +140,14 @@ public final class EventLog {
     }
   }
 
-  /** From now on keeps only the texts of commands, because the test measures memory. */
-  public void holdNoCommands() {
-    holdsCommands = false;
+  /** From now on keeps only the text of commands, for tests that measure memory. */
+  public void stopRetainingCommands() {
+    retainsCommands = false;
   }
 
-  /** What an event may hold of a command. */
-  public Object heldOf(Object command) {
-    return holdsCommands ? command : "%s".formatted(command);
+  /** What an event should store: the command itself, or only its text. */
+  public Object retainable(Object command) {
+    return retainsCommands ? command : "%s".formatted(command);
   }
 
   public void warn(String what) {
@@ -167,13 +161,13 @@ public final class EventLog {
     return List.copyOf(warnings);
   }
 
-  /** The test can tell nothing about this solution: it has neither passed nor failed. */
+  /** Skips the run: the test could not set up its scenario, so it neither passes nor fails. */
   public void doesNotApply(String why) {
-    whyUnsuited = why;
+    skipReason = why;
   }
 
   public Optional<String> whyItDoesNotApply() {
-    return Optional.ofNullable(whyUnsuited);
+    return Optional.ofNullable(skipReason);
   }
 
   /** Records the source of the script that the run plays, whose comments become captions. */
@@ -186,9 +180,9 @@ public final class EventLog {
     return script;
   }
 
-  /** Adds the work of a part of the test that has passed. */
-  public void add(WorkDone ofPart) {
-    work.accumulateAndGet(ofPart, WorkDone::plus);
+  /** Adds the work done by a part of the test that has passed. */
+  public void add(WorkDone partWork) {
+    work.accumulateAndGet(partWork, WorkDone::plus);
   }
 
   /** The total work of all parts that have passed. */
@@ -211,7 +205,7 @@ public final class EventLog {
     return isOn;
   }
 
-  /** Whether any server has events; without them there is nothing to show. */
+  /** Whether any server has events. If not, there is no timeline to show. */
   public boolean hasServers() {
     return kept.hasServers();
   }
@@ -222,7 +216,7 @@ public final class EventLog {
 
   public void add(Event event) {
     if (isOn) {
-      put(event, event.isOfCode() ? here() : null);
+      put(event, event.hasCodePosition() ? currentPosition() : null);
     }
   }
 
@@ -237,28 +231,28 @@ public final class EventLog {
    * The calling thread's position in the student's code; null if it runs none, or if positions are
    * not kept.
    */
-  public @Nullable CodePosition here() {
-    return isOn && traces == Traces.KEPT ? CodePosition.here() : null;
+  public @Nullable CodePosition currentPosition() {
+    return isOn && traces == Traces.KEPT ? CodePosition.current() : null;
   }
 
   private void put(Event event, @Nullable CodePosition position) {
-    if (event.isMove()) {
-      moves.incrementAndGet();
+    if (event.isProgress()) {
+      progressCount.incrementAndGet();
     }
     RecordedEvent entry =
-        new RecordedEvent(next.getAndIncrement(), clock.getAsLong(), event, position);
+        new RecordedEvent(nextNumber.getAndIncrement(), clock.getAsLong(), event, position);
     if (listener != null) {
       listener.take(entry);
-      soundAlarm(listener);
+      fireTrigger(listener);
     }
     if (isKept()) {
-      kept.add(entry, listener == null ? List.of() : listener.latest());
+      kept.add(entry, listener == null ? List.of() : listener.latestViolations());
     }
   }
 
-  /** The number of events that were progress; see {@link Event#isMove}. */
-  public long moves() {
-    return moves.get();
+  /** The number of events for which {@link Event#isProgress} was true. */
+  public long progressCount() {
+    return progressCount.get();
   }
 
   /** All events that were not dropped, in the order in which they happened. */
@@ -266,13 +260,9 @@ public final class EventLog {
     return kept.entries(listener == null ? List.of() : listener.lasting());
   }
 
-  /**
-   * What is missing at the beginning of a server's ring, or of {@link #TEST} or {@link
-   * #CLIENTS_MESSAGES}.
-   */
-  public record Gap(int lane, long dropped, long keptFromNanos) {}
+  /** The oldest events that one buffer has dropped. See {@link Event#bufferId}. */
+  public record Gap(int bufferId, long dropped, long keptFromNanos) {}
 
-  /** What has been dropped from each ring. */
   public List<Gap> gaps() {
     return kept.gaps();
   }

@@ -1,22 +1,19 @@
 package labkit.events;
 
-/** What a violation can lead to, and what a failure shows. */
+/** The kind of damage that a violation can cause, or that a failure demonstrates. */
 public enum Harm {
-  /** Servers disagree, or a client gets a wrong answer. Progress may end, too. */
+  /** Servers disagree, or a client gets a wrong answer. Progress may stop as well. */
   DATA,
-  /**
-   * The same, but only if a server crashes before it has saved what it lacks. A violation that has
-   * led to this has {@link #DATA_OVER_RESTART}. No failure shows it.
-   */
+  /** Would harm data if the server crashed now. If it does, becomes {@link #DATA_OVER_RESTART}. */
   DATA_IN_CRASH,
-  /** The same as {@link #DATA}: a server has started without something that it had not saved. */
+  /** Like {@link #DATA}, because a server restarted without state that it had not persisted. */
   DATA_OVER_RESTART,
-  /** There is no leader, no agreement or no answer as long as it lasts. */
+  /** No leader, agreement or reply is possible while the violation lasts. */
   PROGRESS,
   /** Operations take too long. */
   TIME,
-  /** Servers send too many messages, or too large ones. */
+  /** Servers send too many messages or too many bytes. */
   MESSAGES,
-  /** Servers keep too much, or what others have. */
+  /** Servers store too much, or keep data that has moved elsewhere. */
   SPACE
 }

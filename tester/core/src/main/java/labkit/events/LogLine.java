@@ -1,7 +1,7 @@
 package labkit.events;
 
 /**
- * Formats the parts that lines of the text log share with lines printed while a test runs:
+ * Formats the parts that the text log shares with lines printed while a test runs:
  *
  * <pre>
  *   1.305213s S2 [election] got 2 votes
@@ -9,31 +9,30 @@ package labkit.events;
  */
 public final class LogLine {
 
-  /** Width of the first column, the time. */
-  public static final int TIME = 11;
+  public static final int TIME_WIDTH = 11;
 
-  private static final int SERVER = 2;
-  private static final int TEXT_CHARACTERS = 1000;
+  private static final int SERVER_WIDTH = 2;
+  private static final int MAX_TEXT_LENGTH = 1000;
   private static final long NANOS_PER_MICRO = 1000;
   private static final long MICROS_PER_SECOND = 1_000_000;
 
   private LogLine() {}
 
   /** A line that the student's code logs, as printed while the test runs. */
-  public static String ofStudent(long nanos, int server, String topic, String text) {
+  public static String studentLine(long nanos, int server, String topic, String text) {
     String name = server(server);
-    String gap = " ".repeat(Math.max(0, SERVER - name.length()) + 1);
-    return time(nanos) + " " + name + gap + logged(topic, text);
+    String gap = " ".repeat(Math.max(0, SERVER_WIDTH - name.length()) + 1);
+    return time(nanos) + " " + name + gap + topicAndText(topic, text);
   }
 
-  /** The time in seconds, padded to {@link #TIME} characters. */
+  /** The time in seconds, padded to {@link #TIME_WIDTH} characters. */
   // String.format would take seconds for a long log.
   public static String time(long nanos) {
     long micros = nanos / NANOS_PER_MICRO;
     String fraction =
         Long.toString(MICROS_PER_SECOND + Math.floorMod(micros, MICROS_PER_SECOND)).substring(1);
     String time = Math.floorDiv(micros, MICROS_PER_SECOND) + "." + fraction + "s";
-    return " ".repeat(Math.max(0, TIME - time.length())) + time;
+    return " ".repeat(Math.max(0, TIME_WIDTH - time.length())) + time;
   }
 
   /** The name of a server, such as S2; "test" for the test itself. */
@@ -42,8 +41,8 @@ public final class LogLine {
   }
 
   /** The student's topic and text in one line: {@code [election] got 2 votes}. */
-  public static String logged(String topic, String text) {
+  public static String topicAndText(String topic, String text) {
     String line = topic.isEmpty() ? text : "[" + topic + "] " + text;
-    return OneLine.of(line.stripTrailing(), TEXT_CHARACTERS);
+    return OneLine.of(line.stripTrailing(), MAX_TEXT_LENGTH);
   }
 }

@@ -4,8 +4,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 
 /**
- * The JSON of a message. The log keeps only the beginning of a long one, since the events of a test
- * have to fit in memory.
+ * A message's JSON. The log truncates long messages, so that a run's events fit in memory.
  *
  * @param bytes the JSON in UTF-8; must not be modified
  * @param size the size of the whole message in bytes
@@ -24,13 +23,12 @@ public record MessageJson(byte[] bytes, int size) {
     return bytes.length <= MAX_BYTES;
   }
 
-  /** The part of a message that the log keeps. Copies the bytes only if it cuts them. */
-  public MessageJson kept() {
+  /** The prefix that the log keeps. Copies the bytes only if the message is too long. */
+  public MessageJson truncated() {
     return isShort() ? this : new MessageJson(Arrays.copyOf(bytes, MAX_BYTES), size);
   }
 
-  /** Whether the end is missing. */
-  public boolean isCut() {
+  public boolean isTruncated() {
     return bytes.length < size;
   }
 

@@ -3,53 +3,52 @@ package labkit.events;
 import java.util.Locale;
 
 /**
- * Makes any text fit into one short line. A student's message may be a megabyte long and may
- * contain line ends or terminal control codes.
+ * Fits any text on one short line. A student's message may be a megabyte long, and may contain line
+ * breaks or terminal control codes.
  */
 public final class OneLine {
 
-  private static final String MORE = "…";
+  private static final String ELLIPSIS = "…";
 
-  /** The usual length of a line. */
-  public static final int CHARACTERS = 200;
+  public static final int DEFAULT_LENGTH = 200;
 
   private OneLine() {}
 
-  /** The text with control characters made visible, cut to {@link #CHARACTERS}. */
+  /** Escapes control characters, and truncates to {@link #DEFAULT_LENGTH}. */
   public static String of(String text) {
-    return of(text, CHARACTERS);
+    return of(text, DEFAULT_LENGTH);
   }
 
-  /** The text with control characters made visible, cut to at most {@code most} characters. */
-  public static String of(String text, int most) {
-    StringBuilder line = new StringBuilder(Math.min(text.length(), most));
+  /** Escapes control characters, and truncates to {@code maxLength}. */
+  public static String of(String text, int maxLength) {
+    StringBuilder line = new StringBuilder(Math.min(text.length(), maxLength));
     for (int i = 0; i < text.length(); ) {
       int character = text.codePointAt(i);
       append(line, character);
       i += Character.charCount(character);
-      if (line.length() > most) {
-        return cutTo(line, most);
+      if (line.length() > maxLength) {
+        return truncate(line, maxLength);
       }
     }
     return line.toString();
   }
 
-  /** The text if it is short enough, else its beginning and the size of the whole in bytes. */
-  public static String cut(String text, int most, int bytes) {
-    if (text.length() <= most) {
+  /** Truncates a text that is too long, and then appends its full size in bytes. */
+  public static String abbreviate(String text, int maxLength, int bytes) {
+    if (text.length() <= maxLength) {
       return text;
     }
-    return text.substring(0, wholeCharacters(text, most))
-        + String.format(Locale.ROOT, "%s (%,d bytes)", MORE, bytes);
+    return text.substring(0, safeLength(text, maxLength))
+        + String.format(Locale.ROOT, "%s (%,d bytes)", ELLIPSIS, bytes);
   }
 
-  private static String cutTo(StringBuilder line, int most) {
-    line.setLength(wholeCharacters(line, Math.max(0, most - MORE.length())));
-    return line.append(MORE).toString();
+  private static String truncate(StringBuilder line, int maxLength) {
+    line.setLength(safeLength(line, Math.max(0, maxLength - ELLIPSIS.length())));
+    return line.append(ELLIPSIS).toString();
   }
 
-  // Does not cut between the two chars of a surrogate pair.
-  private static int wholeCharacters(CharSequence text, int length) {
+  // Never splits a surrogate pair.
+  private static int safeLength(CharSequence text, int length) {
     return length > 0 && Character.isHighSurrogate(text.charAt(length - 1)) ? length - 1 : length;
   }
 

@@ -9,29 +9,29 @@ import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 
 /**
- * Writes and reads the texts of {@link Event.Called} and {@link Event.Returned} for the operations
- * of the course's labs. Events have text because a lab of one's own has other operations. Rules and
- * scripts recognize an operation only through this class, so a new wording changes no other file.
+ * Formats and parses the text of {@link Event.Called} and {@link Event.Returned} for the built-in
+ * labs. Events carry text because custom labs have their own operations. Monitors and scripts
+ * recognize operations only through this class, so rewording one changes no other file.
  */
 public final class OperationText {
 
-  /** The call by which a controller completes what another one has begun. */
+  /** The call with which a controller finishes another controller's change. */
   public static final String RECOVERY = "initController()";
 
-  /** The answer of {@link #acquire}. */
+  /** The result of {@link #acquire}. */
   public static final String HAS_LOCK = "has the lock";
 
-  /** The answer of a {@link #submit} that was refused. */
+  /** The result of a rejected {@link #submit}. */
   public static final String WRONG_LEADER = "wrong leader";
 
-  /** What {@link #versionIn} returns for a text without a version: more than any real one. */
+  /** What {@link #versionIn} returns if there is no version. It exceeds any real version. */
   public static final long NO_VERSION = Long.MAX_VALUE - 1;
 
   private static final String VERSION = "version ";
   private static final String MAP = "map ";
   private static final String REDUCE = "reduce ";
-  private static final String MORE = "...";
-  private static final int SHOWN_CHARACTERS = 40;
+  private static final String ELLIPSIS = "...";
+  private static final int MAX_TEXT_LENGTH = 40;
 
   private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
   private static final Pattern SUBMIT = Pattern.compile("submit\\((.*)\\) to S(\\d{1,9})");
@@ -43,12 +43,12 @@ public final class OperationText {
 
   private OperationText() {}
 
-  /** A user's text on one line; of a long one the beginning. */
+  /** Truncates a user's text, and replaces its control characters. */
   public static String cut(String text) {
     String shown =
-        text.length() <= SHOWN_CHARACTERS
+        text.length() <= MAX_TEXT_LENGTH
             ? text
-            : text.substring(0, SHOWN_CHARACTERS - MORE.length()) + MORE;
+            : text.substring(0, MAX_TEXT_LENGTH - ELLIPSIS.length()) + ELLIPSIS;
     return CONTROL.matcher(shown).replaceAll("?");
   }
 
@@ -67,12 +67,12 @@ public final class OperationText {
     return "Put(" + quoted(key) + ", " + value(value, version) + ")";
   }
 
-  /** The answer of a Get. */
+  /** The result of a Get. */
   public static String value(String value, long version) {
     return quoted(value) + ", " + VERSION + version;
   }
 
-  /** The Put that leads a Get of this key to return this answer; empty if it has no version. */
+  /** The Put that would make a Get of this key return this result; empty if it has no version. */
   public static Optional<String> putThatCreates(String key, String answer) {
     int end = answer.lastIndexOf(", " + VERSION);
     return end < 0
@@ -149,12 +149,12 @@ public final class OperationText {
     return match(SUBMIT, call).map(it -> new Submit(it.group(1), Integer.parseInt(it.group(2))));
   }
 
-  /** The one server that a call goes to: a submit, or a call of another lab that ends like one. */
+  /** The server that a submit targets. Also works for any custom call that ends the same way. */
   public static Optional<Integer> serverOf(String call) {
     return match(TO_SERVER, call).map(it -> Integer.valueOf(it.group(1)));
   }
 
-  // ---- Configurations of shards
+  // ---- Shard configurations
 
   public static String initConfig(int num, Collection<Integer> groups) {
     return "initConfig(" + configuration(num, groups) + ")";
@@ -168,14 +168,14 @@ public final class OperationText {
     return call.startsWith("initConfig(");
   }
 
-  /** The groups that one of these two calls asks for; empty for other calls. */
+  /** The groups in an initConfig or changeConfigTo call; empty for other calls. */
   public static Optional<List<Integer>> groupsOf(String call) {
     return match(CONFIGURATION, call)
         .map(it ->
             GROUP.matcher(it.group(1)).results().map(g -> Integer.valueOf(g.group(1))).toList());
   }
 
-  /** Its number and its groups, such as {@code 4: G1 G3}. */
+  /** Formats a configuration as {@code 4: G1 G3}. */
   private static String configuration(int num, Collection<Integer> groups) {
     return groups.stream()
         .sorted()

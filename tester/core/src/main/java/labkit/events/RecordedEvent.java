@@ -3,34 +3,31 @@ package labkit.events;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An event with its number, its time, and the code that caused it.
+ * An event with its sequence number, its time and the code that caused it.
  *
- * @param number grows in the order in which the events of the test happened
- * @param nanos when, from the start of the test; virtual in a simulation
- * @param position the thread and lines of the student's code that caused it; null if unknown or
- *     none
+ * @param number increases in the order in which events happened
+ * @param nanos the time since the test started; virtual in a simulation
+ * @param position null if unknown, or if the student's code did not cause the event
  */
 public record RecordedEvent(long number, long nanos, Event event, @Nullable CodePosition position) {
 
-  /** The event as the log keeps it, with long messages cut. */
+  /** The event with long messages truncated, as the log keeps it. */
   // Runs millions of times: most events need no copy.
   @SuppressWarnings("ReferenceEquality")
-  public RecordedEvent kept() {
-    Event smaller = event.kept();
+  public RecordedEvent truncated() {
+    Event smaller = event.truncated();
     return smaller == event ? this : new RecordedEvent(number, nanos, smaller, position);
   }
 
   /** The thread and the line of code that caused the event; empty if unknown. */
-  public String code() {
+  public String describePosition() {
     return position == null ? "" : position.toString();
   }
 
-  /** When, in microseconds from the start of the test. */
   public long micros() {
     return nanos / 1000;
   }
 
-  /** When, in seconds from the start of the test. */
   public double seconds() {
     return nanos / 1e9;
   }

@@ -5,14 +5,14 @@ import java.util.Deque;
 import java.util.List;
 
 /**
- * Keeps the latest entries: when the ring is full, a new entry replaces the oldest.
+ * Keeps the most recent events, up to a count and a total size.
  *
  * <p>Threading: any thread.
  */
 final class RingBuffer {
 
-  private final int mostEntries;
-  private final long mostBytes;
+  private final int maxEntries;
+  private final long maxBytes;
 
   // All guarded by this.
   private final Deque<RecordedEvent> entries = new ArrayDeque<>();
@@ -20,16 +20,16 @@ final class RingBuffer {
   private long dropped;
 
   /**
-   * @param mostBytes limit for the messages and texts; the entry objects themselves do not count
+   * @param maxBytes limits only messages and text, not the event objects themselves
    */
-  RingBuffer(int mostEntries, long mostBytes) {
-    this.mostEntries = mostEntries;
-    this.mostBytes = mostBytes;
+  RingBuffer(int maxEntries, long maxBytes) {
+    this.maxEntries = maxEntries;
+    this.maxBytes = maxBytes;
   }
 
   synchronized void add(RecordedEvent entry) {
     bytes += entry.event().bytes();
-    while (entries.size() == mostEntries || (bytes > mostBytes && !entries.isEmpty())) {
+    while (entries.size() == maxEntries || (bytes > maxBytes && !entries.isEmpty())) {
       bytes -= entries.removeFirst().event().bytes();
       dropped++;
     }
@@ -37,15 +37,14 @@ final class RingBuffer {
   }
 
   List<RecordedEvent> entries() {
-    return latest(mostEntries);
+    return latest(maxEntries);
   }
 
-  /** The last entries, at most {@code most}. */
-  synchronized List<RecordedEvent> latest(int most) {
-    return entries.stream().skip(Math.max(0, entries.size() - most)).toList();
+  synchronized List<RecordedEvent> latest(int count) {
+    return entries.stream().skip(Math.max(0, entries.size() - count)).toList();
   }
 
-  /** Whether it had this entry, and has dropped it. */
+  /** Whether an event that was added to this buffer has since been evicted. */
   synchronized boolean hasDropped(RecordedEvent entry) {
     return dropped > 0 && (entries.isEmpty() || entry.number() < entries.getFirst().number());
   }

@@ -1,9 +1,8 @@
 package labkit.events;
 
 /**
- * The number by which events know a server. It is composed of the number of its group and its own
- * number there: server 1 of group 2 has the id 201, and reports call it S201. In group 0 the id is
- * the server's number, so server 1 is S1.
+ * Computes the ID that identifies a server in events, from its group and its number in that group.
+ * Server 1 of group 2 has the ID 201, and reports call it S201. In group 0, IDs equal numbers.
  */
 public final class ServerId {
 
@@ -17,7 +16,7 @@ public final class ServerId {
    */
   @Deprecated public static final int MOST_IN_GROUP = MAX_GROUP_SIZE;
 
-  /** The highest number of a group. */
+  /** The highest allowed group number. */
   public static final int LAST_GROUP = 1_000_000;
 
   private ServerId() {}

@@ -6,25 +6,25 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Prints for the kit while a test runs. {@link System#out} itself is not safe: the code under test
- * may replace it, or print so much that the rest is cut.
+ * Prints the kit's own output while a test runs. {@link System#out} is not safe for that, because
+ * the code under test may replace it, or print so much that the rest is truncated.
  */
 public final class TestOutput {
 
   /** What System.out was when the test began. */
   private static volatile PrintStream out = System.out;
 
-  /** The kit's own stream; null if it prints to {@link #out}. */
-  private static volatile @Nullable PrintStream harness;
+  /** The kit's separate stream; null if it prints to {@link #out}. */
+  private static volatile @Nullable PrintStream kitStream;
 
   private static final List<String> explanation = new CopyOnWriteArrayList<>();
-  private static volatile boolean explains;
+  private static volatile boolean isExplaining;
 
   private TestOutput() {}
 
-  /** Lets the kit print to a stream of its own from now on; to that of the tests if it is null. */
+  /** Sends the kit's output to a separate stream, or back to the test's if it is null. */
   public static void harnessPrintsTo(@Nullable PrintStream stream) {
-    harness = stream;
+    kitStream = stream;
   }
 
   /**
@@ -33,34 +33,32 @@ public final class TestOutput {
    */
   public static void begin() {
     out = System.out;
-    explains = false;
+    isExplaining = false;
     explanation.clear();
   }
 
   /**
-   * The test has failed: what the kit prints from now on explains the failure. If the kit has a
-   * stream of its own, these lines are kept, so that the failure's report can print them or those
-   * of a simpler run.
+   * Marks all further output as explaining a failure. If the kit has a separate stream, these lines
+   * are held back, so that the report can print either them or those from a simpler run.
    */
-  public static void explainFailure() {
-    explains = true;
+  public static void beginExplanation() {
+    isExplaining = true;
   }
 
-  /** The lines that explain the last failure and are not printed yet. */
+  /** The held-back lines that explain the last failure. */
   public static List<String> explanation() {
     return List.copyOf(explanation);
   }
 
-  /** These lines explain the last failure, instead of those that were kept. */
   public static void explain(List<String> lines) {
     explanation.clear();
     explanation.addAll(lines);
   }
 
-  /** Prints a line of the kit, or keeps it for {@link #explanation}. */
+  /** Prints one of the kit's lines, or holds it back for {@link #explanation}. */
   public static void print(String line) {
-    PrintStream own = harness;
-    if (own != null && explains) {
+    PrintStream own = kitStream;
+    if (own != null && isExplaining) {
       explanation.add(line);
     } else {
       (own == null ? out : own).println(line);
@@ -73,13 +71,13 @@ public final class TestOutput {
    */
   public static void printNote(String line) {
     print(line);
-    if (explains && harness == null) {
+    if (isExplaining && kitStream == null) {
       explanation.add(line);
     }
   }
 
   /** Prints a line that a server logs. It never goes to the kit's own stream. */
-  public static void printOfServer(String line) {
+  public static void printServerLine(String line) {
     out.println(line);
   }
 }

@@ -6,8 +6,8 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A sentence about threads of servers. It is kept in parts so that each view can name the threads
- * in its own way and nobody has to parse text to find the servers.
+ * A sentence about server threads. It is stored in parts, so that each view can name the threads in
+ * its own way and find their servers without parsing text.
  */
 public record ThreadSentence(List<Part> parts) {
 
@@ -15,14 +15,14 @@ public record ThreadSentence(List<Part> parts) {
 
   public record Words(String text) implements Part {}
 
-  /** A thread with its name within its server, and among all servers, as printed. */
+  /** A thread, with its name within its server and its name across the cluster. */
   public record ServerThread(int server, String name, String fullName) implements Part {}
 
   public ThreadSentence {
     parts = List.copyOf(parts);
   }
 
-  /** A sentence of texts and threads. */
+  /** Joins strings and threads into a sentence. */
   public static ThreadSentence of(Object... parts) {
     return new ThreadSentence(
         Stream.of(parts)

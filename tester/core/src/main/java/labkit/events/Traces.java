@@ -1,16 +1,13 @@
 package labkit.events;
 
-/** What a run leaves beside its verdict. */
+/** How much a run records besides its verdict. */
 public enum Traces {
-  /**
-   * A listener sees the events during the run. They are kept for the page, and so is the history of
-   * the clients.
-   */
+  /** A listener sees the events, and they are kept for the timeline along with the history. */
   KEPT,
-  /** The events are kept. No listener sees them, and they have no code positions. */
+  /** The events are kept, but without code positions, and no listener sees them. */
   SKETCHED,
-  /** Only a listener sees the events, and finds what is wrong first; none are kept. */
+  /** A listener checks the events for violations, but they are not kept. */
   WATCHED,
-  /** No events are recorded: there are many runs, and any of them can be repeated. */
+  /** Nothing is recorded, as in a sweep, where any run can be repeated. */
   NONE
 }

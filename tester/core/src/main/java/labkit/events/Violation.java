@@ -4,19 +4,19 @@ import java.util.List;
 import java.util.Locale;
 
 /**
- * A property that must hold in every run was violated, or seems to have been.
+ * A certain or suspected violation of an invariant.
  *
- * @param nanos when it was found, from the start of the test
- * @param sinceNanos when it began: earlier if it took a while to be sure
+ * @param nanos when it was detected, from the start of the test
+ * @param sinceNanos when it began, which is earlier if it took time to confirm
  * @param rule the monitor that found it
  * @param kind identifies the violation independently of its wording
  * @param headline the violation in a few words: {@code term 4 has two leaders}
- * @param evidence how the violation is known; empty if the headline says it all
+ * @param evidence the supporting details; empty if the headline says it all
  * @param servers the servers involved
  * @param subjects what else the cluster view should highlight
  * @param shard the Lab 5 shard involved, or {@link #NO_SHARD}
  * @param harm what it can lead to
- * @param untilNanos when it was over; {@link #STILL} if it lasts
+ * @param untilNanos when it ended, or {@link #ONGOING}
  */
 public record Violation(
     long nanos,
@@ -32,8 +32,8 @@ public record Violation(
     Harm harm,
     long untilNanos) {
 
-  /** {@link #untilNanos} of a violation that is not over. */
-  public static final long STILL = Long.MAX_VALUE;
+  /** {@link #untilNanos} of a violation that has not ended. */
+  public static final long ONGOING = Long.MAX_VALUE;
 
   /** {@link #shard} of a violation that is not about one shard. */
   public static final int NO_SHARD = -1;
@@ -47,15 +47,15 @@ public record Violation(
     /** A correct run hardly ever does this. */
     SUSPECTED("suspicious: ");
 
-    /** How the line of such a violation begins. */
+    /** Starts the violation's printed line. */
     public final String words;
 
-    Certainty(String words) {
-      this.words = words;
+    Certainty(String prefix) {
+      this.words = prefix;
     }
 
-    /** What most violations of this certainty can lead to. */
-    public Harm usualHarm() {
+    /** The harm to assume unless the monitor specifies one. */
+    public Harm defaultHarm() {
       return this == SURE ? Harm.DATA : Harm.PROGRESS;
     }
   }
@@ -86,12 +86,12 @@ public record Violation(
         servers,
         new Subjects(List.of(), List.of()),
         NO_SHARD,
-        certainty.usualHarm(),
-        STILL);
+        certainty.defaultHarm(),
+        ONGOING);
   }
 
-  /** The same, with the harm that it has done and the time when it was over. */
-  public Violation until(Harm done, long overNanos) {
+  /** Returns a copy with the harm that it actually did and the time at which it ended. */
+  public Violation withOutcome(Harm actualHarm, long endNanos) {
     return new Violation(
         nanos,
         sinceNanos,
@@ -103,34 +103,34 @@ public record Violation(
         servers,
         subjects,
         shard,
-        done,
-        overNanos);
+        actualHarm,
+        endNanos);
   }
 
-  /** Whether it is the same violation, perhaps at another time of the run. */
+  /** Whether this is the same violation, regardless of its outcome so far. */
   public boolean isSameAs(Violation other) {
-    return equals(other.until(harm, untilNanos));
+    return equals(other.withOutcome(harm, untilNanos));
   }
 
   public boolean isSure() {
     return certainty == Certainty.SURE;
   }
 
-  /** Whether it is a difference between a server before and after a restart. */
+  /** Whether a restart changed a server's state. */
   public boolean isOfRestart() {
     return rule.equals(RuleId.KEPT_OVER_RESTARTS);
   }
 
-  /** Whether a server has sent what depends on something that it has not saved. */
+  /** Whether a server sent a message that depends on state that it had not persisted. */
   public boolean isOfPersistence() {
     return rule.equals(RuleId.SAVED_FIRST) || rule.equals(RuleId.SAVED_TERM_AND_VOTE);
   }
 
   public boolean isOver() {
-    return untilNanos != STILL;
+    return untilNanos != ONGOING;
   }
 
-  /** Whether it says so much of a wrong answer that a guess at its cause would only mislead. */
+  /** Whether it explains a wrong answer so well that a guess at the usual cause would mislead. */
   public boolean isOfAnswers() {
     return isSure() || rule.equals(RuleId.SERVICE_ANSWERS);
   }

@@ -1,12 +1,10 @@
 /**
- * Records what happens in a test while it runs.
+ * Records what happens while a test runs. The cluster adds the events, and {@link
+ * labkit.timeline.Timeline} interprets them.
  *
- * <p>Read first: {@link labkit.events.Event} (everything that can happen, as one sealed type),
- * {@link labkit.events.EventLog} (keeps the events of a run and passes them to a listener), {@link
- * labkit.events.RecordedRun} (a run with its events), {@link labkit.events.Violation} (what a
- * listener has found). {@link labkit.events.OperationText} has the words for operations of clients.
- *
- * <p>The cluster adds the events; {@link labkit.timeline.Timeline} interprets them.
+ * <p>Start with {@link labkit.events.Event}, the sealed type of everything that can happen; {@link
+ * labkit.events.EventLog}, which keeps a run's events and passes them to a listener; and {@link
+ * labkit.events.Violation}, which is what a listener finds.
  */
 @NullMarked
 package labkit.events;

@@ -4,69 +4,68 @@ import java.time.Duration;
 import java.util.List;
 
 /**
- * What a line of a script asks for. Each lab carries out some of the groups below. A server is
- * known by the number of its {@link labkit.events.ServerId}, and a client by its own.
+ * What one script line does. The {@code Of...} interfaces group the actions, and each lab supports
+ * some of these groups. Servers are identified by their {@link labkit.events.ServerId}.
  */
 public sealed interface Action {
 
-  /** How a cluster is made; these lines come first. */
+  /** Configures the cluster. Settings must come before all other lines. */
   sealed interface Setting extends Action {}
 
-  /** How many servers there are. */
   record Servers(int count) implements Setting, OfServers {}
 
-  // ---- all labs
+  // ---- All labs
 
   /**
-   * An action that cannot be carried out makes the run inapplicable instead of failing it, provided
-   * that the solution still makes progress. Graded scripts use this: a correct solution need not
-   * get into the situation that a script is about.
+   * If an action cannot be performed, skips the run instead of failing it, provided that the
+   * solution still makes progress. Graded scripts use this, because a correct solution may never
+   * get into the script's scenario.
    */
   record SkipIfUnreachable() implements Setting, OfNetwork {}
 
-  /** Time, and the network. */
+  /** Actions on time and the network. */
   sealed interface OfNetwork extends Action {}
 
   record Wait(Duration time) implements OfNetwork {}
 
-  /** How long messages take from now on. */
+  /** Sets the latency of all later messages. */
   record Latency(Duration time) implements OfNetwork {}
 
-  /** Whether the network loses and delays messages at random. */
+  /** An unreliable network drops and delays messages at random. */
   record SetNetwork(boolean isReliable) implements OfNetwork {}
 
   /**
-   * Something happens to the next RPC of this method between the two.
+   * Injects a fault into the next matching RPC.
    *
-   * @param method the name in the paper or in the solution, without its service
+   * @param method the paper's or the solution's name for it, without the service
    */
   record Disturb(String method, Party from, int to, Disturbance how) implements OfNetwork {}
 
   /** Every {@link HoldReply} and {@link HoldCopy} has caught its message. */
   record ExpectHeld() implements OfNetwork {}
 
-  /** The held messages arrive. */
+  /** Releases all held messages. */
   record DeliverHeld() implements OfNetwork {}
 
-  /** A request between the two was sent since the last line that is not a condition. */
+  /** The sender has sent the server a request since the script's last action. */
   record ExpectCalled(Party from, int to) implements OfNetwork {}
 
-  /** A sender of requests. */
+  /** A client or server that sends requests. */
   record Party(boolean isClient, int number) {}
 
-  /** What happens to an RPC. */
+  /** A fault that affects one RPC. */
   sealed interface Disturbance {}
 
   record LoseRequest() implements Disturbance {}
 
   record LoseReply() implements Disturbance {}
 
-  /** The sender hears nothing, and the request arrives later. */
+  /** The call fails for the sender, but the request still arrives later. */
   record DelayRequest(Duration time) implements Disturbance {}
 
   record DelayReply(Duration time) implements Disturbance {}
 
-  /** The request arrives, and later once more. */
+  /** The request arrives normally, and a duplicate arrives later. */
   record Repeat(Duration after) implements Disturbance {}
 
   /** The request is handled, and its reply waits for {@link DeliverHeld}. */
@@ -75,12 +74,12 @@ public sealed interface Action {
   /** The request arrives, and a duplicate waits for {@link DeliverHeld}. */
   record HoldCopy() implements Disturbance {}
 
-  // ---- replicated servers
+  // ---- Replicated servers
 
   /** Crashes, partitions and elections. */
   sealed interface OfServers extends Action {}
 
-  /** Divides the servers into sides. It replaces an earlier partition. */
+  /** Splits the servers into sides, replacing any earlier partition. */
   record Partition(List<List<Integer>> sides) implements OfServers, OfGroups {
     public Partition {
       sides = sides.stream().map(List::copyOf).toList();
@@ -95,74 +94,73 @@ public sealed interface Action {
     }
   }
 
-  /** Starts servers again with what they have saved; running ones crash before. */
+  /** Restarts servers from their persisted state, first crashing any that are running. */
   record Restart(List<Integer> servers) implements OfServers, OfGroups {
     public Restart {
       servers = List.copyOf(servers);
     }
   }
 
-  /** All threads of a server stand still; what others send to it waits. */
+  /** Suspends all of a server's threads. Messages to it wait until it resumes. */
   record Pause(int server) implements OfServers, OfGroups {}
 
-  /** A paused server goes on. */
   record Resume(int server) implements OfServers, OfGroups {}
 
-  /** A server is the next that asks for votes. */
+  /** Makes a server the next one to start an election. */
   record Campaign(int server) implements OfServers, OfGroups {}
 
-  /** A server becomes the leader. */
+  /** Makes a server the leader. */
   record Elect(int server) implements OfServers, OfGroups {}
 
-  record ExpectLeader(int server, boolean isOne) implements OfServers, OfGroups {}
+  record ExpectLeader(int server, boolean shouldLead) implements OfServers, OfGroups {}
 
   /** The server's persisted Raft state contains the command. */
   record ExpectPersisted(int server, String command) implements OfServers {}
 
-  /** All servers run and reach each other again, and agree on something new. */
+  /** Heals all faults, and expects the servers to agree on a new command. */
   record ExpectAgreement() implements OfServers, OfGroups {}
 
   // ---- Raft
 
-  /** Commands for the servers of Lab 3, and what these apply. */
+  /** Actions that submit commands to Lab 3's servers and check what they apply. */
   sealed interface OfRaft extends Action {}
 
   record Submit(int server, String command) implements OfRaft, OfRsm {}
 
-  /** The service of a server takes a snapshot of all that it has applied. */
+  /** Makes a server's service take a snapshot of everything that it has applied. */
   record TakeSnapshot(int server) implements OfRaft {}
 
   record ExpectApplied(int server, String command, int index) implements OfRaft, OfRsm {}
 
-  /** At no index. */
+  /** The server has not applied the command at any index. */
   record ExpectNotApplied(int server, String command) implements OfRaft, OfRsm {}
 
-  // ---- replicated state machines
+  // ---- Replicated state machines
 
-  /** Operations that are submitted to the servers of Lab 4A, and their answers. */
+  /** Actions that submit operations to Lab 4A's servers and check their results. */
   sealed interface OfRsm extends Action {}
 
-  /** What the submit of an operation to a server has returned. */
+  /** The submit() call for a command has reached this state. */
   record ExpectSubmit(int server, String command, Submitted what) implements OfRsm {}
 
-  /** What has become of a submit. */
+  /** The state of a submit() call. */
   enum Submitted {
     ANSWERED,
-    /** The server does not lead, or has lost its office. */
+    /** The server was not the leader, or lost its leadership. */
     REFUSED,
     WAITS
   }
 
-  // ---- clients of a store
+  // ---- Key/value clients
 
-  /** What clients ask a key/value store. Each client does one thing after another. */
+  /** Actions of key/value clients. Each client runs its operations in order. */
   sealed interface OfClients extends Action {}
 
   record Put(int client, String key, String value, long version) implements OfClients {}
 
   record Get(int client, String key) implements OfClients {}
 
-  /** The last thing that a client has asked is answered, by a value or the name of an error. */
+  /** The client's last operation returned this value or error name. */
   record ExpectAnswer(int client, String answer) implements OfClients {}
 
   /** Like {@link ExpectAnswer}, for an operation with two legal outcomes. */
@@ -170,41 +168,41 @@ public sealed interface Action {
 
   record ExpectWaiting(int client) implements OfClients {}
 
-  /** A store with several servers. */
+  /** Actions that need a replicated store. */
   sealed interface OfReplicatedStore extends Action {}
 
-  /** The limit that Lab 4C gives to the size of Raft's state, in bytes. */
+  /** Lab 4C's limit on the size of Raft's state. */
   record MaxRaftState(int bytes) implements Setting, OfReplicatedStore, OfRsm {}
 
-  /** From now on a client reaches only these servers. */
+  /** From now on, a client can reach only these servers. */
   record Connect(int client, List<Integer> servers) implements OfReplicatedStore {
     public Connect {
       servers = List.copyOf(servers);
     }
   }
 
-  /** The locks of Lab 2. */
+  /** Actions on Lab 2's locks. */
   sealed interface OfLocks extends Action {}
 
   record Acquire(int client, String lock) implements OfLocks {}
 
   record Release(int client, String lock) implements OfLocks {}
 
-  // ---- the sharded store
+  // ---- The sharded store
 
-  /** Groups of servers, and clients that are controllers. */
+  /** Actions on Lab 5's groups. Here, clients act as controllers. */
   sealed interface OfGroups extends Action {}
 
-  /** How many groups there are; the first one has all shards. */
+  /** Sets the number of groups. The first one starts with all shards. */
   record Groups(int count) implements Setting, OfGroups {}
 
   record Join(int client, int group) implements OfGroups {}
 
   record Leave(int client, int group) implements OfGroups {}
 
-  /** A client completes what another controller has begun. */
+  /** A controller finishes a change that another one started. */
   record Recover(int client) implements OfGroups {}
 
-  /** From now on a client reaches no server. */
+  /** Cuts a client off from all servers. */
   record Disconnect(int client) implements OfGroups {}
 }

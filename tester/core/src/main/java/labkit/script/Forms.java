@@ -11,34 +11,29 @@ import java.util.stream.Stream;
 import org.apache.commons.text.similarity.LevenshteinDistance;
 
 /**
- * What a line of a script can say in a lab.
+ * The kinds of line that a lab's scripts may contain.
  *
- * @param lab by which messages call it; empty for all labs together
+ * @param lab the lab's name in error messages; empty for all labs together
  */
 public record Forms(String lab, List<Syntax> all) {
 
-  /** Those of all labs. */
   public static final Forms OF_ALL_LABS = new Forms("", Syntax.ALL);
 
-  private static final int USUAL_SERVERS = 3;
+  private static final int DEFAULT_SERVERS = 3;
   private static final LevenshteinDistance DISTANCE = LevenshteinDistance.getDefaultInstance();
 
   public Forms {
     all = List.copyOf(all);
   }
 
-  /**
-   * Those of a lab.
-   *
-   * @param isKnown whether its test carries out an action
-   */
-  public static Forms of(String lab, Predicate<Action> isKnown) {
-    boolean haveRaft = isKnown.test(new Action.Servers(1));
+  /** The lines whose actions a lab's script test supports. */
+  public static Forms of(String lab, Predicate<Action> isSupported) {
+    boolean isReplicated = isSupported.test(new Action.Servers(1));
     return new Forms(
         lab,
         Syntax.ALL.stream()
-            .filter(syntax -> isKnown.test(syntax.action()))
-            .map(syntax -> haveRaft ? syntax : syntax.withClient())
+            .filter(syntax -> isSupported.test(syntax.exampleAction()))
+            .map(syntax -> isReplicated ? syntax : syntax.withClientExample())
             .toList());
   }
 
@@ -52,30 +47,33 @@ public record Forms(String lab, List<Syntax> all) {
                 new Syntax(
                     other + syntax.form().substring(verb.length()),
                     other + syntax.example().substring(verb.length()),
-                    syntax.maker()))
+                    syntax.parser()))
             .toList());
   }
 
-  /** How many servers there are if no line says it. */
-  int servers() {
-    boolean canBeSaid = all.stream().anyMatch(syntax -> syntax.action() instanceof Action.Servers);
-    return canBeSaid ? USUAL_SERVERS : 1;
+  /** The number of servers if the script does not set it. */
+  int defaultServers() {
+    boolean isConfigurable =
+        all.stream().anyMatch(syntax -> syntax.exampleAction() instanceof Action.Servers);
+    return isConfigurable ? DEFAULT_SERVERS : 1;
   }
 
-  /** Reads the words of a line. */
-  Action action(List<String> words, int servers, int groups) throws ScriptException {
+  /** Parses a line that has been split into words. */
+  Action parse(List<String> words, int servers, int groups) throws ScriptException {
     for (String word : words) {
-      if (word.startsWith("\"")) { // a later format may give them a meaning
+      if (word.startsWith("\"")) { // reserved for a later format
         throw new ScriptException("arguments cannot be quoted or contain spaces: " + word);
       }
     }
     for (Syntax syntax : all) {
-      if (syntax.fits(words)) {
-        return syntax.maker().make(new LineValues(syntax.valuesOf(words), servers, groups));
+      if (syntax.matches(words)) {
+        return syntax
+            .parser()
+            .parse(new ArgumentReader(syntax.argumentsIn(words), servers, groups));
       }
     }
     for (Syntax syntax : Syntax.ALL) {
-      if (syntax.fits(words)) {
+      if (syntax.matches(words)) {
         throw new ScriptException(
             "scripts for %s do not support '%s'".formatted(lab, syntax.form()));
       }
@@ -87,16 +85,16 @@ public record Forms(String lab, List<Syntax> all) {
           "cannot parse '%s'; expected something like %s"
               .formatted(String.join(" ", words), examples(similar)));
     }
-    throw new ScriptException("unknown command '%s'; %s".formatted(verb, advice(verb)));
+    throw new ScriptException("unknown command '%s'; %s".formatted(verb, suggestion(verb)));
   }
 
-  private static String examples(Collection<Syntax> some) {
-    return some.stream()
+  private static String examples(Collection<Syntax> candidates) {
+    return candidates.stream()
         .map(syntax -> "'" + syntax.example() + "'")
         .collect(Collectors.joining(" or "));
   }
 
-  private String advice(String verb) {
+  private String suggestion(String verb) {
     ToIntFunction<String> distance = known -> DISTANCE.apply(verb.toLowerCase(Locale.ROOT), known);
     return Stream.concat(all.stream().map(Syntax::verb), Stream.of(LineReader.AWAIT))
         .filter(known -> distance.applyAsInt(known) <= 2)

@@ -10,13 +10,12 @@ import labkit.script.Script.Line;
 import labkit.script.Script.Role;
 
 /**
- * Reads one line of a script: its words, and the modifiers {@code try}, {@code await} and {@code
- * within} around one of the {@link Forms}.
+ * Parses one script line, including the modifiers {@code try}, {@code await} and {@code within}.
  *
- * @param servers how many there are in group 0
- * @param groups how many other groups there are
+ * @param servers the number of servers in group 0
+ * @param groups the number of other groups
  */
-record LineReader(Forms forms, int servers, int groups) {
+record LineReader(Forms grammar, int servers, int groups) {
 
   static final String AWAIT = "await";
 
@@ -27,10 +26,10 @@ record LineReader(Forms forms, int servers, int groups) {
   private static final Duration AWAIT_TIMEOUT = Duration.ofSeconds(10);
   private static final Duration MAX_TIMEOUT = Duration.ofSeconds(60);
 
-  /** Text pasted from a web page or a word processor has spaces of many widths. */
+  /** Text pasted from a web page or a word processor has many kinds of space. */
   private static final Pattern SPACES = Pattern.compile("[\\s\\p{Z}\\x85]+");
 
-  /** It also has invisible characters. Only the joiners are kept: some words need them. */
+  /** Pasted text also has invisible characters. Joiners are kept, because some words need them. */
   private static final Pattern INVISIBLE = Pattern.compile("[\\p{Cf}&&[^\\x{200C}\\x{200D}]]");
 
   private static final Pattern OUTER_JOINERS =
@@ -66,7 +65,7 @@ record LineReader(Forms forms, int servers, int groups) {
       timeout = timeout(words.removeLast());
       words.removeLast();
     }
-    Action action = role == Role.AWAIT ? awaited(words) : forms.action(words, servers, groups);
+    Action action = role == Role.AWAIT ? parseAwait(words) : grammar.parse(words, servers, groups);
     if (action instanceof ExpectAgreement && !timeout.isZero()) {
       throw new ScriptException(
           "agreement has its own time limit, so write just 'expect agreement'");
@@ -75,12 +74,12 @@ record LineReader(Forms forms, int servers, int groups) {
   }
 
   /** Anything that can be expected can be awaited. */
-  private Action awaited(List<String> words) throws ScriptException {
-    return forms.withVerb(EXPECT, AWAIT).action(words, servers, groups);
+  private Action parseAwait(List<String> words) throws ScriptException {
+    return grammar.withVerb(EXPECT, AWAIT).parse(words, servers, groups);
   }
 
   private Duration timeout(String word) throws ScriptException {
-    Duration timeout = new LineValues(List.of(word), servers, groups).seconds();
+    Duration timeout = new ArgumentReader(List.of(word), servers, groups).seconds();
     if (timeout.compareTo(MAX_TIMEOUT) > 0) {
       throw new ScriptException("'within' allows at most %d s".formatted(MAX_TIMEOUT.toSeconds()));
     }

@@ -13,23 +13,23 @@ import labkit.script.Action.Wait;
 import org.apache.commons.lang3.StringUtils;
 
 /**
- * The lines of a script that say something, in their order.
+ * A parsed script, without its comments and blank lines.
  *
- * @param name by which messages call it
- * @param servers how many there are
+ * @param name the script's name in error messages
+ * @param servers the number of servers
  */
 public record Script(String name, int servers, List<Line> lines) {
 
-  /** The format that this class reads. A script without a number has format 1. */
+  /** The newest supported format. A script without a {@code format} line has format 1. */
   static final int FORMAT = 1;
 
   private static final int MAX_SERVERS = 9;
   private static final int MAX_GROUPS = 4;
   private static final int MAX_LINES = 2000;
-  private static final Duration LONGEST = Duration.ofSeconds(60);
+  private static final Duration MAX_TOTAL_WAIT = Duration.ofSeconds(60);
 
   private static final Pattern CONTROL = Pattern.compile("\\p{Cntrl}");
-  private static final int LONGEST_PROBLEM = 400;
+  private static final int MAX_ERROR_LENGTH = 400;
   private static final String FORMAT_WORD = "format";
 
   public Script {
@@ -37,50 +37,47 @@ public record Script(String name, int servers, List<Line> lines) {
   }
 
   /**
-   * A line that says something.
+   * One parsed line.
    *
-   * @param number its place in the file; the first line is 1
-   * @param text without comments
-   * @param mayFail whether the script goes on if the action cannot be carried out
+   * @param number the line number, from 1
+   * @param text the line without its comment
+   * @param mayFail whether the script continues if the line fails
    * @param timeout how long to wait for a condition; zero if it must hold at once
    */
   public record Line(
       int number, String text, Action action, boolean mayFail, Role role, Duration timeout) {}
 
-  /** What it means when a line does not succeed. */
+  /** Determines what it means when a line fails. */
   public enum Role {
-    /** An action: the situation that the script is about was not reached. */
+    /** If an action fails, the script could not set up its scenario. */
     ACTION,
-    /** A condition to wait for: the situation was not reached, as with an action. */
+    /** If an awaited condition fails, the same applies. */
     AWAIT,
-    /** A condition that must hold: the solution is wrong. */
+    /** If an expectation fails, the solution is wrong. */
     EXPECT
   }
 
-  /** The line that sets something; empty if there is none. */
+  /** The script's setting of this type, if it has one. */
   public <S extends Setting> Optional<S> setting(Class<S> type) {
     return lines.stream().map(Line::action).filter(type::isInstance).map(type::cast).findFirst();
   }
 
-  /** Reads a script for any lab. */
+  /** Parses a script, allowing the actions of any lab. */
   public static Script parse(ScriptFile file) throws ScriptException {
     return parse(file, Forms.OF_ALL_LABS);
   }
 
-  /**
-   * Reads a script for a lab. The message of an exception begins with the script's name and the
-   * line.
-   */
-  public static Script parse(ScriptFile file, Forms forms) throws ScriptException {
+  /** Parses a script for one lab. Error messages start with the script's name and line number. */
+  public static Script parse(ScriptFile file, Forms grammar) throws ScriptException {
     List<Line> lines = new ArrayList<>();
-    int servers = forms.servers();
+    int servers = grammar.defaultServers();
     int groups = 0;
-    Duration waits = Duration.ZERO;
+    Duration totalWait = Duration.ZERO;
     int number = 0;
     boolean isFirst = true;
-    for (String whole : file.text().lines().toList()) {
+    for (String rawLine : file.text().lines().toList()) {
       number++;
-      List<String> words = LineReader.words(whole);
+      List<String> words = LineReader.words(rawLine);
       if (words.isEmpty()) {
         continue;
       }
@@ -88,15 +85,15 @@ public record Script(String name, int servers, List<Line> lines) {
         if (words.getFirst().equals(FORMAT_WORD)) {
           checkFormat(words, isFirst);
         } else {
-          Line line = new LineReader(forms, servers, groups).read(number, words);
+          Line line = new LineReader(grammar, servers, groups).read(number, words);
           Action action = line.action();
-          checkPlace(action, lines);
+          checkPosition(action, lines);
           if (action instanceof Servers(int count)) {
             servers = atMost(MAX_SERVERS, count, "servers");
           } else if (action instanceof Groups(int count)) {
             groups = atMost(MAX_GROUPS, count, "groups");
           } else if (action instanceof Wait(Duration time)) {
-            waits = checked(waits.plus(time));
+            totalWait = checkTotalWait(totalWait.plus(time));
           }
           lines.add(line);
         }
@@ -105,10 +102,12 @@ public record Script(String name, int servers, List<Line> lines) {
         }
       } catch (ScriptException e) {
         String problem =
-            CONTROL.matcher(String.valueOf(e.getMessage())).replaceAll("?"); // of no text file
+            CONTROL
+                .matcher(String.valueOf(e.getMessage()))
+                .replaceAll("?"); // the file may be binary
         throw new ScriptException(
             "%s:%d: %s"
-                .formatted(file.name(), number, StringUtils.abbreviate(problem, LONGEST_PROBLEM)));
+                .formatted(file.name(), number, StringUtils.abbreviate(problem, MAX_ERROR_LENGTH)));
       }
       isFirst = false;
     }
@@ -129,7 +128,7 @@ public record Script(String name, int servers, List<Line> lines) {
     }
   }
 
-  private static void checkPlace(Action action, Collection<Line> before) throws ScriptException {
+  private static void checkPosition(Action action, Collection<Line> before) throws ScriptException {
     if (action instanceof Setting) {
       if (before.stream().anyMatch(line -> !(line.action instanceof Setting))) {
         throw new ScriptException("this setting must come before the script's first action");
@@ -140,18 +139,18 @@ public record Script(String name, int servers, List<Line> lines) {
     }
   }
 
-  private static int atMost(int most, int count, String of) throws ScriptException {
-    if (count > most) {
-      throw new ScriptException("a script can have at most %d %s".formatted(most, of));
+  private static int atMost(int limit, int count, String noun) throws ScriptException {
+    if (count > limit) {
+      throw new ScriptException("a script can have at most %d %s".formatted(limit, noun));
     }
     return count;
   }
 
-  private static Duration checked(Duration waits) throws ScriptException {
-    if (waits.compareTo(LONGEST) > 0) {
+  private static Duration checkTotalWait(Duration totalWait) throws ScriptException {
+    if (totalWait.compareTo(MAX_TOTAL_WAIT) > 0) {
       throw new ScriptException(
-          "a script can wait for at most %d s in total".formatted(LONGEST.toSeconds()));
+          "a script can wait for at most %d s in total".formatted(MAX_TOTAL_WAIT.toSeconds()));
     }
-    return waits;
+    return totalWait;
   }
 }

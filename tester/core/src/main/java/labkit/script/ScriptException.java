@@ -1,6 +1,6 @@
 package labkit.script;
 
-/** A script cannot be run; the message says in one line why, and in which line of it. */
+/** Thrown when a script cannot be read or parsed. The message is one line, meant for the user. */
 public final class ScriptException extends Exception {
 
   private static final long serialVersionUID = 1;

@@ -17,18 +17,18 @@ import labkit.SourceText;
 import org.apache.commons.lang3.Strings;
 
 /**
- * A script that was not read yet.
+ * The source of a script, not yet parsed.
  *
- * @param name by which messages call it
+ * @param name the script's name in error messages
  */
 public record ScriptFile(String name, String text) {
 
-  /** The scripts that the kit brings, in a folder for each lab's package. */
+  /** Holds the bundled scripts, in one subfolder per lab package. */
   private static final Path FOLDER = Path.of("scripts");
 
   public static final String ENDING = ".play";
 
-  /** Far more than anybody writes. */
+  /** Far more than any handwritten script. */
   public static final int MAX_BYTES = 100_000;
 
   /** Windows ignores case, and Notepad and browsers append {@code .txt}. */
@@ -39,21 +39,19 @@ public record ScriptFile(String name, String text) {
 
   /**
    * Reads a script file, or all scripts in a folder. A bare name that is neither is looked up among
-   * the lab's scripts; a path never is, so that a typo in it cannot run some other script.
-   *
-   * @param labPackage the lab whose scripts are looked at
+   * the lab's scripts. A path never is, so that a typo in it cannot run some other script.
    */
-  public static List<ScriptFile> find(Path typed, String labPackage) throws ScriptException {
+  public static List<ScriptFile> find(Path argument, String labPackage) throws ScriptException {
     Path bundled = FOLDER.resolve(labPackage);
-    boolean isBareName = typed.getParent() == null;
-    if (Files.isRegularFile(typed)) {
-      return List.of(of(typed));
+    boolean isBareName = argument.getParent() == null;
+    if (Files.isRegularFile(argument)) {
+      return List.of(of(argument));
     }
-    Optional<Path> inLab = isBareName ? completed(bundled.resolve(typed)) : Optional.empty();
-    if (inLab.isEmpty() && Files.isDirectory(typed)) {
-      return allIn(typed);
+    Optional<Path> inLab = isBareName ? withExtension(bundled.resolve(argument)) : Optional.empty();
+    if (inLab.isEmpty() && Files.isDirectory(argument)) {
+      return allIn(argument);
     }
-    Optional<Path> file = inLab.isPresent() ? inLab : completed(typed);
+    Optional<Path> file = inLab.isPresent() ? inLab : withExtension(argument);
     if (file.isPresent()) {
       return List.of(of(file.get()));
     }
@@ -64,7 +62,7 @@ public record ScriptFile(String name, String text) {
     throw new ScriptException(
         "cannot find script %s%s"
             .formatted(
-                typed,
+                argument,
                 names.isEmpty() ? "" : "; the scripts in %s are %s".formatted(bundled, names)));
   }
 
@@ -73,10 +71,10 @@ public record ScriptFile(String name, String text) {
     return SCRIPT_NAME.matcher(nameOf(file)).matches();
   }
 
-  /** The file at this path, whose ending may have been left out. */
-  private static Optional<Path> completed(Path path) {
+  /** Finds the file at this path, whose extension may have been omitted. */
+  private static Optional<Path> withExtension(Path path) {
     return Stream.of("", ENDING, ENDING + ".txt", ".txt", ".PLAY")
-        .map(ending -> Path.of(path + ending))
+        .map(extension -> Path.of(path + extension))
         .filter(Files::isRegularFile)
         .findFirst();
   }
@@ -125,7 +123,7 @@ public record ScriptFile(String name, String text) {
     return Objects.toString(file.getFileName(), "");
   }
 
-  /** Reads a file in any encoding in which editors save. */
+  /** Reads a file in any encoding that common editors use. */
   public static ScriptFile of(Path file) throws ScriptException {
     try {
       if (!Files.isRegularFile(file)) { // reading a named pipe would block
@@ -142,8 +140,8 @@ public record ScriptFile(String name, String text) {
   }
 
   /**
-   * The script that a test of the kit runs. It comes with the kit's classes, so that nobody changes
-   * the test by trying something out in the file.
+   * Loads one of the kit's scripts from the class path rather than from the scripts folder, so that
+   * experimenting with the file does not change the test.
    */
   public static ScriptFile ofKit(String labPackage, String name) {
     String path = resourceOf(labPackage, name);
@@ -178,7 +176,7 @@ public record ScriptFile(String name, String text) {
     return "/%s/%s/%s%s".formatted(FOLDER, labPackage, name, ENDING);
   }
 
-  /** The lines that do something, without comments. */
+  /** The script's lines, without comments and blank lines. */
   public List<String> actions() {
     return text.lines()
         .map(LineReader::words)
@@ -196,7 +194,7 @@ public record ScriptFile(String name, String text) {
     }
   }
 
-  /** The name of the test that runs it. */
+  /** The name of the test that runs this script. */
   public String test() {
     return name.endsWith(ENDING) ? name.substring(0, name.length() - ENDING.length()) : name;
   }

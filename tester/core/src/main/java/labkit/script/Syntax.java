@@ -53,26 +53,26 @@ import labkit.script.Action.TakeSnapshot;
 import labkit.script.Action.Wait;
 
 /**
- * How an action is written. Words in small letters are written as they are; the others are values.
- * Dots mean one or more.
+ * How one kind of action is written.
  *
- * @param form the words
- * @param example a line with values
+ * @param form lowercase words are keywords, uppercase words are arguments, and "..." means one or
+ *     more
+ * @param example a valid line of this form
  */
-public record Syntax(String form, String example, Maker maker) {
+public record Syntax(String form, String example, Parser parser) {
 
-  private static final int SERVERS_OF_EXAMPLES = 5;
-  private static final int GROUPS = 2;
+  private static final int EXAMPLE_SERVERS = 5;
+  private static final int EXAMPLE_GROUPS = 2;
 
-  /** Makes the action from the values, in their order. */
+  /** Builds the action from its arguments. */
   @FunctionalInterface
-  interface Maker {
-    Action make(LineValues values) throws ScriptException;
+  interface Parser {
+    Action parse(ArgumentReader arguments) throws ScriptException;
   }
 
   /**
-   * All lines that a script can have. A form that was released keeps its meaning: a new meaning
-   * gets other words, or a new format.
+   * Every kind of line. A released form never changes its meaning, so a new meaning needs new
+   * keywords or a new format.
    */
   public static final List<Syntax> ALL =
       List.of(
@@ -185,17 +185,18 @@ public record Syntax(String form, String example, Maker maker) {
           new Syntax("recover CLIENT", "recover C1", v -> new Recover(v.client())),
           new Syntax("disconnect CLIENT", "disconnect C0", v -> new Disconnect(v.client())));
 
-  /** The same, if only clients send requests: the example names one of theirs. */
-  Syntax withClient() {
+  /** For labs in which only clients send RPCs: rewrites the example to use a client's request. */
+  Syntax withClientExample() {
     return new Syntax(
-        form, example.replaceFirst("[A-Z]\\w+ from S0 to S2", "put from C0 to S0"), maker);
+        form, example.replaceFirst("[A-Z]\\w+ from S0 to S2", "put from C0 to S0"), parser);
   }
 
-  /** What the example says, with five servers and two groups. */
-  public Action action() {
+  /** Parses the example. */
+  public Action exampleAction() {
     try {
-      return maker.make(
-          new LineValues(valuesOf(List.of(example.split(" "))), SERVERS_OF_EXAMPLES, GROUPS));
+      return parser.parse(
+          new ArgumentReader(
+              argumentsIn(List.of(example.split(" "))), EXAMPLE_SERVERS, EXAMPLE_GROUPS));
     } catch (ScriptException e) {
       throw new IllegalStateException(example, e);
     }
@@ -205,35 +206,34 @@ public record Syntax(String form, String example, Maker maker) {
     return Arrays.stream(form.split(" "));
   }
 
-  /** The first word, which is never a value. */
+  /** The first word, which is always a keyword. */
   public String verb() {
     return parts().findFirst().orElseThrow();
   }
 
-  private static boolean isValue(String part) {
+  private static boolean isPlaceholder(String part) {
     return Character.isUpperCase(part.charAt(0));
   }
 
-  /** Whether words have this form, whatever the values are. */
-  boolean fits(List<String> words) {
+  /** Whether the keywords and the number of words match. Arguments are not validated. */
+  boolean matches(List<String> words) {
     List<String> parts = parts().toList();
-    boolean isOpen = parts.getLast().endsWith("...");
-    if (isOpen ? words.size() < parts.size() : words.size() != parts.size()) {
+    boolean isVariadic = parts.getLast().endsWith("...");
+    if (isVariadic ? words.size() < parts.size() : words.size() != parts.size()) {
       return false;
     }
     for (int i = 0; i < parts.size(); i++) {
-      if (!isValue(parts.get(i)) && !parts.get(i).equals(words.get(i))) {
+      if (!isPlaceholder(parts.get(i)) && !parts.get(i).equals(words.get(i))) {
         return false;
       }
     }
     return true;
   }
 
-  /** The words that are values. */
-  List<String> valuesOf(List<String> words) {
+  List<String> argumentsIn(List<String> words) {
     List<String> parts = parts().toList();
     return IntStream.range(0, words.size())
-        .filter(i -> i >= parts.size() || isValue(parts.get(i)))
+        .filter(i -> i >= parts.size() || isPlaceholder(parts.get(i)))
         .mapToObj(words::get)
         .toList();
   }

@@ -1,9 +1,9 @@
 /**
- * Reads scripts, by which users drive a cluster: docs/scripts.md describes them.
+ * Parses the scripts with which users drive a cluster; see docs/scripts.md.
  *
- * <p>Read first {@link labkit.script.Script}, the lines of a script; {@link labkit.script.Action},
- * what a line can say; {@link labkit.script.Syntax}, how it is written. This package knows no lab:
- * {@link labkit.cluster.raft} and the tests of the labs carry the actions out.
+ * <p>Start with {@link labkit.script.Script}, a parsed script; {@link labkit.script.Action}, what a
+ * line does; and {@link labkit.script.Syntax}, how a line is written. The actions are performed by
+ * {@link labkit.cluster.raft} and by each lab's script test.
  */
 @NullMarked
 package labkit.script;

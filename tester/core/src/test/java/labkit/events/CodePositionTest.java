@@ -7,7 +7,6 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import simulated.Students;
 
-/** Whose code has done what happens, and where. */
 class CodePositionTest {
 
   private static final Event SAVED = new Event.Saved(0, 100, 0, false);
@@ -15,38 +14,38 @@ class CodePositionTest {
   private final EventLog log = new EventLog(() -> 0);
 
   @Test
-  void anEventTellsTheThreadAndTheLinesOfTheStudentsCode() throws InterruptedException {
+  void recordsTheThreadAndTheStudentsLines() throws InterruptedException {
     Thread.ofVirtual()
         .name("raft-0-ticker")
         .start(() -> Students.persist(() -> log.add(SAVED)))
         .join();
-    assertThat(codes())
+    assertThat(positions())
         .singleElement()
         .asString()
         .matches("raft-0-ticker at Students\\.java:\\d+, called at Students\\.java:\\d+");
   }
 
   @Test
-  void theKitsOwnCodeIsNobodys() throws InterruptedException {
+  void recordsNoPositionForKitCode() throws InterruptedException {
     Thread.ofVirtual().start(() -> log.add(SAVED)).join();
-    assertThat(codes()).containsExactly("");
+    assertThat(positions()).containsExactly("");
   }
 
   @Test
-  void whatIsHandedUpIsTheDoingOfWhoHasSentIt() {
+  void attributesAnApplyToItsSender() {
     @Nullable CodePosition[] sender = new CodePosition[1];
-    Students.save(() -> sender[0] = log.here());
+    Students.save(() -> sender[0] = log.currentPosition());
     log.add(new Event.Applied(0, 1, "x"), sender[0]);
-    assertThat(codes().getFirst()).contains(" at Students.java:");
+    assertThat(positions().getFirst()).contains(" at Students.java:");
   }
 
   @Test
-  void nobodyLooksForItWhereNobodyReadsTheEvents() {
+  void skipsTheStackWalkIfEventsAreNotKept() {
     EventLog watched = new EventLog(() -> 0, Traces.WATCHED);
-    Students.save(() -> assertThat(watched.here()).isNull());
+    Students.save(() -> assertThat(watched.currentPosition()).isNull());
   }
 
-  private List<String> codes() {
-    return log.entries().stream().map(RecordedEvent::code).toList();
+  private List<String> positions() {
+    return log.entries().stream().map(RecordedEvent::describePosition).toList();
   }
 }

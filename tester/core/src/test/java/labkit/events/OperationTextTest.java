@@ -7,12 +7,11 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What is written is read again, whatever keys, values and locks are called. */
 class OperationTextTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"", "a", "version 3)", "tab\t, line\n, \"quotes\"", "\") to S1"})
-  void namesAndValuesDoNotChangeWhatIsRead(String text) {
+  void roundTripsArbitraryKeysAndValues(String text) {
     String put = OperationText.put(text, text, 7);
     assertThat(OperationText.isPut(put)).isTrue();
     assertThat(OperationText.isGet(put)).isFalse();
@@ -27,7 +26,7 @@ class OperationTextTest {
   }
 
   @Test
-  void longTextsAreCutAndStayOnOneLine() {
+  void truncatesLongTextToOneLine() {
     assertThat(OperationText.put("a\nb", "x".repeat(41), 2))
         .isEqualTo("Put(\"a?b\", \"" + "x".repeat(37) + "...\", version 2)");
     assertThat(OperationText.cut("x".repeat(40))).isEqualTo("x".repeat(40));

@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Sentences about threads of servers. */
 class ThreadSentenceTest {
 
   private static final ThreadSentence.ServerThread TICKER =
@@ -15,7 +14,7 @@ class ThreadSentenceTest {
       new ThreadSentence.ServerThread(Caller.TESTER, "TestBasic4A", "TestBasic4A");
 
   @Test
-  void isPrintedWithFullNamesAndMayHaveOthers() {
+  void usesFullThreadNamesByDefault() {
     ThreadSentence sentence =
         new ThreadSentence(List.of(TICKER, new ThreadSentence.Words(" waits for "), TEST));
     assertThat(sentence.text()).isEqualTo("ticker of server-0-2 waits for TestBasic4A");
@@ -24,7 +23,7 @@ class ThreadSentenceTest {
   }
 
   @Test
-  void namesEachServerOnceAndNoOther() {
+  void listsEachServerOnce() {
     ThreadSentence.ServerThread first = new ThreadSentence.ServerThread(0, "a", "a of server-0-0");
     ThreadSentence sentence =
         new ThreadSentence(

@@ -43,7 +43,7 @@ class ScriptReadingTest {
   }
 
   @Test
-  void aLineIsAnActionWithItsPlaceInTheFile() throws ScriptException {
+  void parsesActionsWithTheirLineNumbers() throws ScriptException {
     Script script = parse("format 1\n\nservers 5\nwait 0.25\npartition S4 | S0 S1 | S2 S3");
     assertThat(script.servers()).isEqualTo(5);
     assertThat(script.lines().stream().map(Script.Line::number)).containsExactly(3, 4, 5);
@@ -75,7 +75,7 @@ class ScriptReadingTest {
   }
 
   @Test
-  void saysInOneLineWhatIsWrong() {
+  void reportsEachErrorInOneLine() {
     String lines =
         """
         jump S1
@@ -114,8 +114,8 @@ class ScriptReadingTest {
 
   /** One server and its clients, as in Lab 2. */
   @Test
-  void aLabKnowsOnlyItsOwnLines() {
-    Forms forms =
+  void rejectsAnotherLabsActions() {
+    Forms grammar =
         Forms.of(
             "kvsrv",
             action -> action instanceof Action.OfNetwork || action instanceof Action.OfClients);
@@ -124,7 +124,7 @@ class ScriptReadingTest {
             .map(line ->
                 line
                     + "\n    "
-                    + errorOf(() -> Script.parse(new ScriptFile("a.play", line), forms)))
+                    + errorOf(() -> Script.parse(new ScriptFile("a.play", line), grammar)))
             .collect(Collectors.joining("\n"));
     GoldenFile.assertMatches("script-errors/other-lab", errors);
   }
@@ -164,8 +164,7 @@ class ScriptReadingTest {
   }
 
   @Test
-  void aFolderRunsScriptsAsWindowsNamesThemAndIgnoresHiddenFiles()
-      throws IOException, ScriptException {
+  void folderAcceptsWindowsFileNamesAndIgnoresHiddenFiles() throws IOException, ScriptException {
     for (String name : List.of("a.play", "B.PLAY", "c.play.txt", "._a.play", "a.play~", "x.md")) {
       Files.writeString(folder.resolve(name), "heal");
     }
@@ -212,7 +211,7 @@ class ScriptReadingTest {
   }
 
   @Test
-  void refusesWhatIsNoScript() throws IOException {
+  void rejectsFilesThatAreNotScripts() throws IOException {
     Path large = Files.writeString(folder.resolve("large"), "x".repeat(200_000));
     Path empty = Files.createDirectory(folder.resolve("empty"));
     String errors =
@@ -232,9 +231,8 @@ class ScriptReadingTest {
         .contains("no-such", "scripts/raft", "figure-8");
   }
 
-  /** The manual has each line that a script can have, with this example. */
   @Test
-  void theManualHasEachForm() throws IOException {
+  void manualShowsEveryExample() throws IOException {
     String manual = Files.readString(Path.of("docs", "scripts.md")).replace("\\|", "|");
     for (Syntax syntax : Syntax.ALL) {
       assertThat(manual).contains("`" + syntax.example() + "`");
@@ -242,11 +240,12 @@ class ScriptReadingTest {
   }
 
   @Test
-  void eachExampleHasItsForm() throws ScriptException {
+  void everyExampleParses() throws ScriptException {
     for (Syntax syntax : Syntax.ALL) {
-      String shape = syntax.action() instanceof Action.Setting ? "" : "servers 5\ngroups 2\n";
-      assertThat(parse(shape + syntax.example()).lines().getLast().action())
-          .isEqualTo(syntax.action());
+      String settings =
+          syntax.exampleAction() instanceof Action.Setting ? "" : "servers 5\ngroups 2\n";
+      assertThat(parse(settings + syntax.example()).lines().getLast().action())
+          .isEqualTo(syntax.exampleAction());
     }
   }
 }

@@ -34,8 +34,8 @@ public final class ClerkConnections {
     setReachable(IntStream.range(0, servers.size()).boxed().toList(), true);
   }
 
-  private void setReachable(List<Integer> reachable, boolean areAll) {
-    events.add(new Event.Reaches(connections.client(), reachable, areAll));
+  private void setReachable(List<Integer> reachable, boolean reachesAll) {
+    events.add(new Event.ClientReachChanged(connections.client(), reachable, reachesAll));
     for (int i = 0; i < servers.size(); i++) {
       connections.enable(servers.get(i), reachable.contains(i));
     }

@@ -81,13 +81,13 @@ public final class ClientConnections implements Servers {
 
   /** Cuts the client off from all servers. Calls that are waiting fail without a reply. */
   public void disconnect() {
-    run.events().add(new Event.Reaches(client, List.of(), false));
+    run.events().add(new Event.ClientReachChanged(client, List.of(), false));
     enable(false);
   }
 
   /** Reconnects the client to all servers. */
   public void connect() {
-    run.events().add(new Event.Reaches(client, List.of(), true));
+    run.events().add(new Event.ClientReachChanged(client, List.of(), true));
     enable(true);
   }
 

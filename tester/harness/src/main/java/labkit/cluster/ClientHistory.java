@@ -122,7 +122,7 @@ public final class ClientHistory {
     if (!(result() instanceof CheckResult.Illegal illegal)) {
       return failed;
     }
-    recorder.judged(illegal);
+    recorder.recordViolation(illegal);
     cluster.run().events().shows(Harm.DATA); // regardless of which check failed
     boolean leadsWithCheck = headline == Headline.CHECK && !failed.equals(NOT_LINEARIZABLE);
     List<String> lines = new ArrayList<>();

@@ -41,18 +41,18 @@ final class DeadlockWatch implements AutoCloseable {
 
   /** Ends when interrupted, or when the test has its verdict. */
   private void watch() {
-    long moves = run.events().moves();
+    long progress = run.events().progressCount();
     int quiet = 0;
     List<RealTimeDeadlock> suspected = List.of();
     try {
       while (!run.isDecided()) {
         Thread.sleep(PERIOD);
-        quiet = run.events().moves() == moves ? quiet + 1 : 0;
-        moves = run.events().moves();
+        quiet = run.events().progressCount() == progress ? quiet + 1 : 0;
+        progress = run.events().progressCount();
         List<RealTimeDeadlock> found = find(run);
-        Optional<RealTimeDeadlock> lasting = RealTimeDeadlock.firstPersistent(suspected, found);
-        if (lasting.isPresent() && isProven(lasting.get(), quiet) && !run.isDecided()) {
-          run.fail(new DeadlockError(message(lasting.get())));
+        Optional<RealTimeDeadlock> persistent = RealTimeDeadlock.firstPersistent(suspected, found);
+        if (persistent.isPresent() && isProven(persistent.get(), quiet) && !run.isDecided()) {
+          run.fail(new DeadlockError(message(persistent.get())));
         }
         suspected = found;
       }
@@ -76,9 +76,9 @@ final class DeadlockWatch implements AutoCloseable {
 
   private static String message(RealTimeDeadlock deadlock) {
     return deadlock.kind() == Kind.CYCLE
-        ? deadlock.what()
+        ? deadlock.summary()
         : "no progress for %d s; %s"
-            .formatted(PERIOD.multipliedBy(QUIET_PERIODS).toSeconds(), deadlock.what());
+            .formatted(PERIOD.multipliedBy(QUIET_PERIODS).toSeconds(), deadlock.summary());
   }
 
   static List<RealTimeDeadlock> find(TestRun run) {

@@ -69,7 +69,7 @@ final class HiddenExceptions {
 
   void onTaskFailed(Throwable thrown, Task task, ThreadOwner owner) {
     Throwable cause = unwrapped(RemoteThrowable.tame(thrown));
-    String place = CodePosition.firstOf(cause);
+    String place = CodePosition.throwSite(cause);
     if (!owner.isGone() && !isExpected(cause) && !place.isEmpty()) {
       String thread = new OwnedThread(Thread.currentThread(), owner).fullName();
       String what = cause.toString().lines().findFirst().orElse("");
@@ -77,7 +77,7 @@ final class HiddenExceptions {
       add(new Kind(cause.getClass(), place), text);
       if (task == Task.REPEATED && owner instanceof ServerInstance instance) {
         String exception = cause.getClass().getSimpleName() + " at " + place;
-        instance.testRun().events().add(new Event.TaskEnded(instance.server(), exception));
+        instance.testRun().events().add(new Event.PeriodicTaskFailed(instance.server(), exception));
       }
     }
   }
@@ -89,7 +89,7 @@ final class HiddenExceptions {
   synchronized void onRpcNotSent(String method, Exception why) {
     Set<String> all = why instanceof InterruptedException ? interrupted : rpcs;
     if (all.size() < MAX_NOTES) {
-      String place = CodePosition.firstOf(why);
+      String place = CodePosition.throwSite(why);
       all.add(
           "an RPC was not executed: %s%s: %s"
               .formatted(method, place.isEmpty() ? "" : " at " + place, why.getMessage()));

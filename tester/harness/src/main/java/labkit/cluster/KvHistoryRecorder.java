@@ -40,8 +40,9 @@ public final class KvHistoryRecorder {
   }
 
   /** Adds a violation that the checker found to the run's events. */
-  public void judged(CheckResult.Illegal illegal) {
-    events.add(new Event.Judged(illegal.form(), illegal.explanation(), illegal.operations()));
+  public void recordViolation(CheckResult.Illegal illegal) {
+    events.add(
+        new Event.NotLinearizable(illegal.form(), illegal.explanation(), illegal.operations()));
   }
 
   public final class Call {

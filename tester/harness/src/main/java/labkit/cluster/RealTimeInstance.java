@@ -46,18 +46,18 @@ final class RealTimeInstance extends ServerInstance {
   }
 
   @Override
-  Persister detach(StopMode ending) {
+  Persister detach(StopMode mode) {
     ProcessControl control = process;
     if (control != null) {
-      killFailure = ending == StopMode.CRASH ? Optional.empty() : callKill();
+      killFailure = mode == StopMode.CRASH ? Optional.empty() : callKill();
       control.end();
     }
-    isCrashed = ending == StopMode.CRASH;
-    return super.detach(ending);
+    isCrashed = mode == StopMode.CRASH;
+    return super.detach(mode);
   }
 
   @Override
-  Optional<CheckFailedError> stop(StopMode ending) {
+  Optional<CheckFailedError> stop(StopMode mode) {
     return stopThreads(() -> killFailure.or(this::callKill));
   }
 }

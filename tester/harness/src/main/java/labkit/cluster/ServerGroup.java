@@ -159,7 +159,8 @@ public final class ServerGroup extends LinkedServers {
             : new RealTimeInstance(name, id(server), run, disk, peers);
     run.events().add(new Event.Started(id(server)));
     if (disk.raftStateSize() > 0) {
-      run.events().add(new Event.Found(id(server), disk.raftStateSize(), disk.snapshotSize()));
+      run.events()
+          .add(new Event.StateRestored(id(server), disk.raftStateSize(), disk.snapshotSize()));
     }
     instances[server] = instance;
     disks[server] = instance.disk;
@@ -194,8 +195,8 @@ public final class ServerGroup extends LinkedServers {
    *
    * @return the next program end, each of which is reported once, or empty on timeout
    */
-  public Optional<ProgramEnd> awaitProgramEnd(Duration patience) throws InterruptedException {
-    return Optional.ofNullable(programEnds.poll(patience.toNanos(), TimeUnit.NANOSECONDS));
+  public Optional<ProgramEnd> awaitProgramEnd(Duration timeout) throws InterruptedException {
+    return Optional.ofNullable(programEnds.poll(timeout.toNanos(), TimeUnit.NANOSECONDS));
   }
 
   /** Crashes the server whose code calls this, as {@code System.exit} would. Never returns. */
@@ -216,7 +217,7 @@ public final class ServerGroup extends LinkedServers {
     int server = ServerId.numberOf(instance.server());
     if (instances[server] == instance) {
       Event how =
-          hasReturned ? new Event.Ended(instance.server()) : new Event.Crashed(instance.server());
+          hasReturned ? new Event.Exited(instance.server()) : new Event.Crashed(instance.server());
       stop(server, StopMode.CRASH, how).ifPresent(run::fail);
       programEnds.add(new ProgramEnd(server, hasReturned));
     }
@@ -239,8 +240,8 @@ public final class ServerGroup extends LinkedServers {
     running().forEach(server -> stopOrFail(server, StopMode.SHUT_DOWN));
   }
 
-  private void stopOrFail(int server, StopMode ending) {
-    Optional<CheckFailedError> killFailure = stop(server, ending, new Event.Crashed(id(server)));
+  private void stopOrFail(int server, StopMode mode) {
+    Optional<CheckFailedError> killFailure = stop(server, mode, new Event.Crashed(id(server)));
     if (killFailure.isPresent()) {
       throw killFailure.get();
     }
@@ -260,22 +261,22 @@ public final class ServerGroup extends LinkedServers {
     crashAll();
   }
 
-  private Optional<CheckFailedError> stop(int server, StopMode ending, Event event) {
+  private Optional<CheckFailedError> stop(int server, StopMode mode, Event event) {
     ServerInstance instance = instances[server];
     if (instance == null) {
       return Optional.empty();
     }
-    if (ending != StopMode.CRASH) {
+    if (mode != StopMode.CRASH) {
       resume(server); // a paused server could not run kill()
     }
     removeLinks(server);
-    disks[server] = instance.detach(ending);
+    disks[server] = instance.detach(mode);
     applied[server] = applied(server);
     instances[server] = null;
     haveCrashed = true;
     run.events().add(event);
     recordSides();
-    return instance.stop(ending);
+    return instance.stop(mode);
   }
 
   public synchronized boolean haveCrashed() {

@@ -163,7 +163,7 @@ abstract sealed class ServerInstance extends ThreadOwner
         if (process == null || process.hasRunFor(limit, begin)) {
           throw new CheckFailedError(
               "%s did not return within %d s%s"
-                  .formatted(what, limit.toSeconds(), run.otherProcesses().placesOf(name)),
+                  .formatted(what, limit.toSeconds(), run.otherProcesses().locationsOf(name)),
               thread.getStackTrace());
         }
         next = RECHECK_INTERVAL;

@@ -62,7 +62,7 @@ final class ServerProbe extends Probe {
   public void logged(String topic, String text) {
     if (!isGone()) {
       events.add(new Event.Logged(server(), topic, text));
-      TestOutput.printOfServer(LogLine.ofStudent(events.nowNanos(), server(), topic, text));
+      TestOutput.printServerLine(LogLine.studentLine(events.nowNanos(), server(), topic, text));
     }
   }
 
@@ -86,13 +86,13 @@ final class ServerProbe extends Probe {
 
   @Override
   public void handsUp() {
-    sendPosition = events.here();
+    sendPosition = events.currentPosition();
   }
 
   @Override
   public void applied(int index, Object command) {
     recordReceived(index);
-    addAtSendPosition(new Event.Applied(server(), index, events.heldOf(command)));
+    addAtSendPosition(new Event.Applied(server(), index, events.retainable(command)));
     reportMoment(Moment.APPLIED);
   }
 
@@ -121,7 +121,9 @@ final class ServerProbe extends Probe {
               newBytes,
               snapshotBytes,
               isNewSnapshot,
-              mayBeNew ? snapshotIndexInProgress(snapshotBytes == 0) : Event.Saved.NO_SNAPSHOT_CALL,
+              mayBeNew
+                  ? snapshotIndexInProgress(snapshotBytes == 0)
+                  : Event.Saved.NO_SNAPSHOT_INDEX,
               prefix));
     }
     reportMoment(Moment.SAVED);
@@ -140,7 +142,7 @@ final class ServerProbe extends Probe {
   private int snapshotIndexInProgress(boolean isEmpty) {
     return (isEmpty || events.isKept()) && owner() instanceof ServerInstance server
         ? server.service.snapshotIndexInProgress()
-        : Event.Saved.NO_SNAPSHOT_CALL;
+        : Event.Saved.NO_SNAPSHOT_INDEX;
   }
 
   /** Adds an event, unless the server has crashed. */

@@ -8,15 +8,15 @@ import labkit.cluster.ProcessMode.Which;
 public interface ServerProcesses {
 
   /** Returns a factory for the same servers, which runs them in separate processes if possible. */
-  ServerFactory servers(ServerFactory own, int count);
+  ServerFactory servers(ServerFactory local, int count);
 
   /** Returns the given factory, or one that uses separate processes if the run asks for them. */
-  static ServerFactory of(TestRun run, ServerFactory own, int count) {
+  static ServerFactory of(TestRun run, ServerFactory local, int count) {
     return run.settings().processes().which() == Which.NONE
-        ? own
+        ? local
         : ServiceLoader.load(ServerProcesses.class, ServerProcesses.class.getClassLoader())
             .findFirst()
             .orElseThrow()
-            .servers(own, count);
+            .servers(local, count);
   }
 }

@@ -38,7 +38,7 @@ final class ServerThreads {
           .anyMatch(it -> it.getName().startsWith(ServerInstance.HANDLER_THREAD_PREFIX));
     }
 
-    Set<String> places() {
+    Set<String> locations() {
       return threads.stream().map(AllThreads::placeOf).collect(Collectors.toSet());
     }
 
@@ -97,7 +97,7 @@ final class ServerThreads {
         byOwner(serverThreads)
             .collect(
                 Collectors.groupingBy(
-                    OwnerThreads::places, LinkedHashMap::new, Collectors.toList()));
+                    OwnerThreads::locations, LinkedHashMap::new, Collectors.toList()));
     List<List<OwnerThreads>> alike = new ArrayList<>(byPlaces.values());
     if (alike.size() > MAX_SERVERS_SHOWN) {
       alike.sort(Comparator.comparing(servers -> !servers.getFirst().handlesRequests()));
@@ -143,8 +143,8 @@ final class ServerThreads {
         .map(entry -> new OwnerThreads(entry.getKey(), entry.getValue()));
   }
 
-  /** The distinct lines of user code at which the test's own threads are. */
-  static String placesOf(TestRun run) {
+  /** The distinct lines of user code where the test's own threads are. */
+  static String locationsOf(TestRun run) {
     return find(owner -> owner.testRun() == run).stream()
         .filter(found -> run.hasStarted(found.thread())) // even inside a server's code
         .map(OwnedThread::at)

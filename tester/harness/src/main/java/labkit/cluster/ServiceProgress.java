@@ -39,14 +39,14 @@ final class ServiceProgress {
 
   /**
    * If the service is calling Raft's snapshot() right now, returns the snapshot's last index, and
-   * otherwise {@link Event.Saved#NO_SNAPSHOT_CALL}. The receiving thread is busy with that call, so
-   * the snapshot reflects exactly the last message.
+   * otherwise {@link Event.Saved#NO_SNAPSHOT_INDEX}. The receiving thread is busy with that call,
+   * so the snapshot reflects exactly the last message.
    */
   int snapshotIndexInProgress() {
     Received received = last;
     return received != null && canInspect(received.thread) && isInSnapshot(received.thread)
         ? received.index
-        : Event.Saved.NO_SNAPSHOT_CALL;
+        : Event.Saved.NO_SNAPSHOT_INDEX;
   }
 
   /** In a simulation, taking another thread's stack trace would wake that thread. */

@@ -69,8 +69,8 @@ final class SimulatedInstance extends ServerInstance {
   }
 
   @Override
-  Optional<CheckFailedError> stop(StopMode ending) {
-    return switch (ending) {
+  Optional<CheckFailedError> stop(StopMode mode) {
+    return switch (mode) {
       case CRASH -> {
         hasLostPower = true;
         host.crash();

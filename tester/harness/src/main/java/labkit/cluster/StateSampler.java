@@ -25,7 +25,7 @@ record StateSampler(ServerInstance instance, RaftPeer raft) implements Runnable 
         RaftState state = sample();
         if (state != null && !state.equals(last) && !instance.isGone()) {
           last = state;
-          Event seen = new Event.Observed(instance.server(), state.term(), state.isLeader());
+          Event seen = new Event.StateObserved(instance.server(), state.term(), state.isLeader());
           instance.testRun().events().add(seen);
         }
         Thread.sleep(PERIOD);

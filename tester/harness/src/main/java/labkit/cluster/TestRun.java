@@ -291,7 +291,7 @@ public final class TestRun extends ThreadOwner {
 
   /** Where the test's own threads are, as in {@code at A.java:1, at B.java:2}; empty if unknown. */
   public String places() {
-    return ServerThreads.placesOf(this);
+    return ServerThreads.locationsOf(this);
   }
 
   // ---- Called by TestTime

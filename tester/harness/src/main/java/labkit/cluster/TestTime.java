@@ -63,7 +63,7 @@ final class TestTime {
    */
   void beginFailureOutput() {
     if (isVirtual) {
-      TestOutput.explainFailure();
+      TestOutput.beginExplanation();
     }
   }
 
@@ -71,7 +71,7 @@ final class TestTime {
   Optional<String> deadlock() {
     Optional<String> found =
         isVirtual ? Simulation.standstill().map(why -> why.what().text()) : Optional.empty();
-    found.ifPresent(_ -> test.events().namesThreads());
+    found.ifPresent(_ -> test.events().markBlockedThreadsKnown());
     return found;
   }
 
@@ -161,7 +161,7 @@ final class TestTime {
     StackTraceElement[] frames = main.getStackTrace();
     beginFailureOutput();
     Optional<String> deadlock = deadlock();
-    Optional<String> waits = deadlock.or(test.events()::whoWaits);
+    Optional<String> waits = deadlock.or(test.events()::describeBlockedClient);
     if (waits.isEmpty()) {
       test.events().shows(Harm.TIME); // nothing is stuck, so the solution may just be slow
     }

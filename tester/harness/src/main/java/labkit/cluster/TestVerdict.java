@@ -117,7 +117,7 @@ final class TestVerdict {
       events.shows(Harm.DATA);
     }
     if (failure instanceof DeadlockError) {
-      events.namesThreads();
+      events.markBlockedThreadsKnown();
     }
     time.warnings().forEach(events::add);
     String why =

@@ -22,9 +22,9 @@ import labrpc.json.Json;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One end of the connection between the test's process and a node. Each end exports numbered
- * objects, which the other end calls through an interface. {@link Values} defines which arguments
- * and results are supported.
+ * One end of the connection between the test's process and a node, a process that runs a server or
+ * clerk. Each end exports numbered objects, which the other end calls through an interface. {@link
+ * Values} defines which arguments and results are supported.
  *
  * <p>Threading: any thread may call. One thread reads frames and passes them to {@link #onFrame}.
  */

@@ -3,7 +3,7 @@ package labkit.processes;
 import java.util.List;
 import java.util.Set;
 
-/** The operations that a node offers the test. The node exports this as object 0. */
+/** The operations that a node, a server's or clerk's process, offers the test as object 0. */
 public interface Node {
 
   /**

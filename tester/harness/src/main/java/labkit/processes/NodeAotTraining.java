@@ -44,12 +44,12 @@ public final class NodeAotTraining {
   }
 
   /** The test, whose network sends each request back to the node. */
-  private static final class Test extends Connection implements Transport {
+  private static final class TestEnd extends Connection implements Transport {
 
     private final Node node = proxy(Node.class, 0);
     private volatile @Nullable Service service;
 
-    Test(Pipe toNode) {
+    TestEnd(Pipe toNode) {
       super(NodeProgram.writerTo(Channels.newOutputStream(toNode.sink())), WORDS);
       Object ignoring =
           Proxy.newProxyInstance(
@@ -101,7 +101,7 @@ public final class NodeAotTraining {
   public static void main(String[] arguments) throws Exception {
     Pipe toTest = Pipe.open();
     Pipe toNode = Pipe.open();
-    Test test = new Test(toNode);
+    TestEnd test = new TestEnd(toNode);
     Thread.ofPlatform()
         .daemon()
         .start(() -> test.readAll(Channels.newInputStream(toTest.source())));

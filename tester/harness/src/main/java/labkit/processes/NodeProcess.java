@@ -19,7 +19,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 
 /**
- * A node's operating system process.
+ * The operating system process of a {@link Node}.
  *
  * <p>Threading: any thread.
  */
@@ -95,7 +95,7 @@ public final class NodeProcess {
   }
 
   /**
-   * Attaches the node to its user.
+   * Starts using the node.
    *
    * @param lines receives the lines that the node prints
    * @param ifInputStalled runs if the node stops reading its frames

@@ -61,9 +61,9 @@ record Signature(
 
   /** Whether it needs a platform thread, so that spinning virtual threads cannot starve it. */
   boolean isUrgent() {
-    boolean isPlaces =
+    boolean isThreadDump =
         method.getDeclaringClass() == Node.class && method.getReturnType() == String.class;
-    return Connection.isKill(method) || isPlaces;
+    return Connection.isKill(method) || isThreadDump;
   }
 
   /** An interface's methods, keyed by {@link #text}. */

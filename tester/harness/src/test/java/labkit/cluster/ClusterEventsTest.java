@@ -55,7 +55,8 @@ class ClusterEventsTest {
     assertThat(events())
         .containsSubsequence(
             new Started(0), new Started(1), new Started(2), new Crashed(1), new Started(1));
-    assertThat(events(Event.Found.class)).containsExactly(new Event.Found(1, 10, 3));
+    assertThat(events(Event.StateRestored.class))
+        .containsExactly(new Event.StateRestored(1, 10, 3));
   }
 
   @Test

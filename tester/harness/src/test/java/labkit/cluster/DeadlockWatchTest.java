@@ -22,7 +22,7 @@ class DeadlockWatchTest {
     RealTimeDeadlock found =
         find(() -> StandingStill.deadlockOnLocks(Thread.ofVirtual())).orElseThrow();
     assertThat(found.kind()).isEqualTo(RealTimeDeadlock.Kind.CYCLE);
-    assertThat(found.what()).startsWith("deadlock: ").contains(" at StandingStill.java:");
+    assertThat(found.summary()).startsWith("deadlock: ").contains(" at StandingStill.java:");
     assertThat(found.details())
         .hasSize(2)
         .anyMatch(line ->
@@ -43,7 +43,7 @@ class DeadlockWatchTest {
   void admitsThatVirtualThreadMonitorHoldersAreUnknown() {
     RealTimeDeadlock found =
         find(() -> StandingStill.deadlockOnMonitors(Thread.ofVirtual())).orElseThrow();
-    assertThat(found.what()).contains("monitor");
+    assertThat(found.summary()).contains("monitor");
     assertThat(found.details())
         .singleElement()
         .asString()
@@ -56,7 +56,7 @@ class DeadlockWatchTest {
   void namesAHolderThatWaitsWithoutATimeout() {
     RealTimeDeadlock found = find(StandingStill::blockBehindWaitingHolder).orElseThrow();
     assertThat(found.kind()).isEqualTo(RealTimeDeadlock.Kind.CHAIN);
-    assertThat(found.what())
+    assertThat(found.summary())
         .startsWith("holder of server-0-0 at StandingStill.java:")
         .containsSubsequence("signal", " 1 ", ": waiter of server-0-0");
   }

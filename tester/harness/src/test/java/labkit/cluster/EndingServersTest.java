@@ -37,7 +37,7 @@ class EndingServersTest {
       assertThat(servers.isRunning(1)).isFalse();
       assertThat(servers.isRunning(0)).isTrue();
       assertThat(servers.awaitProgramEnd(SHORT_WAIT)).isEmpty();
-      assertThat(events()).contains(new Event.Ended(1)).doesNotContain(new Event.Crashed(1));
+      assertThat(events()).contains(new Event.Exited(1)).doesNotContain(new Event.Crashed(1));
 
       servers.start(1); // it can be restarted
       assertThat(servers.awaitProgramEnd(TIMEOUT)).isPresent();

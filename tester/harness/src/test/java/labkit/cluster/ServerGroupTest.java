@@ -87,7 +87,7 @@ class ServerGroupTest {
   }
 
   @Test
-  void inAStarOnlyTheCenterReachesAnybody() throws Exception {
+  void starConnectsOnlyTheCenter() throws Exception {
     ServerGroup servers = open(4);
     servers.star(1, List.of(0, 2));
     assertThat(echo.workingLinks(servers)).containsExactlyInAnyOrder("1>0", "0>1", "1>2", "2>1");

@@ -64,6 +64,6 @@ class ServiceProgressTest {
     service.onReceived(7);
     save();
     new StubRaft(this::save).start("command");
-    assertThat(found).containsOnly(Event.Saved.NO_SNAPSHOT_CALL).hasSize(3);
+    assertThat(found).containsOnly(Event.Saved.NO_SNAPSHOT_INDEX).hasSize(3);
   }
 }

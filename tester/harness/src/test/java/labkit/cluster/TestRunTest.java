@@ -69,7 +69,7 @@ class TestRunTest {
   }
 
   @Test
-  void aSolutionsOwnDefaultHandlerHidesNothing() {
+  void solutionsDefaultHandlerCannotHideExceptions() {
     Outcome outcome =
         hangingAfter(() -> {
           startOne(() -> Thread.setDefaultUncaughtExceptionHandler((_, _) -> {}));

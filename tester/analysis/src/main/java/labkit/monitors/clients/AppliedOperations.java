@@ -32,7 +32,7 @@ public final class AppliedOperations extends Monitor
   /** The successful Puts, as {@link KvOperation#describe} formats them. */
   private final Set<String> executedPuts = new HashSet<>();
 
-  /** By client, what looks wrong about the last reply that it got. */
+  /** By client, what looks wrong about its last reply. */
   private final Map<Integer, Doubt> doubts = new HashMap<>();
 
   private record Doubt(long event, String operation, Evidence evidence) {}
@@ -146,7 +146,7 @@ public final class AppliedOperations extends Monitor
   }
 
   /** Whether the executed Puts are known, either from the log or from a server without one. */
-  boolean knowsPuts() {
+  boolean knowsExecutedPuts() {
     return knowsAllPuts() && (hasPuts || !executedPuts.isEmpty());
   }
 

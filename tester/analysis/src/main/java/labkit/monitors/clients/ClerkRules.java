@@ -58,7 +58,7 @@ public final class ClerkRules {
     public void onEvent(Event event) {
       switch (event) {
         case Event.Called called when !called.key().isEmpty() -> {
-          callCounts.merge(called.what(), 1, Integer::sum);
+          callCounts.merge(called.text(), 1, Integer::sum);
           sends.put(called.client(), 0);
           calls.put(
               called.operation(),
@@ -68,7 +68,7 @@ public final class ClerkRules {
             facts.request().ifPresent(request -> sends.merge(request.client, 1, Integer::sum));
         case Event.Returned returned -> {
           Call call = calls.remove(returned.operation());
-          if (call != null && OperationText.isPut(call.called.what())) {
+          if (call != null && OperationText.isPut(call.called.text())) {
             checkPut(call, returned);
           } else if (call != null) {
             checkGet(call, returned);
@@ -79,20 +79,20 @@ public final class ClerkRules {
     }
 
     private void checkPut(Call call, Event.Returned returned) {
-      String put = call.called.what();
+      String put = call.called.text();
       int sent = sends.getOrDefault(call.called.client(), 0);
       boolean isExecuted = operations.isExecuted(put);
       switch (returned.answer()) {
         case DONE -> {
           storedVersions.merge(call.called.key(), OperationText.versionIn(put) + 1, Math::max);
-          if (!isExecuted && operations.knowsPuts()) {
+          if (!isExecuted && operations.knowsExecutedPuts()) {
             reportViolation(Evidence.of(ViolationKind.UNEXECUTED_PUT_RETURNED_OK))
                 .because("%s", describe(call));
           }
         }
         case REFUSED -> {
           if (isExecuted && callCounts.getOrDefault(put, 0) == 1 && !facts.isDuplicating()) {
-            reportExecutedPut(call, returned.what(), sent);
+            reportExecutedPut(call, returned.text(), sent);
           }
         }
         case MAYBE -> {
@@ -129,7 +129,7 @@ public final class ClerkRules {
     private void checkGet(Call call, Event.Returned returned) {
       long version =
           switch (returned.answer()) {
-            case DONE -> OperationText.versionIn(returned.what());
+            case DONE -> OperationText.versionIn(returned.text());
             case REFUSED -> 0;
             case MAYBE -> Long.MAX_VALUE;
           };
@@ -137,10 +137,10 @@ public final class ClerkRules {
         String found =
             ("%s returned %s, but a Put that created version %d had returned before the"
                     + " Get was called")
-                .formatted(describe(call), returned.what(), call.minVersion);
+                .formatted(describe(call), returned.text(), call.minVersion);
         // A wrong reply from the server is a better explanation than the clerk's result.
         operations
-            .doubtSince(call.event, call.called.client(), call.called.what())
+            .doubtSince(call.event, call.called.client(), call.called.text())
             .ifPresentOrElse(
                 doubt -> reportViolation(doubt).because("%s; %s", doubt.details(), found),
                 () ->
@@ -151,7 +151,7 @@ public final class ClerkRules {
 
     /** Whether some Put could have written the result. If not, the result is worse than stale. */
     private boolean wasEverWritten(Call call, Event.Returned returned) {
-      return OperationText.putThatCreates(call.called.key(), returned.what())
+      return OperationText.putThatCreates(call.called.key(), returned.text())
           .map(callCounts::containsKey)
           .orElse(true);
     }
@@ -166,7 +166,7 @@ public final class ClerkRules {
     }
 
     private static String describe(Call call) {
-      return "%s by client %d".formatted(call.called.what(), call.called.client());
+      return "%s by client %d".formatted(call.called.text(), call.called.client());
     }
   }
 
@@ -226,7 +226,7 @@ public final class ClerkRules {
     public void onEvent(Event event) {
       switch (event) {
         case Event.Called called ->
-            OperationText.asSubmit(called.what()).ifPresent(it -> onSubmit(called.operation(), it));
+            OperationText.asSubmit(called.text()).ifPresent(it -> onSubmit(called.operation(), it));
         case Event.Returned(int operation, Event.Answer answer, String what) -> {
           Submitted call = calls.remove(operation);
           if (call != null && answer == Event.Answer.DONE) {

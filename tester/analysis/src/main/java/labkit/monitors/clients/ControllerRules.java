@@ -44,7 +44,7 @@ final class ControllerRules {
                 .flatMap(request -> request.step)
                 .ifPresent(step -> onStepRequested(sent.to(), step));
         case Event.Called called
-            when unstoredMove != null && called.what().equals(OperationText.RECOVERY) ->
+            when unstoredMove != null && called.text().equals(OperationText.RECOVERY) ->
             onRecovery(unstoredMove);
         default -> {}
       }

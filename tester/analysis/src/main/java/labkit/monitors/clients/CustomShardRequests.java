@@ -70,7 +70,7 @@ final class CustomShardRequests extends Monitor implements Listener.AnyEvent {
   public void onEvent(Event event) {
     switch (event) {
       case Event.Called called -> keys.put(called.client(), called.key());
-      case Event.Sent sent when ShardStep.isUnread(sent) && !isClerkOperation(sent) -> {
+      case Event.Sent sent when ShardStep.isCustomRequest(sent) && !isClerkOperation(sent) -> {
         hasAny = true;
         int group = ServerId.groupOf(sent.to());
         MessageJson request = sent.request();

@@ -59,15 +59,15 @@ public final class JobRules extends Monitor implements Listener.AnyEvent {
   @Override
   public void onEvent(Event event) {
     if (event instanceof Event.Called called) {
-      OperationText.asMap(called.what())
+      OperationText.asMap(called.text())
           .ifPresent(file -> onMapCalled(called.client(), called.operation(), file));
     }
     if (maps.isEmpty()) {
       return; // not Lab 1
     }
     switch (event) {
-      case Event.Called called when OperationText.isReduce(called.what()) ->
-          onReduceCalled(facts.server(called.client()), called.what());
+      case Event.Called called when OperationText.isReduce(called.text()) ->
+          onReduceCalled(facts.server(called.client()), called.text());
       case Event.Returned(int operation, Event.Answer answer, String _) ->
           maps.stream()
               .filter(map -> map.operation == operation && answer == Event.Answer.DONE)
@@ -97,7 +97,7 @@ public final class JobRules extends Monitor implements Listener.AnyEvent {
         }
       }
       case Event.Crashed(int server) -> onWorkerStopped(server);
-      case Event.Ended(int server) -> onWorkerStopped(server);
+      case Event.Exited(int server) -> onWorkerStopped(server);
       default -> {}
     }
   }

@@ -118,7 +118,7 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
   }
 
   private void onCall(Event.Called called) {
-    Optional<OperationText.LockCall> call = OperationText.asLockCall(called.what());
+    Optional<OperationText.LockCall> call = OperationText.asLockCall(called.text());
     if (called.key().isEmpty() && call.isPresent()) {
       Client client = client(called.client());
       client.isAcquiring = call.get().isAcquire();
@@ -136,8 +136,8 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
       }
     } else if (clients.containsKey(called.client())) {
       Client client = client(called.client());
-      if (OperationText.isPut(called.what())) {
-        client.lastPut = new Put(called.what());
+      if (OperationText.isPut(called.text())) {
+        client.lastPut = new Put(called.text());
         if (!client.isAcquiring) {
           client.releasePut = client.lastPut;
         }
@@ -150,7 +150,7 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
   }
 
   private void onReturn(Client client, int clientId, Event.Returned returned) {
-    if (!returned.what().equals(OperationText.HAS_LOCK)) {
+    if (!returned.text().equals(OperationText.HAS_LOCK)) {
       if (client.lastPut != null && client.lastPut.answer == null) {
         client.lastPut.answer = returned.answer();
       }
@@ -244,7 +244,7 @@ public final class LockRules extends Monitor implements Listener.AnyEvent {
             && facts.nanos() - client.sinceNanos > ACQUIRE_TIMEOUT_NANOS;
     Write last = isStarved ? lastWrites.get(client.lastReadKey) : null;
     if (last != null) {
-      UntakenLock.explain(clientId, client, last, client(last.client))
+      LockStarvation.explain(clientId, client, last, client(last.client))
           .ifPresent(why -> {
             client.isReported = true;
             long sinceNanos = client.sinceNanos;

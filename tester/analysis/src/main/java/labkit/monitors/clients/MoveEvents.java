@@ -43,11 +43,11 @@ final class MoveEvents {
     if (events == null) {
       return; // the client has given up
     }
-    events.add(entry.kept());
+    events.add(entry.truncated());
     if (entry.event() instanceof Event.Arrived || entry.event() instanceof Event.Lost) {
       inFlight.remove(request);
       Outcome outcome =
-          new Outcome(step, ShardStep.outcome(MessageFields.of(request.reply().kept())));
+          new Outcome(step, ShardStep.outcome(MessageFields.of(request.reply().truncated())));
       if (kept.size() < MAX_EVENTS
           && outcomeCounts.merge(outcome, 1, Integer::sum) <= MAX_PER_OUTCOME) {
         kept.addAll(events);

@@ -144,7 +144,7 @@ final class MovedData extends Monitor implements Listener.AnyEvent {
     int server = saved.server();
     Expected target = expected.get(server);
     int end =
-        saved.snapshotCall() >= 0 ? saved.snapshotCall() : lastApplied.getOrDefault(server, 0);
+        saved.snapshotIndex() >= 0 ? saved.snapshotIndex() : lastApplied.getOrDefault(server, 0);
     if (target != null && end < target.index) {
       return; // the snapshot was made before the delete
     }

@@ -30,7 +30,7 @@ final class RunningServers {
     switch (event) {
       case Event.Started(int server) -> running.add(server);
       case Event.Crashed(int server) -> running.remove(server);
-      case Event.Ended(int server) -> running.remove(server);
+      case Event.Exited(int server) -> running.remove(server);
       case Event.GroupAdded(int group, int _) -> removedGroups.remove(group);
       case Event.GroupRemoved(int group) -> {
         removedGroups.add(group);

@@ -110,7 +110,7 @@ public final class ServiceAnswers extends Monitor implements Listener.Applied, L
         storesWithoutSnapshot.remove(server);
         applied.remove(server);
       }
-      case Event.Found found when found.snapshotBytes() > 0 ->
+      case Event.StateRestored found when found.snapshotBytes() > 0 ->
           onSnapshotRestored(found.server(), facts.server(found.server()).snapshotIndex());
       case Event.SnapshotApplied(int server, int index) -> onSnapshotRestored(server, index);
       default -> {}
@@ -188,7 +188,7 @@ public final class ServiceAnswers extends Monitor implements Listener.Applied, L
               || (operation.isPut() && !actual.equals(KvModelState.ERR_VERSION))
               || (isRejected && !facts.isDuplicating() && attempts.getOrDefault(operation, 0) == 1),
           evidence
-              .atEntries(entriesBehind(operation, applications.getFirst().index))
+              .atEntries(relatedEntries(operation, applications.getFirst().index))
               .because(
                   "it replied to %s with %s, but replaying the log gives %s",
                   operation.describe(), actual, String.join(", or ", expected)));
@@ -197,8 +197,8 @@ public final class ServiceAnswers extends Monitor implements Listener.Applied, L
     }
   }
 
-  /** An operation's entry, the last Put of its key before it, and the last one that succeeded. */
-  private Integer[] entriesBehind(KvOperation operation, int index) {
+  /** The indexes of an operation, the previous Put to its key, and the last successful one. */
+  private Integer[] relatedEntries(KvOperation operation, int index) {
     List<Integer> entries = new ArrayList<>(List.of(index));
     for (int put : putIndexes.getOrDefault(operation.key(), List.of()).reversed()) {
       boolean isWrite = put < index && operations.resultAt(put).orElse("").equals(KvModelState.OK);

@@ -37,9 +37,9 @@ final class ShardAnswers extends Monitor implements Listener.AnyEvent {
   public void onEvent(Event event) {
     switch (event) {
       case Event.Called call when !call.key().isEmpty() -> {
-        boolean isKnown = calls.values().stream().anyMatch(it -> it.what().equals(call.what()));
-        if (isKnown || executed.containsKey(call.what())) {
-          ambiguousPuts.add(call.what());
+        boolean isKnown = calls.values().stream().anyMatch(it -> it.text().equals(call.text()));
+        if (isKnown || executed.containsKey(call.text())) {
+          ambiguousPuts.add(call.text());
         }
         calls.put(call.operation(), call);
         toldNoKey.remove(call.client());
@@ -72,22 +72,22 @@ final class ShardAnswers extends Monitor implements Listener.AnyEvent {
   }
 
   private void checkReturn(Event.Called call, Event.Returned returned) {
-    Executed execution = executed.get(call.what());
+    Executed execution = executed.get(call.text());
     boolean isRefused = returned.answer() == Event.Answer.REFUSED;
-    if (isRefused && execution != null && !ambiguousPuts.contains(call.what())) {
+    if (isRefused && execution != null && !ambiguousPuts.contains(call.text())) {
       int group = ServerId.groupOf(execution.server);
       reportViolation(
               Evidence.of(
-                  ViolationKind.PUT_EXECUTED_BY_GROUP_RETURNED_ERROR, group, returned.what()))
+                  ViolationKind.PUT_EXECUTED_BY_GROUP_RETURNED_ERROR, group, returned.text()))
           .because(
               "%s; group %d's reply never reached the clerk, so the clerk must return ErrMaybe",
-              call.what(), group)
+              call.text(), group)
           .at(execution.server)
           .since(execution.nanos);
-    } else if (returned.what().equals(KvModelState.ERR_NO_KEY)
+    } else if (returned.text().equals(KvModelState.ERR_NO_KEY)
         && !toldNoKey.contains(call.client())) {
       reportSuspicion(Evidence.of(ViolationKind.ERR_NO_KEY_INVENTED))
-          .because("%s by client %d", call.what(), call.client())
+          .because("%s by client %d", call.text(), call.client())
           .harms(Harm.DATA);
     }
   }

@@ -57,7 +57,7 @@ final class ShardFacts {
   long servedRequestEvent;
   long servedReplyEvent;
 
-  /** When groups began rejecting the shard's keys. */
+  /** When groups began rejecting the shard's keys, and which group did so last. */
   long refusedNanos = NEVER;
 
   int refusedBy;
@@ -209,7 +209,7 @@ final class ShardFacts {
       String key, Optional<String> value, long version, long sinceEvent) {
     return installs.stream()
         .filter(install -> install.at.event > sinceEvent)
-        .filter(install -> ShardStep.hasBrought(install.request, key, value, version))
+        .filter(install -> ShardStep.hasInstalled(install.request, key, value, version))
         .findFirst();
   }
 

@@ -36,8 +36,8 @@ public final class ShardMonitors {
         new FactsUpdater(facts, new Subscribers(facts, all, (_, e) -> ExceptionUtils.rethrow(e)));
   }
 
-  public void take(RecordedEvent entry) {
-    updater.takeAcrossGroups(entry);
+  public void onEvent(RecordedEvent entry) {
+    updater.updateAcrossGroups(entry);
     events.record(entry, facts.request());
   }
 

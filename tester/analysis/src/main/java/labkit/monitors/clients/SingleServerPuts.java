@@ -47,7 +47,7 @@ public final class SingleServerPuts extends Monitor implements Listener.AnyEvent
       return;
     }
     switch (event) {
-      case Event.Called call when !call.key().isEmpty() -> calledOperations.add(call.what());
+      case Event.Called call when !call.key().isEmpty() -> calledOperations.add(call.text());
       case Event.Sent _ ->
           facts
               .request()

@@ -14,7 +14,7 @@ final class UnservedShard {
 
   /** Blames a controller if the stored configurations allow it, and otherwise the group. */
   static Evidence diagnose(ShardFacts shard, int askedGroup, StoredConfigs configs) {
-    return controllerFault(shard, configs).orElseGet(() -> whoRefuses(shard, askedGroup));
+    return controllerFault(shard, configs).orElseGet(() -> diagnoseRefusal(shard, askedGroup));
   }
 
   /** Like {@link #diagnose}, with details, for an outage that has lasted long. */
@@ -24,7 +24,7 @@ final class UnservedShard {
     boolean usesWrongOwner =
         last.flatMap(move -> MoveFaults.checkSourceGroup(shard, move)).isPresent();
     Optional<Evidence> fault = controllerFault(shard, configs);
-    Evidence refusal = whoRefuses(shard, askedGroup);
+    Evidence refusal = diagnoseRefusal(shard, askedGroup);
     // The headline about a missing install already names the group that refuses the shard.
     boolean addsRefusal =
         fault.filter(it -> it.kind() != ViolationKind.INSTALL_NEVER_REQUESTED).isPresent();
@@ -92,7 +92,7 @@ final class UnservedShard {
         || (last.kind() == ShardStep.Kind.INSTALL && assigned == last.group());
   }
 
-  private static Evidence whoRefuses(ShardFacts shard, int askedGroup) {
+  private static Evidence diagnoseRefusal(ShardFacts shard, int askedGroup) {
     Optional<ShardStep> last = shard.lastMove().map(StepRecord::step);
     int number = shard.number;
     if (last.isEmpty()) {

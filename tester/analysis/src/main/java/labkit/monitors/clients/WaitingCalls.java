@@ -51,7 +51,7 @@ public final class WaitingCalls {
     this.shards = shards;
   }
 
-  public void take(RecordedEvent entry) {
+  public void onEvent(RecordedEvent entry) {
     nanos = Math.max(nanos, entry.nanos());
     Optional<ClientExchange> request =
         requests.update(entry.event(), entry.number(), entry.nanos());
@@ -59,13 +59,13 @@ public final class WaitingCalls {
       case Event.Called called ->
           calls.put(
               called.operation(),
-              new Call(called.client(), called.key(), called.what(), entry.nanos()));
+              new Call(called.client(), called.key(), called.text(), entry.nanos()));
       case Event.Returned returned -> calls.remove(returned.operation());
       case Event.Sent _ ->
           request.ifPresent(it ->
               lastRequests.computeIfAbsent(it.client, _ -> new TreeMap<>()).put(it.server, it));
-      case Event.Reaches(int client, List<Integer> reached, boolean areAll) -> {
-        if (areAll || !reached.isEmpty()) {
+      case Event.ClientReachChanged(int client, List<Integer> reached, boolean reachesAll) -> {
+        if (reachesAll || !reached.isEmpty()) {
           cutOff.remove(client);
         } else {
           cutOff.add(client);
@@ -214,7 +214,7 @@ public final class WaitingCalls {
     if (!request.isAnswered() || request.loss().isPresent()) {
       return "has not replied to the latest request";
     }
-    MessageFields reply = MessageFields.of(request.reply().kept());
+    MessageFields reply = MessageFields.of(request.reply().truncated());
     String outcome = reply.text("err").orElseGet(() -> ShardStep.outcome(reply));
     return outcome.isEmpty() || outcome.equals("OK")
         ? "replies, but the client keeps retrying"

@@ -21,7 +21,7 @@ public final class AnnouncedCommits {
 
     private Announcement with(RaftExchange rpc) {
       int rpcEnd = rpc.end() < 0 ? Integer.MAX_VALUE : rpc.end();
-      int rpcCommit = rpc.commit < 0 ? Integer.MAX_VALUE : rpc.commit;
+      int rpcCommit = rpc.leaderCommit < 0 ? Integer.MAX_VALUE : rpc.leaderCommit;
       return new Announcement(
           rpc.term, Math.max(lastIndex, rpcEnd), Math.max(leaderCommit, rpcCommit));
     }

@@ -128,7 +128,7 @@ public final class ClientExchange {
         replyFields = MessageFields.of(reply);
         error = replyFields.text("err").orElse("");
       }
-      case Event.Lost lost -> loss = lost.why();
+      case Event.Lost lost -> loss = lost.reason();
       default -> {}
     }
   }

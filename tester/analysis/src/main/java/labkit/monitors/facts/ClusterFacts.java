@@ -45,7 +45,7 @@ public final class ClusterFacts {
   boolean hasCustomTermRpcs;
   boolean areRequestsForwarded;
   boolean isDuplicating;
-  private final Set<Event.Treatment> treatments = EnumSet.noneOf(Event.Treatment.class);
+  private final Set<Event.NetworkMode> networkModes = EnumSet.noneOf(Event.NetworkMode.class);
 
   public long nanos() {
     return nanos;
@@ -124,17 +124,17 @@ public final class ClusterFacts {
     server(server).onStarted(eventNumber, nanos);
   }
 
-  void onNetworkSet(Event.Treatment how, boolean isOn) {
-    isDuplicating |= isOn && how == Event.Treatment.DUPLICATING;
+  void onNetworkModeChanged(Event.NetworkMode mode, boolean isOn) {
+    isDuplicating |= isOn && mode == Event.NetworkMode.DUPLICATING;
     if (isOn) {
-      treatments.add(how);
+      networkModes.add(mode);
     } else {
-      treatments.remove(how);
+      networkModes.remove(mode);
     }
   }
 
-  public boolean isOn(Event.Treatment treatment) {
-    return treatments.contains(treatment);
+  public boolean isOn(Event.NetworkMode mode) {
+    return networkModes.contains(mode);
   }
 
   /** The violations that the current event revealed. */

@@ -22,7 +22,7 @@ public final class Evidence {
   /** When the violation began, or -1 if it began when it was detected. */
   long sinceNanos = -1;
 
-  /** Null selects {@link labkit.events.Violation.Certainty#usualHarm}. */
+  /** Null selects the default for the violation's certainty. */
   @Nullable Harm harm;
 
   /** True while the violation lasts. Null selects the default in {@link ViolationLog}. */

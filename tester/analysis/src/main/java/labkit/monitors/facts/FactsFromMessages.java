@@ -20,12 +20,12 @@ final class FactsFromMessages {
   /** Learns a leader's log from its request. Runs before the monitors see the request. */
   void learnLeaderLog(RaftExchange rpc, ServerFacts leader) {
     leader.becomeLeader(rpc.term);
-    if (rpc.before >= 0 && !hasSeenIndices) {
+    if (rpc.prevLogIndex >= 0 && !hasSeenIndices) {
       hasSeenIndices = true;
-      facts.areIndicesComparable = rpc.before == 0; // the first index is 1, as in the paper
+      facts.areIndicesComparable = rpc.prevLogIndex == 0; // the first index is 1, as in the paper
     }
     if (rpc.term == leader.leadership.term && rpc.hasKnownEntries()) {
-      for (int i = rpc.before; i <= rpc.end(); i++) {
+      for (int i = rpc.prevLogIndex; i <= rpc.end(); i++) {
         leader.leadership.learnEntry(rpc, i);
       }
     }
@@ -37,10 +37,10 @@ final class FactsFromMessages {
     if (rpc.isVote()) {
       sender.campaignTerms.add(rpc.term);
       boolean isCurrent = rpc.term > sender.maxLogLengthTerm && sender.leadership.term < rpc.term;
-      if (rpc.last >= 0 && isCurrent) {
-        sender.maxLogLength = rpc.last;
+      if (rpc.lastIndex >= 0 && isCurrent) {
+        sender.maxLogLength = rpc.lastIndex;
         sender.isLogLengthBounded = true;
-        sender.pending.forEach(unanswered -> unanswered.maxLogLengthBefore = rpc.last);
+        sender.pending.forEach(unanswered -> unanswered.maxLogLengthBefore = rpc.lastIndex);
       }
       return;
     }
@@ -52,10 +52,10 @@ final class FactsFromMessages {
       sender.log.onSentAsLeader(rpc, facts.eventNumber());
     }
     if (rpc.isSnapshot()) {
-      sender.snapshot.sent(rpc.last);
+      sender.snapshot.onSent(rpc.lastIndex);
     }
-    if (rpc.term == sender.leadership.term && rpc.commit > 0) {
-      facts.committed.add(sender, Math.min(rpc.commit, sender.maxLegalCommitIndex()));
+    if (rpc.term == sender.leadership.term && rpc.leaderCommit > 0) {
+      facts.committed.add(sender, Math.min(rpc.leaderCommit, sender.maxLegalCommitIndex()));
     }
   }
 
@@ -73,11 +73,11 @@ final class FactsFromMessages {
     if (rpc.hasKnownEntries() && rpc.from != receiver.id) {
       checkCurrentTermEntries(rpc, receiver);
     }
-    if (rpc.isAppend() && rpc.entries() > 0) {
+    if (rpc.isAppend() && rpc.entryCount() > 0) {
       rpc.hasNewEntries |= receiver.isLogLengthBounded && rpc.end() > receiver.maxLogLength;
     }
     if (rpc.isAppend()
-        && rpc.before >= 0
+        && rpc.prevLogIndex >= 0
         && facts.areIndicesComparable
         && receiver.pending.isEmpty()) {
       checkPreviousEntry(rpc, receiver);
@@ -85,13 +85,14 @@ final class FactsFromMessages {
   }
 
   private static void checkPreviousEntry(RaftExchange rpc, ServerFacts receiver) {
-    int term = receiver.log.term(rpc.before);
+    int term = receiver.log.term(rpc.prevLogIndex);
     if (term > 0
-        && rpc.termBefore >= 0
-        && term != rpc.termBefore
-        && rpc.before > receiver.maxApplied) {
-      rpc.rejectionReason = "the follower's entry %d is from term %d".formatted(rpc.before, term);
-    } else if (receiver.isLogLengthBounded && rpc.before > receiver.maxLogLength) {
+        && rpc.prevLogTerm >= 0
+        && term != rpc.prevLogTerm
+        && rpc.prevLogIndex > receiver.maxApplied) {
+      rpc.rejectionReason =
+          "the follower's entry %d is from term %d".formatted(rpc.prevLogIndex, term);
+    } else if (receiver.isLogLengthBounded && rpc.prevLogIndex > receiver.maxLogLength) {
       rpc.rejectionReason = "the follower's log has only " + Counted.entries(receiver.maxLogLength);
     }
   }
@@ -99,10 +100,12 @@ final class FactsFromMessages {
   /** Only a term's leader creates that term's entries, so only its requests can deliver them. */
   private void checkCurrentTermEntries(RaftExchange rpc, ServerFacts receiver) {
     boolean isKnown = !facts.hasCustomRpcs;
-    if (isKnown && rpc.termBefore == rpc.term && receiver.neverReceived(rpc.term, rpc.before)) {
-      rpc.rejectionReason = "the leader never sent it entry %d".formatted(rpc.before);
+    if (isKnown
+        && rpc.prevLogTerm == rpc.term
+        && receiver.neverReceived(rpc.term, rpc.prevLogIndex)) {
+      rpc.rejectionReason = "the leader never sent it entry %d".formatted(rpc.prevLogIndex);
     }
-    if (rpc.entries() > 0
+    if (rpc.entryCount() > 0
         && rpc.termAt(rpc.end()) == rpc.term
         && receiver.neverReceived(rpc.term, rpc.end())) {
       receiver.newestEntryTerm = rpc.term;
@@ -119,14 +122,14 @@ final class FactsFromMessages {
   }
 
   void onRequestDelivered(RaftExchange rpc, ServerFacts receiver) {
-    if (!rpc.isLeaders()) {
+    if (!rpc.isFromLeader()) {
       return;
     }
     receiver.pending.add(rpc);
     rpc.maxLogLengthBefore = receiver.maxLogLength;
     rpc.leaderRpcCount = ++receiver.leaderRpcCount;
     receiver.maxLeaderTerm = Math.max(receiver.maxLeaderTerm, rpc.term);
-    if (rpc.isPiece() || rpc.lacksLogFields) {
+    if (rpc.isSnapshotChunk() || rpc.lacksLogFields) {
       return;
     }
     if (rpc.end() < 0) {
@@ -152,19 +155,21 @@ final class FactsFromMessages {
   }
 
   private static void onSnapshotDelivered(RaftExchange rpc, ServerFacts receiver) {
-    receiver.snapshot.offered(rpc.last);
+    receiver.snapshot.onInstallDelivered(rpc.lastIndex);
     receiver.lastSnapshot = rpc;
-    rpc.hasNewEntries = rpc.last > receiver.legalCommitIndex;
+    rpc.hasNewEntries = rpc.lastIndex > receiver.legalCommitIndex;
     receiver.maxSnapshotReceived =
-        rpc.last < 0 ? Integer.MAX_VALUE - 1 : Math.max(receiver.maxSnapshotReceived, rpc.last);
-    if (rpc.last >= 0 && receiver.log.term(rpc.last) != rpc.lastTerm) {
+        rpc.lastIndex < 0
+            ? Integer.MAX_VALUE - 1
+            : Math.max(receiver.maxSnapshotReceived, rpc.lastIndex);
+    if (rpc.lastIndex >= 0 && receiver.log.term(rpc.lastIndex) != rpc.lastTerm) {
       rpc.replacesLog =
-          receiver.log.term(rpc.last) > 0
+          receiver.log.term(rpc.lastIndex) > 0
               && receiver.pending.size() == 1
-              && rpc.last > receiver.maxApplied
-              && rpc.last
+              && rpc.lastIndex > receiver.maxApplied
+              && rpc.lastIndex
                   == receiver.maxSnapshotReceived; // otherwise a newer snapshot arrived first
-      receiver.log.forgetFrom(rpc.last);
+      receiver.log.forgetFrom(rpc.lastIndex);
     }
   }
 
@@ -186,7 +191,7 @@ final class FactsFromMessages {
       receiver.maxLogLength = rpc.maxLogLengthBefore;
     }
     if (rpc.isAppend() && rpc.isAccepted()) {
-      if (rpc.entries() > 0 && rpc.savesBefore == receiver.saves) {
+      if (rpc.entryCount() > 0 && rpc.savesBefore == receiver.saves) {
         receiver.savesAtUnpersistedAck = receiver.saves;
       }
       if (rpc.isStale()) {
@@ -205,12 +210,12 @@ final class FactsFromMessages {
           receiver.firstAcceptEvent < 0 ? facts.eventNumber() : receiver.firstAcceptEvent;
     }
     if (rpc.isSnapshot()) {
-      receiver.snapshot.answered(rpc.last);
+      receiver.snapshot.onInstallAnswered(rpc.lastIndex);
     }
     if (rpc.isSnapshot() && rpc.isAccepted()) {
-      receiver.legalCommitIndex = Math.max(receiver.legalCommitIndex, rpc.last);
+      receiver.legalCommitIndex = Math.max(receiver.legalCommitIndex, rpc.lastIndex);
       if (rpc.replacesLog && term >= 0 && receiver.leaderRpcCount == rpc.leaderRpcCount) {
-        receiver.maxLogLength = rpc.last;
+        receiver.maxLogLength = rpc.lastIndex;
         receiver.isLogLengthBounded = true;
       }
     }
@@ -231,12 +236,12 @@ final class FactsFromMessages {
         sender.lateVote = new ServerFacts.LateVote(rpc.to, rpc.term, sender.maxTerm);
       }
     }
-    if (rpc.isLeaders() && rpc.term != sender.leadership.term && rpc.isAccepted()) {
+    if (rpc.isFromLeader() && rpc.term != sender.leadership.term && rpc.isAccepted()) {
       sender.leadership.staleAck = rpc;
-    } else if (rpc.isLeaders() && rpc.isAccepted() && rpc.end() < 0) {
+    } else if (rpc.isFromLeader() && rpc.isAccepted() && rpc.end() < 0) {
       sender.legalCommitIndex = Integer.MAX_VALUE; // unknown: allow any commit
     } else if (rpc.to != sender.id // the leader always counts itself
-        && rpc.isLeaders()
+        && rpc.isFromLeader()
         && (rpc.isAccepted() || rpc.isRejectedInTerm())) {
       int matched = Math.max(rpc.isAccepted() ? rpc.end() : 0, lastMatchingIndex(rpc, sender));
       if (sender.leadership.advanceMatchIndex(rpc.to, matched)) {

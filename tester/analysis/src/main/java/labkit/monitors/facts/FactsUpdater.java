@@ -6,7 +6,7 @@ import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.MessageJson;
 import labkit.events.RecordedEvent;
-import labkit.timeline.PreVoteMarks;
+import labkit.timeline.PreVoteDetector;
 import labkit.timeline.RaftMessage;
 import org.jspecify.annotations.Nullable;
 
@@ -17,7 +17,7 @@ public final class FactsUpdater {
   private final Subscribers monitors;
   private final FactsFromMessages messages;
   private final CommandReader commands = new CommandReader();
-  private final PreVoteMarks preVotes = new PreVoteMarks();
+  private final PreVoteDetector preVotes = new PreVoteDetector();
   private final Map<Long, RaftExchange> exchanges = new HashMap<>();
   private final Map<String, RaftMessage.Kind> kinds = new HashMap<>();
 
@@ -30,7 +30,7 @@ public final class FactsUpdater {
     messages = new FactsFromMessages(facts);
   }
 
-  public void take(RecordedEvent entry) {
+  public void update(RecordedEvent entry) {
     facts.advance(entry);
     switch (entry.event()) {
       case Event.Sent sent -> onSent(sent);
@@ -40,17 +40,18 @@ public final class FactsUpdater {
       case Event.Arrived(long rpc, Caller _) -> onArrived(rpc);
       case Event.Lost(long rpc, Caller _, Event.Loss why) -> onLost(rpc, why);
       case Event.Started(int server) -> facts.onServerStarted(server);
-      case Event.Found found when found.server() >= 0 ->
+      case Event.StateRestored found when found.server() >= 0 ->
           facts.server(found.server()).onStateRestored(found);
       case Event.Crashed(int server) -> facts.onServerStopped(server);
-      case Event.Ended(int server) -> facts.onServerStopped(server);
-      case Event.SnapshotMade(int _, int index, int bytes) ->
+      case Event.Exited(int server) -> facts.onServerStopped(server);
+      case Event.SnapshotTaken(int _, int index, int bytes) ->
           facts.snapshotIndexBySize.put(bytes, index);
       case Event.Saved saved when saved.server() >= 0 ->
           facts.server(saved.server()).onSaved(saved, facts.snapshotIndexBySize);
       case Event.Applied(int server, int index, Object command) ->
           onApplied(server, index, command);
-      case Event.NetworkSet(Event.Treatment how, boolean isOn) -> facts.onNetworkSet(how, isOn);
+      case Event.NetworkSet(Event.NetworkMode mode, boolean isOn) ->
+          facts.onNetworkModeChanged(mode, isOn);
       default -> {}
     }
     monitors.publish(monitors.anyEvent, it -> it.onEvent(entry.event()));
@@ -62,8 +63,8 @@ public final class FactsUpdater {
     }
   }
 
-  /** Like {@link #take}, but tracks only time and client requests, which span all groups. */
-  public void takeAcrossGroups(RecordedEvent entry) {
+  /** Like {@link #update}, but tracks only time and client requests, which span all groups. */
+  public void updateAcrossGroups(RecordedEvent entry) {
     facts.advance(entry);
     monitors.publish(monitors.anyEvent, it -> it.onEvent(entry.event()));
   }
@@ -76,7 +77,7 @@ public final class FactsUpdater {
     ServerFacts sender = facts.server(rpc.from);
     rpc.senderStarts = sender.starts;
     exchanges.put(sent.rpc(), rpc);
-    if (rpc.isLeaders()) {
+    if (rpc.isFromLeader()) {
       messages.learnLeaderLog(rpc, sender);
     }
     monitors.publish(monitors.requestSent, it -> it.onRequestSent(rpc, sender));
@@ -94,7 +95,7 @@ public final class FactsUpdater {
       return null;
     }
     RaftExchange rpc = new RaftExchange(sent, kind);
-    if (rpc.tellsTerm() && (!rpc.isVote() || preVotes.isVote(rpc.from, rpc))) {
+    if (rpc.hasTerm() && (!rpc.isVote() || preVotes.isRealVote(rpc.from, rpc))) {
       return rpc;
     }
     facts.hasCustomTermRpcs = true;

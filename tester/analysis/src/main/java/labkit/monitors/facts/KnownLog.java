@@ -46,7 +46,7 @@ public final class KnownLog {
   }
 
   private void learn(RaftExchange rpc, long event, boolean asLeader) {
-    for (int i = rpc.before; rpc.hasKnownEntries() && i <= rpc.end(); i++) {
+    for (int i = rpc.prevLogIndex; rpc.hasKnownEntries() && i <= rpc.end(); i++) {
       if (rpc.termAt(i) >= 0) {
         learn(i, rpc.termAt(i), rpc.term, event, asLeader);
       }
@@ -83,7 +83,7 @@ public final class KnownLog {
 
   /** A server deletes only a conflicting entry and all that follow it (Figure 2). */
   void forgetConflicting(RaftExchange rpc) {
-    for (int i = rpc.before; i <= rpc.end(); i++) {
+    for (int i = rpc.prevLogIndex; i <= rpc.end(); i++) {
       if (term(i) < 0 || term(i) != rpc.termAt(i)) {
         forgetFrom(i);
         return;

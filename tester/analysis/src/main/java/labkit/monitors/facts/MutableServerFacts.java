@@ -131,7 +131,7 @@ abstract class MutableServerFacts {
     announcedCommits.clear();
     lastApplied = 0;
     serviceIndex = snapshot.index();
-    snapshot.started();
+    snapshot.onStarted();
     firstAcceptEvent = -1;
     leadership = new Leadership(-1);
     lastSentTo.clear();
@@ -151,7 +151,7 @@ abstract class MutableServerFacts {
         && (term > newestEntryTerm || (term == newestEntryTerm && index > newestEntryIndex));
   }
 
-  void onStateRestored(Event.Found found) {
+  void onStateRestored(Event.StateRestored found) {
     restoredStateBytes = found.stateBytes();
     restoredSnapshotBytes = found.snapshotBytes();
   }
@@ -165,13 +165,13 @@ abstract class MutableServerFacts {
 
   void onApplied(int index) {
     if (lastApplied == 0) {
-      snapshot.isFollowedBy(index);
+      snapshot.onFirstApply(index);
     }
     advanceTo(index);
   }
 
   void onSnapshotApplied(int end) {
-    snapshot.installed(end);
+    snapshot.onSnapshotApplied(end);
     advanceTo(end);
   }
 
@@ -186,7 +186,7 @@ abstract class MutableServerFacts {
     saves++;
     previousSaved = saved;
     saved = SavedState.of(event);
-    snapshot.saved(event, serviceIndex, snapshotIndexBySize);
+    snapshot.onSaved(event, serviceIndex, snapshotIndexBySize);
   }
 
   void onAppendAccepted(RaftExchange append) {
@@ -198,7 +198,7 @@ abstract class MutableServerFacts {
     int max = legalCommitIndex;
     for (RaftExchange rpc : pending) {
       if (rpc.isSnapshot()) {
-        max = Math.max(max, rpc.last < 0 ? Integer.MAX_VALUE : rpc.last);
+        max = Math.max(max, rpc.lastIndex < 0 ? Integer.MAX_VALUE : rpc.lastIndex);
       }
     }
     List<RaftExchange> appends =

@@ -23,7 +23,9 @@ public final class OpenCalls {
       return new Calls(open + 1, call.rpc(), call.to(), open == 0);
     }
 
-    /** No event marks the end of such a call, so it stays awaited until the next call begins. */
+    /**
+     * A call to an unreachable server has no end event, so it stays awaited until the next call.
+     */
     Calls withoutUnreachable() {
       return new Calls(open - 1, last, to, isLastAlone);
     }
@@ -39,7 +41,7 @@ public final class OpenCalls {
   public void onEvent(Event event, boolean hasLongDelays) {
     switch (event) {
       case Event.Crashed(int server) -> calls.remove(server);
-      case Event.Ended(int server) -> calls.remove(server);
+      case Event.Exited(int server) -> calls.remove(server);
       case Event.Sent sent when sent.from().kind() == Caller.Kind.SERVER ->
           calls.merge(sent.from().number(), NONE.plus(sent), (known, _) -> known.plus(sent));
       case Event.Arrived(long rpc, Caller at) -> onCallEnded(rpc, at);

@@ -74,8 +74,8 @@ public final class RaftExchange extends RaftMessage {
     this.from = sent.from().number();
     this.to = sent.to();
     bytes = sent.request().size();
-    mayCarryEntries = isLeaders() || sent.request().size() > MAX_BYTES_WITHOUT_ENTRIES;
-    lacksLogFields = isHeartbeat() && before < 0 && hasOnlyTermAndLeader(sent.request());
+    mayCarryEntries = isFromLeader() || sent.request().size() > MAX_BYTES_WITHOUT_ENTRIES;
+    lacksLogFields = isHeartbeat() && prevLogIndex < 0 && hasOnlyTermAndLeader(sent.request());
   }
 
   public Link link() {
@@ -94,7 +94,7 @@ public final class RaftExchange extends RaftMessage {
 
   /** Whether this is an AppendEntries whose indices and terms could be read. */
   public boolean hasKnownEntries() {
-    return isAppend() && before >= 0 && before <= MAX_TRACKED_INDEX && areEntriesWhole;
+    return isAppend() && prevLogIndex >= 0 && prevLogIndex <= MAX_TRACKED_INDEX && hasAllEntries;
   }
 
   /** The last index that the request carries or confirms, or -1 if unknown. */
@@ -131,7 +131,7 @@ public final class RaftExchange extends RaftMessage {
 
   /** Whether the reply has a readable voteGranted or success. */
   public boolean hasReadableResult() {
-    return reply.tellsResult();
+    return reply.hasResult();
   }
 
   /** Whether the entries were rejected for a reason other than a stale term. */
@@ -150,7 +150,7 @@ public final class RaftExchange extends RaftMessage {
 
   /** An upper bound on any log index that the reply reports, or -1 if it reports none. */
   int maxIndexInReply() {
-    return reply.mostTold();
+    return reply.maxIndex();
   }
 
   public long deliveredEvent() {

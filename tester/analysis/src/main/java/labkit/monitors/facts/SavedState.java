@@ -21,7 +21,7 @@ public record SavedState(int term, int vote, int stateBytes, int snapshotBytes) 
   static final SavedState NONE = new SavedState(MessageFields.UNKNOWN, UNKNOWN_VOTE, 0, 0);
 
   static SavedState of(Event.Saved saved) {
-    MessageFields fields = MessageFields.of(saved.written());
+    MessageFields fields = MessageFields.of(saved.statePrefix());
     int group = ServerId.groupOf(saved.server());
     int term = fields.number("currentterm");
     int vote = vote(fields, "votedfor", group);

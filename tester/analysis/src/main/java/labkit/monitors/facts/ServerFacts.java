@@ -184,7 +184,7 @@ public final class ServerFacts extends MutableServerFacts {
 
   /** The last index of {@link #lastSnapshot} if the server had to install it, or else 0. */
   public int installedIndex() {
-    return lastSnapshot != null && lastSnapshot.hasNewEntries ? lastSnapshot.last : 0;
+    return lastSnapshot != null && lastSnapshot.hasNewEntries ? lastSnapshot.lastIndex : 0;
   }
 
   public boolean isInstalledSinceStart() {
@@ -206,7 +206,7 @@ public final class ServerFacts extends MutableServerFacts {
   }
 
   public int snapshotIndexBound() {
-    return snapshot.mostCovered();
+    return snapshot.maxIndex();
   }
 
   public boolean isSnapshotEmpty() {

@@ -31,7 +31,7 @@ final class ViolationLog {
     private final Evidence evidence;
     private final long nanos = facts.nanos();
     private final int appliedBefore = facts.maxApplied();
-    private long untilNanos = Violation.STILL;
+    private long untilNanos = Violation.ONGOING;
 
     /** The server that crashed while its state was still unpersisted, if any. */
     private @Nullable Integer crashedServer;
@@ -62,7 +62,7 @@ final class ViolationLog {
 
     private Violation toViolation() {
       long since = evidence.sinceNanos < 0 ? nanos : evidence.sinceNanos;
-      Harm harm = evidence.harm == null ? certainty.usualHarm() : evidence.harm;
+      Harm harm = evidence.harm == null ? certainty.defaultHarm() : evidence.harm;
       return new Violation(
           nanos,
           since,
@@ -92,7 +92,7 @@ final class ViolationLog {
 
   private void closeEndedViolations() {
     for (Entry entry : all) {
-      if (entry.untilNanos == Violation.STILL && !entry.isOngoing()) {
+      if (entry.untilNanos == Violation.ONGOING && !entry.isOngoing()) {
         entry.untilNanos = facts.nanos();
       }
     }
@@ -118,7 +118,7 @@ final class ViolationLog {
     closeEndedViolations();
     for (Entry entry : all) {
       if (entry.needsCrashToHarm()
-          && entry.untilNanos == Violation.STILL
+          && entry.untilNanos == Violation.ONGOING
           && entry.evidence.servers.contains(server)) {
         entry.crashedServer = server;
       }

@@ -47,13 +47,13 @@ public final class PlannedLosses implements RequestRelay {
    * Plans the losses for the client's next operation.
    *
    * @param losses what to lose for each of the operation's first requests
-   * @param beforeItAsksAgain runs on a test thread after the first request has ended and before the
+   * @param beforeRetry runs on a test thread after the first request has ended and before the
    *     second is sent
    */
-  public synchronized void begin(List<Loss> losses, Runnable beforeItAsksAgain) {
+  public synchronized void begin(List<Loss> losses, Runnable beforeRetry) {
     plan.clear();
     plan.addAll(losses);
-    beforeSecond = beforeItAsksAgain;
+    beforeSecond = beforeRetry;
     requests = 0;
     replies = 0;
     isReplyMissed = false;

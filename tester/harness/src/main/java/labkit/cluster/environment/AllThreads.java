@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class AllThreads {
 
-  private static final int MAX_PLACES = 8;
+  private static final int MAX_LOCATIONS = 8;
   private static final Optional<Internals> JDK = Internals.open();
 
   private AllThreads() {}
@@ -58,10 +58,10 @@ public final class AllThreads {
         threads.stream()
             .collect(Collectors.groupingBy(AllThreads::placeOf, TreeMap::new, Collectors.toList()));
     return byPlace.entrySet().stream()
-            .limit(MAX_PLACES)
+            .limit(MAX_LOCATIONS)
             .map(place -> names(place.getValue()) + place.getKey())
             .collect(Collectors.joining(", "))
-        + (byPlace.size() > MAX_PLACES ? ", ..." : "");
+        + (byPlace.size() > MAX_LOCATIONS ? ", ..." : "");
   }
 
   private static String names(List<Thread> threads) {
@@ -97,7 +97,7 @@ public final class AllThreads {
                 values.getDeclaredMethod("getEntry", ThreadLocal.class),
                 Class.forName("java.lang.ThreadLocal$ThreadLocalMap$Entry")
                     .getDeclaredField("value"));
-        // Without --add-opens these fail, which is fine in a node because it never reads them.
+        // Without --add-opens these fail, which is fine in a server's process: it never reads them.
         boolean _ = internals.inheritedValues.trySetAccessible();
         boolean _ = internals.entryOf.trySetAccessible();
         boolean _ = internals.entryValue.trySetAccessible();

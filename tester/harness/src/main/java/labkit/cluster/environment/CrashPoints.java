@@ -120,9 +120,9 @@ public final class CrashPoints {
      *
      * @return whether the moment arrived; if not, the action was not called
      */
-    public boolean await(Duration patience, Action action) throws InterruptedException {
+    public boolean await(Duration timeout, Action action) throws InterruptedException {
       try {
-        action.at(reached.get(patience.toNanos(), TimeUnit.NANOSECONDS));
+        action.at(reached.get(timeout.toNanos(), TimeUnit.NANOSECONDS));
         return true;
       } catch (TimeoutException _) {
         return false;

@@ -8,8 +8,8 @@ import java.util.function.Supplier;
 import labkit.events.Caller;
 import labkit.events.Event;
 import labkit.events.EventLog;
+import labkit.events.FloodDetector;
 import labkit.events.MessageJson;
-import labkit.events.MessageRate;
 import labkit.simulator.Simulation;
 import labrpc.NetworkObserver;
 
@@ -19,7 +19,7 @@ public final class NetworkRecorder implements NetworkObserver {
   private final EventLog events;
   private final Optional<OpenRpcs> open;
   private final CrashPoints crashPoints;
-  private final MessageRate rate;
+  private final FloodDetector floodDetector;
   private final OldRequests oldRequests = new OldRequests();
   private final Map<String, Caller> callers = new ConcurrentHashMap<>();
   private final Map<String, Integer> servers = new ConcurrentHashMap<>();
@@ -35,7 +35,7 @@ public final class NetworkRecorder implements NetworkObserver {
    */
   public NetworkRecorder(
       EventLog events, Optional<OpenRpcs> open, CrashPoints crashPoints, Consumer<String> onFlood) {
-    rate = new MessageRate(onFlood);
+    floodDetector = new FloodDetector(onFlood);
     this.events = events;
     this.open = open;
     this.crashPoints = crashPoints;
@@ -69,7 +69,7 @@ public final class NetworkRecorder implements NetworkObserver {
     record(() ->
         new Event.Sent(
             rpc, caller(endName), server(serverName), method, MessageJson.whole(request)));
-    oldRequests.sent(rpc, new OldRequests.Old(endName, server(serverName), method, request));
+    oldRequests.sent(rpc, new OldRequests.OldRequest(endName, server(serverName), method, request));
     Caller from = caller(endName);
     requestWatcher.accept(
         new Request(rpc, from, server(serverName), method, request, endName, serverName));
@@ -121,8 +121,8 @@ public final class NetworkRecorder implements NetworkObserver {
   }
 
   @Override
-  public void treats(Treatment treatment, boolean isOn) {
-    events.add(new Event.NetworkSet(Event.Treatment.valueOf(treatment.name()), isOn));
+  public void treats(Treatment mode, boolean isOn) {
+    events.add(new Event.NetworkSet(Event.NetworkMode.valueOf(mode.name()), isOn));
   }
 
   /** Builds the event lazily, because most runs in a sweep record nothing. */
@@ -134,9 +134,10 @@ public final class NetworkRecorder implements NetworkObserver {
 
   private void count(Caller from, int to, String method) {
     if (from.kind() == Caller.Kind.SERVER) {
-      rate.sends(events.nowNanos(), from.number(), to, method, crashPoints.applied());
+      floodDetector.onServerMessage(
+          events.nowNanos(), from.number(), to, method, crashPoints.applied());
     } else {
-      rate.asked();
+      floodDetector.onClientRequest();
     }
   }
 

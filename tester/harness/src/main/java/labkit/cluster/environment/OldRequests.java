@@ -25,22 +25,22 @@ public final class OldRequests {
   /** The oldest are evicted first, since after a few elections their term alone rejects them. */
   private static final int CAPACITY = 300;
 
-  public record Old(String endName, int server, String method, byte[] request) {}
+  public record OldRequest(String endName, int server, String method, byte[] request) {}
 
   /** A server's reply to a redelivered request, which no caller receives. */
   public record Reply(long nanos, String json) {}
 
   // Guarded by this.
-  private final List<Old> requests = new ArrayList<>();
+  private final List<OldRequest> requests = new ArrayList<>();
   private final List<Reply> replies = new ArrayList<>();
-  private final Map<Long, Old> inFlight = new HashMap<>();
+  private final Map<Long, OldRequest> inFlight = new HashMap<>();
   private boolean isEnabled;
 
   public synchronized void keep() {
     isEnabled = true;
   }
 
-  public synchronized void sent(long rpc, Old request) {
+  public synchronized void sent(long rpc, OldRequest request) {
     if (isEnabled) {
       inFlight.put(rpc, request);
     }
@@ -48,7 +48,7 @@ public final class OldRequests {
 
   /** Marks a request as answered or lost, which makes it eligible for redelivery. */
   public synchronized void settled(long rpc) {
-    Old old = inFlight.remove(rpc);
+    OldRequest old = inFlight.remove(rpc);
     if (old == null) {
       return;
     }
@@ -71,15 +71,16 @@ public final class OldRequests {
   }
 
   /** Picks a random old request. The method is picked first, since most requests are heartbeats. */
-  public synchronized Optional<Old> draw(int server, Random random) {
-    List<Old> candidates = requests.stream().filter(old -> old.server == server).toList();
+  public synchronized Optional<OldRequest> draw(int server, Random random) {
+    List<OldRequest> candidates = requests.stream().filter(old -> old.server == server).toList();
     List<String> methods =
-        List.copyOf(new TreeSet<>(candidates.stream().map(Old::method).toList()));
+        List.copyOf(new TreeSet<>(candidates.stream().map(OldRequest::method).toList()));
     if (methods.isEmpty()) {
       return Optional.empty();
     }
     String method = methods.get(random.nextInt(methods.size()));
-    List<Old> matching = candidates.stream().filter(old -> old.method.equals(method)).toList();
+    List<OldRequest> matching =
+        candidates.stream().filter(old -> old.method.equals(method)).toList();
     return Optional.of(matching.get(random.nextInt(matching.size())));
   }
 }

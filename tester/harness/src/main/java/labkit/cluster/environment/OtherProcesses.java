@@ -15,9 +15,9 @@ import java.util.stream.Stream;
  */
 public final class OtherProcesses {
 
-  private record Status(String name, Optional<String> places, boolean isUnresponsive) {}
+  private record Status(String name, Optional<String> locations, boolean isUnresponsive) {}
 
-  /** Ample, because the kit replies on its own thread. */
+  /** Ample, because the kit replies on a thread that the student's code cannot block. */
   private static final Duration LIMIT = Duration.ofSeconds(2);
 
   private static final String UNRESPONSIVE =
@@ -34,10 +34,10 @@ public final class OtherProcesses {
   }
 
   /** Returns a message suffix that says where a process's threads are, or an empty string. */
-  public String placesOf(String name) {
+  public String locationsOf(String name) {
     return processes.stream()
         .filter(process -> process.toString().equals(name))
-        .flatMap(process -> ask(process).places.stream())
+        .flatMap(process -> ask(process).locations.stream())
         .filter(places -> !places.isEmpty())
         .map("; its threads: "::concat)
         .findFirst()
@@ -50,7 +50,7 @@ public final class OtherProcesses {
         .flatMap(status ->
             status.isUnresponsive
                 ? Stream.of(status.name + UNRESPONSIVE)
-                : status.places.map(places -> status.name + ": " + places).stream())
+                : status.locations.map(places -> status.name + ": " + places).stream())
         .toList();
   }
 
@@ -76,7 +76,7 @@ public final class OtherProcesses {
     Optional<String> places = Optional.empty();
     boolean isUnresponsive = false;
     try {
-      places = process.places(LIMIT);
+      places = process.threadLocations(LIMIT);
     } catch (TimeoutException _) {
       isUnresponsive = true;
     } catch (InterruptedException _) {

@@ -18,7 +18,7 @@ public interface ProcessControl {
    *
    * @throws TimeoutException if the process does not reply
    */
-  Optional<String> places(Duration limit) throws InterruptedException, TimeoutException;
+  Optional<String> threadLocations(Duration limit) throws InterruptedException, TimeoutException;
 
   /** Kills the process. Everything that it persisted is on its disk when this returns. */
   void end();

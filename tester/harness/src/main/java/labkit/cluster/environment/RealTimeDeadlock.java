@@ -16,12 +16,12 @@ import labkit.simulator.WaitGraph.What;
  * Server threads that are stuck in a real-time test, either in a lock cycle or behind a lock holder
  * that is waiting without a timeout.
  *
- * @param what a one-sentence summary
+ * @param summary one sentence
  * @param details one line per thread in a cycle, or a note on what cannot be determined
  * @param waits the waits involved, which confirm the deadlock if a later sample has them too
  */
 public record RealTimeDeadlock(
-    Kind kind, String what, List<String> details, List<Wait<OwnedThread>> waits) {
+    Kind kind, String summary, List<String> details, List<Wait<OwnedThread>> waits) {
 
   public enum Kind {
     /** Certainly stuck, because each thread is waiting for the next. */
@@ -70,7 +70,7 @@ public record RealTimeDeadlock(
   }
 
   public List<String> lines() {
-    String first = (kind == Kind.CYCLE ? "warning: " : "note: ") + what;
+    String first = (kind == Kind.CYCLE ? "warning: " : "note: ") + summary;
     return Stream.concat(Stream.of(first), details.stream().map(detail -> "    " + detail))
         .toList();
   }

@@ -6,14 +6,14 @@ import labkit.cluster.environment.CalmPeriod;
 import labkit.cluster.raft.RaftCluster.Started;
 
 /**
- * Gets one command agreed on: gives it to a leader, and waits until enough servers have applied it,
- * or until the leader must have lost it.
+ * Reaches agreement on one command: gives it to a leader, and waits until enough servers have
+ * applied it or the leader must have lost it.
  */
 final class Agreement {
 
   private static final Duration LIMIT = Duration.ofSeconds(10);
   private static final Duration COMMIT_LIMIT = Duration.ofSeconds(2);
-  private static final Duration PAUSE_WITHOUT_LEADER = Duration.ofMillis(50);
+  private static final Duration LEADER_POLL = Duration.ofMillis(50);
   private static final Duration COMMIT_POLL = Duration.ofMillis(20);
 
   private final RaftCluster cluster;
@@ -21,7 +21,7 @@ final class Agreement {
   private final int expectedServers;
 
   private long deadline = System.nanoTime() + LIMIT.toNanos();
-  private int askFirst;
+  private int firstToAsk;
 
   Agreement(RaftCluster cluster, Object command, int expectedServers) {
     this.cluster = cluster;
@@ -37,7 +37,7 @@ final class Agreement {
     Optional<T> run() throws InterruptedException;
   }
 
-  /** Injected faults may have used up the time, so the attempt then gets it again without them. */
+  /** Injected faults may have used up the time, so a failed attempt is repeated without them. */
   private <T> Optional<T> allowingForFaults(Attempt<T> attempt) throws InterruptedException {
     Optional<T> result = attempt.run();
     if (result.isPresent() || !cluster.cluster().hasExtraFaults()) {
@@ -49,7 +49,7 @@ final class Agreement {
     }
   }
 
-  /** Tries until the command has been agreed on, or the time is up. */
+  /** Retries until the command is applied or time runs out. */
   Optional<Integer> tryUntilAgreed() throws InterruptedException {
     return allowingForFaults(() -> {
       Optional<Integer> index = awaitApplied(startOnLeader());
@@ -70,17 +70,17 @@ final class Agreement {
   }
 
   private Optional<Integer> awaitApplied(Optional<Started> started) throws InterruptedException {
-    askFirst = started.map(at -> cluster.after(at.server(), 1)).orElse(0);
+    firstToAsk = started.map(at -> cluster.after(at.server(), 1)).orElse(0);
     return started.isPresent() && isAppliedSoon(started.get().index())
         ? started.map(Started::index)
         : Optional.empty();
   }
 
-  /** Asks the connected servers in turn until one takes the command. */
+  /** Tries the connected servers in turn until one accepts the command. */
   private Optional<Started> startOnLeader() throws InterruptedException {
     while (isTimeLeft()) {
       for (int i = 0; i < cluster.size(); i++) {
-        int server = cluster.after(askFirst, i);
+        int server = cluster.after(firstToAsk, i);
         Optional<Started> started =
             cluster.servers().isConnected(server)
                 ? cluster.start(server, command)
@@ -89,7 +89,7 @@ final class Agreement {
           return started;
         }
       }
-      Thread.sleep(PAUSE_WITHOUT_LEADER);
+      Thread.sleep(LEADER_POLL);
     }
     return Optional.empty();
   }

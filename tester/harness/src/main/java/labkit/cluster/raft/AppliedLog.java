@@ -12,29 +12,28 @@ import labkit.events.Event;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The commands that the services of all servers have applied. Raft promises that all of them apply
- * the same command at the same index (State Machine Safety, Figure 3). So there is only one
- * sequence, and each server has applied a prefix of it.
+ * Checks State Machine Safety (Figure 3): all servers apply the same command at each index, so each
+ * server has applied a prefix of one shared sequence. The sequence survives crashes, even if every
+ * server loses its state.
  *
- * <p>The sequence outlives crashes: a command that was applied once stays at its index, even if
- * every server loses its memory.
+ * <p>Only commands that the test started may be applied. A server could apply an object of its own
+ * class, whose equals() may do anything, so no method is called on a command until its class is
+ * known to be one of the test's.
  *
- * <p>Only commands that the test has started can be applied. A server may return an object of a
- * class of its own, whose equals() may return anything. So no method of an object is called before
- * its class is known to be one of the test's.
- *
- * <p>Threading: any thread. What a crashed server still does is ignored.
+ * <p>Threading: any thread. Calls from a crashed server are ignored.
  */
 final class AppliedLog {
 
-  /** A command, and the server instance that was the first to apply it. */
+  /** A command, and the server instance that applied it first. */
   private record Applied(Object command, int firstServer, ThreadOwner firstOwner) {
 
-    /** Says who applied the command, for a message about another one that {@code owner} applied. */
-    String words(ThreadOwner owner, int server) {
+    /**
+     * Says who applied this command, for the message about a conflicting apply by {@code owner}.
+     */
+    String describeFirstApply(ThreadOwner owner, int server) {
       boolean isEarlier = firstOwner.isGone() || (server == firstServer && owner != firstOwner);
       return (isEarlier ? "server %d had applied %s before a restart" : "server %d applied %s")
-          .formatted(firstServer, shown(command));
+          .formatted(firstServer, describe(command));
     }
   }
 
@@ -44,25 +43,25 @@ final class AppliedLog {
   private final Set<Class<?>> classes = new HashSet<>();
   private final int[] lastApplied;
 
-  private final AtomicInteger starts = new AtomicInteger();
+  private final AtomicInteger startCount = new AtomicInteger();
 
   AppliedLog(int servers) {
     lastApplied = new int[servers];
   }
 
-  /** The test gives this command to a server: from now on it may be applied. */
+  /** Records that the test gave a server this command, so that it may be applied. */
   synchronized void start(Object command) {
-    starts.incrementAndGet();
+    startCount.incrementAndGet();
     started.add(command);
     classes.add(command.getClass());
   }
 
-  /** How often a command was given to a server. No log can have more entries. */
-  int starts() {
-    return starts.get();
+  /** How many times the test has called start(). No log can have more entries. */
+  int startCount() {
+    return startCount.get();
   }
 
-  /** A server starts again with an empty service. */
+  /** A restarted server's service begins empty. */
   synchronized void restart(int server) {
     lastApplied[server] = 0;
   }
@@ -81,7 +80,7 @@ final class AppliedLog {
     lastApplied[server] = index;
   }
 
-  /** Checks a snapshot that a server's service has installed, which consists of these commands. */
+  /** Checks a snapshot that a server's service has installed, given the commands in it. */
   synchronized void install(
       ThreadOwner owner, int server, List<? extends @Nullable Object> commands) {
     if (owner.isGone()) {
@@ -103,16 +102,16 @@ final class AppliedLog {
       if (command == null || !isStarted(command)) {
         throw CheckFailedError.unsafe(
             "server %d applied %s at index %d, but the test never started that command",
-            server, shown(command), index);
+            server, describe(command), index);
       }
       sequence.add(new Applied(command, server, owner));
     }
     Applied first = sequence.get(index - 1);
-    if (!first.command.equals(command)) { // the equals() of a class of the test
+    if (!first.command.equals(command)) { // calls the equals() of one of the test's classes
       owner.testRun().events().add(new Event.Conflict(index, first.firstServer, server));
       CheckFailedError.unsafe(
           "server %d applied %s at index %d, where %s",
-          server, shown(command), index, first.words(owner, server));
+          server, describe(command), index, first.describeFirstApply(owner, server));
     }
   }
 
@@ -138,16 +137,13 @@ final class AppliedLog {
     return sequence.subList(0, index).stream().map(Applied::command).toList();
   }
 
-  /**
-   * A command as text for a message. Some are long, and toString() of unknown classes may do
-   * anything.
-   */
-  static String shown(@Nullable Object command) {
+  /** Formats a command without calling an unknown class's toString(), which could do anything. */
+  static String describe(@Nullable Object command) {
     if (command != null && !(command instanceof String) && !(command instanceof Integer)) {
       return "an object of " + command.getClass();
     }
     String text = String.valueOf(command);
     String shortened = text.length() <= 20 ? text : text.substring(0, 20) + "...";
-    return command instanceof String ? '"' + shortened + '"' : shortened; // shows blanks
+    return command instanceof String ? '"' + shortened + '"' : shortened; // quotes show spaces
   }
 }

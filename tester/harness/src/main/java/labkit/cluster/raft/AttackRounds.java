@@ -7,9 +7,9 @@ import labkit.cluster.environment.CrashPoints;
 import labkit.cluster.environment.CrashPoints.Moment;
 
 /**
- * Rounds in which safety depends on one server's promise: a vote, an acknowledgment of entries, or
- * stepping down as leader. If the server breaks its promise, a term gets two leaders or the servers
- * disagree.
+ * Fault-injection scenarios in which safety depends on one server keeping a promise: its vote, its
+ * acknowledgment of entries, or stepping down as leader. If it breaks the promise, a term gets two
+ * leaders or the servers disagree.
  */
 public class AttackRounds extends ClusterActions {
 
@@ -22,43 +22,40 @@ public class AttackRounds extends ClusterActions {
   }
 
   /**
-   * Waits for a moment at which a crash may show a mistake, and acts in it. No weakness of the
-   * server is known here, so this is a moment after anything that it does.
+   * Waits for a moment at which a crash may expose a bug, and runs the action then. Nothing is
+   * known about the server here, so this picks one of its next saves or replies.
    *
-   * @return whether the moment has come; if not, the action was not called
+   * @return whether the moment arrived; if not, the action was not called
    */
-  boolean awaitWeakMoment(int server, Duration patience, CrashPoints.Action action)
+  boolean awaitCrashPoint(int server, Duration timeout, CrashPoints.Action action)
       throws InterruptedException {
     Moment moment = onceIn(3) ? Moment.SAVED : Moment.ANSWERED;
-    return run()
-        .crashPoints()
-        .watch(List.of(server), moment, between(1, 3))
-        .await(patience, action);
+    return run().crashPoints().watch(List.of(server), moment, between(1, 3)).await(timeout, action);
   }
 
   /** Called by each new thread of these rounds, before it acts on the cluster. */
-  void threadStarts() {}
+  void onThreadStart() {}
 
   public final void any() throws InterruptedException {
     int server = oneOf(servers().all());
     switch (between(0, 2)) {
-      case 0 -> vote(server);
-      case 1 -> acknowledgement(server);
-      default -> leadership(server);
+      case 0 -> attackVote(server);
+      case 1 -> attackAcknowledgment(server);
+      default -> attackLeadership(server);
     }
     restartAllCrashed();
     servers().connectAll();
   }
 
   /**
-   * Both halves of the others reach only this server, and so its vote decides. It crashes when it
-   * has voted, and is asked again.
+   * Splits the others into halves that reach only this server, so that its vote decides the
+   * election. The server crashes after voting, and is then asked again.
    */
-  final void vote(int server) throws InterruptedException {
+  final void attackVote(int server) throws InterruptedException {
     int leader = awaitLeader();
     List<Integer> others = allBut(server);
     if (leader != server && !onceIn(3)) {
-      // It learns what is committed only from the server for which it votes.
+      // The server will learn what is committed only from the candidate that it votes for.
       servers().disconnect(server);
       execute(leader, between(1, 13), servers().size() - 1);
     }
@@ -67,9 +64,9 @@ public class AttackRounds extends ClusterActions {
     List<Integer> rest = others.subList(half, others.size());
     restart(leader);
     connectHalvesThrough(server, some, rest);
-    holdReplies(others, server, Duration.ofMillis(1)); // its answer arrives though it crashes
+    holdReplies(others, server, Duration.ofMillis(1)); // its reply survives the crash
     if (!onceIn(3)) {
-      if (!awaitWeakMoment(server, ELECTION, servers()::crash)) {
+      if (!awaitCrashPoint(server, ELECTION, servers()::crash)) {
         servers().crash(server);
       }
       servers().start(server);
@@ -84,31 +81,31 @@ public class AttackRounds extends ClusterActions {
     servers().connect(server);
   }
 
-  /** It acknowledges entries and crashes. Afterwards no other server runs that has them. */
-  final void acknowledgement(int server) throws InterruptedException {
+  /** The server acknowledges entries and crashes, and then so does everyone else who has them. */
+  final void attackAcknowledgment(int server) throws InterruptedException {
     int leader = awaitLeaderBut(server);
     List<Integer> others = allBut(server, leader);
     int helpers = servers().size() / 2 - 1;
-    List<Integer> with = others.subList(0, helpers);
-    List<Integer> without = others.subList(helpers, others.size());
+    List<Integer> holders = others.subList(0, helpers);
+    List<Integer> nonHolders = others.subList(helpers, others.size());
     if (onceIn(2)) {
-      servers().disconnect(server); // it gets them late, all together
+      servers().disconnect(server); // it gets the entries late, in one batch
       execute(leader, between(1, 9), servers().size() - 1);
       servers().connect(server);
     }
-    without.forEach(servers()::disconnect);
+    nonHolders.forEach(servers()::disconnect);
     servers().holdReplies(leader, server, Duration.ofMillis(between(1, 3)));
-    startApart(leader, between(1, 4));
-    if (onceIn(3) || !awaitWeakMoment(server, HEARTBEAT, servers()::crash)) {
-      bringOldRequests(server);
+    startInBackground(leader, between(1, 4));
+    if (onceIn(3) || !awaitCrashPoint(server, HEARTBEAT, servers()::crash)) {
+      redeliverOldRequests(server);
       servers().crash(server);
     }
-    pauseUpTo(40); // the leader counts its answer
+    pauseUpTo(40); // let the leader count its reply
     servers().crash(leader);
-    with.forEach(servers()::crash);
+    holders.forEach(servers()::crash);
     servers().start(server);
-    without.forEach(servers()::connect);
-    List<Integer> majority = new ArrayList<>(without);
+    nonHolders.forEach(servers()::connect);
+    List<Integer> majority = new ArrayList<>(nonHolders);
     majority.add(server);
     int next = awaitLeaderAmong(majority);
     execute(next, between(1, 3), majority.size());
@@ -119,19 +116,19 @@ public class AttackRounds extends ClusterActions {
     target.execute(server, commands, servers, AGREEMENT);
   }
 
-  /** On a thread of its own, because the server may stop or crash meanwhile. */
-  private void startApart(int server, int commands) {
+  /** Uses a separate thread, because the server may be paused or crash during the call. */
+  private void startInBackground(int server, int commands) {
     run()
         .fork(
             "starter",
             () -> {
-              threadStarts();
+              onThreadStart();
               target.execute(server, commands, 0, Duration.ZERO);
               return commands;
             });
   }
 
-  private void bringOldRequests(int server) throws InterruptedException {
+  private void redeliverOldRequests(int server) throws InterruptedException {
     pauseUpTo(150);
     for (int left = between(0, 4); left > 0; left--) {
       servers().bringOldRequest(server);
@@ -152,31 +149,31 @@ public class AttackRounds extends ClusterActions {
   }
 
   /**
-   * It leads, others replace it, and it comes back while clients are busy. Then all are gone except
-   * one of those that know what was committed without it.
+   * The server leads, is replaced, and rejoins while clients are busy. Then all but one of the
+   * servers that committed entries without it crash.
    */
-  final void leadership(int server) throws InterruptedException {
+  final void attackLeadership(int server) throws InterruptedException {
     List<Integer> others = allBut(server);
     if (!makeLeader(server, others)) {
       return;
     }
     int helpers = servers().size() / 2 - 1;
-    List<Integer> with = new ArrayList<>(others.subList(0, helpers));
-    with.add(server);
+    List<Integer> holders = new ArrayList<>(others.subList(0, helpers));
+    holders.add(server);
     List<Integer> rest = others.subList(helpers, others.size());
-    servers().partition(with, rest);
-    startApart(server, between(1, 4));
+    servers().partition(holders, rest);
+    startInBackground(server, between(1, 4));
     int next = awaitLeaderAmong(rest);
     execute(next, between(1, 3), rest.size());
     servers().connectAll();
     for (int left = between(1, 5); left > 0; left--) {
-      startApart(server, 1);
+      startInBackground(server, 1);
       Thread.sleep(1);
     }
     pauseUpTo(5);
-    List<Integer> gone = new ArrayList<>(rest);
-    gone.remove(Integer.valueOf(oneOf(rest.stream().filter(it -> it != next).toList())));
-    gone.forEach(servers()::crash);
-    execute(awaitLeader(), 2, servers().size() - gone.size());
+    List<Integer> toCrash = new ArrayList<>(rest);
+    toCrash.remove(Integer.valueOf(oneOf(rest.stream().filter(it -> it != next).toList())));
+    toCrash.forEach(servers()::crash);
+    execute(awaitLeader(), 2, servers().size() - toCrash.size());
   }
 }

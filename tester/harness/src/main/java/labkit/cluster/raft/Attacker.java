@@ -24,8 +24,8 @@ public final class Attacker extends AttackRounds {
 
   private static final int ROUNDS = 6;
 
-  /** Longer than most messages take. */
-  private static final Duration MESSAGE = Duration.ofMillis(10);
+  /** Longer than most messages take to arrive. */
+  private static final Duration MESSAGE_DELAY = Duration.ofMillis(10);
 
   private static final Duration POLL = Duration.ofMillis(1);
 
@@ -33,7 +33,7 @@ public final class Attacker extends AttackRounds {
   private final Next next;
   private final int server;
 
-  /** Resumes the server that was paused when its weakness was seen; null: it was not seen. */
+  /** Resumes the server that was paused at a repeat of the violation; null until then. */
   private volatile @Nullable Runnable resume;
 
   private Attacker(AttackTarget target, AttackPlan attack) {
@@ -52,10 +52,11 @@ public final class Attacker extends AttackRounds {
     run.settings()
         .attack()
         .ifPresent(attack ->
-            run.events().atNext(attack.violation()::isSameAs, () -> begin(target, attack)));
+            run.events()
+                .onNextViolation(attack.violation()::isSameAs, () -> begin(target, attack)));
   }
 
-  /** On a thread of a server, which does not go on before this returns. */
+  /** Runs on the offending server's thread, so the server is paused right at the violation. */
   private static void begin(AttackTarget target, AttackPlan attack) {
     TestRun run = target.cluster().run();
     Runnable[] resume = new Runnable[1];
@@ -72,42 +73,42 @@ public final class Attacker extends AttackRounds {
   }
 
   @Override
-  void threadStarts() {
+  void onThreadStart() {
     run().takeOver();
   }
 
-  private void attack(Runnable first) throws InterruptedException {
+  private void attack(Runnable resumeServer) throws InterruptedException {
     run().step("targeted fault injection at S%d: %s".formatted(server, violation.headline()));
     target.cluster().network().reliable(true);
     servers().all().forEach(to -> holdReplies(servers().all(), to, Duration.ZERO));
     servers().keepOldRequests();
     SuspectedWeakness weakness = SuspectedWeakness.of(violation);
     switch (weakness) {
-      case VOTE -> askForVotesAgain(first);
-      case LEADERSHIP -> leadOn(first);
-      case COMMITMENT -> replaceLeader(first);
-      case ENTRIES -> crashAfterAnswer(first);
+      case VOTE -> askForVotesAgain(resumeServer);
+      case LEADERSHIP -> continueAsLeader(resumeServer);
+      case COMMITMENT -> replaceLeader(resumeServer);
+      case ENTRIES -> crashAfterAnswer(resumeServer);
     }
     for (int round = 0; round < ROUNDS; round++) {
       restartAllCrashed();
       servers().connectAll();
       switch (weakness) {
-        case VOTE -> vote(server);
-        case LEADERSHIP -> leadership(server);
-        case COMMITMENT, ENTRIES -> acknowledgement(server);
+        case VOTE -> attackVote(server);
+        case LEADERSHIP -> attackLeadership(server);
+        case COMMITMENT, ENTRIES -> attackAcknowledgment(server);
       }
     }
     endInAgreement();
   }
 
-  // ---- at the first moment; first resumes the server
+  // ---- The first round, which starts with the server paused
 
-  /** Only this server reaches the others. It crashes, and then all are asked for votes again. */
-  private void askForVotesAgain(Runnable first) throws InterruptedException {
+  /** Lets only this server reach the others, then restarts it to force another vote. */
+  private void askForVotesAgain(Runnable resumeServer) throws InterruptedException {
     List<Integer> others = allBut(server);
     startCrashedOthers();
     servers().star(server, others);
-    crashServer(first);
+    crashServer(resumeServer);
     servers().start(server);
     servers().star(server, others);
     checkLeadersFor(ELECTION);
@@ -118,29 +119,30 @@ public final class Attacker extends AttackRounds {
     crashed().stream().filter(it -> it != server).forEach(servers()::start);
   }
 
-  /** What it has sent arrives before it crashes; perhaps what it does next, too. */
-  private void crashServer(Runnable first) throws InterruptedException {
+  /** Lets its sent messages arrive before the crash, and for some plans its next ones too. */
+  private void crashServer(Runnable resumeServer) throws InterruptedException {
     if (next == Next.GOES_ON) {
-      first.run();
+      resumeServer.run();
     }
-    Thread.sleep(MESSAGE);
+    Thread.sleep(MESSAGE_DELAY);
     servers().crash(server);
     if (next == Next.CRASHES) {
-      first.run();
+      resumeServer.run();
     }
   }
 
-  private void leadOn(Runnable first) throws InterruptedException {
-    first.run();
-    checkLeadersFor(next == Next.CRASHES ? POLL : MESSAGE.multipliedBy(2)); // its messages arrive
+  private void continueAsLeader(Runnable resumeServer) throws InterruptedException {
+    resumeServer.run();
+    checkLeadersFor(
+        next == Next.CRASHES ? POLL : MESSAGE_DELAY.multipliedBy(2)); // its messages arrive
     commitWith(server);
   }
 
-  /** It applies what it believes to be committed, while it is cut off; another server leads. */
-  private void replaceLeader(Runnable first) throws InterruptedException {
+  /** Isolates the server while it applies what it believes is committed, then elects another. */
+  private void replaceLeader(Runnable resumeServer) throws InterruptedException {
     servers().disconnect(server);
-    first.run();
-    Thread.sleep(MESSAGE.multipliedBy(2));
+    resumeServer.run();
+    Thread.sleep(MESSAGE_DELAY.multipliedBy(2));
     startCrashedOthers();
     List<Integer> others = allBut(server);
     for (int other : others) {
@@ -153,24 +155,24 @@ public final class Attacker extends AttackRounds {
     }
   }
 
-  /** Its answer counts, but it may not have what it has acknowledged. */
-  private void crashAfterAnswer(Runnable first) throws InterruptedException {
+  /** Lets the leader count an acknowledgment of entries that the server may not have. */
+  private void crashAfterAnswer(Runnable resumeServer) throws InterruptedException {
     if (next == Next.CRASHES) {
-      crashServer(first);
+      crashServer(resumeServer);
     } else {
-      first.run();
+      resumeServer.run();
     }
-    Thread.sleep(MESSAGE.multipliedBy(2)); // the leader counts it
+    Thread.sleep(MESSAGE_DELAY.multipliedBy(2)); // let the leader count it
     commitWith(server);
   }
 
-  /** A majority of this server and those that know least commits something new. */
-  private void commitWith(int some) throws InterruptedException {
-    List<Integer> others = new ArrayList<>(allBut(some));
-    others.sort(Comparator.comparingInt(this::knowledge));
+  /** Commits new entries on a majority made of this server and the least up-to-date others. */
+  private void commitWith(int required) throws InterruptedException {
+    List<Integer> others = new ArrayList<>(allBut(required));
+    others.sort(Comparator.comparingInt(this::recency));
     int half = servers().size() / 2;
     List<Integer> majority = new ArrayList<>(others.subList(0, half));
-    majority.add(some);
+    majority.add(required);
     others.subList(half, others.size()).forEach(servers()::crash);
     majority.stream().filter(it -> !servers().isRunning(it)).forEach(servers()::start);
     servers().connectAll();
@@ -181,36 +183,36 @@ public final class Attacker extends AttackRounds {
     checkLeadersFor(AGREEMENT);
   }
 
-  /** More for a server of a later term; most for a leader. */
-  private int knowledge(int other) {
+  /** Ranks servers by term, with leaders highest. */
+  private int recency(int other) {
     return target
         .state(other)
         .map((RaftState state) -> state.isLeader() ? Integer.MAX_VALUE : state.term())
         .orElse(0);
   }
 
-  // ---- later
+  // ---- Later rounds
 
-  /** Waits until the monitor finds the same once more, or for any moment. */
+  /** Waits either for the monitor to report the same rule again, or for a random moment. */
   @Override
-  boolean awaitWeakMoment(int which, Duration patience, CrashPoints.Action action)
+  boolean awaitCrashPoint(int watched, Duration timeout, CrashPoints.Action action)
       throws InterruptedException {
     if (onceIn(2)) {
-      return super.awaitWeakMoment(which, patience, action);
+      return super.awaitCrashPoint(watched, timeout, action);
     }
     EventLog events = run().events();
     resume = null;
-    events.atNext(
-        found -> found.rule().equals(violation.rule()) && found.servers().contains(which),
+    events.onNextViolation(
+        found -> found.rule().equals(violation.rule()) && found.servers().contains(watched),
         () -> resume = SimulatedHost.standStill());
-    for (long limit = System.nanoTime() + patience.toNanos();
+    for (long limit = System.nanoTime() + timeout.toNanos();
         resume == null && System.nanoTime() < limit; ) {
       Thread.sleep(POLL);
     }
-    events.atNext(_ -> false, () -> {});
+    events.onNextViolation(_ -> false, () -> {});
     Runnable paused = resume;
     if (paused != null) {
-      action.at(which);
+      action.at(watched);
       paused.run();
     }
     return paused != null;

@@ -31,43 +31,43 @@ public final class ClientActions<S extends RecordedStore> {
   private final List<Client<S>> clients = new ArrayList<>();
 
   /**
-   * @param clerks makes the clerk of the next client; the first one is C0
+   * @param clerks creates the next client's clerk, starting with C0
    */
   public ClientActions(TestRun run, Supplier<S> clerks) {
     this.run = run;
     this.clerks = clerks;
   }
 
-  /** What a client is asked to do, in words, and what gives its answer. */
-  private record Order(String what, Supplier<String> call) {}
+  /** A queued operation: its description, and the call that returns its result. */
+  private record Request(String what, Supplier<String> call) {}
 
   private static final class Client<S> {
 
     private final S clerk;
-    private final BlockingQueue<Order> orders = new LinkedBlockingQueue<>();
+    private final BlockingQueue<Request> requests = new LinkedBlockingQueue<>();
 
     // Guarded by this.
     private int waiting;
-    private @Nullable Order last;
+    private @Nullable Request last;
     private String answer = "";
 
     Client(S clerk) {
       this.clerk = clerk;
     }
 
-    synchronized void ask(Order order) {
+    synchronized void ask(Request request) {
       waiting++;
-      last = order;
-      orders.add(order);
+      last = request;
+      requests.add(request);
     }
 
-    /** Does one thing after another, until the test is over. */
-    S work() throws InterruptedException {
+    /** Runs until the test ends. */
+    S runRequests() throws InterruptedException {
       while (true) {
-        String its = orders.take().call.get();
+        String result = requests.take().call.get();
         synchronized (this) {
           waiting--;
-          answer = its;
+          answer = result;
         }
       }
     }
@@ -77,7 +77,7 @@ public final class ClientActions<S extends RecordedStore> {
     }
 
     /** Such as {@code C0 got OK for 'put k v 0'}. */
-    synchronized String words(int number) {
+    synchronized String describe(int number) {
       if (last == null) {
         return "C%d has not made any call".formatted(number);
       }
@@ -86,7 +86,7 @@ public final class ClientActions<S extends RecordedStore> {
           : "C%d got %s for '%s'".formatted(number, answer, last.what);
     }
 
-    synchronized boolean got(String expected) {
+    synchronized boolean hasAnswer(String expected) {
       return waiting == 0 && last != null && answer.equals(expected);
     }
   }
@@ -95,12 +95,11 @@ public final class ClientActions<S extends RecordedStore> {
     while (clients.size() <= number) {
       Client<S> client = new Client<>(clerks.get());
       clients.add(client);
-      var _ = run.fork("client-" + (clients.size() - 1), client::work);
+      var _ = run.fork("client-" + (clients.size() - 1), client::runRequests);
     }
     return clients.get(number);
   }
 
-  /** The clerk of a client. */
   public S clerk(int client) {
     return client(client).clerk;
   }
@@ -112,7 +111,7 @@ public final class ClientActions<S extends RecordedStore> {
    * @param call performs the operation and returns its result
    */
   public void ask(int client, String what, Supplier<String> call) {
-    client(client).ask(new Order(what, call));
+    client(client).ask(new Request(what, call));
   }
 
   /** Executes one script line. See {@link ScriptPlay.Performer}. */
@@ -128,13 +127,13 @@ public final class ClientActions<S extends RecordedStore> {
         yield DONE;
       }
       case ExpectAnswer(int client, String answer) ->
-          client(client).got(answer) ? DONE : Optional.of(client(client).words(client));
+          client(client).hasAnswer(answer) ? DONE : Optional.of(client(client).describe(client));
       case ExpectEitherAnswer(int client, String answer, String other) ->
-          client(client).got(answer) || client(client).got(other)
+          client(client).hasAnswer(answer) || client(client).hasAnswer(other)
               ? DONE
-              : Optional.of(client(client).words(client));
+              : Optional.of(client(client).describe(client));
       case ExpectWaiting(int client) ->
-          client(client).isWaiting() ? DONE : Optional.of(client(client).words(client));
+          client(client).isWaiting() ? DONE : Optional.of(client(client).describe(client));
     };
   }
 

@@ -26,10 +26,10 @@ public class ClusterActions {
   /** Twice what the lab allows, because a run has many elections and each is a matter of chance. */
   private static final Duration ELECTION_LIMIT = Duration.ofSeconds(10);
 
-  private static final double SHORTEST_PAUSE_NANOS = 1e6;
+  private static final double MIN_PAUSE_NANOS = 1e6;
 
-  /** How many times as long the longest pause is. */
-  private static final double LONGEST_PAUSE = 1500;
+  /** The ratio of the longest pause to the shortest. */
+  private static final double MAX_PAUSE_FACTOR = 1500;
 
   final AttackTarget target;
   private final Random random;
@@ -56,9 +56,9 @@ public class ClusterActions {
 
   // ---- random choices
 
-  /** A random number from {@code least} to {@code most}, inclusive. */
-  public final int between(int least, int most) {
-    return least + random.nextInt(most - least + 1);
+  /** A random number from {@code min} to {@code max}, inclusive. */
+  public final int between(int min, int max) {
+    return min + random.nextInt(max - min + 1);
   }
 
   public final boolean onceIn(int times) {
@@ -78,16 +78,16 @@ public class ClusterActions {
    * election.
    */
   public final void pause() throws InterruptedException {
-    double nanos = SHORTEST_PAUSE_NANOS * Math.pow(LONGEST_PAUSE, random.nextDouble());
+    double nanos = MIN_PAUSE_NANOS * Math.pow(MAX_PAUSE_FACTOR, random.nextDouble());
     Thread.sleep(Duration.ofNanos((long) nanos));
   }
 
   // ---- servers
 
   /** All servers except these, in random order. */
-  public final List<Integer> allBut(Integer... some) {
+  public final List<Integer> allBut(Integer... candidates) {
     List<Integer> others = new ArrayList<>(servers().all());
-    others.removeAll(List.of(some));
+    others.removeAll(List.of(candidates));
     Collections.shuffle(others, random);
     return others;
   }
@@ -105,8 +105,8 @@ public class ClusterActions {
   public final void restartSome() {
     List<Integer> crashed = new ArrayList<>(crashed());
     Collections.shuffle(crashed, random);
-    int mostCrashed = (servers().size() - 1) / 2;
-    while (crashed.size() > mostCrashed || (!crashed.isEmpty() && onceIn(3))) {
+    int maxCrashed = (servers().size() - 1) / 2;
+    while (crashed.size() > maxCrashed || (!crashed.isEmpty() && onceIn(3))) {
       servers().start(crashed.removeLast());
     }
   }
@@ -115,7 +115,7 @@ public class ClusterActions {
     crashed().forEach(servers()::start);
   }
 
-  /** Delays the replies to later requests of some servers to another one. */
+  /** Delays the replies to future requests from the given servers to another one. */
   final void holdReplies(List<Integer> from, int to, Duration howLong) {
     from.forEach(other -> servers().holdReplies(other, to, howLong));
   }
@@ -130,8 +130,8 @@ public class ClusterActions {
     return highestTermOf(servers().all());
   }
 
-  private int highestTermOf(List<Integer> some) {
-    return some.stream()
+  private int highestTermOf(List<Integer> candidates) {
+    return candidates.stream()
         .flatMap(server -> target.state(server).stream())
         .mapToInt(RaftState::term)
         .max()
@@ -154,7 +154,7 @@ public class ClusterActions {
   }
 
   public final void checkLeadersFor(Duration time) throws InterruptedException {
-    for (long limit = System.nanoTime() + time.toNanos(); System.nanoTime() < limit; ) {
+    for (long deadline = System.nanoTime() + time.toNanos(); System.nanoTime() < deadline; ) {
       checkLeaders();
       Thread.sleep(POLL);
     }
@@ -184,18 +184,18 @@ public class ClusterActions {
    * time, this therefore removes all faults between these servers and isolates them from the rest.
    * Only then does it enforce the deadline.
    */
-  public final int awaitLeaderAmong(List<Integer> some) throws InterruptedException {
-    Optional<Integer> leader = pollForLeader(some);
+  public final int awaitLeaderAmong(List<Integer> candidates) throws InterruptedException {
+    Optional<Integer> leader = pollForLeader(candidates);
     if (leader.isPresent()) {
       return leader.get();
     }
-    List<Integer> majority = some.stream().filter(servers()::isConnected).toList();
+    List<Integer> majority = candidates.stream().filter(servers()::isConnected).toList();
     List<Integer> others = servers().all().stream().filter(it -> !majority.contains(it)).toList();
     run().step("no leader yet: removing all faults between servers " + majority);
     servers().partition(majority, others);
     releaseReplies(majority);
     try (CalmPeriod _ = CalmPeriod.begin()) {
-      return pollForLeader(some)
+      return pollForLeader(candidates)
           .orElseThrow(() ->
               CheckFailedError.fatal(
                   "no leader was elected within %d s, although a majority is connected",
@@ -203,11 +203,12 @@ public class ClusterActions {
     }
   }
 
-  private Optional<Integer> pollForLeader(List<Integer> some) throws InterruptedException {
-    for (long limit = System.nanoTime() + ELECTION_LIMIT.toNanos(); System.nanoTime() < limit; ) {
+  private Optional<Integer> pollForLeader(List<Integer> candidates) throws InterruptedException {
+    for (long deadline = System.nanoTime() + ELECTION_LIMIT.toNanos();
+        System.nanoTime() < deadline; ) {
       Optional<Integer> leader =
-          leaderOf(highestTermOf(some))
-              .filter(server -> some.contains(server) && servers().isConnected(server));
+          leaderOf(highestTermOf(candidates))
+              .filter(server -> candidates.contains(server) && servers().isConnected(server));
       if (leader.isPresent()) {
         return leader;
       }
@@ -218,7 +219,7 @@ public class ClusterActions {
 
   /** Waits until a server is the leader. Returns false on timeout. */
   public final boolean leads(int server, Duration time) throws InterruptedException {
-    for (long limit = System.nanoTime() + time.toNanos(); System.nanoTime() < limit; ) {
+    for (long deadline = System.nanoTime() + time.toNanos(); System.nanoTime() < deadline; ) {
       checkLeaders();
       if (target.state(server).filter(RaftState::isLeader).isPresent()) {
         return true;

@@ -16,7 +16,7 @@ public final class DiskSizes {
 
   /** The servers whose Raft state exceeds the limit, and how much of the log each has applied. */
   public static String ofLargeStates(ServerGroup servers, int limitBytes) {
-    int most = servers.all().stream().mapToInt(servers::applied).max().orElse(0);
+    int maxApplied = servers.all().stream().mapToInt(servers::applied).max().orElse(0);
     return lines(
         servers,
         server -> servers.raftStateSize(server) > limitBytes,
@@ -28,17 +28,17 @@ public final class DiskSizes {
                   snapshotBytes == 0
                       ? "no snapshot"
                       : format("a snapshot of %,d bytes", snapshotBytes))
-              + applied(servers.applied(server), most);
+              + applied(servers.applied(server), maxApplied);
         });
   }
 
-  private static String applied(int applied, int most) {
-    if (most == 0) {
+  private static String applied(int applied, int maxApplied) {
+    if (maxApplied == 0) {
       return "";
     }
-    return applied == most
-        ? format("; it has applied all %d entries", most)
-        : format("; it has applied %d of %d entries", applied, most);
+    return applied == maxApplied
+        ? format("; it has applied all %d entries", maxApplied)
+        : format("; it has applied %d of %d entries", applied, maxApplied);
   }
 
   /** The servers whose snapshot exceeds the limit. */
@@ -50,10 +50,10 @@ public final class DiskSizes {
   }
 
   private static String lines(
-      ServerGroup servers, IntPredicate isMeant, IntFunction<String> words) {
+      ServerGroup servers, IntPredicate isIncluded, IntFunction<String> description) {
     return servers.all().stream()
-        .filter(isMeant::test)
-        .map(server -> "\nS" + servers.id(server) + " has " + words.apply(server))
+        .filter(isIncluded::test)
+        .map(server -> "\nS" + servers.id(server) + " has " + description.apply(server))
         .collect(Collectors.joining());
   }
 

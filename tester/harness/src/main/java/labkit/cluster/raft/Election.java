@@ -8,24 +8,24 @@ import labkit.events.ServerId;
 import raft.RaftState;
 
 /**
- * Makes a chosen server the next candidate, or the leader, whatever timeouts the solution draws:
- * time passes for this server alone until it asks for votes. So the others notice nothing, and
- * terms stay small.
+ * Makes a chosen server the next candidate or the leader, whatever timeouts the solution draws.
+ * Only that server's clock is advanced until it requests votes, so the others notice nothing and
+ * terms stay low.
  */
 final class Election {
 
   private static final Optional<String> DONE = Optional.empty();
 
-  /** How far the server's clock goes ahead in a step. */
-  private static final Duration STEP = Duration.ofMillis(10);
+  /** How far each step advances the server's clock. */
+  private static final Duration CLOCK_STEP = Duration.ofMillis(10);
 
-  /** How long a step takes, for more steps than most election timeouts need. */
-  private static final Duration STEP_TAKES = Duration.ofNanos(10_000);
+  /** Sleep only briefly at first, for more steps than most election timeouts need. */
+  private static final Duration QUICK_STEP_SLEEP = Duration.ofNanos(10_000);
 
   private static final int QUICK_STEPS = 100;
 
-  /** The same for later steps: the server's thread may have been held up. */
-  private static final Duration SLOW_STEP_TAKES = Duration.ofMillis(1);
+  /** Later steps sleep longer, in case the server's thread was delayed. */
+  private static final Duration SLOW_STEP_SLEEP = Duration.ofMillis(1);
 
   /**
    * Until this step most steps stay quick. Otherwise the heartbeats of a live leader would reset a
@@ -35,19 +35,19 @@ final class Election {
 
   private static final int SLOW_STEP_EVERY = 25;
   private static final int MAX_STEPS = 1000;
-  private static final int STEPS_TO_TERM = 10;
+  private static final int TERM_CHECK_STEPS = 10;
 
-  /** Longer than it takes to get votes; shorter than election timeouts. */
-  private static final Duration VOTES_TAKE = Duration.ofMillis(50);
+  /** Longer than it takes to collect votes, but shorter than any election timeout. */
+  private static final Duration VOTE_WAIT = Duration.ofMillis(50);
 
   private static final Duration POLL = Duration.ofMillis(1);
   private static final Duration LIMIT = Duration.ofSeconds(5);
 
   /**
-   * After so many elections the others probably refuse their votes because they have heard of a
-   * leader (Ongaro's thesis, 4.2.3 and 9.6): then they must hear nothing for some time.
+   * After this many failed elections, the others are probably denying their votes because they have
+   * a live leader (Ongaro's thesis, §4.2.3 and §9.6), so their requests are dropped for a while.
    */
-  private static final int ELECTIONS_AMONG_OTHERS = 3;
+  private static final int ELECTIONS_BEFORE_SILENCING = 3;
 
   private final RaftGroup target;
   private final NetworkActions network;
@@ -64,7 +64,7 @@ final class Election {
     server = ServerId.numberOf(id);
   }
 
-  boolean leads() {
+  boolean isLeader() {
     return network.messageKinds.observeRole(target, server);
   }
 
@@ -72,50 +72,51 @@ final class Election {
     return target.state(server).map(RaftState::term).orElse(0);
   }
 
-  /** Returns what is wrong if the server does not ask for votes. */
+  /** Returns an error message if the server does not request votes. */
   Optional<String> campaign() throws InterruptedException {
     if (!target.servers().isRunning(server)) {
       return Optional.of("S%d is not running".formatted(id));
     }
-    if (leads()) {
+    if (isLeader()) {
       return Optional.of("S%d is already the leader".formatted(id));
     }
     int term = term();
-    AtomicInteger asked = network.countVoteRequestsOf(id, term);
+    AtomicInteger voteRequests = network.countVoteRequestsOf(id, term);
     for (int step = 1; step <= MAX_STEPS; step++) {
-      target.servers().hasten(server, STEP);
+      target.servers().hasten(server, CLOCK_STEP);
       boolean isQuick =
           step <= QUICK_STEPS || (step <= MOSTLY_QUICK_STEPS && step % SLOW_STEP_EVERY != 0);
-      Thread.sleep(isQuick ? STEP_TAKES : SLOW_STEP_TAKES);
-      // The messages of some solutions do not tell what they are. And an election that was under
-      // way may have made it the leader.
-      if (asked.get() > 0 || (step % STEPS_TO_TERM == 0 && (term() > term || leads()))) {
+      Thread.sleep(isQuick ? QUICK_STEP_SLEEP : SLOW_STEP_SLEEP);
+      // Also check the term, since some solutions' messages are unrecognizable, and the role, since
+      // an election that was already under way may have succeeded.
+      if (voteRequests.get() > 0
+          || (step % TERM_CHECK_STEPS == 0 && (term() > term || isLeader()))) {
         return DONE;
       }
     }
     return Optional.of(
         ("S%d has not started an election, although it has not heard from a leader for"
                 + " %d s by its own clock")
-            .formatted(id, STEP.multipliedBy(MAX_STEPS).toSeconds()));
+            .formatted(id, CLOCK_STEP.multipliedBy(MAX_STEPS).toSeconds()));
   }
 
-  /** Returns what is wrong if the server does not become the leader. */
+  /** Returns an error message if the server does not become leader. */
   Optional<String> elect() throws InterruptedException {
-    long limit = System.nanoTime() + LIMIT.toNanos();
+    long deadline = System.nanoTime() + LIMIT.toNanos();
     int elections = 0;
     try {
-      while (!leads()) {
-        if (System.nanoTime() > limit) {
+      while (!isLeader()) {
+        if (System.nanoTime() > deadline) {
           return Optional.of(
               ("S%d is not the leader after %d elections; either its log is behind or"
                       + " it cannot reach enough servers")
                   .formatted(id, elections));
         }
-        if (elections == ELECTIONS_AMONG_OTHERS) {
-          network.loseAllBut(id);
+        if (elections == ELECTIONS_BEFORE_SILENCING) {
+          network.silenceAllBut(id);
         }
         Optional<String> problem = campaign();
-        if (problem.isPresent() && !leads()) {
+        if (problem.isPresent() && !isLeader()) {
           return problem;
         }
         elections++;
@@ -123,23 +124,23 @@ final class Election {
       }
       return DONE;
     } finally {
-      network.loseNone();
+      network.stopSilencing();
     }
   }
 
   /**
-   * Returns as soon as the server leads, or has heard of a newer term. After a pre-vote, its own
-   * election begins a newer term, too.
+   * Waits until the server leads, learns of a later term or runs out of time. After a pre-vote, its
+   * own election also raises the term, which restarts the wait.
    */
   private void awaitVotes() throws InterruptedException {
     int term = term();
-    AtomicInteger asked = network.countVoteRequestsOf(id, term);
-    long limit = System.nanoTime() + votesTake();
-    while (System.nanoTime() < limit && !leads()) {
-      if (asked.get() > 0) {
+    AtomicInteger voteRequests = network.countVoteRequestsOf(id, term);
+    long deadline = System.nanoTime() + voteWaitNanos();
+    while (System.nanoTime() < deadline && !isLeader()) {
+      if (voteRequests.get() > 0) {
         term = term();
-        asked = network.countVoteRequestsOf(id, term);
-        limit = System.nanoTime() + votesTake();
+        voteRequests = network.countVoteRequestsOf(id, term);
+        deadline = System.nanoTime() + voteWaitNanos();
       } else if (term() > term) {
         return;
       }
@@ -147,7 +148,7 @@ final class Election {
     }
   }
 
-  private long votesTake() {
-    return VOTES_TAKE.plus(network.roundTrip()).toNanos();
+  private long voteWaitNanos() {
+    return VOTE_WAIT.plus(network.roundTrip()).toNanos();
   }
 }

@@ -34,7 +34,7 @@ public final class ForgetfulService {
   public ForgetfulService(RaftPeer.Factory factory, String title) {
     this.factory = factory;
     cluster = new Cluster(SERVERS, Net.RELIABLE, this::startReplica);
-    cluster.run().events().holdNoCommands();
+    cluster.run().events().stopRetainingCommands();
     cluster.servers().startAll();
     cluster.begin(title);
   }

@@ -9,7 +9,7 @@ import labkit.cluster.environment.NetworkRecorder.Request;
 import labrpc.RpcFault;
 
 /**
- * The messages that a script keeps in the network, to deliver them at a bad moment.
+ * The messages that a script holds in the network, to deliver them at a bad moment.
  *
  * <p>Threading: any thread.
  */
@@ -35,8 +35,8 @@ final class HeldMessages {
     copies.add(request);
   }
 
-  /** Names the first reply that is to be held and has not left its server. */
-  Optional<String> whatIsMissing() {
+  /** Describes the first reply that should be held but has not been sent yet. */
+  Optional<String> describeMissingReply() {
     return withHeldReply.stream()
         .filter(request -> !cluster.network().isReplyHeld(request.rpc()))
         .findFirst()

@@ -11,9 +11,9 @@ import labkit.cluster.ServerGroup;
 public final class HighTerms {
 
   private static final int MAX_CACHED = 127;
-  private static final int HIGH = 130;
-  private static final Duration LONGEST = Duration.ofSeconds(80);
-  private static final Duration VERY_LATE = Duration.ofSeconds(5);
+  private static final int TARGET_TERM = 130;
+  private static final Duration TIMEOUT = Duration.ofSeconds(80);
+  private static final Duration VOTE_DELAY = Duration.ofSeconds(5);
 
   private HighTerms() {}
 
@@ -26,9 +26,9 @@ public final class HighTerms {
    */
   public static boolean reach(ServerGroup servers, IntSupplier newestTerm)
       throws InterruptedException {
-    holdReplies(servers, VERY_LATE);
-    long limit = System.nanoTime() + LONGEST.toNanos();
-    while (newestTerm.getAsInt() < HIGH && System.nanoTime() < limit) {
+    holdReplies(servers, VOTE_DELAY);
+    long deadline = System.nanoTime() + TIMEOUT.toNanos();
+    while (newestTerm.getAsInt() < TARGET_TERM && System.nanoTime() < deadline) {
       Thread.sleep(RaftCluster.ELECTION_TIMEOUT);
     }
     holdReplies(servers, Duration.ZERO);

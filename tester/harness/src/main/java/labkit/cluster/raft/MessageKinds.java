@@ -19,8 +19,8 @@ import labrpc.json.Json;
 import raft.RaftState;
 
 /**
- * Decides whether a request is the one that a script names. A solution may give its RPCs and fields
- * any names; then the sender's role tells what a request is.
+ * Decides whether a request is the one that a script line names. If the solution's RPCs and fields
+ * have unrecognized names, the kind of request is guessed from the sender's role.
  *
  * <p>Threading: any thread, but only the script's thread may ask a server for its role. A sender
  * may hold its lock while the network reports its request.
@@ -31,16 +31,16 @@ final class MessageKinds {
 
   private final Map<Integer, RaftGroup> groups = new ConcurrentHashMap<>();
 
-  /** What each server's getState() said last, by {@link ServerId}. */
+  /** The last result of each server's getState(), by {@link ServerId}. */
   private final Map<Integer, Boolean> isLeader = new ConcurrentHashMap<>();
 
-  /** The kinds that this solution names as the paper does; these are never guessed. */
-  private final Set<Kind> named = ConcurrentHashMap.newKeySet();
+  /** The kinds that have been recognized by name, and so are never guessed. */
+  private final Set<Kind> recognizedKinds = ConcurrentHashMap.newKeySet();
 
   /** The methods that clients have called, in lower case. */
   private final Set<String> clientMethods = ConcurrentHashMap.newKeySet();
 
-  /** The method of the first request between servers, which can only have asked for a vote. */
+  /** The method of the first request between servers, which must have been a vote request. */
   private volatile String voteMethod = "";
 
   static RaftMessage read(Request request) {
@@ -66,7 +66,7 @@ final class MessageKinds {
   /** Updates the role of a sender whose requests may have to be guessed. */
   void refreshRole(Party sender) {
     RaftGroup group = sender.isClient() ? null : groups.get(ServerId.groupOf(sender.number()));
-    if (group != null && !named.contains(Kind.APPEND_ENTRIES)) {
+    if (group != null && !recognizedKinds.contains(Kind.APPEND_ENTRIES)) {
       boolean _ = observeRole(group, ServerId.numberOf(sender.number()));
     }
   }
@@ -77,15 +77,15 @@ final class MessageKinds {
       if (request.from().number() != Caller.TESTER) {
         clientMethods.add(methodOf(request));
       }
-    } else if (!named.contains(Kind.APPEND_ENTRIES)) {
-      if (named.isEmpty()) {
+    } else if (!recognizedKinds.contains(Kind.APPEND_ENTRIES)) {
+      if (recognizedKinds.isEmpty()) {
         voteMethod = request.method();
       }
-      named.add(read(request).kind);
+      recognizedKinds.add(read(request).kind);
     }
   }
 
-  /** Whether clients send requests, but none that is called get or put. */
+  /** Whether clients have sent requests, but none named get or put. */
   boolean hasCustomClientMethods() {
     return !clientMethods.isEmpty() && STORE_OPERATIONS.stream().noneMatch(clientMethods::contains);
   }
@@ -100,8 +100,8 @@ final class MessageKinds {
         : hasCustomClientMethods() && STORE_OPERATIONS.contains(name.toLowerCase(Locale.ROOT));
   }
 
-  /** The same, except that a pre-vote is not a RequestVote even if one method handles both. */
-  boolean isExactly(String name, Request request) {
+  /** Like {@link #matches}, but a pre-vote is not a RequestVote even if one method handles both. */
+  boolean matchesExactly(String name, Request request) {
     return matches(name, request)
         && !(read(request).isPreVote() && Kind.REQUEST_VOTE.paperName.equalsIgnoreCase(name));
   }
@@ -112,7 +112,7 @@ final class MessageKinds {
       return kind;
     }
     Kind guess = guess(request);
-    return named.contains(guess) ? Kind.OTHER : guess;
+    return recognizedKinds.contains(guess) ? Kind.OTHER : guess;
   }
 
   /** In Figure 2, candidates send only RequestVote, and leaders send everything else. */

@@ -47,31 +47,31 @@ public final class NetworkActions {
   private final Cluster cluster;
   private final HeldMessages held;
 
-  /** Those that have not happened yet. Guarded by this. */
-  private final List<Disturb> waiting = new ArrayList<>();
+  /** Faults that have not matched a request yet. Guarded by this. */
+  private final List<Disturb> pendingFaults = new ArrayList<>();
 
   private volatile @Nullable Candidate candidate;
 
   /**
-   * A server that is to ask for votes in a newer term than this one.
+   * A server that is expected to request votes for a term later than {@code term}.
    *
-   * @param requests how often it has
-   * @param others who has got requests from it that do not tell what they are
+   * @param requests how many vote requests it has sent
+   * @param receivers the servers to which it has sent unrecognized requests
    */
-  private record Candidate(int server, int term, AtomicInteger requests, Set<Integer> others) {
+  private record Candidate(int server, int term, AtomicInteger requests, Set<Integer> receivers) {
 
     /**
-     * A server that does not lead sends the same to several others only to ask for votes. To one of
-     * them it may also send an answer, or what a client wants.
+     * A server that is not the leader contacts several peers only to request votes. A request to a
+     * single peer could be a reply or a forwarded client request.
      */
-    boolean asksForVote(Request request) {
+    boolean isVoteRequest(Request request) {
       RaftMessage message = MessageKinds.read(request);
       if (message.kind == RaftMessage.Kind.OTHER) {
-        others.add(request.to());
-        return others.size() > 1;
+        receivers.add(request.to());
+        return receivers.size() > 1;
       }
       return message.isPreVote()
-          || (message.isVote() && (!message.tellsTerm() || message.term > term));
+          || (message.isVote() && (!message.hasTerm() || message.term > term));
     }
   }
 
@@ -80,13 +80,13 @@ public final class NetworkActions {
 
   private volatile Duration roundTrip = Duration.ZERO;
 
-  /** If set, the requests of all other servers of its group are lost. */
+  /** If set, requests from all other servers in its group are dropped. */
   private volatile @Nullable Integer onlySender;
 
   public NetworkActions(Cluster cluster) {
     this.cluster = cluster;
     held = new HeldMessages(cluster);
-    cluster.watchRequests(this::leaves);
+    cluster.watchRequests(this::onRequest);
   }
 
   Optional<String> perform(Action.OfNetwork action) throws InterruptedException {
@@ -102,7 +102,7 @@ public final class NetworkActions {
         add(disturb);
       }
       case ExpectHeld() -> {
-        return firstWaitingHold().map(NetworkActions::notSent).or(held::whatIsMissing);
+        return firstPendingHold().map(NetworkActions::notSent).or(held::describeMissingReply);
       }
       case DeliverHeld() -> held.deliver();
       case ExpectCalled call -> {
@@ -113,13 +113,12 @@ public final class NetworkActions {
     return Optional.empty();
   }
 
-  /** Something happens to the next request that fits. */
   private synchronized void add(Disturb disturb) {
-    waiting.add(disturb);
+    pendingFaults.add(disturb);
   }
 
-  private synchronized Optional<Disturb> firstWaitingHold() {
-    return waiting.stream().filter(NetworkActions::isHold).findFirst();
+  private synchronized Optional<Disturb> firstPendingHold() {
+    return pendingFaults.stream().filter(NetworkActions::isHold).findFirst();
   }
 
   private static boolean isHold(Disturb rule) {
@@ -137,24 +136,21 @@ public final class NetworkActions {
     calls.clear();
   }
 
-  /** Ends everything that the script has done to the network, except partitions. */
+  /** Undoes everything that the script did to the network, except partitions. */
   void stopDisturbing() {
     synchronized (this) {
-      waiting.clear();
+      pendingFaults.clear();
     }
     held.deliver();
     cluster.network().reliable(true);
   }
 
-  /** Whether something has not happened yet. */
-  synchronized boolean isWaiting(Action disturb) {
-    return disturb instanceof Disturb && waiting.contains(disturb);
+  /** Whether this action is a fault that has not matched a request yet. */
+  synchronized boolean isPending(Action disturb) {
+    return disturb instanceof Disturb && pendingFaults.contains(disturb);
   }
 
-  /**
-   * Counts from now on how many requests for votes a server sends. It may repeat those of its
-   * current term, which do not count.
-   */
+  /** Starts counting a server's vote requests. Retries for its current term do not count. */
   AtomicInteger countVoteRequestsOf(int server, int currentTerm) {
     Candidate next =
         new Candidate(server, currentTerm, new AtomicInteger(), ConcurrentHashMap.newKeySet());
@@ -162,46 +158,46 @@ public final class NetworkActions {
     return next.requests;
   }
 
-  /** Loses the requests of all servers of a group but one. */
-  void loseAllBut(int server) {
+  /** Drops the requests of all other servers in this server's group. */
+  void silenceAllBut(int server) {
     onlySender = server;
   }
 
-  void loseNone() {
+  void stopSilencing() {
     onlySender = null;
   }
 
-  private void leaves(Request request) {
+  private void onRequest(Request request) {
     messageKinds.observe(request);
     calls.add(new ExpectCalled(senderOf(request), request.to()));
-    Candidate asked = candidate;
-    if (asked != null && isOf(request, asked.server) && asked.asksForVote(request)) {
-      asked.requests.incrementAndGet();
+    Candidate watched = candidate;
+    if (watched != null && isFrom(request, watched.server) && watched.isVoteRequest(request)) {
+      watched.requests.incrementAndGet();
     }
     Integer only = onlySender;
     if (only != null
         && request.from().kind() == Caller.Kind.SERVER
         && ServerId.groupOf(request.from().number()) == ServerId.groupOf(only)
-        && !isOf(request, only)) {
+        && !isFrom(request, only)) {
       fail(request, new RpcFault(RpcFault.Kind.LOSES_REQUEST));
       return;
     }
-    next(request).ifPresent(rule -> disturb(request, rule));
+    takeMatchingFault(request).ifPresent(rule -> disturb(request, rule));
   }
 
-  private static boolean isOf(Request request, int server) {
+  private static boolean isFrom(Request request, int server) {
     return request.from().kind() == Caller.Kind.SERVER && request.from().number() == server;
   }
 
-  /** How long a request and its reply take; zero if the script has not said it. */
+  /** Zero unless the script has set a latency. */
   Duration roundTrip() {
     return roundTrip;
   }
 
-  private synchronized Optional<Disturb> next(Request request) {
-    for (Iterator<Disturb> rules = waiting.iterator(); rules.hasNext(); ) {
+  private synchronized Optional<Disturb> takeMatchingFault(Request request) {
+    for (Iterator<Disturb> rules = pendingFaults.iterator(); rules.hasNext(); ) {
       Disturb rule = rules.next();
-      if (fits(rule, request)) {
+      if (matches(rule, request)) {
         rules.remove();
         return Optional.of(rule);
       }
@@ -213,11 +209,11 @@ public final class NetworkActions {
     return new Party(request.from().kind() != Caller.Kind.SERVER, request.from().number());
   }
 
-  private boolean fits(Disturb rule, Request request) {
+  private boolean matches(Disturb rule, Request request) {
     return senderOf(request).equals(rule.from())
         && request.to() == rule.to()
         && (isHold(rule)
-            ? messageKinds.isExactly(rule.method(), request)
+            ? messageKinds.matchesExactly(rule.method(), request)
             : messageKinds.matches(rule.method(), request));
   }
 

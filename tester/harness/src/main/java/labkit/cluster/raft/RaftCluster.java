@@ -134,9 +134,9 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
     for (int poll = 0; poll < LEADER_POLLS; poll++) {
       Thread.sleep(450 + random().nextInt(100));
       NavigableMap<Integer, List<Integer>> leaders = connectedByTerm(RaftState::isLeader);
-      leaders.forEach((term, ofTerm) -> {
-        if (ofTerm.size() > 1) {
-          CheckFailedError.unsafe("term %d has %d (>1) leaders", term, ofTerm.size());
+      leaders.forEach((term, termLeaders) -> {
+        if (termLeaders.size() > 1) {
+          CheckFailedError.unsafe("term %d has %d (>1) leaders", term, termLeaders.size());
         }
       });
       if (!leaders.isEmpty()) {
@@ -214,7 +214,7 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
 
   private int one(Object command, int expectedServers, boolean retries)
       throws InterruptedException {
-    String shown = AppliedLog.shown(command);
+    String shown = AppliedLog.describe(command);
     Agreement agreement = new Agreement(this, command, expectedServers);
     OperationRecorder.Running running = cluster().operations().call("one(" + shown + ")");
     Optional<Integer> index = retries ? agreement.tryUntilAgreed() : agreement.tryOnce();
@@ -274,7 +274,7 @@ public final class RaftCluster extends RaftServers implements AttackTarget {
     return false;
   }
 
-  // ---- attacks
+  // ---- Targeted fault injection
 
   @Override
   public void execute(int server, int commands, int servers, Duration time)

@@ -38,7 +38,7 @@ abstract class RaftServers {
   private final IntFunction<Duration> pause;
   private final AtomicReferenceArray<RaftService> services;
 
-  /** The server that has taken commands as the leader of each term: no other may (§5.2). */
+  /** The server that has accepted commands in each term. No other server may (§5.2). */
   private final ConcurrentMap<Integer, Integer> leaderOfTerm = new ConcurrentHashMap<>();
 
   private final Cluster cluster;
@@ -46,7 +46,7 @@ abstract class RaftServers {
 
   /**
    * @param plan when the services take snapshots
-   * @param pause how long the service of each server takes for a command
+   * @param pause how long each server's service takes per command
    */
   RaftServers(
       int size,
@@ -118,7 +118,7 @@ abstract class RaftServers {
                     CheckFailedError.answered(
                         raft(server).getState(), "getState() of server %d", server));
     state.ifPresent(
-        now -> run().events().add(new Event.Observed(server, now.term(), now.isLeader())));
+        now -> run().events().add(new Event.StateObserved(server, now.term(), now.isLeader())));
     return state;
   }
 
@@ -204,10 +204,10 @@ abstract class RaftServers {
           "start() of server %d returned index %d, but the first index is 1",
           server, result.index());
     }
-    if (result.index() > applied.starts()) {
+    if (result.index() > applied.startCount()) {
       CheckFailedError.fatal(
           "start() of server %d returned index %d, but only %s started so far",
-          server, result.index(), Counted.of(applied.starts(), "command was", "commands were"));
+          server, result.index(), Counted.of(applied.startCount(), "command was", "commands were"));
     }
     int first = leaderOfTerm.computeIfAbsent(result.term(), _ -> server);
     if (first != server) {

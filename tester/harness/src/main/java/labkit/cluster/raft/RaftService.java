@@ -15,12 +15,12 @@ import raft.Persister;
 import raft.RaftPeer;
 
 /**
- * The service that the Lab 3 tests run on a Raft, from its start to its crash. It adds every
+ * The service that Lab 3's tests run on one Raft peer, from its start to its crash. It adds every
  * command to the {@link AppliedLog}, and takes snapshots.
  */
 final class RaftService {
 
-  /** When a service takes a snapshot. */
+  /** Decides when a service takes a snapshot. */
   @FunctionalInterface
   interface SnapshotPlan {
 
@@ -40,10 +40,10 @@ final class RaftService {
   private volatile int termOfSnapshot;
 
   /**
-   * Starts a Raft and the service on it; called by a thread of the server.
+   * Starts a Raft peer and its service. Call this on one of the server's threads.
    *
    * @param plan when the service takes snapshots
-   * @param pause how long it takes for a command
+   * @param pause how long the service takes per command
    */
   RaftService(
       RaftPeer.Factory factory,
@@ -89,7 +89,7 @@ final class RaftService {
     }
   }
 
-  /** Takes a snapshot of all that was applied until now; returns up to which index. */
+  /** Takes a snapshot of everything applied so far, and returns its last index. */
   int takeSnapshot() {
     int index = applied.lastApplied(me);
     if (index > 0) {
@@ -100,7 +100,7 @@ final class RaftService {
 
   private void takeSnapshot(int index) {
     byte[] snapshot = Json.encode(new State(index, List.copyOf(applied.commandsUpTo(index))));
-    owner.testRun().events().add(new Event.SnapshotMade(me, index, snapshot.length));
+    owner.testRun().events().add(new Event.SnapshotTaken(me, index, snapshot.length));
     raft.snapshot(index, snapshot);
   }
 

@@ -15,7 +15,7 @@ public final class RetainedObjects {
 
   private final Queue<Seen> all = new ConcurrentLinkedQueue<>();
 
-  /** An object of a log, at its index. */
+  /** Starts tracking the object at a log index. */
   public void add(int index, Object object) {
     all.add(new Seen(index, new WeakReference<>(object)));
   }
@@ -24,7 +24,7 @@ public final class RetainedObjects {
     return all.size();
   }
 
-  /** How many of those up to an index are still in memory. */
+  /** How many of the objects up to an index are still in memory. */
   public int countUpTo(int index) {
     System.gc();
     return (int)

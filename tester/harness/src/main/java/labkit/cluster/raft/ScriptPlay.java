@@ -36,12 +36,12 @@ public final class ScriptPlay {
     Optional<String> perform(Action action) throws InterruptedException;
   }
 
-  /** The line of the script is the place to look at. */
+  /** The script line locates the failure, so a stack trace would not help. */
   private static final StackTraceElement[] NO_FRAMES = {};
 
   // The next line should follow a condition closely, but a long wait should stay cheap.
   private static final Duration QUICK_POLL = Duration.ofMillis(1);
-  private static final Duration QUICK_POLLS_FOR = Duration.ofMillis(500);
+  private static final Duration QUICK_POLL_PERIOD = Duration.ofMillis(500);
   private static final Duration SLOW_POLL = Duration.ofMillis(10);
 
   private final TestRun run = TestRun.current();
@@ -81,27 +81,27 @@ public final class ScriptPlay {
     Performer all =
         action ->
             switch (action) {
-              case Action.Setting _ -> Optional.empty(); // the cluster was made with it
+              case Action.Setting _ -> Optional.empty(); // already applied at cluster creation
               case Action.OfNetwork ofNetwork -> network.perform(ofNetwork);
               default -> performer.perform(action);
             };
     run.settings().script().ifPresent(file -> run.events().setScript(file.text()));
     for (Line line : script.lines()) {
       run.events().add(new Event.ScriptLine(line.number(), line.text()));
-      run.setScriptLine(place(line));
+      run.setScriptLine(locationOf(line));
       if (line.role() == Role.ACTION) {
         network.forgetCalls();
       }
       Optional<String> problem = perform(line, all);
       if (problem.isPresent() && !line.mayFail()) {
-        end(line, problem.get(), network, all);
+        failOrSkip(line, problem.get(), network, all);
         return;
       }
       problem.ifPresent(run::step);
     }
     for (Line line : script.lines()) {
-      if (!line.mayFail() && network.isWaiting(line.action())) {
-        end(line, "no such request was sent after this line", network, all);
+      if (!line.mayFail() && network.isPending(line.action())) {
+        failOrSkip(line, "no such request was sent after this line", network, all);
         return;
       }
     }
@@ -126,14 +126,14 @@ public final class ScriptPlay {
             BigDecimal.valueOf(line.timeout().toMillis(), 3).stripTrailingZeros().toPlainString();
         return problem.map(found -> "%s after %s s".formatted(found, seconds));
       }
-      Thread.sleep(waited.compareTo(QUICK_POLLS_FOR) < 0 ? QUICK_POLL : SLOW_POLL);
+      Thread.sleep(waited.compareTo(QUICK_POLL_PERIOD) < 0 ? QUICK_POLL : SLOW_POLL);
     }
   }
 
   /** Whether the condition is about a call that has returned, so waiting would change nothing. */
   private static boolean isAnswered(Action condition, Performer performer)
       throws InterruptedException {
-    Action stillWaits =
+    Action isWaiting =
         switch (condition) {
           case ExpectAnswer expected -> new ExpectWaiting(expected.client());
           case ExpectEitherAnswer expected -> new ExpectWaiting(expected.client());
@@ -141,11 +141,11 @@ public final class ScriptPlay {
               new ExpectSubmit(expected.server(), expected.command(), Submitted.WAITS);
           default -> null;
         };
-    return stillWaits != null && performer.perform(stillWaits).isPresent();
+    return isWaiting != null && performer.perform(isWaiting).isPresent();
   }
 
-  /** A line has not succeeded: the test fails, or the script does not apply to this solution. */
-  private void end(Line line, String problem, NetworkActions network, Performer performer)
+  /** Handles a failed line by failing the test or skipping the run. */
+  private void failOrSkip(Line line, String problem, NetworkActions network, Performer performer)
       throws InterruptedException {
     if (script.setting(SkipIfUnreachable.class).isEmpty()) {
       throw failure(line, problem);
@@ -159,7 +159,7 @@ public final class ScriptPlay {
     }
   }
 
-  /** A line above names a clerk's request, and which request that is could only be guessed. */
+  /** Whether an earlier fault targeted a clerk's request that could only be guessed. */
   private boolean mayHaveHitAnotherRequest(Line line, NetworkActions network) {
     return network.messageKinds.hasCustomClientMethods()
         && script.lines().stream()
@@ -169,29 +169,30 @@ public final class ScriptPlay {
   }
 
   /**
-   * A solution that is stuck reaches no situation at all, and must not get off for that. So the run
-   * is skipped only if the servers agree once every fault is healed.
+   * A stuck solution cannot reach any scenario, and must not escape failure that way. The run is
+   * therefore skipped only if the servers reach agreement once every fault is healed.
    */
   private void skip(Line line, String problem, NetworkActions network, Performer performer)
       throws InterruptedException {
     run.step("the script could not set up its scenario; healing all faults");
     network.stopDisturbing();
     if (network.messageKinds.hasRaftGroups()) {
-      run.prefixFailures("%s: %s; then, with all faults healed, ".formatted(place(line), problem));
+      run.prefixFailures(
+          "%s: %s; then, with all faults healed, ".formatted(locationOf(line), problem));
       Optional<String> stuck = performer.perform(new ExpectAgreement());
       if (stuck.isPresent()) {
         throw new CheckFailedError(stuck.get(), NO_FRAMES);
       }
       run.prefixFailures("");
     }
-    run.events().doesNotApply("could not set up %s: %s".formatted(place(line), problem));
+    run.events().doesNotApply("could not set up %s: %s".formatted(locationOf(line), problem));
   }
 
-  private String place(Line line) {
+  private String locationOf(Line line) {
     return "%s:%d: %s".formatted(script.name(), line.number(), line.text());
   }
 
   private CheckFailedError failure(Line line, String problem) {
-    return new CheckFailedError("%s: %s".formatted(place(line), problem), NO_FRAMES);
+    return new CheckFailedError("%s: %s".formatted(locationOf(line), problem), NO_FRAMES);
   }
 }

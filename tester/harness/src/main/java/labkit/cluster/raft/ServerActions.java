@@ -37,7 +37,7 @@ public final class ServerActions {
   private final Map<Integer, RaftGroup> groups = new TreeMap<>();
   private final NetworkActions network;
 
-  /** The sides of each group that is partitioned, with the numbers of the servers there. */
+  /** The sides of each partitioned group, as server numbers within the group. */
   private final Map<Integer, List<List<Integer>>> partitions = new TreeMap<>();
 
   public ServerActions(RaftGroup target, NetworkActions network) {
@@ -59,15 +59,15 @@ public final class ServerActions {
       case Heal() -> heal();
       case Crash(var ids) ->
           ids.stream()
-              .flatMap(id -> ifItRuns(id, ServerGroup::crash).stream())
+              .flatMap(id -> ifRunning(id, ServerGroup::crash).stream())
               .reduce((first, _) -> first);
       case Restart(var ids) -> restart(ids);
-      case Pause(int id) -> ifItRuns(id, ServerGroup::pause);
-      case Resume(int id) -> ifItRuns(id, ServerGroup::resume);
+      case Pause(int id) -> ifRunning(id, ServerGroup::pause);
+      case Resume(int id) -> ifRunning(id, ServerGroup::resume);
       case Campaign(int id) -> election(id).campaign();
       case Elect(int id) -> election(id).elect();
-      case ExpectLeader(int id, boolean isOne) ->
-          election(id).leads() == isOne ? DONE : Optional.of(leaders(groupOf(id)));
+      case ExpectLeader(int id, boolean shouldLead) ->
+          election(id).isLeader() == shouldLead ? DONE : Optional.of(describeLeaders(groupOf(id)));
       case ExpectPersisted(int id, String command) -> expectPersisted(id, command);
       case ExpectAgreement() -> agree();
     };
@@ -95,7 +95,7 @@ public final class ServerActions {
     return new Election(groupOf(id), network, id);
   }
 
-  private Optional<String> ifItRuns(int id, ObjIntConsumer<ServerGroup> action) {
+  private Optional<String> ifRunning(int id, ObjIntConsumer<ServerGroup> action) {
     ServerGroup servers = groupOf(id).servers();
     if (!servers.isRunning(ServerId.numberOf(id))) {
       return Optional.of("S%d is not running".formatted(id));
@@ -111,7 +111,7 @@ public final class ServerActions {
     return DONE;
   }
 
-  /** The sides of a group's partition; none if all its servers reach each other. */
+  /** The sides of a group's partition; empty if there is none. */
   private List<List<Integer>> sides(ServerGroup servers) {
     return partitions.getOrDefault(servers.number(), List.of());
   }
@@ -125,7 +125,7 @@ public final class ServerActions {
     }
   }
 
-  /** A partition of a script names all servers of its group. */
+  /** The server's side, or the whole group if there is no partition. */
   private List<Integer> sideOf(ServerGroup servers, int server) {
     return sides(servers).stream()
         .filter(it -> it.contains(server))
@@ -142,16 +142,16 @@ public final class ServerActions {
   private Optional<String> restart(List<Integer> ids) {
     Map<Integer, List<Integer>> byGroup =
         new TreeMap<>(ids.stream().collect(Collectors.groupingBy(ServerId::groupOf)));
-    for (List<Integer> ofGroup : byGroup.values()) {
-      ServerGroup servers = groupOf(ofGroup.getFirst()).servers();
-      numbers(ofGroup).forEach(servers::crash);
-      numbers(ofGroup).forEach(server -> servers.start(server, sideOf(servers, server)));
+    for (List<Integer> members : byGroup.values()) {
+      ServerGroup servers = groupOf(members.getFirst()).servers();
+      numbers(members).forEach(servers::crash);
+      numbers(members).forEach(server -> servers.start(server, sideOf(servers, server)));
       cutSides(servers);
     }
     return DONE;
   }
 
-  /** All servers run and reach each other again, and agree on something new. */
+  /** Heals all faults, and waits for each group to agree on a new command. */
   private Optional<String> agree() throws InterruptedException {
     partitions.clear();
     for (RaftGroup group : groups.values()) {
@@ -166,8 +166,8 @@ public final class ServerActions {
     return DONE;
   }
 
-  /** Such as {@code S0 leads term 3}. */
-  private static String leaders(RaftGroup group) {
+  /** Such as {@code S0 is the leader of term 3}. */
+  private static String describeLeaders(RaftGroup group) {
     List<String> leaders = new ArrayList<>();
     for (int server : group.servers().all()) {
       int id = group.servers().id(server);

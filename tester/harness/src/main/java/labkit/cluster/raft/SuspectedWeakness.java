@@ -4,19 +4,19 @@ import java.util.Set;
 import labkit.events.RuleId;
 import labkit.events.Violation;
 
-/** The promise that a server may have broken, by the monitor that has found a violation. */
+/** The promise that a server may have broken, judging by which monitor reported it. */
 enum SuspectedWeakness {
-  /** A vote, or the term in which it was given. */
+  /** To remember its vote and its term. */
   VOTE(RuleId.ONE_VOTE, RuleId.SAVED_TERM_AND_VOTE, RuleId.TERMS_GROW, RuleId.UP_TO_DATE_VOTES),
-  /** That it leads only until it hears of a newer leader, and with a majority. */
+  /** To lead only with a majority, and only until it hears of a later term. */
   LEADERSHIP(
       RuleId.ONE_LEADER,
       RuleId.LEADERS_VOTES,
       RuleId.LEADER_APPEND_ONLY,
       RuleId.LEADER_COMPLETENESS),
-  /** That it commits nothing that can be lost. */
+  /** To commit nothing that can be lost. */
   COMMITMENT(RuleId.COMMIT_RULE),
-  /** That it keeps what it has acknowledged; also for all other monitors. */
+  /** To keep the entries that it acknowledged. Also the default for all other monitors. */
   ENTRIES;
 
   private final Set<RuleId> monitors;

@@ -61,7 +61,7 @@ final class RemoteNode extends Connection implements ProcessControl {
   /** Half of a test's output limit, which leaves room for the other processes. */
   private static final int MAX_PRINTED_CHARS = 500_000;
 
-  private static final int MAX_PLACES_LENGTH = 2_000;
+  private static final int MAX_LOCATIONS_LENGTH = 2_000;
 
   private final ThreadOwner owner;
   private final String name;
@@ -235,16 +235,18 @@ final class RemoteNode extends Connection implements ProcessControl {
   }
 
   @Override
-  public Optional<String> places(Duration limit) throws InterruptedException, TimeoutException {
+  public Optional<String> threadLocations(Duration limit)
+      throws InterruptedException, TimeoutException {
     if (!reports.readyNanos.isDone()) {
       return Optional.empty();
     }
     Duration extended = limit.multipliedBy((long) loadFactor());
     try {
-      String places =
+      String locations =
           CompletableFuture.supplyAsync(node::places, task -> Thread.ofVirtual().start(task))
               .get(extended.toNanos(), TimeUnit.NANOSECONDS);
-      return Optional.of(places.substring(0, Math.min(MAX_PLACES_LENGTH, places.length())));
+      return Optional.of(
+          locations.substring(0, Math.min(MAX_LOCATIONS_LENGTH, locations.length())));
     } catch (ExecutionException _) {
       return Optional.empty();
     }
@@ -277,7 +279,7 @@ final class RemoteNode extends Connection implements ProcessControl {
   private void print(String line) {
     if (printedChars <= MAX_PRINTED_CHARS) {
       printedChars += line.length();
-      TestOutput.printOfServer(name + ": " + line);
+      TestOutput.printServerLine(name + ": " + line);
       if (printedChars > MAX_PRINTED_CHARS) {
         TestOutput.print(
             "note: %s has printed more than %,d characters; the rest is not shown"

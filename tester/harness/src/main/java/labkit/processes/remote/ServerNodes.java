@@ -16,12 +16,12 @@ import labkit.cluster.ServerProcesses;
 public final class ServerNodes implements ServerProcesses {
 
   @Override
-  public ServerFactory servers(ServerFactory own, int count) {
+  public ServerFactory servers(ServerFactory local, int count) {
     ByteArrayOutputStream lambda = new ByteArrayOutputStream();
     try (LambdaOutput out = new LambdaOutput(lambda)) {
-      out.writeObject(own);
+      out.writeObject(local);
     } catch (IOException _) {
-      return own;
+      return local;
     }
     return ServerPrograms.inProcesses(ServerFactory.class, lambda.toByteArray(), count);
   }

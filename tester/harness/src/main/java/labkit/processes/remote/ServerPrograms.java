@@ -47,8 +47,8 @@ public final class ServerPrograms {
    *
    * @param count the number of servers
    */
-  public static <F> F servers(Class<F> factory, F own, int count) {
-    return mode().which() == Which.NONE ? own : inProcesses(factory, FROM_TEST_CLASS, count);
+  public static <F> F servers(Class<F> factory, F local, int count) {
+    return mode().which() == Which.NONE ? local : inProcesses(factory, FROM_TEST_CLASS, count);
   }
 
   static <F> F inProcesses(Class<F> factory, byte[] lambda, int count) {
@@ -108,9 +108,9 @@ public final class ServerPrograms {
    * Returns a client factory: {@code own} itself, or one that uses separate processes if the
    * servers do. See {@link Which}.
    */
-  public static <F> F clients(Class<F> factory, F own) {
+  public static <F> F clients(Class<F> factory, F local) {
     if (mode().which() != Which.ALL) {
-      return clientsOfOneProcess(factory, own);
+      return clientsOfOneProcess(factory, local);
     }
     TestRun run = TestRun.current();
     AtomicInteger number = new AtomicInteger();
@@ -119,8 +119,10 @@ public final class ServerPrograms {
   }
 
   /** The same, for clients that always share one process. */
-  public static <F> F clientsOfOneProcess(Class<F> factory, F own) {
-    return mode().which() == Which.NONE ? own : startClients(TestRun.current(), "clients", factory);
+  public static <F> F clientsOfOneProcess(Class<F> factory, F local) {
+    return mode().which() == Which.NONE
+        ? local
+        : startClients(TestRun.current(), "clients", factory);
   }
 
   /** Starts a process for clients, which ends with the test. */
@@ -135,8 +137,8 @@ public final class ServerPrograms {
    * Returns a factory for locks that run in their clerk's process. There they call the clerk
    * directly, so the test does not see their Gets and Puts.
    */
-  public static DistributedLock.Factory locks(DistributedLock.Factory own) {
-    return mode().which() == Which.NONE ? own : ServerPrograms::makeLock;
+  public static DistributedLock.Factory locks(DistributedLock.Factory local) {
+    return mode().which() == Which.NONE ? local : ServerPrograms::makeLock;
   }
 
   private static DistributedLock makeLock(VersionedStore store, String name) {

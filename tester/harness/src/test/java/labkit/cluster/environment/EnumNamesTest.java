@@ -15,7 +15,7 @@ class EnumNamesTest {
   @Test
   void everyConstantHasACounterpart() {
     check(NetworkObserver.Loss.values(), Event.Loss.class);
-    check(NetworkObserver.Treatment.values(), Event.Treatment.class);
+    check(NetworkObserver.Treatment.values(), Event.NetworkMode.class);
     check(FaultInjector.Decision.values(), ChoiceKind.class);
   }
 

@@ -15,7 +15,7 @@ class OldRequestsTest {
   @Test
   void neverRedeliversARequestThatIsStillInFlight() {
     requests.keep();
-    requests.sent(1, new OldRequests.Old("C0-0", 0, "KvServer.put", REQUEST));
+    requests.sent(1, new OldRequests.OldRequest("C0-0", 0, "KvServer.put", REQUEST));
     assertThat(requests.draw(0, new Random(1))).isEmpty();
 
     requests.settled(1);
@@ -29,7 +29,7 @@ class OldRequestsTest {
 
   @Test
   void ignoresRequestsSentBeforeKeep() {
-    requests.sent(1, new OldRequests.Old("C0-0", 0, "KvServer.put", REQUEST));
+    requests.sent(1, new OldRequests.OldRequest("C0-0", 0, "KvServer.put", REQUEST));
     requests.keep();
     requests.settled(1);
     assertThat(requests.draw(0, new Random(1))).isEmpty();

@@ -44,7 +44,7 @@ class AppliedLogTest {
     assertThat(log.commandsUpTo(2)).containsExactly("a", "b");
   }
 
-  /** Says of everything that it is equal to it. */
+  /** Claims to equal every object. */
   private static final class EqualToAll {
 
     @Override
@@ -63,62 +63,62 @@ class AppliedLogTest {
     }
   }
 
-  /** The message of the failure if a server applies this. */
-  private String applying(int server, int index, @Nullable Object command) {
+  /** The failure message if a server applies this command. */
+  private String applyFailure(int server, int index, @Nullable Object command) {
     return Outcome.of(() -> log.apply(owner(), server, index, command)).message();
   }
 
-  private String installing(int server, String command) {
+  private String installFailure(int server, String command) {
     return Outcome.of(() -> log.install(owner(), server, List.of(command))).message();
   }
 
   @Test
   void rejectsAGapAndACommandAppliedTwice() {
     log.apply(owner(), 1, 1, "a");
-    assertThat(applying(1, 3, "c"))
+    assertThat(applyFailure(1, 3, "c"))
         .isEqualTo("server 1 apply out of order, expected index 2, got 3");
-    assertThat(applying(1, 1, "a"))
+    assertThat(applyFailure(1, 1, "a"))
         .isEqualTo("server 1 apply out of order, expected index 2, got 1");
   }
 
   @Test
-  void rejectsAnotherCommandAtAnIndexAlsoAfterAllHaveRestarted() {
+  void rejectsAConflictingCommandEvenAfterARestart() {
     log.apply(owner(), 0, 1, "a");
-    GOLDEN.assertMatches("conflict", applying(2, 1, "b"));
+    GOLDEN.assertMatches("conflict", applyFailure(2, 1, "b"));
     log.restart(0);
     assertThat(log.count(1)).isZero();
-    GOLDEN.assertMatches("conflict across a restart", applying(0, 1, "b"));
+    GOLDEN.assertMatches("conflict across a restart", applyFailure(0, 1, "b"));
   }
 
   @Test
   void rejectsAnObjectThatIsEqualToEverything() {
-    GOLDEN.assertMatches("foreign object", applying(0, 1, new EqualToAll()));
+    GOLDEN.assertMatches("foreign object", applyFailure(0, 1, new EqualToAll()));
     log.apply(owner(), 0, 1, "a");
-    GOLDEN.assertMatches("foreign object in conflict", applying(1, 1, new EqualToAll()));
+    GOLDEN.assertMatches("foreign object in conflict", applyFailure(1, 1, new EqualToAll()));
   }
 
   @Test
-  void rejectsWhatNobodyHasStarted() {
-    GOLDEN.assertMatches("never started", applying(0, 1, "other"));
-    GOLDEN.assertMatches("null command", applying(0, 1, null));
+  void rejectsACommandThatWasNeverStarted() {
+    GOLDEN.assertMatches("never started", applyFailure(0, 1, "other"));
+    GOLDEN.assertMatches("null command", applyFailure(0, 1, null));
   }
 
   @Test
-  void rejectsASnapshotThatTakesAServerBackOrHasOtherCommands() {
+  void rejectsAStaleOrConflictingSnapshot() {
     log.apply(owner(), 0, 1, "a");
     log.apply(owner(), 0, 2, "b");
-    GOLDEN.assertMatches("older snapshot", installing(0, "a"));
-    GOLDEN.assertMatches("conflicting snapshot", installing(1, "b"));
+    GOLDEN.assertMatches("older snapshot", installFailure(0, "a"));
+    GOLDEN.assertMatches("conflicting snapshot", installFailure(1, "b"));
   }
 
   @Test
   void shortensLongCommandsInMessages() {
     log.apply(owner(), 0, 1, LONG);
-    assertThat(applying(1, 1, "y")).contains("\"y\"", "\"" + "x".repeat(20) + "...\"");
+    assertThat(applyFailure(1, 1, "y")).contains("\"y\"", "\"" + "x".repeat(20) + "...\"");
   }
 
   @Test
-  void goesOnAfterASnapshot() {
+  void continuesAfterASnapshot() {
     log.apply(owner(), 0, 1, "a");
     log.apply(owner(), 0, 2, "b");
     log.install(owner(), 1, List.of("a", "b"));
@@ -128,7 +128,7 @@ class AppliedLogTest {
   }
 
   @Test
-  void ignoresWhatACrashedServerStillDoes() {
+  void ignoresAppliesAfterACrash() {
     ThreadOwner crashed = IdleServers.crashed();
     log.apply(crashed, 0, 5, "whatever");
     log.install(crashed, 0, List.of("whatever"));

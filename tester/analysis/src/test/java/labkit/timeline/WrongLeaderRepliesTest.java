@@ -7,8 +7,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Whether a reply says that its server is not the leader, however a student has it say so. */
-class WrongLeaderTest {
+class WrongLeaderRepliesTest {
 
   @ParameterizedTest
   @ValueSource(
@@ -28,8 +27,8 @@ class WrongLeaderTest {
         "{'outcome':'ErrWrongLeader'}",
         "'ErrWrongLeader'",
       })
-  void itSaysSo(String json) {
-    assertThat(WrongLeader.isSaidBy(MessageFields.of(Script.json(json)))).isTrue();
+  void recognizesWrongLeaderReplies(String json) {
+    assertThat(WrongLeaderReplies.matches(MessageFields.of(SyntheticRun.json(json)))).isTrue();
   }
 
   @ParameterizedTest
@@ -54,15 +53,16 @@ class WrongLeaderTest {
         "{'values':['ErrWrongLeader']}",
         "'OK'",
       })
-  void itDoesNotSaySo(String json) {
-    assertThat(WrongLeader.isSaidBy(MessageFields.of(Script.json(json)))).isFalse();
+  void rejectsOtherReplies(String json) {
+    assertThat(WrongLeaderReplies.matches(MessageFields.of(SyntheticRun.json(json)))).isFalse();
   }
 
-  // The value comes first, and what comes after it has been cut off: it may have been executed.
+  // The error field comes after the value and is truncated, so the operation may have run.
   @Test
-  void whatWasCutOffSaysNothing() {
-    MessageJson cut = Script.json("{'value':'" + "wrongleader".repeat(1000) + "','err':'OK'}");
-    assertThat(cut.isCut()).isTrue();
-    assertThat(WrongLeader.isSaidBy(MessageFields.of(cut))).isFalse();
+  void ignoresATruncatedValue() {
+    MessageJson cut =
+        SyntheticRun.json("{'value':'" + "wrongleader".repeat(1000) + "','err':'OK'}");
+    assertThat(cut.isTruncated()).isTrue();
+    assertThat(WrongLeaderReplies.matches(MessageFields.of(cut))).isFalse();
   }
 }

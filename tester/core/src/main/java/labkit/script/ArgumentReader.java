@@ -9,8 +9,8 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import labkit.script.Action.Party;
 
-/** The values in a line of a script, which are read in their order. */
-final class LineValues {
+/** Reads and validates the arguments of a script line, from left to right. */
+final class ArgumentReader {
 
   private static final Pattern SERVER = Pattern.compile("S([0-9]{1,4})");
   private static final Pattern CLIENT = Pattern.compile("C([0-9])");
@@ -20,11 +20,11 @@ final class LineValues {
   private static final Pattern SECONDS = Pattern.compile("[0-9]{1,6}(\\.[0-9]{1,9})?");
 
   /** See {@link labkit.events.ServerId}. */
-  private static final int SERVERS_OF_GROUP = 100;
+  private static final int IDS_PER_GROUP = 100;
 
   private static final int REPLICAS = 3;
-  private static final Duration LONGEST_LATENCY = Duration.ofMillis(20);
-  private static final String SIDE = "|";
+  private static final Duration MAX_LATENCY = Duration.ofMillis(20);
+  private static final String SIDE_SEPARATOR = "|";
   private static final BigDecimal NANOS_PER_SECOND = BigDecimal.valueOf(1_000_000_000);
 
   private final Iterator<String> words;
@@ -32,10 +32,10 @@ final class LineValues {
   private final int groups;
 
   /**
-   * @param servers how many there are in group 0
-   * @param groups how many others there are
+   * @param servers the number of servers in group 0
+   * @param groups the number of other groups
    */
-  LineValues(List<String> words, int servers, int groups) {
+  ArgumentReader(List<String> words, int servers, int groups) {
     this.words = words.iterator();
     this.servers = servers;
     this.groups = groups;
@@ -79,13 +79,13 @@ final class LineValues {
     return Duration.ofNanos(new BigDecimal(word).multiply(NANOS_PER_SECOND).longValue());
   }
 
-  /** Longer messages would let election timeouts pass. */
+  /** A higher latency would trigger election timeouts. */
   Duration latency() throws ScriptException {
     Duration time = seconds();
-    if (time.isZero() || time.compareTo(LONGEST_LATENCY) > 0) {
+    if (time.isZero() || time.compareTo(MAX_LATENCY) > 0) {
       throw new ScriptException(
           "latency must be greater than 0 and at most %s s"
-              .formatted(LONGEST_LATENCY.toMillis() / 1000.0));
+              .formatted(MAX_LATENCY.toMillis() / 1000.0));
     }
     return time;
   }
@@ -108,10 +108,9 @@ final class LineValues {
     return Integer.parseInt(server.group(1));
   }
 
-  /** In a group, the hundreds are the group's number. */
   private boolean isServer(int number) {
-    int group = number / SERVERS_OF_GROUP;
-    return group == 0 ? number < servers : group <= groups && number % SERVERS_OF_GROUP < REPLICAS;
+    int group = number / IDS_PER_GROUP;
+    return group == 0 ? number < servers : group <= groups && number % IDS_PER_GROUP < REPLICAS;
   }
 
   int group() throws ScriptException {
@@ -134,24 +133,24 @@ final class LineValues {
     while (words.hasNext()) {
       all.add(server());
     }
-    requireOnce(all);
+    requireDistinct(all);
     return all;
   }
 
-  /** Sides of servers, which together are all of a group. */
+  /** Reads a partition, which must list every server of one group. */
   List<List<Integer>> sides() throws ScriptException {
     List<List<Integer>> sides = new ArrayList<>(List.of(new ArrayList<>()));
     while (words.hasNext()) {
       String word = word();
-      if (word.equals(SIDE)) {
+      if (word.equals(SIDE_SEPARATOR)) {
         sides.add(new ArrayList<>());
       } else {
         sides.getLast().add(server(word));
       }
     }
     List<Integer> named = sides.stream().flatMap(List::stream).toList();
-    requireOnce(named);
-    int first = named.isEmpty() ? 0 : named.getFirst() / SERVERS_OF_GROUP * SERVERS_OF_GROUP;
+    requireDistinct(named);
+    int first = named.isEmpty() ? 0 : named.getFirst() / IDS_PER_GROUP * IDS_PER_GROUP;
     int end = first + (first == 0 ? servers : REPLICAS);
     for (int server = first; server < end; server++) {
       if (!named.contains(server)) {
@@ -168,10 +167,10 @@ final class LineValues {
     return sides;
   }
 
-  private static void requireOnce(List<Integer> some) throws ScriptException {
-    for (int i = 0; i < some.size(); i++) {
-      if (some.subList(0, i).contains(some.get(i))) {
-        throw new ScriptException("S%d is listed twice".formatted(some.get(i)));
+  private static void requireDistinct(List<Integer> ids) throws ScriptException {
+    for (int i = 0; i < ids.size(); i++) {
+      if (ids.subList(0, i).contains(ids.get(i))) {
+        throw new ScriptException("S%d is listed twice".formatted(ids.get(i)));
       }
     }
   }

@@ -46,7 +46,7 @@ import labkit.events.ServerId;
  * delivered} only, {@code lost} or {@code unreachable}. What happens later to one that begins with
  * {@code late} is written as {@code late: ok} or {@code late arrives}.
  */
-public final class MadeUpRun {
+public final class SyntheticRunParser {
 
   private static final Pattern TIMES = Pattern.compile("(\\d+) times(?: every ([\\d.]+) s)?: (.*)");
   private static final Pattern ROUND = Pattern.compile("\\{(\\d+)([+-])i\\}");
@@ -61,9 +61,9 @@ public final class MadeUpRun {
 
   private record Request(long rpc, Caller from, int to, String method, int term) {}
 
-  private final Script script = new Script().start(3);
+  private final SyntheticRun run = new SyntheticRun().start(3);
 
-  /** What each server has saved last: it finds that when it starts again. */
+  /** Each server's last save, which it finds when it restarts. */
   private final Map<Integer, Event.Saved> saves = new HashMap<>();
 
   /** The calls that have not returned. */
@@ -73,12 +73,11 @@ public final class MadeUpRun {
   private long rpcs;
   private Request late = new Request(0, Caller.server(0), 0, "", 0);
 
-  /** What has happened so far. */
-  public Script script() {
-    return script;
+  public SyntheticRun run() {
+    return run;
   }
 
-  /** Does what a line says. */
+  /** Adds the events for one line. */
   public void step(String line) {
     Matcher times = TIMES.matcher(line);
     Matcher message = MESSAGE.matcher(line);
@@ -86,7 +85,7 @@ public final class MadeUpRun {
     if (times.matches()) {
       for (int i = 0; i < number(times, 1); i++) {
         step(withRound(times.group(3), i));
-        script.pause(times.group(2) == null ? 0 : Double.parseDouble(times.group(2)));
+        run.pause(times.group(2) == null ? 0 : Double.parseDouble(times.group(2)));
       }
     } else if (line.contains("; ")) {
       Arrays.stream(line.split("; ", -1)).forEach(this::step);
@@ -95,14 +94,14 @@ public final class MadeUpRun {
     } else {
       switch (words[0]) {
         case "late:" -> answer(late, words[1]);
-        case "late" -> script.add(new Event.Arrived(late.rpc, late.from));
-        case "at" -> script.at(Double.parseDouble(words[1]));
-        case "wait" -> script.pause(Double.parseDouble(words[1]));
-        case "script" -> script.add(new Event.ScriptLine(1, words[1]));
-        case "partition" -> script.parted(sides(words[1]));
+        case "late" -> run.add(new Event.Arrived(late.rpc, late.from));
+        case "at" -> run.at(Double.parseDouble(words[1]));
+        case "wait" -> run.pause(Double.parseDouble(words[1]));
+        case "script" -> run.add(new Event.ScriptLine(1, words[1]));
+        case "partition" -> run.partition(sides(words[1]));
         case "group" -> group(words[1].split(" ", 2));
-        case "the" -> script.add(new Event.Step(line, Event.StepResult.NONE));
-        default -> does(number(words[0]), words[1].split(" ", 2));
+        case "the" -> run.add(new Event.Step(line, Event.StepResult.NONE));
+        default -> performAction(number(words[0]), words[1].split(" ", 2));
       }
     }
   }
@@ -116,51 +115,51 @@ public final class MadeUpRun {
 
   private static List<List<Integer>> sides(String text) {
     return Arrays.stream(text.split(" \\| ", -1))
-        .map(side -> Arrays.stream(side.split(" ", -1)).map(MadeUpRun::number).toList())
+        .map(side -> Arrays.stream(side.split(" ", -1)).map(SyntheticRunParser::number).toList())
         .toList();
   }
 
   private void group(String[] words) {
     int group = Integer.parseInt(words[0]);
     if (words[1].equals("leaves")) {
-      script.add(new Event.GroupRemoved(group));
+      run.add(new Event.GroupRemoved(group));
       return;
     }
-    script.add(new Event.GroupAdded(group, 3));
+    run.add(new Event.GroupAdded(group, 3));
     for (int server = 0; server < 3; server++) {
-      script.add(new Event.Started(ServerId.of(group, server)));
+      run.add(new Event.Started(ServerId.of(group, server)));
     }
   }
 
-  private void does(int server, String[] words) {
+  private void performAction(int server, String[] words) {
     String what = words.length > 1 ? words[1] : "";
     switch (words[0]) {
       case "saves" -> save(server, what);
-      case "crashes" -> script.add(new Event.Crashed(server));
+      case "crashes" -> run.add(new Event.Crashed(server));
       case "starts" -> {
-        script.add(new Event.Started(server));
+        run.add(new Event.Started(server));
         Event.Saved saved = saves.get(server);
         if (saved != null) {
-          script.add(new Event.Found(server, saved.stateBytes(), saved.snapshotBytes()));
+          run.add(new Event.StateRestored(server, saved.stateBytes(), saved.snapshotBytes()));
         }
       }
       case "applies" -> apply(server, what);
-      case "leads" -> script.add(new Event.Observed(server, number(what), true));
-      case "follows" -> script.add(new Event.Observed(server, number(what), false));
-      case "throws" -> script.add(new Event.Threw(server, what));
-      case "fails" -> script.add(new Event.TaskEnded(server, what));
+      case "leads" -> run.add(new Event.StateObserved(server, number(what), true));
+      case "follows" -> run.add(new Event.StateObserved(server, number(what), false));
+      case "throws" -> run.add(new Event.Threw(server, what));
+      case "fails" -> run.add(new Event.PeriodicTaskFailed(server, what));
       case "makes" -> {
         MatchResult made = saved(what);
-        script.add(new Event.SnapshotMade(server, number(made, 4), number(made, 3)));
+        run.add(new Event.SnapshotTaken(server, number(made, 4), number(made, 3)));
       }
       case "calls" -> {
         Matcher key = KEY.matcher(what);
-        script.call(server, key.matches() ? key.group(1) : "", what);
-        calls.add(new Event.Called(server, script.lastOperation(), "", what));
+        run.call(server, key.matches() ? key.group(1) : "", what);
+        calls.add(new Event.Called(server, run.lastOperation(), "", what));
       }
-      case "disconnects" -> script.add(new Event.Reaches(server, List.of(), false));
-      case "reconnects" -> script.add(new Event.Reaches(server, List.of(), true));
-      case "returns" -> returns(server, what);
+      case "disconnects" -> run.add(new Event.ClientReachChanged(server, List.of(), false));
+      case "reconnects" -> run.add(new Event.ClientReachChanged(server, List.of(), true));
+      case "returns" -> returnFromCall(server, what);
       case "moves" -> {
         String[] move = what.split(" ", -1);
         for (String step :
@@ -172,12 +171,12 @@ public final class MadeUpRun {
     }
   }
 
-  private void returns(int client, String what) {
+  private void returnFromCall(int client, String what) {
     Event.Called call =
         calls.reversed().stream().filter(it -> it.client() == client).findFirst().orElseThrow();
     calls.remove(call);
     Event.Answer answer = what.startsWith("Err") ? Event.Answer.REFUSED : Event.Answer.DONE;
-    script.add(
+    run.add(
         new Event.Returned(
             call.operation(), what.equals("ErrMaybe") ? Event.Answer.MAYBE : answer, what));
   }
@@ -206,23 +205,23 @@ public final class MadeUpRun {
             how.group(1) == null ? before.stateBytes() : number(how, 1),
             snapshotBytes,
             "a".equals(how.group(2)),
-            how.group(4) == null ? Event.Saved.NO_SNAPSHOT_CALL : number(how, 4),
-            isJson ? Script.json(what) : MessageJson.NONE);
+            how.group(4) == null ? Event.Saved.NO_SNAPSHOT_INDEX : number(how, 4),
+            isJson ? SyntheticRun.json(what) : MessageJson.NONE);
     saves.put(server, saved);
-    script.add(saved);
+    run.add(saved);
   }
 
   private void apply(int server, String what) {
     if (what.startsWith(SNAPSHOT_UP_TO)) {
-      script.add(new Event.SnapshotApplied(server, end(what)));
+      run.add(new Event.SnapshotApplied(server, end(what)));
       return;
     }
     String[] words = what.split(" ", 2);
     String[] range = words[0].split("-", 2);
     for (int i = Integer.parseInt(range[0]); i <= Integer.parseInt(range[range.length - 1]); i++) {
-      script.add(
+      run.add(
           new Event.Applied(
-              server, i, words.length > 1 ? MadeUpMessages.command(words[1]) : "x" + i));
+              server, i, words.length > 1 ? SyntheticMessages.command(words[1]) : "x" + i));
     }
   }
 
@@ -240,13 +239,13 @@ public final class MadeUpRun {
     }
     String[] methodAndJson =
         (message.group(4).equals("asks")
-                ? MadeUpMessages.requestVote(from, term, words)
-                : MadeUpMessages.request(from, to, words))
+                ? SyntheticMessages.requestVote(from, term, words)
+                : SyntheticMessages.request(from, to, words))
             .split(" ", 2);
     String method = methodAndJson[0];
     Caller caller = message.group(2).equals("C") ? Caller.client(from) : Caller.server(from);
-    var sent = new Event.Sent(++rpcs, caller, to, method, Script.json(methodAndJson[1]));
-    script.add(message.group(4).endsWith("again") ? new Event.CameAgain(sent) : sent);
+    var sent = new Event.Sent(++rpcs, caller, to, method, SyntheticRun.json(methodAndJson[1]));
+    run.add(message.group(4).endsWith("again") ? new Event.CameAgain(sent) : sent);
     Request request = new Request(rpcs, caller, to, method, term);
     late = message.group(1) == null ? late : request;
     if (message.group(7) != null) {
@@ -257,11 +256,11 @@ public final class MadeUpRun {
   private void answer(Request request, String answer) {
     if (answer.equals("lost") || answer.equals("unreachable")) {
       Event.Loss why = answer.equals("lost") ? Event.Loss.REQUEST_LOST : Event.Loss.UNREACHABLE;
-      script.add(new Event.Lost(request.rpc, request.from, why));
+      run.add(new Event.Lost(request.rpc, request.from, why));
       return;
     }
     if (delivered.add(request.rpc)) {
-      script.add(new Event.Delivered(request.rpc, request.to));
+      run.add(new Event.Delivered(request.rpc, request.to));
     }
     if (answer.equals("delivered")) {
       return;
@@ -270,10 +269,10 @@ public final class MadeUpRun {
       save(request.to, "");
     }
     String reply = answer.replaceAll("^unsaved | unheard$", "");
-    String json = MadeUpMessages.reply(request.method, request.term, reply);
-    script.add(new Event.Answered(request.rpc, request.to, Script.json(json)));
+    String json = SyntheticMessages.reply(request.method, request.term, reply);
+    run.add(new Event.Answered(request.rpc, request.to, SyntheticRun.json(json)));
     if (!answer.endsWith(" unheard")) {
-      script.add(new Event.Arrived(request.rpc, request.from));
+      run.add(new Event.Arrived(request.rpc, request.from));
     }
   }
 
@@ -281,7 +280,7 @@ public final class MadeUpRun {
     return Integer.parseInt(result.group(group));
   }
 
-  /** That of S1 or t1. */
+  /** Parses the number in S1 or t1. */
   static int number(String name) {
     return Integer.parseInt(name.substring(1));
   }

@@ -15,10 +15,10 @@ import labkit.events.RecordedRun;
 import labkit.events.Traces;
 
 /**
- * A run that was made up: each line is an event, a millisecond after the one before. Requests and
- * replies are JSON as the reference solution has it, with single quotes.
+ * Builds a run by hand, for tests. Each call adds an event one millisecond after the previous one.
+ * Messages use the reference solution's JSON, written with single quotes.
  */
-public final class Script {
+public final class SyntheticRun {
 
   private static final long STEP_NANOS = 1_000_000;
 
@@ -26,13 +26,13 @@ public final class Script {
   private long lastRpc;
   private int lastOperation;
   private final EventLog log;
-  private final List<RecordedEvent> whole = new ArrayList<>();
+  private final List<RecordedEvent> untruncated = new ArrayList<>();
 
-  public Script() {
+  public SyntheticRun() {
     log = new EventLog(() -> now);
   }
 
-  private Script(Traces traces) {
+  private SyntheticRun(Traces traces) {
     log = new EventLog(() -> now, traces);
   }
 
@@ -41,18 +41,18 @@ public final class Script {
     return lastRpc;
   }
 
-  /** One that is watched by whoever watches new logs. */
-  public static Script watched() {
-    return new Script(Traces.KEPT);
+  /** Creates a run whose log has the installed listener. */
+  public static SyntheticRun watched() {
+    return new SyntheticRun(Traces.KEPT);
   }
 
   public RecordedRun recording() {
     return new RecordedRun("TestSomething", 17, log);
   }
 
-  /** Gives a listener all events so far, also what a log does not keep of them. */
-  public <L extends EventListener> L shownTo(L listener) {
-    whole.forEach(listener::take);
+  /** Sends a listener all events so far, without truncation. */
+  public <L extends EventListener> L replayTo(L listener) {
+    untruncated.forEach(listener::take);
     return listener;
   }
 
@@ -60,36 +60,35 @@ public final class Script {
     return Timeline.of(recording());
   }
 
-  /** What is known of a server now. */
+  /** The server's inferred state after all events so far. */
   public ServerState state(int server) {
     Timeline timeline = timeline();
     ServerStates servers = new ServerStates(timeline);
-    timeline.entries().forEach(servers::take);
+    timeline.entries().forEach(servers::update);
     return servers.of(server);
   }
 
   @CanIgnoreReturnValue
-  public Script add(Event event) {
+  public SyntheticRun add(Event event) {
     log.add(event);
-    whole.add(new RecordedEvent(whole.size(), now, event, null));
+    untruncated.add(new RecordedEvent(untruncated.size(), now, event, null));
     now += STEP_NANOS;
     return this;
   }
 
   @CanIgnoreReturnValue
-  public Script at(double seconds) {
+  public SyntheticRun at(double seconds) {
     now = Math.round(seconds * 1e9);
     return this;
   }
 
-  /** Time passes. */
   void pause(double seconds) {
     now += Math.round(seconds * 1e9);
   }
 
-  /** So many servers start. */
+  /** Starts this many servers. */
   @CanIgnoreReturnValue
-  public Script start(int servers) {
+  public SyntheticRun start(int servers) {
     for (int i = 0; i < servers; i++) {
       add(new Event.Started(i));
     }
@@ -97,59 +96,59 @@ public final class Script {
   }
 
   @CanIgnoreReturnValue
-  public Script parted(List<List<Integer>> sides) {
+  public SyntheticRun partition(List<List<Integer>> sides) {
     return add(new Event.Parted(sides));
   }
 
   /** A request from server to server. */
   @CanIgnoreReturnValue
-  public Script send(int from, int to, String method, String request) {
+  public SyntheticRun send(int from, int to, String method, String request) {
     return send(Caller.server(from), to, method, request);
   }
 
   @CanIgnoreReturnValue
-  public Script send(Caller from, int to, String method, String request) {
+  public SyntheticRun send(Caller from, int to, String method, String request) {
     return add(new Event.Sent(++lastRpc, from, to, method, json(request)));
   }
 
   /** A Get from a client to server 0. */
   @CanIgnoreReturnValue
-  public Script request(int client, String key) {
+  public SyntheticRun request(int client, String key) {
     return send(Caller.client(client), 0, "KVServer.get", "{'key':'" + key + "'}");
   }
 
   /** The last reply arrives at a client. */
   @CanIgnoreReturnValue
-  public Script arrived() {
+  public SyntheticRun arrived() {
     return add(new Event.Arrived(lastRpc, Caller.client(0)));
   }
 
   /** The last request arrives. */
   @CanIgnoreReturnValue
-  public Script deliver(int server) {
+  public SyntheticRun deliver(int server) {
     return add(new Event.Delivered(lastRpc, server));
   }
 
   /** The last request arrives and is answered. */
   @CanIgnoreReturnValue
-  public Script answer(int server, String reply) {
+  public SyntheticRun answer(int server, String reply) {
     add(new Event.Delivered(lastRpc, server));
     return add(new Event.Answered(lastRpc, server, json(reply)));
   }
 
   /** The last reply arrives. */
   @CanIgnoreReturnValue
-  public Script arrive(int server) {
+  public SyntheticRun arrive(int server) {
     return add(new Event.Arrived(lastRpc, Caller.server(server)));
   }
 
   @CanIgnoreReturnValue
-  public Script lose(int caller, Event.Loss why) {
+  public SyntheticRun lose(int caller, Event.Loss why) {
     return add(new Event.Lost(lastRpc, Caller.server(caller), why));
   }
 
   @CanIgnoreReturnValue
-  public Script requestVote(int from, int to, int term, int lastIndex) {
+  public SyntheticRun requestVote(int from, int to, int term, int lastIndex) {
     return send(
         from,
         to,
@@ -159,42 +158,44 @@ public final class Script {
   }
 
   @CanIgnoreReturnValue
-  public Script vote(int server, int term) {
+  public SyntheticRun vote(int server, int term) {
     return answer(server, "{'term':%d,'voteGranted':true}".formatted(term));
   }
 
   @CanIgnoreReturnValue
-  public Script appendEntries(int from, int to, int term, int before, int entries, int commit) {
-    return send(from, to, "Raft.appendEntries", appendEntries(from, term, before, entries, commit));
+  public SyntheticRun appendEntries(
+      int from, int to, int term, int prevLogIndex, int entries, int commit) {
+    return send(
+        from, to, "Raft.appendEntries", appendEntries(from, term, prevLogIndex, entries, commit));
   }
 
-  static String appendEntries(int from, int term, int before, int entries, int commit) {
+  static String appendEntries(int from, int term, int prevLogIndex, int entries, int commit) {
     return "{'term':%d,'leaderId':%d,'prevLogIndex':%d,'prevLogTerm':1,'entries':%s,'leaderCommit':%d}"
         .formatted(
             term,
             from,
-            before,
+            prevLogIndex,
             Collections.nCopies(entries, "{'term':%d,'command':{'Op':{'id':1}}}".formatted(term)),
             commit);
   }
 
   @CanIgnoreReturnValue
-  public Script accept(int server, int term) {
+  public SyntheticRun accept(int server, int term) {
     return answer(server, "{'term':%d,'success':true}".formatted(term));
   }
 
   @CanIgnoreReturnValue
-  public Script refuse(int server, int term) {
+  public SyntheticRun refuse(int server, int term) {
     return answer(server, "{'term':%d,'success':false}".formatted(term));
   }
 
   @CanIgnoreReturnValue
-  public Script call(int client, String what) {
+  public SyntheticRun call(int client, String what) {
     return call(client, "x", what);
   }
 
   @CanIgnoreReturnValue
-  public Script call(int client, String key, String what) {
+  public SyntheticRun call(int client, String key, String what) {
     return add(new Event.Called(client, ++lastOperation, key, what));
   }
 
@@ -205,21 +206,21 @@ public final class Script {
 
   /** The operation that was called last returns. */
   @CanIgnoreReturnValue
-  public Script done(String answer) {
+  public SyntheticRun done(String answer) {
     return add(new Event.Returned(lastOperation, Event.Answer.DONE, answer));
   }
 
   @CanIgnoreReturnValue
-  public Script fail(String why) {
+  public SyntheticRun fail(String why) {
     return add(new Event.Failed(why));
   }
 
-  /** The bytes of a message. */
+  /** Converts JSON with single quotes to a message. */
   public static MessageJson json(String text) {
-    return MessageJson.whole(text.replace('\'', '"').getBytes(StandardCharsets.UTF_8)).kept();
+    return MessageJson.whole(text.replace('\'', '"').getBytes(StandardCharsets.UTF_8)).truncated();
   }
 
-  /** A report of a run that has failed; the first line says why. */
+  /** The summary of a failed run, whose first line is the reason. */
   public static RunSummary failed(String... lines) {
     String reason = lines.length == 0 ? "" : lines[0];
     return new RunSummary(

@@ -1,23 +1,23 @@
 package labkit.timeline;
 
-import static labkit.timeline.MadeUpRun.number;
+import static labkit.timeline.SyntheticRunParser.number;
 
 import java.util.Arrays;
 import kvraft.rpc.GetArgs;
 import kvraft.rpc.PutArgs;
 import labkit.events.ServerId;
 
-/** Makes the messages and commands that the words of a {@link MadeUpRun} stand for. */
-final class MadeUpMessages {
+/** Builds the messages and commands for the steps that {@link SyntheticRunParser} reads. */
+final class SyntheticMessages {
 
-  private MadeUpMessages() {}
+  private SyntheticMessages() {}
 
   static String requestVote(int from, int term, String[] words) {
     return "Raft.requestVote {'term':%d,'candidateId':%d,'lastLogIndex':%s,'lastLogTerm':%d}"
         .formatted(term, from, words[1], words.length > 2 ? number(words[2]) : 1);
   }
 
-  /** The method and the JSON of a request, with a blank between them. */
+  /** Returns the request's method and JSON, separated by a space. */
   static String request(int from, int to, String[] words) {
     String service = ServerId.groupOf(to) == 0 ? "KvServer" : "ShardServer";
     return switch (words[0]) {
@@ -29,12 +29,12 @@ final class MadeUpMessages {
           "%s.%sShard {'shard':0,'num':%s}".formatted(service, words[0], words[1]);
       default ->
           words[0].matches("t\\d+")
-              ? ofLeader(from, number(words[0]), words)
+              ? leaderRequest(from, number(words[0]), words)
               : String.join(" ", words);
     };
   }
 
-  private static String ofLeader(int from, int term, String[] words) {
+  private static String leaderRequest(int from, int term, String[] words) {
     if (words[1].equals("snapshot")) {
       return "Raft.installSnapshot {'term':%d,'lastIncludedIndex':%s,'lastIncludedTerm':%d}"
           .formatted(term, words[2], number(words[3]));
@@ -42,11 +42,11 @@ final class MadeUpMessages {
     String[] entries = words[1].split("\\+", 2);
     int commit = words.length > 2 ? Integer.parseInt(words[3]) : 0;
     return "Raft.appendEntries "
-        + Script.appendEntries(
+        + SyntheticRun.appendEntries(
             from, term, Integer.parseInt(entries[0]), Integer.parseInt(entries[1]), commit);
   }
 
-  /** JSON itself; the answer of a service; or "ok", "granted" or "refused", perhaps with a term. */
+  /** Accepts JSON, a service's result, or "ok", "granted" or "refused" with an optional term. */
   static String reply(String method, int term, String reply) {
     if (reply.startsWith("{")) {
       return reply;
@@ -65,11 +65,11 @@ final class MadeUpMessages {
             !words[0].equals("refused"));
   }
 
-  /** Gets and Puts become the records of the lab. */
+  /** Converts Gets and Puts to the lab's records. */
   static Object command(String text) {
     String[] words = text.split(" ", -1);
     if (text.contains(", ")) {
-      return Arrays.stream(text.split(", ", -1)).map(MadeUpMessages::command).toList();
+      return Arrays.stream(text.split(", ", -1)).map(SyntheticMessages::command).toList();
     }
     return switch (words[0]) {
       case "get" -> new GetArgs(words[1]);

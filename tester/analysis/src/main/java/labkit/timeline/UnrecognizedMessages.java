@@ -9,30 +9,30 @@ import labkit.events.Caller;
 import labkit.events.Event;
 
 /**
- * Tells which messages of a run could not be read, and which names would help. The rules about such
- * messages were not checked, so that no finding means little.
+ * Explains which of a run's messages the kit could not interpret, and which names would fix that.
+ * Invariants on such messages go unchecked, so finding no violation means little.
  */
-public final class UnreadMessages {
+public final class UnrecognizedMessages {
 
-  /** Fewer may be of a kind that the paper does not have. */
-  private static final int SEVERAL = 10;
+  /** Fewer could just be an occasional RPC that is not in the paper. */
+  private static final int MIN_MESSAGES = 10;
 
   private static final int MAX_NAMED = 3;
 
-  private UnreadMessages() {}
+  private UnrecognizedMessages() {}
 
-  /** One sentence; empty if enough was read. */
+  /** Returns a one-sentence note, or empty if the important messages were recognized. */
   public static Optional<String> of(Timeline timeline) {
-    return ofRaft(timeline).or(() -> ofMoves(timeline));
+    return raftNote(timeline).or(() -> shardNote(timeline));
   }
 
-  /** Whether servers send requests that may carry entries, and none says where these belong. */
-  static boolean hideLogs(RecordedRpcs rpcs) {
-    return rpcs.all().stream().map(RecordedRpc::request).noneMatch(it -> it.before >= 0)
+  /** Whether servers send requests that may carry entries, but never with a prevLogIndex. */
+  static boolean areLogsHidden(RecordedRpcs rpcs) {
+    return rpcs.all().stream().map(RecordedRpc::request).noneMatch(it -> it.prevLogIndex >= 0)
         && rpcs.all().stream()
             .map(RecordedRpc::request)
             .anyMatch(
-                it -> it.kind == RaftMessage.Kind.OTHER || (it.isAppend() && it.entries() > 0));
+                it -> it.kind == RaftMessage.Kind.OTHER || (it.isAppend() && it.entryCount() > 0));
   }
 
   /** Whether the kit can tell which entries were sent, and whether followers accepted them. */
@@ -41,17 +41,17 @@ public final class UnreadMessages {
     List<RaftReply> replies = appends.stream().flatMap(it -> it.reply().stream()).toList();
     return appends.stream()
             .map(RecordedRpc::request)
-            .allMatch(it -> it.entries() == 0 || (it.tellsTerm() && it.before >= 0))
-        && (replies.isEmpty() || replies.stream().anyMatch(RaftReply::tellsResult));
+            .allMatch(it -> it.entryCount() == 0 || (it.hasTerm() && it.prevLogIndex >= 0))
+        && (replies.isEmpty() || replies.stream().anyMatch(RaftReply::hasResult));
   }
 
-  /** The same about the requests that move shards in Lab 5. */
-  static Optional<String> ofMoves(Timeline timeline) {
+  /** Like {@link #of}, for the requests that move shards in Lab 5. */
+  static Optional<String> shardNote(Timeline timeline) {
     String methods =
         methods(
             timeline.rpcs().all().stream()
                 .map(RecordedRpc::sent)
-                .filter(ShardStep::isUnread)
+                .filter(ShardStep::isCustomRequest)
                 .filter(sent -> !MessageFields.of(sent.request()).has("key"))); // a Get or a Put
     return methods.isEmpty()
         ? Optional.empty()
@@ -60,26 +60,26 @@ public final class UnreadMessages {
                 .formatted(methods));
   }
 
-  private static Optional<String> ofRaft(Timeline timeline) {
+  private static Optional<String> raftNote(Timeline timeline) {
     List<RecordedRpc> rpcs =
         timeline.rpcs().all().stream()
             .filter(rpc -> rpc.sent().from().kind() == Caller.Kind.SERVER)
             .filter(rpc -> rpc.request().kind != RaftMessage.Kind.CLIENT)
             .toList();
-    List<RecordedRpc> unread =
+    List<RecordedRpc> unrecognized =
         rpcs.stream()
-            .filter(rpc -> !rpc.request().tellsTerm() && !rpc.request().isPreVote())
+            .filter(rpc -> !rpc.request().hasTerm() && !rpc.request().isPreVote())
             .toList();
-    boolean isAnyLeadersRead =
-        rpcs.stream().anyMatch(rpc -> rpc.request().isLeaders() && rpc.request().tellsTerm());
-    if (unread.size() >= SEVERAL && !isAnyLeadersRead) {
-      String methods = methods(unread.stream().map(RecordedRpc::sent));
+    boolean hasLeaderRpc =
+        rpcs.stream().anyMatch(rpc -> rpc.request().isFromLeader() && rpc.request().hasTerm());
+    if (unrecognized.size() >= MIN_MESSAGES && !hasLeaderRpc) {
+      String methods = methods(unrecognized.stream().map(RecordedRpc::sent));
       return Optional.of(
           ("the kit cannot interpret %s, so it skips most invariant checks; use the"
                   + " names from Figure 2: requestVote, appendEntries, term, prevLogIndex ...")
               .formatted(methods));
     }
-    String missing = String.join(", ", missing(rpcs));
+    String missing = String.join(", ", missingFields(rpcs));
     return missing.isEmpty()
         ? Optional.empty()
         : Optional.of(
@@ -96,24 +96,24 @@ public final class UnreadMessages {
         .collect(Collectors.joining(", "));
   }
 
-  /** What the messages with entries lack. Without entries there may be no log yet. */
-  private static List<String> missing(List<RecordedRpc> rpcs) {
+  /** Considers only messages with entries, because an early solution may have no log yet. */
+  private static List<String> missingFields(List<RecordedRpc> rpcs) {
 
     List<RecordedRpc> appends =
         rpcs.stream()
-            .filter(rpc -> rpc.request().isAppend() && rpc.request().tellsTerm())
-            .filter(rpc -> rpc.request().entries() > 0)
+            .filter(rpc -> rpc.request().isAppend() && rpc.request().hasTerm())
+            .filter(rpc -> rpc.request().entryCount() > 0)
             .toList();
     List<String> missing = new ArrayList<>();
-    if (appends.stream().noneMatch(rpc -> rpc.request().before >= 0)) {
+    if (appends.stream().noneMatch(rpc -> rpc.request().prevLogIndex >= 0)) {
       missing.add("prevLogIndex");
     }
-    if (appends.stream().noneMatch(rpc -> rpc.request().tellsTermsOfEntries())) {
+    if (appends.stream().noneMatch(rpc -> rpc.request().hasEntryTerms())) {
       missing.add("entries[].term");
     }
-    if (appends.stream().flatMap(rpc -> rpc.reply().stream()).noneMatch(RaftReply::tellsResult)) {
+    if (appends.stream().flatMap(rpc -> rpc.reply().stream()).noneMatch(RaftReply::hasResult)) {
       missing.add("success");
     }
-    return appends.size() >= SEVERAL ? missing : List.of();
+    return appends.size() >= MIN_MESSAGES ? missing : List.of();
   }
 }

@@ -23,17 +23,16 @@ import labkit.monitors.MonitorRunner;
 import labkit.report.PageData.MarkKind;
 import labkit.timeline.FirstDifference;
 import labkit.timeline.LogRun;
-import labkit.timeline.Script;
+import labkit.timeline.SyntheticRun;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The page opens at the cause, as far as that is known, and not where it was felt. */
-class WhatWasWrongTest {
+/** The timeline opens at the cause of a failure rather than at its symptom. */
+class FailureCauseTest {
 
-  /** Finds nothing. */
-  private static final class Blind implements EventListener {
+  private static final class NoOpListener implements EventListener {
     @Override
     public void take(RecordedEvent entry) {}
 
@@ -46,21 +45,21 @@ class WhatWasWrongTest {
     }
   }
 
-  private Script script = new Script();
+  private SyntheticRun run = new SyntheticRun();
 
   @BeforeEach
-  void watch() {
+  void installListener() {
     EventLog.watchWith(() -> new MonitorRunner(MonitorRunner.Pace.STEADY));
-    script = Script.watched();
+    run = SyntheticRun.watched();
   }
 
   @AfterEach
-  void watchNoMore() {
-    EventLog.watchWith(Blind::new);
+  void removeListener() {
+    EventLog.watchWith(NoOpListener::new);
   }
 
   @Test
-  void thePageOpensAtTheEventThatWasWrongFirstNotAtTheFailure() {
+  void focusesOnTheFirstViolationRatherThanTheFailure() {
     twoVotes().at(28.9).fail("there is more than one leader");
     PageData page = build();
     String headline = ViolationKind.VOTED_TWICE.headline("S1", 3);
@@ -74,26 +73,25 @@ class WhatWasWrongTest {
     assertThat(page.focus().messages()).as("both votes").containsExactly(0, 1);
   }
 
-  private Script twoVotes() {
-    script.at(1).start(3).at(2);
+  private SyntheticRun twoVotes() {
+    run.at(1).start(3).at(2);
     for (int candidate : List.of(0, 2)) {
-      script.add(new Event.Saved(candidate, 10, 0, false)).requestVote(candidate, 1, 3, 0);
-      script.deliver(1).add(new Event.Saved(1, 10, 0, false));
-      MessageJson granted = Script.json("{'term':3,'voteGranted':true}");
-      script.add(new Event.Answered(candidate / 2 + 1, 1, granted));
+      run.add(new Event.Saved(candidate, 10, 0, false)).requestVote(candidate, 1, 3, 0);
+      run.deliver(1).add(new Event.Saved(1, 10, 0, false));
+      MessageJson granted = SyntheticRun.json("{'term':3,'voteGranted':true}");
+      run.add(new Event.Answered(candidate / 2 + 1, 1, granted));
     }
-    return script;
+    return run;
   }
 
   @Test
-  void theDeadlocksPageOpensWhereTheCircleCloses() {
-    script = new Script();
-    script.at(1).start(2).at(2).requestVote(0, 1, 3, 0).deliver(1);
-    script.at(4).requestVote(1, 0, 3, 0).deliver(0).requestVote(1, 0, 3, 0).at(9).deliver(0);
-    script.at(30).requestVote(0, 0, 3, 0).vote(0, 3).at(120);
-    script.add(
-        warning(Event.Warning.DEADLOCK, thread("raft", 0), " waits for ", thread("raft", 1)));
-    script.fail("test took longer than 120 seconds");
+  void focusesOnTheCallThatCompletesADeadlock() {
+    run = new SyntheticRun();
+    run.at(1).start(2).at(2).requestVote(0, 1, 3, 0).deliver(1);
+    run.at(4).requestVote(1, 0, 3, 0).deliver(0).requestVote(1, 0, 3, 0).at(9).deliver(0);
+    run.at(30).requestVote(0, 0, 3, 0).vote(0, 3).at(120);
+    run.add(warning(Event.Warning.DEADLOCK, thread("raft", 0), " waits for ", thread("raft", 1)));
+    run.fail("test took longer than 120 seconds");
     PageData page = build();
     assertThat(page.focus().wrongMicros()).isEqualTo(4_001_000);
     assertThat(page.focus().fromMicros()).isGreaterThan(1_800_000).isLessThan(4_001_000);
@@ -103,11 +101,11 @@ class WhatWasWrongTest {
   }
 
   @Test
-  void anExceptionIsShownWithItsPlacesWhereItWasThrown() {
-    script.at(1).start(2).at(2).appendEntries(0, 1, 3, 0, 1, 0).deliver(1);
+  void showsAnExceptionWhereItWasThrown() {
+    run.at(1).start(2).at(2).appendEntries(0, 1, 3, 0, 1, 0).deliver(1);
     String exception =
         "NullPointerException: no leader, in handler at Raft.java:7, called at Log.java:8";
-    script.add(new Event.Threw(1, exception)).fail("java.lang.NullPointerException: no leader");
+    run.add(new Event.Threw(1, exception)).fail("java.lang.NullPointerException: no leader");
     PageData page = build();
     assertThat(page.verdict().sentence()).isEqualTo("S1 threw " + exception);
     assertThat(page.focus().wrongMicros()).isEqualTo(2_002_000);
@@ -120,22 +118,22 @@ class WhatWasWrongTest {
 
   @Test
   @Tag("golden")
-  void aStartTellsWhatTheServerHadBeforeAndAfter() {
-    script.start(2).appendEntries(0, 1, 3, 0, 2, 0).accept(1, 3).add(new Event.Crashed(1));
-    script.add(new Event.Started(1)).requestVote(1, 0, 4, 5);
+  void restartMarkComparesStateBeforeAndAfter() {
+    run.start(2).appendEntries(0, 1, 3, 0, 2, 0).accept(1, 3).add(new Event.Crashed(1));
+    run.add(new Event.Started(1)).requestVote(1, 0, 4, 5);
     PageData.Mark start =
         build().marks().stream().filter(mark -> mark.kind() == MarkKind.START).toList().getLast();
     GoldenFile.assertMatches("restart-mark", start.text() + "\n" + start.more());
   }
 
   @Test
-  void whatWasCountedIsShownWholeWithItsKindsAndPairs() {
-    script.start(3);
+  void rpcCountFailureShowsTheWholeRunAndABreakdown() {
+    run.start(3);
     for (int i = 0; i < 9; i++) {
-      script.at(1 + i / 100.0).appendEntries(0, 1 + i % 2, 1, 0, 1, 0);
+      run.at(1 + i / 100.0).appendEntries(0, 1 + i % 2, 1, 0, 1, 0);
     }
-    script.at(5).fail("too many RPCs (9) for 1 entries");
-    script.recording().log().shows(Harm.MESSAGES);
+    run.at(5).fail("too many RPCs (9) for 1 entries");
+    run.recording().log().shows(Harm.MESSAGES);
     PageData page = build();
     assertThat(page.focus().fromMicros()).isZero();
     assertThat(page.focus().toMicros()).isEqualTo(5_000_000);
@@ -149,17 +147,17 @@ class WhatWasWrongTest {
   }
 
   @Test
-  void aHeartbeatThatMovesTheCommitIndexIsNotOneThatMayBeHidden() {
-    script.start(2).appendEntries(0, 1, 3, 0, 2, 0).accept(1, 3);
-    script.appendEntries(0, 1, 3, 2, 0, 2).accept(1, 3);
-    script.appendEntries(0, 1, 3, 2, 0, 2).accept(1, 3);
+  void neverHidesAHeartbeatThatAdvancesTheCommitIndex() {
+    run.start(2).appendEntries(0, 1, 3, 0, 2, 0).accept(1, 3);
+    run.appendEntries(0, 1, 3, 2, 0, 2).accept(1, 3);
+    run.appendEntries(0, 1, 3, 2, 0, 2).accept(1, 3);
     assertThat(build().messages().empty()).containsExactly(0, 0, 1);
   }
 
   @Test
-  void theStateOfAServerIsKnownAtEachMoment() {
-    script.start(2).requestVote(0, 1, 3, 0).vote(1, 3).add(new Event.Accepted(0, 1, 3));
-    script.appendEntries(0, 1, 3, 0, 1, 0).accept(1, 3).arrive(0);
+  void recordsServerStateOverTime() {
+    run.start(2).requestVote(0, 1, 3, 0).vote(1, 3).add(new Event.Accepted(0, 1, 3));
+    run.appendEntries(0, 1, 3, 0, 1, 0).accept(1, 3).arrive(0);
     ClusterData cluster = build().cluster();
     assertThat(cluster.servers())
         .extracting(server -> server.states().getLast())
@@ -172,42 +170,42 @@ class WhatWasWrongTest {
   }
 
   @Test
-  void aLogIsToldInRunsOfTerms() {
-    script.start(2).appendEntries(0, 1, 3, 0, 3, 0).accept(1, 3);
-    script.appendEntries(0, 1, 4, 3, 2, 0).accept(1, 4);
+  void groupsLogEntriesByTerm() {
+    run.start(2).appendEntries(0, 1, 3, 0, 3, 0).accept(1, 3);
+    run.appendEntries(0, 1, 4, 3, 2, 0).accept(1, 4);
     assertThat(finalLog(build().cluster(), 1))
         .containsExactly(new LogRun(1, 2, 3), new LogRun(3, 3, 1), new LogRun(4, 5, 4));
-    script.appendEntries(1, 0, 5, 0, 2, 0).accept(0, 5);
+    run.appendEntries(1, 0, 5, 0, 2, 0).accept(0, 5);
     assertThat(finalLog(build().cluster(), 0)).containsExactly(new LogRun(1, 2, 5));
   }
 
   @Test
   void aViolationNamesTheEntryToHighlight() {
-    script.start(3).requestVote(0, 1, 1, 0).vote(1, 1).arrive(0);
-    script.appendEntries(0, 1, 1, 0, 3, 0).accept(1, 1).arrive(0);
-    script.add(new Event.Applied(0, 1, "a")).add(new Event.Applied(0, 3, "c")).fail("wrong");
+    run.start(3).requestVote(0, 1, 1, 0).vote(1, 1).arrive(0);
+    run.appendEntries(0, 1, 1, 0, 3, 0).accept(1, 1).arrive(0);
+    run.add(new Event.Applied(0, 1, "a")).add(new Event.Applied(0, 3, "c")).fail("wrong");
     ClusterData.Problem problem = Optional.ofNullable(build().cluster().problem()).orElseThrow();
     assertThat(problem.servers()).containsExactly(0);
     assertThat(problem.indexes()).containsExactly(2, 3, 1);
   }
 
   @Test
-  void twoRunsPartWhereTheirEventsAreDifferent() {
-    script.start(1).call(0, "Put").request(0, "x").lose(0, Event.Loss.REPLY_LOST).fail("wrong");
-    Script passing = new Script().start(1).call(0, "Put").request(0, "x");
+  void findsTheFirstDifferenceBetweenTwoRuns() {
+    run.start(1).call(0, "Put").request(0, "x").lose(0, Event.Loss.REPLY_LOST).fail("wrong");
+    SyntheticRun passing = new SyntheticRun().start(1).call(0, "Put").request(0, "x");
     passing.answer(0, "{'err':'OK'}").add(new Event.Arrived(1, Caller.client(0))).done("OK");
     FirstDifference difference =
-        FirstDifference.of(script.timeline(), passing.timeline()).orElseThrow();
+        FirstDifference.of(run.timeline(), passing.timeline()).orElseThrow();
     assertThat(difference.atMicros()).isEqualTo(3000);
     assertThat(difference.here()).contains("#1 lost:");
     assertThat(difference.there()).startsWith("0.005000s #1 ").endsWith("OK");
-    PageData page = SampleRuns.beside(script, passing);
-    PageData.Beside beside = Optional.ofNullable(page.beside()).orElseThrow();
+    PageData page = SampleRuns.withPassingRun(run, passing);
+    PageData.Comparison beside = Optional.ofNullable(page.beside()).orElseThrow();
     assertThat(beside.run().operations().getFirst().answer()).isEqualTo("OK");
-    assertThat(FirstDifference.of(script.timeline(), script.timeline())).isEmpty();
+    assertThat(FirstDifference.of(run.timeline(), run.timeline())).isEmpty();
   }
 
   private PageData build() {
-    return PageBuilder.build(script.timeline(), Script.failed());
+    return PageBuilder.build(run.timeline(), SyntheticRun.failed());
   }
 }

@@ -6,27 +6,26 @@ import java.util.ArrayList;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 
-/** Many messages are a flood only if there is little to tell. */
-class MessageRateTest {
+class FloodDetectorTest {
 
   private static final long SECOND = 1_000_000_000;
 
-  private final List<String> complaints = new ArrayList<>();
-  private final MessageRate rate = new MessageRate(complaints::add);
+  private final List<String> reports = new ArrayList<>();
+  private final FloodDetector detector = new FloodDetector(reports::add);
 
   private void send(int messages, long nanos, int applied) {
     for (int i = 0; i < messages; i++) {
-      rate.sends(nanos, 0, 1, "Raft.appendEntries", applied);
+      detector.onServerMessage(nanos, 0, 1, "Raft.appendEntries", applied);
     }
   }
 
   @Test
-  void aServerThatSendsWithoutAPauseIsNamedOnce() {
+  void reportsAFloodOnce() {
     send(5_000, 0, 0);
-    assertThat(complaints).isEmpty();
+    assertThat(reports).isEmpty();
 
     send(100, 0, 0);
-    assertThat(complaints)
+    assertThat(reports)
         .singleElement()
         .asString()
         .startsWith(ViolationKind.MESSAGE_FLOOD.headline(0, 5_001))
@@ -34,16 +33,16 @@ class MessageRateTest {
   }
 
   @Test
-  void eachSecondIsCountedByItself() {
+  void countsEachSecondSeparately() {
     send(4_000, 0, 0);
     send(4_000, SECOND, 0);
-    assertThat(complaints).isEmpty();
+    assertThat(reports).isEmpty();
   }
 
   @Test
-  void aServerThatHasMuchToTellMaySendMore() {
+  void allowsMoreMessagesUnderLoad() {
     send(1, 0, 0);
     send(8_000, 0, 200);
-    assertThat(complaints).isEmpty();
+    assertThat(reports).isEmpty();
   }
 }

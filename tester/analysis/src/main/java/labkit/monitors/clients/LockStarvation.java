@@ -11,9 +11,9 @@ import labkit.monitors.facts.Evidence;
 import org.jspecify.annotations.Nullable;
 
 /** Explains why a client is waiting for a lock that nobody holds. */
-final class UntakenLock {
+final class LockStarvation {
 
-  private UntakenLock() {}
+  private LockStarvation() {}
 
   /**
    * Returns empty if the client may still acquire the lock.

@@ -1,0 +1,35 @@
+package labkit.timeline;
+
+import java.util.HashMap;
+import java.util.Map;
+
+/**
+ * Tells real vote requests from pre-votes (Ongaro's thesis, §9.6) when the solution marks them with
+ * a flag whose name the kit does not know. A server sends a pre-vote first, and then asks again for
+ * the same term with different flags, which reveals the flags of a pre-vote.
+ *
+ * <p>Until that has happened, any request with flags might be a pre-vote.
+ */
+public final class PreVoteDetector {
+
+  private record Campaign(int server, int term) {}
+
+  /** The flags of each server's first request in each term. */
+  private final Map<Campaign, String> firstFlags = new HashMap<>();
+
+  /** Empty until known. */
+  private String preVoteFlags = "";
+
+  /** Whether a request is certainly a real RequestVote. Call this for each request, in order. */
+  public boolean isRealVote(int server, RaftMessage request) {
+    if (!request.isVote() || request.flags.isEmpty()) {
+      return request.isVote();
+    }
+    if (preVoteFlags.isEmpty()) {
+      String before = firstFlags.putIfAbsent(new Campaign(server, request.term), request.flags);
+      preVoteFlags = before == null || before.equals(request.flags) ? "" : before;
+      return !preVoteFlags.isEmpty();
+    }
+    return !request.flags.equals(preVoteFlags);
+  }
+}

@@ -1,0 +1,117 @@
+package labkit.events;
+
+import java.util.ArrayList;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.stream.Stream;
+import labkit.events.EventLog.Gap;
+
+/**
+ * The events that remain available after a run. Each server has its own ring buffer of recent
+ * events. The test and the clients' messages have separate buffers, so a flood of messages cannot
+ * evict what the test did.
+ *
+ * <p>The events around the first violation of each kind are pinned, because they explain the
+ * failure and a long run would otherwise evict them.
+ *
+ * <p>Threading: any thread.
+ */
+final class RetainedEvents {
+
+  private static final int MAX_ENTRIES = 60_000;
+  private static final long MAX_BYTES = 12_000_000;
+  private static final int MAX_PINNED_PER_BUFFER = 6000;
+  private static final int EVENTS_AFTER_VIOLATION = 4000;
+  private static final long NEVER = Long.MAX_VALUE;
+
+  /** Persistence is a kind of its own, since unfinished solutions violate it from the start. */
+  private record Kind(Violation.Certainty certainty, boolean needsCrash) {
+
+    static Kind of(Violation violation) {
+      return new Kind(violation.certainty(), violation.harm() == Harm.DATA_IN_CRASH);
+    }
+  }
+
+  private final Map<Integer, RingBuffer> buffers = new ConcurrentHashMap<>();
+
+  // Guarded by this.
+  private final Map<Long, RecordedEvent> pinned = new LinkedHashMap<>();
+  private final Set<Kind> seenKinds = new HashSet<>();
+
+  /** The event number at which the buffers' contents will next be pinned. */
+  private volatile long pinAtEvent = NEVER;
+
+  /** Stores an event, given the violations that it revealed. */
+  void add(RecordedEvent entry, List<Violation> violations) {
+    buffer(entry.event().bufferId()).add(entry.truncated());
+    if (!violations.isEmpty()) {
+      schedulePinning(entry.number(), violations);
+    }
+    if (entry.number() >= pinAtEvent) {
+      pin();
+    }
+  }
+
+  private RingBuffer buffer(int number) {
+    RingBuffer buffer = buffers.get(number);
+    return buffer != null
+        ? buffer
+        : buffers.computeIfAbsent(number, _ -> new RingBuffer(MAX_ENTRIES, MAX_BYTES));
+  }
+
+  private synchronized void schedulePinning(long number, List<Violation> violations) {
+    if (seenKinds.addAll(violations.stream().map(Kind::of).toList())) {
+      pinAtEvent = Math.min(pinAtEvent, number + EVENTS_AFTER_VIOLATION);
+    }
+  }
+
+  private synchronized void pin() {
+    pinAtEvent = NEVER;
+    buffers.values().stream()
+        .flatMap(buffer -> buffer.latest(MAX_PINNED_PER_BUFFER).stream())
+        .forEach(entry -> pinned.put(entry.number(), entry));
+  }
+
+  /** The buffered, pinned and required events, in order and without duplicates. */
+  synchronized List<RecordedEvent> entries(List<RecordedEvent> required) {
+    Map<Long, RecordedEvent> older = new HashMap<>();
+    Stream.concat(pinned.values().stream(), required.stream())
+        .filter(this::isDropped)
+        .forEach(entry -> older.put(entry.number(), entry));
+    List<RecordedEvent> all = new ArrayList<>(older.values());
+    buffers.values().forEach(buffer -> all.addAll(buffer.entries()));
+    all.sort(Comparator.comparingLong(RecordedEvent::number));
+    return all;
+  }
+
+  /** Whether pinning has saved any event that its buffer dropped. */
+  synchronized boolean hasPinned() {
+    return pinned.values().stream().anyMatch(this::isDropped);
+  }
+
+  private boolean isDropped(RecordedEvent entry) {
+    return buffer(entry.event().bufferId()).hasDropped(entry);
+  }
+
+  boolean hasServers() {
+    return buffers.keySet().stream().anyMatch(buffer -> buffer >= 0);
+  }
+
+  List<Gap> gaps() {
+    List<Gap> gaps = new ArrayList<>();
+    buffers.forEach((bufferId, buffer) -> {
+      long dropped = buffer.dropped();
+      if (dropped > 0) {
+        gaps.add(new Gap(bufferId, dropped, buffer.entries().getFirst().nanos()));
+      }
+    });
+    gaps.sort(Comparator.comparingInt(Gap::bufferId));
+    return gaps;
+  }
+}
