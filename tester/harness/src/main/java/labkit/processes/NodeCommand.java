@@ -106,7 +106,7 @@ public final class NodeCommand {
   }
 
   private static List<String> withMainClass(List<String> command, String classPath) {
-    command.addAll(List.of("-cp", ordered(classPath), "labkit.processes.NodeMain"));
+    command.addAll(List.of("-cp", ordered(classPath), NodeMain.class.getName()));
     return List.copyOf(command);
   }
 
@@ -143,7 +143,7 @@ public final class NodeCommand {
         List.of(
             "-cp",
             String.join(File.pathSeparator, kitJars(entries)),
-            "labkit.processes.NodeAotTraining"));
+            NodeAotTraining.class.getName()));
     System.exit(new ProcessBuilder(command).inheritIO().start().waitFor());
   }
 

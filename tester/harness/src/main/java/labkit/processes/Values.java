@@ -40,6 +40,9 @@ final class Values {
   /** The object IDs of a server's services, its Raft peer (-1 if none) and its kill(). */
   private record ReplicaIds(SortedMap<String, Integer> services, int raft, int kill) {}
 
+  /** Supplies the type {@code List<ClientEnd>}, which has no class literal. */
+  private record ClientEnds(List<ClientEnd> ends) {}
+
   private interface Kill {
     void kill();
   }
@@ -54,12 +57,12 @@ final class Values {
 
   private final Connection connection;
 
-  /** Keyed by the name of the declared type. */
-  private final Map<String, Converter<?, ?>> converters =
+  /** Keyed by declared type. */
+  private final Map<Type, Converter<?, ?>> converters =
       Map.of(
-          "labrpc.ClientEnd",
+          ClientEnd.class,
           new Converter<>(Transport.class, ClientEnd::transport, ClientEnd::over),
-          "java.util.List<labrpc.ClientEnd>",
+          ClientEnds.class.getRecordComponents()[0].getGenericType(),
           new Converter<List<ClientEnd>, int[]>(
               int[].class,
               ends ->
@@ -68,11 +71,11 @@ final class Values {
                   IntStream.of(numbers)
                       .mapToObj(number -> ClientEnd.over(proxy(Transport.class, number)))
                       .toList()),
-          "raft.Persister",
+          Persister.class,
           new Converter<>(Disk.class, this::export, this::disk),
-          "raft.ApplyChannel",
+          ApplyChannel.class,
           new Converter<>(Integer.class, this::export, this::channel),
-          "labkit.cluster.ServerFactory$Replica",
+          Replica.class,
           new Converter<>(ReplicaIds.class, this::export, this::replica));
 
   Values(Connection connection) {
@@ -101,8 +104,7 @@ final class Values {
     if (declared == String.class) {
       return ((String) value).getBytes(StandardCharsets.UTF_8);
     }
-    Converter<Object, Object> converter =
-        (Converter<Object, Object>) converters.get(declared.getTypeName());
+    Converter<Object, Object> converter = (Converter<Object, Object>) converters.get(declared);
     if (converter != null) {
       return toBytes(converter.data, converter.toData.apply(value));
     }
@@ -135,8 +137,7 @@ final class Values {
     if (declared == String.class) {
       return new String(bytes, StandardCharsets.UTF_8);
     }
-    Converter<Object, Object> converter =
-        (Converter<Object, Object>) converters.get(declared.getTypeName());
+    Converter<Object, Object> converter = (Converter<Object, Object>) converters.get(declared);
     if (converter != null) {
       return converter.toObject.apply(Objects.requireNonNull(toObject(converter.data, bytes)));
     }

@@ -126,6 +126,7 @@ public final class CommandReader {
             .append('=')
             .append(text(field.get(object), depth - 1));
       }
+      // Goes by name, because a solution may declare its own GetArgs and PutArgs.
       if (name.equals("GetArgs") || name.equals("PutArgs")) {
         collectOperation(name, object, ownFields);
       }

@@ -9,6 +9,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.concurrent.locks.AbstractOwnableSynchronizer;
 import java.util.concurrent.locks.LockSupport;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Predicate;
 import labkit.simulator.WaitGraph;
 import labkit.simulator.WaitGraph.Wait;
@@ -74,7 +76,9 @@ final class LockWaits {
   /** Latches and semaphores are synchronizers too, but they have no holder. */
   private static boolean isLock(AbstractOwnableSynchronizer synchronizer) {
     Class<?> type = synchronizer.getClass().getEnclosingClass();
-    return ownerOf(synchronizer) != null || (type != null && type.getName().endsWith("Lock"));
+    return ownerOf(synchronizer) != null
+        || type == ReentrantLock.class
+        || type == ReentrantReadWriteLock.class;
   }
 
   /** The holder of the java.util.concurrent lock that this thread is waiting for, if any. */
