@@ -13,6 +13,7 @@ import labkit.events.RuleId;
 import labkit.events.Violation;
 import labkit.timeline.RecordedRpc;
 import labkit.timeline.Timeline;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The first thing that went wrong in a run, as the timeline highlights it.
@@ -23,6 +24,7 @@ import labkit.timeline.Timeline;
  * @param label a short description for the servers' lanes
  * @param evidence the supporting details
  * @param servers the servers in whose lanes it appears
+ * @param shard the Lab 5 shard involved, if any
  * @param messages the RPCs that led to it
  */
 record FirstViolation(
@@ -32,6 +34,7 @@ record FirstViolation(
     String label,
     String evidence,
     List<Integer> servers,
+    @Nullable Integer shard,
     Set<RecordedRpc> messages) {
 
   /** The violation that best explains the failure, if the monitors found any. */
@@ -65,6 +68,7 @@ record FirstViolation(
         prefix + violation.headline(),
         violation.evidence(),
         (lanes.isEmpty() ? violation.servers() : lanes).stream().distinct().toList(),
+        violation.shard() == Violation.NO_SHARD ? null : violation.shard(),
         messages);
   }
 
@@ -152,7 +156,8 @@ record FirstViolation(
               .mapToLong(rpc -> rpc.delivered().orElseThrow().nanos())
               .max()
               .orElseGet(() -> lastActivityNanos(timeline, cycle));
-      return new FirstViolation(closedNanos, closedNanos, true, "", "", warned.servers(), calls);
+      return new FirstViolation(
+          closedNanos, closedNanos, true, "", "", warned.servers(), null, calls);
     });
   }
 
@@ -170,7 +175,7 @@ record FirstViolation(
         String what = "S%d threw %s".formatted(server, exception);
         return Optional.of(
             new FirstViolation(
-                entry.nanos(), entry.nanos(), true, what, "", List.of(server), messages));
+                entry.nanos(), entry.nanos(), true, what, "", List.of(server), null, messages));
       }
     }
     return Optional.empty();

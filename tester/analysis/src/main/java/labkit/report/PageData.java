@@ -175,13 +175,20 @@ public record PageData(
    * @param text one line, as in the text log
    * @param code the thread and the line of code that caused it; empty if unknown
    * @param more further details; null if there are none
+   * @param shard the Lab 5 shard that a violation is about; otherwise null
    */
   public record Mark(
-      long atMicros, int server, MarkKind kind, String text, String code, @Nullable String more) {
+      long atMicros,
+      int server,
+      MarkKind kind,
+      String text,
+      String code,
+      @Nullable String more,
+      @Nullable Integer shard) {
 
     /** Creates a mark without a code position or details. */
     public Mark(long atMicros, int server, MarkKind kind, String text) {
-      this(atMicros, server, kind, text, "", null);
+      this(atMicros, server, kind, text, "", null, null);
     }
   }
 
@@ -210,6 +217,7 @@ public record PageData(
    * @param arrivedMicros when the reply arrived
    * @param lostMicros when the request or the reply was lost
    * @param operation a client RPC's index into {@link PageData#operations}; otherwise -1
+   * @param shard the shard that it moves; otherwise -1
    * @param empty 1 for a heartbeat without a new commit index; otherwise 0
    * @param agreed 1 if the receiver granted or accepted the request, 0 if not, and -1 if unknown
    * @param code the thread and the line of code that sent it; empty if unknown
@@ -230,6 +238,7 @@ public record PageData(
       long[] arrivedMicros,
       long[] lostMicros,
       int[] operation,
+      int[] shard,
       int[] empty,
       int[] agreed,
       String[] code,

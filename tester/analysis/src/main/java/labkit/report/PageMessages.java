@@ -20,6 +20,7 @@ import labkit.timeline.ClientRequests;
 import labkit.timeline.RaftMessage;
 import labkit.timeline.RaftReply;
 import labkit.timeline.RecordedRpc;
+import labkit.timeline.ShardStep;
 import labkit.timeline.Timeline;
 
 /** Converts RPCs to the columns of {@link PageData.Messages}. */
@@ -97,6 +98,7 @@ final class PageMessages {
         longs(rpc -> microsOrNever(rpc.arrived())),
         longs(rpc -> microsOrNever(rpc.lost())),
         ints(requests::operation),
+        ints(rpc -> ShardStep.shardMovedBy(rpc.sent())),
         ints(rpc -> rpc.request().isHeartbeat() && !commitAdvances.contains(rpc) ? 1 : 0),
         ints(rpc -> rpc.reply().map(PageMessages::agreed).orElse(UNKNOWN)),
         texts(RecordedRpc::describePosition),

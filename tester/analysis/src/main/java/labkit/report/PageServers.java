@@ -185,7 +185,8 @@ final class PageServers {
                 describeRestored(found, servers.of(found.server()))
                     + start.text().substring(STARTED.length()),
                 "",
-                start.more()));
+                start.more(),
+                null));
         return;
       }
     }
@@ -202,7 +203,8 @@ final class PageServers {
                 MarkKind.START,
                 STARTED + restart.flatMap(Restart::describeChange).map(": "::concat).orElse(""),
                 "",
-                restart.map(Restart::beforeAndAfter).orElse(null)));
+                restart.map(Restart::beforeAndAfter).orElse(null),
+                null));
       }
       case Event.StateRestored found -> addRestoredState(found);
       case Event.Crashed(int server) -> addMark(entry, server, MarkKind.CRASH, "crashed");
@@ -245,7 +247,7 @@ final class PageServers {
   private void addMark(RecordedEvent entry, int server, MarkKind kind, String text) {
     String shown = OneLine.of(text);
     String more = text.length() > OneLine.DEFAULT_LENGTH ? ProblemMarks.details(text, shown) : null;
-    marks.add(new Mark(entry.micros(), server, kind, shown, entry.describePosition(), more));
+    marks.add(new Mark(entry.micros(), server, kind, shown, entry.describePosition(), more, null));
   }
 
   private static String describeRestored(Event.StateRestored found, ServerState state) {

@@ -51,8 +51,7 @@ final class ProblemMarks {
         .ifPresent(violation ->
             violation.servers().stream()
                 .filter(server -> server < 0 || timeline.servers().contains(server))
-                .map(server ->
-                    mark(violation.nanos() / 1000, server, violation.label(), violation.evidence()))
+                .map(server -> mark(server, violation))
                 .forEach(marks::add));
     marks.sort(Comparator.comparingLong(Mark::atMicros));
     return marks;
@@ -102,11 +101,14 @@ final class ProblemMarks {
             thread.server() == server
                 ? thread.name()
                 : thread.name() + " of " + LogLine.server(thread.server()));
-    return mark(atMicros, server, text, text);
+    String shown = OneLine.of(text);
+    return new Mark(atMicros, server, MarkKind.ERROR, shown, "", details(text, shown), null);
   }
 
-  private static Mark mark(long atMicros, int server, String text, String fullText) {
-    String shown = OneLine.of(text);
-    return new Mark(atMicros, server, MarkKind.ERROR, shown, "", details(fullText, shown));
+  private static Mark mark(int server, FirstViolation violation) {
+    String shown = OneLine.of(violation.label());
+    String details = details(violation.evidence(), shown);
+    long atMicros = violation.nanos() / 1000;
+    return new Mark(atMicros, server, MarkKind.ERROR, shown, "", details, violation.shard());
   }
 }

@@ -55,6 +55,15 @@ public record ShardStep(Kind kind, int shard, int group, int num) {
     return group > 0 && isFromOutside && !OPERATIONS.contains(handler(sent)) && of(sent).isEmpty();
   }
 
+  /** The shard that a standard or custom migration request names; unknown for other requests. */
+  public static int shardMovedBy(Event.Sent sent) {
+    if (of(sent).isEmpty() && !isCustomRequest(sent)) {
+      return MessageFields.UNKNOWN;
+    }
+    MessageFields fields = MessageFields.of(sent.request());
+    return fields.has("key") ? MessageFields.UNKNOWN : fields.number("shard");
+  }
+
   private static String handler(Event.Sent sent) {
     return sent.method().substring(sent.method().indexOf('.') + 1);
   }

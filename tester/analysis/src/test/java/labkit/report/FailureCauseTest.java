@@ -19,6 +19,7 @@ import labkit.events.MessageJson;
 import labkit.events.RecordedEvent;
 import labkit.events.Violation;
 import labkit.events.ViolationKind;
+import labkit.monitors.ClusterMonitors;
 import labkit.monitors.MonitorRunner;
 import labkit.report.PageData.MarkKind;
 import labkit.timeline.FirstDifference;
@@ -71,6 +72,25 @@ class FailureCauseTest {
         .extracting(PageData.Mark::server, PageData.Mark::text)
         .containsExactly(tuple(1, headline));
     assertThat(page.focus().messages()).as("both votes").containsExactly(0, 1);
+  }
+
+  @Test
+  void identifiesTheShardOfAViolationAndOfEachMigrationRequest() {
+    EventLog.watchWith(() -> new ClusterMonitors(MonitorRunner.Pace.STEADY));
+    run = SyntheticRun.watched().start(1).add(new Event.GroupAdded(1, 1));
+    run.add(new Event.Started(100));
+    Caller client = Caller.client(0);
+    run.send(client, 100, "ShardServer.deleteShard", "{'shard':5,'num':2}");
+    run.answer(100, "{'outcome':'OK'}");
+    run.send(client, 100, "ShardServer.handOver", "{'shard':7}");
+    run.send(client, 100, "ShardServer.read", "{'shard':7,'key':'x'}").fail("wrong");
+
+    PageData page = build();
+
+    assertThat(page.messages().shard()).containsExactly(5, 7, -1);
+    assertThat(page.marks().stream().filter(mark -> mark.kind() == MarkKind.ERROR))
+        .extracting(PageData.Mark::server, PageData.Mark::shard)
+        .containsExactly(tuple(100, 5));
   }
 
   private SyntheticRun twoVotes() {

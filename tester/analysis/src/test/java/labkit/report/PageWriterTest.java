@@ -221,6 +221,14 @@ class PageWriterTest extends BrowserTest {
   }
 
   @Test
+  void expandsAGroupForAServersErrorEvenIfItsTextMentionsAShard() throws IOException {
+    open(freeze(groups(), 5).add(new Event.Threw(201, "no shard 5")).fail("wrong"));
+
+    assertThat(height("S201")).isPositive();
+    assertThat(height("S100")).isZero();
+  }
+
+  @Test
   void showsTheServersOfAGroupOnDemand() throws IOException {
     open(unfinishedMove());
     toggle("group 2");

@@ -16,15 +16,15 @@ import labkit.events.MessageJson;
 import labkit.events.ServerId;
 
 /**
- * A run that is written as text, with a line or a semicolon between steps. S0, S1 and S2 run from
- * the beginning.
+ * Builds a {@link SyntheticRun} from steps that are separated by newlines or semicolons. S0, S1 and
+ * S2 are running from the start.
  *
  * <pre>
- * S0 asks S1 t1 3: granted             for its vote; the log of S0 ends with entry 3 of term 1
+ * S0 asks S1 t1 3: granted             RequestVote; S0's log ends with entry 3 from term 1
  * S0 sends S1 t1 2+3 commit 1: ok      the three entries after entry 2
  * S0 sends S1 t2 snapshot 3 t1: ok     a snapshot up to entry 3, which is of term 1
- * S0 sends S1 Raft.beat {'n':1}: {}    a message of its own
- * C1 sends S0 KvServer.get {}: {}      a client does
+ * S0 sends S1 Raft.beat {'n':1}: {}    a custom RPC
+ * C1 sends S0 KvServer.get {}: {}      a client's RPC
  * C1 sends S0 put x a 0: ErrVersion    key, value and version
  * C1 sends S0 get x: OK a 1            value and version
  * C9 sends S100 freeze 2: Old          or install or delete: shard 0, for configuration 2
@@ -36,15 +36,15 @@ import labkit.events.ServerId;
  * S1 makes a snapshot of 90 bytes up to 3; S1 applies 1 put x a 0, get y
  * at 1.5; wait 0.1; partition S0 | S1 S2; script elect S1; the test goes on
  * C1 calls submit(7) to S1; C1 returns OK       from its innermost call
- * C1 disconnects; C1 reconnects                 the test cuts it off from all servers, or ends that
+ * C1 disconnects; C1 reconnects                 to or from all servers
  * group 1 begins; group 1 leaves                S100, S101 and S102
  * 30 times every 0.1 s: S0 sends S1 t1 {50-i}+0: refused; S0 leads t1
  * </pre>
  *
- * <p>After a message comes its answer. The server saves before it answers, except if it says {@code
- * unsaved ok}. The answer arrives, except if it is {@code ok unheard}. A message may also be {@code
- * delivered} only, {@code lost} or {@code unreachable}. What happens later to one that begins with
- * {@code late} is written as {@code late: ok} or {@code late arrives}.
+ * <p>A request is followed by its reply. The server saves before it replies, unless the reply is
+ * {@code unsaved ok}, and the reply arrives, unless it is {@code ok unheard}. In place of a reply,
+ * a request can be just {@code delivered}, {@code lost} or {@code unreachable}. A request that
+ * starts with {@code late} can be continued later with {@code late: ok} or {@code late arrives}.
  */
 public final class SyntheticRunParser {
 

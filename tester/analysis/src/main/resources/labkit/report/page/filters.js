@@ -26,7 +26,7 @@ function startFilters() {
   if (data.shards.length > 0 || data.servers.length > MANY_SERVERS) {
     for (const { number } of data.servers) {
       const group = groupOf(number);
-      if (laneOf('group', group) && !isServerNamed(group)) shown.hiddenServers.add(number);
+      if (laneOf('group', group) && !hasServerError(group)) shown.hiddenServers.add(number);
     }
   }
   for (const [kind, count] of Object.entries(markCounts())) {
@@ -34,11 +34,11 @@ function startFilters() {
   }
 }
 
-/** Whether what was wrong is about a server of this group, and not about its shards. */
-const isServerNamed = (group) =>
+/** Whether an error is about one of this group's servers rather than about a shard. */
+const hasServerError = (group) =>
   pane.errorMarks.some((i) => {
-    const { server, text } = data.marks[i];
-    return groupOf(server) === group && /\bS\d+\b/.test(text) && !/\bshard \d/.test(text);
+    const { server, shard } = data.marks[i];
+    return groupOf(server) === group && shard === undefined;
   });
 
 /** The number of marks of each kind, in the order of MARKS. */

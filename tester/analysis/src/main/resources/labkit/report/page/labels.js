@@ -13,7 +13,7 @@ function errorLabel(text, length) {
 function planMarkLabels() {
   return pane.errorMarks.flatMap((i) => {
     const mark = data.marks[i];
-    const lane = laneOfShard(mark.text) ?? laneOfServer(mark.server) ?? lanes[0];
+    const lane = laneOfShard(mark) ?? laneOfServer(mark.server) ?? lanes[0];
     const x = xOf(mark.atMicros);
     if (lane.height === 0 || !isInPlot(x)) return [];
     const y = lane.height < MARKS_NEED ? lane.y + lane.height / 2 : marksY(lane);

@@ -9,32 +9,26 @@ function isShardShown(number) {
   return shown.allShards || ofKey === undefined || number === ofKey;
 }
 
-/** Whether what was wrong is about a shard, or it is the only one that is shown. */
+/** Whether the failure is about this shard, or it is the only one that is shown. */
 const isConcerned = (number, count) => count === 1 || concernedShards().has(number);
 
+/** A lab test's failure message is free text, so the shards in it can only be found by name. */
 function concernedShards() {
-  const texts = [data.verdict.sentence, ...pane.errorMarks.map((i) => data.marks[i].text)];
-  return new Set(
-    texts.flatMap((text) => [...text.matchAll(/\bshard (\d+)/g)].map((found) => Number(found[1]))),
-  );
+  const named = [...data.verdict.sentence.matchAll(/\bshard (\d+)/g)].map(([, n]) => Number(n));
+  return new Set([...named, ...pane.errorMarks.flatMap((i) => data.marks[i].shard ?? [])]);
 }
 
-/** The lane of the shard that a text names, if it is shown. */
-function laneOfShard(text) {
-  const named = /\bshard (\d+)/.exec(text);
-  const lane = named ? laneOf('shard', Number(named[1])) : undefined;
+/** The lane of the shard that a mark is about, if it is shown. */
+function laneOfShard({ shard }) {
+  const lane = laneOf('shard', shard);
   return lane && lane.height > 0 ? lane : undefined;
 }
 
-/** Finds the requests that move shards: for each its shard, by the index of the message. */
+/** Maps the index of each request that moves a shard to that shard. */
 function indexShardMoves() {
   pane.shardsOfSteps = new Map();
-  if (data.shards.length === 0) return;
-  const { kinds, kind, request } = data.messages;
-  const isStep = kinds.map(({ name }) => name.endsWith('Shard'));
-  request.forEach((text, i) => {
-    const shard = isStep[kind[i]] ? /"shard":(\d+)/.exec(text) : null;
-    if (shard && laneOf('shard', Number(shard[1]))) pane.shardsOfSteps.set(i, Number(shard[1]));
+  data.messages.shard.forEach((shard, i) => {
+    if (shard >= 0 && laneOf('shard', shard)) pane.shardsOfSteps.set(i, shard);
   });
 }
 
