@@ -24,7 +24,7 @@ import org.jspecify.annotations.Nullable;
  * @param label a short description for the servers' lanes
  * @param evidence the supporting details
  * @param servers the servers in whose lanes it appears
- * @param shard the Lab 5 shard involved, if any
+ * @param shard see {@link PageData.Mark}
  * @param messages the RPCs that led to it
  */
 record FirstViolation(
@@ -68,7 +68,7 @@ record FirstViolation(
         prefix + violation.headline(),
         violation.evidence(),
         (lanes.isEmpty() ? violation.servers() : lanes).stream().distinct().toList(),
-        violation.shard() == Violation.NO_SHARD ? null : violation.shard(),
+        violation.kind().isAboutSharding() ? violation.shard() : null,
         messages);
   }
 

@@ -175,7 +175,7 @@ public record PageData(
    * @param text one line, as in the text log
    * @param code the thread and the line of code that caused it; empty if unknown
    * @param more further details; null if there are none
-   * @param shard the Lab 5 shard that a violation is about; otherwise null
+   * @param shard for a sharding violation, its shard or -1 if it has none; otherwise null
    */
   public record Mark(
       long atMicros,

@@ -279,7 +279,7 @@ public enum ViolationKind {
   CONCURRENT_PUTS_SAME_VERSION("%s executes two concurrent Puts with the same version"),
   TWO_PUTS_SAME_VERSION("%s executes two Puts with the same version"),
 
-  // ---- Shards
+  // ---- Shards. Keep this section last: see isAboutSharding.
 
   MOVED_BEFORE_STORING_CONFIG("a controller moves shards before storing configuration %d"),
   MOVED_FOR_UNSTORED_CONFIG("a controller contradicts the stored configuration %d"),
@@ -362,6 +362,11 @@ public enum ViolationKind {
         .map(subject -> values[subject.position - 1] instanceof Number it ? it.intValue() : -1)
         .filter(number -> number >= 0)
         .toList();
+  }
+
+  /** Whether this blames a Lab 5 group, controller or clerk rather than a single server. */
+  public boolean isAboutSharding() {
+    return compareTo(MOVED_BEFORE_STORING_CONFIG) >= 0 && this != CUSTOM;
   }
 
   /** The headline as a format string. */

@@ -31,6 +31,14 @@ class ViolationKindTest {
     assertThat(subjects.servers()).isEqualTo(numbersAfter("\\bS", headline));
   }
 
+  /** Fails if a kind is added to the wrong section. */
+  @ParameterizedTest
+  @EnumSource
+  void onlyShardingKindsMentionGroupsShardsOrControllers(ViolationKind kind) {
+    assertThat(kind.isAboutSharding())
+        .isEqualTo(kind.format().matches(".*\\b(group|shard|controller)s?\\b.*"));
+  }
+
   private static List<Integer> numbersAfter(String regex, String text) {
     return Pattern.compile(regex + "(\\d)")
         .matcher(text)

@@ -34,7 +34,7 @@ function startFilters() {
   }
 }
 
-/** Whether an error is about one of this group's servers rather than about a shard. */
+/** Whether an error is about one of this group's servers rather than about sharding. */
 const hasServerError = (group) =>
   pane.errorMarks.some((i) => {
     const { server, shard } = data.marks[i];
