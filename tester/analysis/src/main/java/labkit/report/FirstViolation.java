@@ -13,6 +13,7 @@ import labkit.events.RuleId;
 import labkit.events.Violation;
 import labkit.timeline.RecordedRpc;
 import labkit.timeline.Timeline;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The first thing that went wrong in a run, as the timeline highlights it.
@@ -20,23 +21,25 @@ import labkit.timeline.Timeline;
  * @param nanos when it began
  * @param foundNanos when it was detected, which is later for something that failed to happen
  * @param isSure whether no correct run does this
- * @param what a short label for the servers' lanes
+ * @param label a short description for the servers' lanes
  * @param evidence the supporting details
  * @param servers the servers in whose lanes it appears
+ * @param shard see {@link PageData.Mark}
  * @param messages the RPCs that led to it
  */
 record FirstViolation(
     long nanos,
     long foundNanos,
     boolean isSure,
-    String what,
+    String label,
     String evidence,
     List<Integer> servers,
+    @Nullable Integer shard,
     Set<RecordedRpc> messages) {
 
   /** The violation that best explains the failure, if the monitors found any. */
-  static Optional<FirstViolation> found(Timeline timeline) {
-    return timeline.findings().stream().findFirst().map(violation -> of(timeline, violation));
+  static Optional<FirstViolation> fromMonitors(Timeline timeline) {
+    return timeline.explanations().stream().findFirst().map(violation -> of(timeline, violation));
   }
 
   static FirstViolation of(Timeline timeline, Violation violation) {
@@ -53,7 +56,7 @@ record FirstViolation(
       // A suspicion is reported on a timeout, so other events at that time are unrelated.
       rpc(timeline, entry.event())
           .filter(
-              rpc -> violation.isSure() || rpc.isRefused() || isTriggeringReply(violation, entry))
+              rpc -> violation.isSure() || rpc.isRejected() || isTriggeringReply(violation, entry))
           .ifPresent(rpc -> collectCauses(timeline, violation, rpc, messages));
       commitNotice(timeline, entry).ifPresent(messages::add);
     }
@@ -65,6 +68,7 @@ record FirstViolation(
         prefix + violation.headline(),
         violation.evidence(),
         (lanes.isEmpty() ? violation.servers() : lanes).stream().distinct().toList(),
+        violation.kind().isAboutSharding() ? violation.shard() : null,
         messages);
   }
 
@@ -95,20 +99,20 @@ record FirstViolation(
   private static boolean isVote(RecordedRpc rpc, int term, List<Integer> servers) {
     return rpc.request().isVote()
         && rpc.request().term == term
-        && rpc.isAgreed()
+        && rpc.isAccepted()
         && (servers.contains(rpc.sent().from().number()) || servers.contains(rpc.sent().to()));
   }
 
   /** Whether this RPC was the first to deliver the committed entry to its receiver. */
   private static boolean isFirstToReplicate(
       Set<RecordedRpc> messages, RecordedRpc rpc, RecordedRpc committing) {
-    int commit = committing.request().commit;
+    int commit = committing.request().leaderCommit;
     return rpc.request().isAppend()
         && rpc.request().term == committing.request().term
         && rpc.sent().from().equals(committing.sent().from())
         && commit >= 0
         && rpc.request().end() >= commit
-        && rpc.isAgreed()
+        && rpc.isAccepted()
         && messages.stream()
             .noneMatch(known -> known != committing && known.sent().to() == rpc.sent().to());
   }
@@ -129,9 +133,9 @@ record FirstViolation(
       return Optional.empty();
     }
     return timeline.rpcs().all().stream()
-        .filter(rpc -> rpc.sent().to() == server && rpc.request().commit >= index)
+        .filter(rpc -> rpc.sent().to() == server && rpc.request().leaderCommit >= index)
         .filter(rpc -> rpc.delivered().filter(at -> at.nanos() <= entry.nanos()).isPresent())
-        .filter(RecordedRpc::isAgreed)
+        .filter(RecordedRpc::isAccepted)
         .findFirst();
   }
 
@@ -152,7 +156,8 @@ record FirstViolation(
               .mapToLong(rpc -> rpc.delivered().orElseThrow().nanos())
               .max()
               .orElseGet(() -> lastActivityNanos(timeline, cycle));
-      return new FirstViolation(closedNanos, closedNanos, true, "", "", warned.servers(), calls);
+      return new FirstViolation(
+          closedNanos, closedNanos, true, "", "", warned.servers(), null, calls);
     });
   }
 
@@ -170,14 +175,14 @@ record FirstViolation(
         String what = "S%d threw %s".formatted(server, exception);
         return Optional.of(
             new FirstViolation(
-                entry.nanos(), entry.nanos(), true, what, "", List.of(server), messages));
+                entry.nanos(), entry.nanos(), true, what, "", List.of(server), null, messages));
       }
     }
     return Optional.empty();
   }
 
   /** Each involved server's last restart before the violation. Initial starts do not count. */
-  List<RecordedEvent> starts(Timeline timeline) {
+  List<RecordedEvent> recentRestarts(Timeline timeline) {
     return servers.stream()
         .flatMap(server -> {
           List<RecordedEvent> starts =
@@ -209,7 +214,7 @@ record FirstViolation(
 
   private static long lastActivityNanos(Timeline timeline, Set<Integer> cycle) {
     return timeline.untilFailure().stream()
-        .filter(entry -> entry.event().isMove())
+        .filter(entry -> entry.event().isProgress())
         .filter(entry -> entry.event().lane().filter(cycle::contains).isPresent())
         .mapToLong(RecordedEvent::nanos)
         .max()
