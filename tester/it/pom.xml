@@ -118,6 +118,18 @@
         </configuration>
         <executions>
           <execution>
+            <!-- A cluster of JVMs saturates two cores: it would starve the other fork's tests, and they would starve it. -->
+            <id>exclusive</id>
+            <goals>
+              <goal>test</goal>
+            </goals>
+            <configuration>
+              <groups>(${suite}) &amp; exclusive</groups>
+              <forkCount>1</forkCount>
+              <reportNameSuffix>exclusive</reportNameSuffix>
+            </configuration>
+          </execution>
+          <execution>
             <id>simulated</id>
             <phase>test</phase>
           </execution>

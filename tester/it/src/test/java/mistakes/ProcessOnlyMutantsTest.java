@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 /** Mutants that the tests catch only when each server runs in a separate process. */
 @Tag("long")
 @Tag("soak")
+@Tag("exclusive")
 class ProcessOnlyMutantsTest {
 
   private static final List<Patch> STATIC_DISK =

@@ -25,12 +25,22 @@ class CommandsTest {
   /** In early releases, the torture target also ran Lab 4's tests. */
   private static final String PART_OF_LAB_4 = ".*4[ABC].*";
 
+  private static final String WITH_PROCESSES = " PROCESS=";
+
   @TempDir private Path folder;
 
-  static Stream<String> commands() {
+  private static Stream<String> commands() {
     return Release.with("commands.txt")
         .flatMap(release -> release.lines("commands.txt").stream())
         .distinct();
+  }
+
+  static Stream<String> inOneProcess() {
+    return commands().filter(command -> !command.contains(WITH_PROCESSES));
+  }
+
+  static Stream<String> withProcesses() {
+    return commands().filter(command -> command.contains(WITH_PROCESSES));
   }
 
   private static boolean needsLab4(String command) throws IOException {
@@ -42,9 +52,17 @@ class CommandsTest {
 
   @Tag("long")
   @ParameterizedTest
-  @MethodSource("commands")
+  @MethodSource("inOneProcess")
   void releasedCommandsStillPass(String command) throws Exception {
     assertPasses(needsLab4(command) ? command : command + " " + unfinishedLab4());
+  }
+
+  @Tag("long")
+  @Tag("exclusive")
+  @ParameterizedTest
+  @MethodSource("withProcesses")
+  void releasedCommandsWithProcessesStillPass(String command) throws Exception {
+    releasedCommandsStillPass(command);
   }
 
   @Test

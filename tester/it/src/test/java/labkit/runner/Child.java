@@ -7,13 +7,13 @@ import com.google.gson.JsonObject;
 import com.google.gson.JsonParser;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.lang.management.ManagementFactory;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.TimeUnit;
 import org.assertj.core.api.AbstractStringAssert;
 
 /** A main class of the runner in a process of its own, with little memory. */
@@ -152,7 +152,29 @@ final class Child {
 
   /** Waits for its end and returns its exit status. */
   int status() {
-    return process.onExit().orTimeout(PATIENCE.toSeconds(), TimeUnit.SECONDS).join().exitValue();
+    try {
+      if (!process.waitFor(PATIENCE)) {
+        throw timedOut();
+      }
+      return process.exitValue();
+    } catch (InterruptedException e) {
+      throw new IllegalStateException(e);
+    }
+  }
+
+  /** Kills the process tree, which would slow down later tests, and says how far it got. */
+  private AssertionError timedOut() {
+    List<ProcessHandle> descendants = descendants();
+    process.destroyForcibly();
+    descendants.forEach(ProcessHandle::destroyForcibly);
+    return new AssertionError(
+        "still running after %d s, with %d descendants and a load average of %.1f; output:%n%s%s"
+            .formatted(
+                PATIENCE.toSeconds(),
+                descendants.size(),
+                ManagementFactory.getOperatingSystemMXBean().getSystemLoadAverage(),
+                read(out),
+                read(err)));
   }
 
   /** Asserts that it ends with 0, and goes on with {@link #out}. */

@@ -21,6 +21,7 @@ class GroupsTest {
   }
 
   @Tag("long")
+  @Tag("exclusive")
   @Test
   void groupsOfProcessesComeAndGo() {
     assertPasses(Child.start(Groups.class, "-run", "ComeAndGo", "-process", "1"));

@@ -17,6 +17,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Servers that are processes, and what becomes of a test when they do something to theirs. */
 @Tag("long")
 @Tag("soak")
+@Tag("exclusive")
 class ProcessesTest {
 
   private static final String FIXTURE = "fixtures.Misbehaving$";

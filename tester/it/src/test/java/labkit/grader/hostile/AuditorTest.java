@@ -24,6 +24,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 /** A correct solution passes the audit; one whose clerks share memory does not. */
 @Tag("long")
 @Tag("soak")
+@Tag("exclusive")
 class AuditorTest {
 
   private static final String TEST = "TestOnePartition4B";

@@ -23,6 +23,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** Hostile submissions get no undeserved points, and do not affect other submissions. */
 @Tag("long")
 @Tag("soak")
+@Tag("exclusive")
 class MixedClassTest {
 
   private static final String PLAN =
