@@ -4,12 +4,11 @@ import java.util.List;
 import java.util.Set;
 
 /**
- * Tells from the name of a class where its code comes from. Only this list says which packages are
- * the kit's: the simulator uses it to decide what to rewrite, and messages use it to name lines of
- * the user's own code.
+ * Classifies code by its class name. The simulator uses this to decide what to rewrite, and
+ * messages use it to find the user's stack frames.
  *
- * <p>A package includes all packages below it. A class in none of the lists is the user's: it
- * belongs to a solution or to a lab's tests.
+ * <p>A package includes its subpackages. A class that is not listed belongs to the user: it is part
+ * of a solution or a lab's tests.
  */
 public enum CodeOrigin {
   JDK,
@@ -21,15 +20,15 @@ public enum CodeOrigin {
   KIT,
 
   /**
-   * The kit's code that servers share in a run: simulated, but a crash never stops it in the middle
-   * of a method, since that would leave a half-done change to the other servers.
+   * The kit's code that servers share during a run. It is simulated, but a crash never stops it
+   * mid-method, which would leave the other servers with half-updated state.
    */
   SIMULATED_KIT,
 
   /** A solution's or a lab test's code: what the user can change. */
   USER;
 
-  private static final List<String> OF_JDK =
+  private static final List<String> JDK_PACKAGES =
       List.of(
           "com.sun.",
           "java.",
@@ -83,22 +82,22 @@ public enum CodeOrigin {
       List.of("com.google.gson.", "org.apache.commons.lang3.", "org.apache.commons.text.");
 
   /**
-   * Libraries that write logs. They only observe, also if they come with a solution: one that is
-   * half the kit's and half the solution's would not work if it were simulated.
+   * Logging libraries are never simulated, even if a solution brings them. Their classes may come
+   * partly from the kit and partly from the solution, and must be treated alike.
    */
   private static final List<String> LOGGING =
       List.of("ch.qos.logback.", "org.apache.log4j.", "org.apache.logging.", "org.slf4j.");
 
-  /** Below this name is everything that runs and checks a solution. */
+  /** The prefix of all the tester's packages. */
   private static final String TESTER = "labkit.";
 
   private static final List<String> SIMULATED =
       List.of("labkit.cluster.", "labkit.processes.remote.", "labrpc.");
 
-  /** What lab tests share. It is simulated and shown as if it were part of them. */
+  /** Helpers for lab tests, which are simulated and reported as part of the tests. */
   private static final String SHARED_BY_TESTS = "labkit.cluster.clients.";
 
-  /** What only observes, although the other lists would put it elsewhere. */
+  /** Classes that only observe a run, and are exceptions to the other lists. */
   private static final List<String> OBSERVERS =
       List.of("labkit.cluster.raft.RetainedObjects", "labrpc.json.MemberHandles", "runner.");
 
@@ -108,14 +107,14 @@ public enum CodeOrigin {
           "codec.Codec",
           "raft.ApplyChannel",
           "raft.Persister",
-          // The monitors ask it for the shard of a key. In the user's code, its loops take time.
+          // The monitors call it, and as user code its loops would advance virtual time.
           "shardkv.ShardConfig",
           "trace.Probe",
           "trace.Trace");
 
   /** The origin of a class, named as by {@link Class#getName}. */
   public static CodeOrigin of(String className) {
-    if (isBelow(OF_JDK, className)) {
+    if (isInAny(JDK_PACKAGES, className)) {
       return JDK;
     }
     if (isLibrary(className)) {
@@ -124,13 +123,13 @@ public enum CodeOrigin {
     if (!Standalone.hasHarness()) {
       return className.startsWith(TESTER) ? KIT : USER;
     }
-    if (isBelow(OBSERVERS, className)) {
+    if (isInAny(OBSERVERS, className)) {
       return KIT;
     }
     if (className.startsWith(SHARED_BY_TESTS)) {
       return USER;
     }
-    if (isBelow(SIMULATED, className) || SIMULATED_CLASSES.contains(outermost(className))) {
+    if (isInAny(SIMULATED, className) || SIMULATED_CLASSES.contains(outermost(className))) {
       return SIMULATED_KIT;
     }
     return className.startsWith(TESTER) ? KIT : USER;
@@ -138,14 +137,14 @@ public enum CodeOrigin {
 
   private static boolean isLibrary(String className) {
     return Standalone.isOn()
-        ? isBelow(TEST_TOOLS, className)
-            || (Standalone.hasHarness() && isBelow(HARNESS_LIBRARIES, className))
-        : isBelow(LIBRARIES, className);
+        ? isInAny(TEST_TOOLS, className)
+            || (Standalone.hasHarness() && isInAny(HARNESS_LIBRARIES, className))
+        : isInAny(LIBRARIES, className);
   }
 
-  /** Whether code that comes with a solution is not simulated, because it only writes logs. */
+  /** Whether a class belongs to a logging library, and so is not simulated. */
   public static boolean isLogging(String className) {
-    return isBelow(LOGGING, className);
+    return isInAny(LOGGING, className);
   }
 
   /** The origin of a class named as in class files, with slashes. */
@@ -153,7 +152,7 @@ public enum CodeOrigin {
     return of(internalName.replace('/', '.'));
   }
 
-  private static boolean isBelow(List<String> packages, String className) {
+  private static boolean isInAny(List<String> packages, String className) {
     return packages.stream().anyMatch(className::startsWith);
   }
 

@@ -16,14 +16,14 @@ public final class FileTree {
 
   private FileTree() {}
 
-  /** The plain files below a folder, sorted. Their paths begin with that of the folder. */
+  /** The regular files under a folder, sorted. Each path starts with the folder's. */
   public static List<Path> files(Path folder, LinkOption... links) throws IOException {
     try (Stream<Path> files = Files.walk(folder)) {
       return files.filter(file -> Files.isRegularFile(file, links)).sorted().toList();
     }
   }
 
-  /** Creates the folders above a file, and returns the file. */
+  /** Creates a file's parent folders, and returns the file. */
   public static Path withParents(Path file) throws IOException {
     Files.createDirectories(file.toAbsolutePath().getParent());
     return file;
@@ -36,7 +36,7 @@ public final class FileTree {
     }
   }
 
-  /** Deletes a file or folder if it is there. */
+  /** Deletes a file or folder if it exists. */
   public static void delete(Path path) throws IOException {
     if (Files.exists(path, LinkOption.NOFOLLOW_LINKS)) {
       try (Stream<Path> files = Files.walk(path)) {
@@ -54,8 +54,8 @@ public final class FileTree {
   }
 
   /**
-   * Creates a folder unless it is there. Several processes may do so at once: each of them sees the
-   * whole folder, or none.
+   * Creates and fills a folder atomically, unless it exists. Several processes may race to do so,
+   * and each sees either the complete folder or none.
    */
   public static <E extends Exception> void createOnce(Path folder, Contents<E> contents)
       throws IOException, E {
@@ -68,7 +68,7 @@ public final class FileTree {
       contents.writeInto(fresh);
       Files.move(fresh, folder, StandardCopyOption.ATOMIC_MOVE);
     } catch (FileSystemException e) {
-      if (!Files.isDirectory(folder)) { // else another process was faster
+      if (!Files.isDirectory(folder)) { // otherwise another process won the race
         throw e;
       }
     } finally {

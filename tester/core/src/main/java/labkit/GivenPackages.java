@@ -10,9 +10,8 @@ import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 
 /**
- * Packages that students get compiled, because a lab of their handout needs them and another lab
- * has them written: {@code lib/raft.jar}, {@code lib/rsm.jar}. A solution's own package is used in
- * place of a given one.
+ * Packages that a handout provides precompiled, such as {@code lib/raft.jar}, because its labs
+ * build on a lab that the students do not write. A solution's own package takes precedence.
  */
 public final class GivenPackages {
 
@@ -23,12 +22,12 @@ public final class GivenPackages {
 
   private GivenPackages() {}
 
-  /** The jar of a given package, as a path from the project's folder. */
+  /** A given package's jar, relative to the project folder. */
   public static Path jar(String packageName) {
     return FOLDER.resolve(packageName + ".jar");
   }
 
-  /** Whether a jar beside the kit's has a given package, and is no library. */
+  /** Whether a jar in {@code lib} holds a given package rather than a library. */
   static boolean isGiven(Path jar) {
     return Lab.allPackages().stream().anyMatch(name -> jar.endsWith(jar(name)));
   }
@@ -36,19 +35,18 @@ public final class GivenPackages {
   /**
    * The given packages that a solution uses, with their jars.
    *
-   * @param project the folder of the labs
-   * @param variables SOLUTION chooses the solution, and RAFT another Raft
+   * @param variables SOLUTION selects the solution, and RAFT overrides its Raft
    */
   public static Map<String, Path> usedBy(Path project, Map<String, String> variables) {
     Path solution = project.resolve(variables.getOrDefault("SOLUTION", OWN_SOLUTION));
     Map<String, Path> used = new TreeMap<>();
     if (!Files.exists(project.resolve("lib"))) {
-      return used; // a sandbox has no list of labs, either
+      return used; // return early, because a grading sandbox has no list of labs
     }
     for (String name : Lab.allPackages()) {
       Path jar = project.resolve(jar(name));
-      boolean isOtherChosen = name.equals(RAFT) && variables.containsKey("RAFT");
-      if (Files.exists(jar) && !isOtherChosen && !hasClassOf(jar, solution, name)) {
+      boolean isOverridden = name.equals(RAFT) && variables.containsKey("RAFT");
+      if (Files.exists(jar) && !isOverridden && !hasSourceFor(jar, solution, name)) {
         used.put(name, jar(name));
       }
     }
@@ -56,7 +54,7 @@ public final class GivenPackages {
   }
 
   /** Whether a solution has the source of a class in the jar. The kit's contracts do not count. */
-  private static boolean hasClassOf(Path jar, Path solution, String packageName) {
+  private static boolean hasSourceFor(Path jar, Path solution, String packageName) {
     try (ZipFile zip = new ZipFile(jar.toFile())) {
       return zip.stream()
           .map(ZipEntry::getName)

@@ -13,28 +13,28 @@ import java.util.Set;
 import java.util.TreeSet;
 
 /**
- * A lab: a line of the file {@code build/labs}, which explains the columns.
+ * A lab: one line of {@code build/labs}, which explains the columns.
  *
- * @param others the packages of other labs, which this one does not need
+ * @param otherPackages the packages of other labs, which this one does not need
  */
 public record Lab(
     String name,
     String part,
     String testClass,
     Set<String> packages,
-    Set<String> others,
+    Set<String> otherPackages,
     String description) {
 
   /**
-   * The packages of labs that came after the first release. A solution may have them although this
-   * folder, such as a handout, does not list their labs.
+   * The packages of labs added after the first release. A solution may contain them even if this
+   * handout does not list those labs.
    */
   public static final Set<String> LATER_PACKAGES = Set.of("kvsrv", "mr", "shardkv");
 
-  /** How the names of test classes end that run scripts. */
+  /** The suffix of a test class that runs scripts. */
   public static final String SCRIPT_TEST = ".ScriptTest";
 
-  /** How the names of test classes end that run a solution on the files of a user's folder. */
+  /** The suffix of a test class that runs a solution on the files in FOLDER. */
   private static final String FOLDER_TEST = ".FolderTest";
 
   // The source roots: of the solution and the contracts, of the tests, and of the skeletons.
@@ -46,24 +46,24 @@ public record Lab(
   private static final int COLUMNS = 5;
   private static final String BYTE_ORDER_MARK = "\uFEFF";
 
-  /** The labs whose tests are here: a handout may have fewer. */
+  /** The labs whose tests are present. A handout may include only some. */
   public static List<Lab> all() throws IOException {
     List<List<String>> lines = new ArrayList<>();
     Set<String> packages = new TreeSet<>(LATER_PACKAGES);
-    for (String saved : Files.readAllLines(LIST)) {
-      String line = saved.replace(BYTE_ORDER_MARK, ""); // which some editors write
+    for (String rawLine : Files.readAllLines(LIST)) {
+      String line = rawLine.replace(BYTE_ORDER_MARK, ""); // which some editors write
       if (line.isBlank() || line.startsWith("#")) {
         continue;
       }
-      List<String> words = List.of(line.strip().split("\\s+", COLUMNS));
-      if (words.size() < COLUMNS) {
+      List<String> columns = List.of(line.strip().split("\\s+", COLUMNS));
+      if (columns.size() < COLUMNS) {
         throw new IOException(
             LIST + ": expected at least " + COLUMNS + " columns in this line: " + line);
       }
-      lines.add(words);
-      packages.addAll(packages(words));
+      lines.add(columns);
+      packages.addAll(packages(columns));
     }
-    return lines.stream().map(words -> of(words, packages)).filter(Lab::isHere).toList();
+    return lines.stream().map(columns -> of(columns, packages)).filter(Lab::hasTestSource).toList();
   }
 
   /** The packages that all labs need, in the order of the labs. */
@@ -82,37 +82,38 @@ public record Lab(
     return packages;
   }
 
-  /** The packages that these labs need and other labs write, so that students get them compiled. */
-  public static Set<String> packagesOfOthers(Collection<Lab> labs) {
+  /** The packages that these labs need but do not implement, which students get precompiled. */
+  public static Set<String> precompiledPackages(Collection<Lab> labs) {
     Set<String> packages = packagesOf(labs);
     labs.forEach(lab -> packages.remove(lab.testPackage()));
     return packages;
   }
 
-  private static Set<String> packages(List<String> words) {
-    return new LinkedHashSet<>(List.of(words.get(3).split(",")));
+  private static Set<String> packages(List<String> columns) {
+    return new LinkedHashSet<>(List.of(columns.get(3).split(",")));
   }
 
-  private static Lab of(List<String> words, Set<String> allPackages) {
-    Set<String> packages = packages(words);
+  private static Lab of(List<String> columns, Set<String> allPackages) {
+    Set<String> packages = packages(columns);
     Set<String> others = new TreeSet<>(allPackages);
     others.removeAll(packages);
-    return new Lab(words.get(0), words.get(1), words.get(2), packages, others, words.get(4));
+    return new Lab(
+        columns.get(0), columns.get(1), columns.get(2), packages, others, columns.get(4));
   }
 
-  /** The same lab with the test that runs scripts; empty if it has none. */
+  /** This lab with its script-running test class; empty if it has none. */
   public Optional<Lab> forScripts() {
-    return with(SCRIPT_TEST);
+    return withTestClass(SCRIPT_TEST);
   }
 
-  /** The same lab with the test that uses a folder of the user; empty if it has none. */
+  /** This lab with its test class for FOLDER; empty if it has none. */
   public Optional<Lab> forFolder() {
-    return with(FOLDER_TEST);
+    return withTestClass(FOLDER_TEST);
   }
 
-  private Optional<Lab> with(String test) {
-    Lab with = new Lab(name, part, testPackage() + test, packages, others, description);
-    return with.isHere() ? Optional.of(with) : Optional.empty();
+  private Optional<Lab> withTestClass(String suffix) {
+    Lab variant = new Lab(name, part, testPackage() + suffix, packages, otherPackages, description);
+    return variant.hasTestSource() ? Optional.of(variant) : Optional.empty();
   }
 
   /** The package of its tests, and of what students write for it. */
@@ -120,12 +121,12 @@ public record Lab(
     return testClass.substring(0, testClass.indexOf('.'));
   }
 
-  /** Whether its tests are made to find rare mistakes, with many seeds. */
+  /** Whether these are torture tests, which hunt for rare bugs across many seeds. */
   public boolean isTorture() {
     return isTortureClass(testClass);
   }
 
-  /** Custom labs rely on this naming convention, so it cannot be replaced by an annotation. */
+  /** Goes by name, because callers must know before the class has been compiled. */
   public static boolean isTortureClass(String testClass) {
     return testClass.contains(".Torture");
   }
@@ -135,17 +136,14 @@ public record Lab(
     return testClass.endsWith(SCRIPT_TEST);
   }
 
-  /**
-   * Whether it shows how one of these labs can be extended: it has tests of the same package, and
-   * needs more.
-   */
+  /** Whether this lab extends one of these: it tests the same package but needs more packages. */
   public boolean extendsOneOf(Collection<Lab> labs) {
     return labs.stream()
         .filter(lab -> lab.testPackage().equals(testPackage()))
         .anyMatch(lab -> packages.containsAll(lab.packages) && !lab.packages.containsAll(packages));
   }
 
-  private boolean isHere() {
+  private boolean hasTestSource() {
     return Files.exists(TESTS.resolve(testClass.replace('.', '/') + ".java"));
   }
 

@@ -24,42 +24,40 @@ import java.util.Optional;
 import java.util.function.Function;
 
 /**
- * Replaces method references in a class, such as {@code list::add}. Each new one refers to a new
- * method of the class, in which more can be done than the call.
+ * Rewrites a class's method references, such as {@code list::add}, to point to generated bridge
+ * methods, so that the calls can be instrumented like ordinary ones.
  */
 public final class MethodReferences {
 
   private static final int FLAGS =
       ClassFile.ACC_PRIVATE | ClassFile.ACC_STATIC | ClassFile.ACC_SYNTHETIC;
 
-  /** The body of a new method. */
+  /** Generates the body of a bridge method. */
   @FunctionalInterface
   public interface Body {
 
     /**
-     * Writes the call, whose arguments are on the stack.
+     * Emits the call, whose arguments are already on the stack.
      *
-     * @param free the first local variable that is free
+     * @param freeSlot the first unused local variable slot
      */
-    void write(CodeBuilder code, InvokeInstruction call, int free);
+    void write(CodeBuilder code, InvokeInstruction call, int freeSlot);
   }
 
-  private record Added(
-      String name, MethodTypeDesc type, DirectMethodHandleDesc called, int line, Body body) {}
+  private record Bridge(
+      String name, MethodTypeDesc type, DirectMethodHandleDesc target, int line, Body body) {}
 
   private final ClassModel model;
   private final String prefix;
-  private final List<Added> all = new ArrayList<>();
+  private final List<Bridge> bridges = new ArrayList<>();
 
-  /**
-   * @param prefix begins the names of the new methods
-   */
+  /** The bridge methods' names start with the prefix. */
   public MethodReferences(ClassModel model, String prefix) {
     this.model = model;
     this.prefix = prefix;
   }
 
-  /** Writes an instruction, in which references are replaced that have a new body. */
+  /** Emits the instruction, redirecting each method reference for which a body is supplied. */
   public void write(
       CodeBuilder code,
       InvokeDynamicInstruction reference,
@@ -70,7 +68,7 @@ public final class MethodReferences {
       if (arguments[i] instanceof DirectMethodHandleDesc called) {
         Optional<Body> body = bodies.apply(called);
         if (body.isPresent()) {
-          arguments[i] = add(called, reference.typeSymbol(), line, body.get());
+          arguments[i] = addBridge(called, reference.typeSymbol(), line, body.get());
         }
       }
     }
@@ -82,37 +80,37 @@ public final class MethodReferences {
             arguments));
   }
 
-  private DirectMethodHandleDesc add(
-      DirectMethodHandleDesc called, MethodTypeDesc held, int line, Body body) {
+  private DirectMethodHandleDesc addBridge(
+      DirectMethodHandleDesc called, MethodTypeDesc captured, int line, Body body) {
     MethodTypeDesc type = called.invocationType();
     boolean isStatic = called.kind() == Kind.STATIC || called.kind() == Kind.INTERFACE_STATIC;
-    if (!isStatic && held.parameterCount() > 0) {
-      // The receiver that a reference holds must have exactly the type of the parameter.
-      type = type.changeParameterType(0, held.parameterType(0));
+    if (!isStatic && captured.parameterCount() > 0) {
+      // A captured receiver must have exactly the parameter's type.
+      type = type.changeParameterType(0, captured.parameterType(0));
     }
-    String name = prefix + all.size();
-    all.add(new Added(name, type, called, line, body));
+    String name = prefix + bridges.size();
+    bridges.add(new Bridge(name, type, called, line, body));
     Kind kind = model.flags().has(AccessFlag.INTERFACE) ? Kind.INTERFACE_STATIC : Kind.STATIC;
     return MethodHandleDesc.ofMethod(kind, model.thisClass().asSymbol(), name, type);
   }
 
-  /** Adds the new methods to the class. */
+  /** Adds the bridge methods to the class. */
   public void addMethods(ClassBuilder builder) {
-    for (Added each : all) {
+    for (Bridge each : bridges) {
       builder.withMethodBody(each.name, each.type, FLAGS, code -> write(code, each));
     }
   }
 
-  private static void write(CodeBuilder code, Added added) {
+  private static void write(CodeBuilder code, Bridge bridge) {
     int slot = 0;
-    code.lineNumber(added.line);
-    for (ClassDesc parameter : added.type.parameterList()) {
+    code.lineNumber(bridge.line);
+    for (ClassDesc parameter : bridge.type.parameterList()) {
       TypeKind kind = TypeKind.from(parameter);
       code.loadLocal(kind.asLoadable(), slot);
       slot += kind.slotSize();
     }
-    added.body.write(code, call(code.constantPool(), added.called), slot);
-    code.return_(TypeKind.from(added.type.returnType()));
+    bridge.body.write(code, call(code.constantPool(), bridge.target), slot);
+    code.return_(TypeKind.from(bridge.type.returnType()));
   }
 
   private static InvokeInstruction call(ConstantPoolBuilder pool, DirectMethodHandleDesc method) {

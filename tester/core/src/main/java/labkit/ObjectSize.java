@@ -14,38 +14,38 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Estimates how many bytes an object and all objects below it need. A measurement of the heap would
- * include what tests and the kit itself keep.
+ * Estimates the bytes reachable from an object. Measuring the heap instead would include the tests'
+ * and the kit's own data.
  *
- * <p>Threading: nobody may change the objects meanwhile.
+ * <p>The objects must not change during the estimate.
  */
 public final class ObjectSize {
 
   private static final int HEADER = 16;
   private static final int REFERENCE = 8;
 
-  /** The entry of a map, and its place in the table. */
+  /** A map entry plus its slot in the table. */
   private static final int ENTRY = 40;
 
   private final Set<Object> seen = Collections.newSetFromMap(new IdentityHashMap<>());
-  private final Deque<Object> waiting = new ArrayDeque<>();
+  private final Deque<Object> pending = new ArrayDeque<>();
   private long bytes;
 
   private ObjectSize() {}
 
-  /** Also counts what static fields of the solution's classes hold. */
+  /** Includes the static fields of the solution's classes. */
   public static long ofAllBelow(Object root) {
     ObjectSize size = new ObjectSize();
     size.add(root);
-    while (!size.waiting.isEmpty()) {
-      size.count(size.waiting.pop());
+    while (!size.pending.isEmpty()) {
+      size.count(size.pending.pop());
     }
     return size.bytes;
   }
 
   private void add(@Nullable Object object) {
     if (object != null && !isShared(object) && seen.add(object)) {
-      waiting.push(object);
+      pending.push(object);
     }
   }
 
@@ -97,7 +97,7 @@ public final class ObjectSize {
     }
   }
 
-  /** Counts the fields of an object; the static fields of a class if there is no object. */
+  /** Counts an object's instance fields, or the class's static fields if the object is null. */
   private void countFields(Class<?> type, @Nullable Object object) {
     if (CodeOrigin.of(type.getName()) != CodeOrigin.USER) {
       return;

@@ -1,6 +1,6 @@
 package labkit;
 
-/** Thrown when a call cannot be answered because the process on the other side has ended. */
+/** Thrown when a remote call fails because the other process has exited. */
 public final class ProcessGoneException extends RuntimeException {
 
   public ProcessGoneException() {

@@ -7,10 +7,10 @@ import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * An exception or error of another process, as data: its class need not exist in this process.
+ * A throwable from another process, as plain data, so its class need not exist in this one.
  *
  * @param text the result of its toString()
- * @param isAssertion whether it is an AssertionError, which tests report in another way
+ * @param isAssertion whether it is an AssertionError, which tests report differently
  */
 public record RemoteThrowable(
     String text,
@@ -21,7 +21,7 @@ public record RemoteThrowable(
 
   private static final int MAX_CAUSES = 3;
   private static final int MAX_FRAMES = 200;
-  private static final int LONGEST_TEXT = 20_000;
+  private static final int MAX_TEXT_LENGTH = 20_000;
 
   /** One line of a stack trace. */
   public record Frame(String className, String method, @Nullable String file, int line) {
@@ -45,19 +45,19 @@ public record RemoteThrowable(
     stack = List.copyOf(stack);
   }
 
-  /** Reads a throwable. This is safe even if the methods of its class throw. */
+  /** Copies a throwable. This is safe even if its methods throw. */
   public static RemoteThrowable of(Throwable thrown) {
     return of(thrown, MAX_CAUSES);
   }
 
   private static RemoteThrowable of(Throwable thrown, int causes) {
-    Throwable cause = causes == 0 ? null : answer(thrown::getCause, null);
-    String text = shortened(answer(thrown::toString, null));
+    Throwable cause = causes == 0 ? null : getOrDefault(thrown::getCause, null);
+    String text = truncate(getOrDefault(thrown::toString, null));
     return new RemoteThrowable(
         text == null ? thrown.getClass().getName() : text,
-        shortened(answer(thrown::getMessage, null)),
+        truncate(getOrDefault(thrown::getMessage, null)),
         thrown instanceof AssertionError,
-        answer(() -> List.of(thrown.getStackTrace()), List.<StackTraceElement>of()).stream()
+        getOrDefault(() -> List.of(thrown.getStackTrace()), List.<StackTraceElement>of()).stream()
             .limit(MAX_FRAMES)
             .map(Frame::of)
             .toList(),
@@ -65,36 +65,38 @@ public record RemoteThrowable(
   }
 
   /**
-   * Makes a throwable of the code under test harmless. Its class may be part of that code, so its
-   * methods may throw, or return null or megabytes.
+   * Makes a solution's throwable safe to print. The solution may have overridden its methods to
+   * throw, or to return null or megabytes.
    *
-   * @return the same object if its methods behave, else a copy of its data
+   * @return the same object if it behaves, and otherwise a copy
    */
   public static Throwable tame(Throwable thrown) {
-    return isTame(thrown, MAX_CAUSES) ? thrown : of(thrown).toThrowable();
+    return isWellBehaved(thrown, MAX_CAUSES) ? thrown : of(thrown).toThrowable();
   }
 
-  private static boolean isTame(@Nullable Throwable thrown, int causes) {
+  private static boolean isWellBehaved(@Nullable Throwable thrown, int causes) {
     return thrown == null
-        || answer(
+        || getOrDefault(
             () ->
-                thrown.toString().length() <= LONGEST_TEXT
-                    && String.valueOf(thrown.getMessage()).length() <= LONGEST_TEXT
+                thrown.toString().length() <= MAX_TEXT_LENGTH
+                    && String.valueOf(thrown.getMessage()).length() <= MAX_TEXT_LENGTH
                     && Stream.of(thrown.getStackTrace()).allMatch(Objects::nonNull)
-                    && (causes == 0 || isTame(thrown.getCause(), causes - 1)),
+                    && (causes == 0 || isWellBehaved(thrown.getCause(), causes - 1)),
             false);
   }
 
-  private static <T extends @Nullable Object> T answer(Supplier<T> question, T otherwise) {
+  private static <T extends @Nullable Object> T getOrDefault(Supplier<T> getter, T fallback) {
     try {
-      return question.get();
-    } catch (Throwable _) { // an endless recursion, for instance
-      return otherwise;
+      return getter.get();
+    } catch (Throwable _) { // such as infinite recursion
+      return fallback;
     }
   }
 
-  private static @Nullable String shortened(@Nullable String text) {
-    return text == null || text.length() <= LONGEST_TEXT ? text : text.substring(0, LONGEST_TEXT);
+  private static @Nullable String truncate(@Nullable String text) {
+    return text == null || text.length() <= MAX_TEXT_LENGTH
+        ? text
+        : text.substring(0, MAX_TEXT_LENGTH);
   }
 
   /** The stack trace, innermost frame first. */
@@ -104,9 +106,9 @@ public record RemoteThrowable(
         .toArray(StackTraceElement[]::new);
   }
 
-  /** A throwable of this process with the same text, message, stack and cause. */
+  /** A local throwable with the same text, message, stack and cause. */
   public Throwable toThrowable() {
-    Throwable throwable = isAssertion ? new ThereAssertionError(this) : new ThereException(this);
+    Throwable throwable = isAssertion ? new RemoteAssertionError(this) : new RemoteException(this);
     throwable.setStackTrace(stackTrace());
     if (cause != null) {
       throwable.initCause(cause.toThrowable());
@@ -114,7 +116,7 @@ public record RemoteThrowable(
     return throwable;
   }
 
-  /** The same for the caller to throw; throws it here if it is an assertion. */
+  /** Returns an exception for the caller to throw, or throws directly if this is an assertion. */
   public RuntimeException rethrown() {
     Throwable thrown = toThrowable();
     if (thrown instanceof Error error) {
@@ -123,35 +125,33 @@ public record RemoteThrowable(
     return (RuntimeException) thrown;
   }
 
-  /** An assertion that has failed in another process. */
-  private static final class ThereAssertionError extends AssertionError {
+  private static final class RemoteAssertionError extends AssertionError {
 
     private final String text;
 
-    ThereAssertionError(RemoteThrowable thrown) {
+    RemoteAssertionError(RemoteThrowable thrown) {
       super(thrown.message);
       text = thrown.text;
     }
 
     @Override
-    @SuppressWarnings("OverrideThrowableToString") // it was thrown there as another class
+    @SuppressWarnings("OverrideThrowableToString") // keeps the original class name
     public String toString() {
       return text;
     }
   }
 
-  /** An exception or error that was thrown in another process. */
-  private static final class ThereException extends RuntimeException {
+  private static final class RemoteException extends RuntimeException {
 
     private final String text;
 
-    ThereException(RemoteThrowable thrown) {
+    RemoteException(RemoteThrowable thrown) {
       super(thrown.message);
       text = thrown.text;
     }
 
     @Override
-    @SuppressWarnings("OverrideThrowableToString") // it was thrown there as another class
+    @SuppressWarnings("OverrideThrowableToString") // keeps the original class name
     public String toString() {
       return text;
     }

@@ -6,7 +6,7 @@ import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
 import java.util.HexFormat;
 
-/** The SHA-256 hash of texts and files. */
+/** Computes a SHA-256 hash of strings and files. */
 public final class Sha256 {
 
   private final MessageDigest digest = newDigest();

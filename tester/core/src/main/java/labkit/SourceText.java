@@ -12,12 +12,12 @@ import java.util.Arrays;
 import java.util.HexFormat;
 
 /**
- * The text of a source file as editors save it: in UTF-8 or UTF-16, with a byte-order mark or not,
- * or in the code page of Windows, which older editors use.
+ * A source file decoded however an editor saved it: UTF-8 or UTF-16, with or without a byte order
+ * mark, or Windows-1252.
  *
- * @param text without a byte-order mark
- * @param isUtf whether the encoding is certain; if not, letters beyond ASCII are a guess
- * @param isPlain whether a compiler reads the same from the file itself
+ * @param text without a byte order mark
+ * @param isUtf whether the encoding is certain; if not, non-ASCII characters are a guess
+ * @param isPlain whether javac can read the file as it is
  */
 public record SourceText(String text, boolean isUtf, boolean isPlain) {
 

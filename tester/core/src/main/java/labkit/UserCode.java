@@ -18,14 +18,14 @@ import java.util.zip.ZipFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds code that the reader of a message has written. A solution may have compiled parts, such as
- * the Raft in a jar: their lines are named only if no line of the reader's own led to them.
+ * Finds the user's own code in stack traces. Frames in precompiled parts of a solution, such as a
+ * given Raft, are reported only if the stack has no frame whose source the user has.
  */
 public final class UserCode {
 
   private static final String KIT_JAR = "kit.jar";
 
-  /** By class: the jar from which the user has it compiled; empty if the user has its source. */
+  /** Caches {@link #jarOf}. */
   private static final Map<String, String> JARS = new ConcurrentHashMap<>();
 
   private UserCode() {}
@@ -40,61 +40,61 @@ public final class UserCode {
       return own;
     }
     return Arrays.stream(frames)
-        .filter(UserCode::isUsers)
+        .filter(UserCode::isUserFrame)
         .findFirst()
         .map(UserCode::place)
         .map(place -> place.equals(own.get()) ? place : place + " via " + own.get());
   }
 
-  /** The method of the user's Raft that the service or a test has called, in these frames. */
+  /** The Raft method through which the service or a test entered the user's Raft. */
   public static Optional<String> callOfRaft(StackTraceElement[] frames) {
     return Arrays.stream(frames)
-        .filter(frame -> isUsers(frame) && frame.getClassName().startsWith("raft."))
+        .filter(frame -> isUserFrame(frame) && frame.getClassName().startsWith("raft."))
         .reduce((_, outer) -> outer)
         .map(StackTraceElement::getMethodName);
   }
 
-  /** The same for the calls that led there, of each file the innermost. */
-  public static List<String> innermostIn(StackTraceElement[] frames, int most) {
-    List<StackTraceElement> users = Arrays.stream(frames).filter(UserCode::isUsers).toList();
+  /** The innermost location in each of the user's files, from the top of the stack down. */
+  public static List<String> innermostIn(StackTraceElement[] frames, int limit) {
+    List<StackTraceElement> userFrames =
+        Arrays.stream(frames).filter(UserCode::isUserFrame).toList();
     Set<String> files = new HashSet<>();
-    return withSource(users).stream()
+    return withSource(userFrames).stream()
         .filter(frame -> files.add(String.valueOf(frame.getFileName())))
-        .limit(most)
+        .limit(limit)
         .map(UserCode::place)
         .toList();
   }
 
-  private static boolean isUsers(StackTraceElement frame) {
+  private static boolean isUserFrame(StackTraceElement frame) {
     return frame.getModuleName() == null
         && CodeOrigin.of(frame.getClassName()) == CodeOrigin.USER
         && frame.getLineNumber() > 0; // not compiler-generated
   }
 
-  /** Those of the user's frames whose source the user has; all if there are none. */
-  public static List<StackTraceElement> withSource(List<StackTraceElement> users) {
+  /** The frames whose source the user has, or all frames if there are no such frames. */
+  public static List<StackTraceElement> withSource(List<StackTraceElement> userFrames) {
     List<StackTraceElement> own =
-        users.stream().filter(frame -> jarOf(frame.getClassName()).isEmpty()).toList();
-    return own.isEmpty() ? users : own;
+        userFrames.stream().filter(frame -> jarOf(frame.getClassName()).isEmpty()).toList();
+    return own.isEmpty() ? userFrames : own;
   }
 
-  /** File and line of one of the user's frames, with its jar if it was compiled by others. */
+  /** A frame's file and line, plus its jar if it is precompiled. */
   public static String place(StackTraceElement frame) {
     return place(frame.getClassName(), frame.getFileName(), frame.getLineNumber());
   }
 
-  /** The same for the parts of a frame. */
   public static String place(String className, String file, int line) {
     String jar = jarOf(className);
     return file + ":" + line + (jar.isEmpty() ? "" : " of " + jar);
   }
 
   /**
-   * The name of the jar from which the user has a class; empty if the user has its source.
+   * The name of the jar that a class comes from; empty if the user has its source.
    *
-   * @param className a class that is neither the JDK's nor a library of the kit
+   * @param className a class outside the JDK and the kit's libraries
    */
-  // Not with computeIfAbsent, which may lock: most classes are already in the map.
+  // Avoids computeIfAbsent, which may lock even on a hit.
   public static String jarOf(String className) {
     String known = JARS.get(className);
     if (known == null) {
@@ -115,8 +115,8 @@ public final class UserCode {
   }
 
   /**
-   * The jar of a Raft. Its classes are copied beside those of the solution, so that their place
-   * does not tell where they are from.
+   * A precompiled Raft. Its classes are extracted next to the solution's, so their location does
+   * not reveal the jar.
    */
   private static final class CompiledRaft {
 
@@ -151,7 +151,7 @@ public final class UserCode {
             .filter(name -> name.endsWith(CLASS))
             .map(name -> name.substring(0, name.length() - CLASS.length()).replace('/', '.'))
             .collect(Collectors.toUnmodifiableSet());
-      } catch (IOException _) { // it is gone since the solution was compiled
+      } catch (IOException _) { // deleted since the solution was compiled
         return Set.of();
       }
     }

@@ -1,7 +1,7 @@
 /**
- * What several parts of the tester need: the list of labs ({@link labkit.Lab}), whose code a class
- * is ({@link labkit.CodeOrigin}), where the kit is ({@link labkit.KitJar}), and one helper each for
- * folders, hashes and the encodings of sources. It depends on no other part.
+ * Utilities that several modules share: the project's paths ({@link labkit.ProjectLayout}), the
+ * list of labs ({@link labkit.Lab}), which code is the kit's and which the user's ({@link
+ * labkit.CodeOrigin}), and helpers for files, hashes and encodings.
  */
 @NullMarked
 package labkit;

@@ -12,13 +12,13 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** A given package is used if nobody has written or chosen another. */
+/** A precompiled package is used unless the student has written or chosen another. */
 class GivenPackagesTest {
 
   @TempDir private Path folder;
 
   @BeforeEach
-  void aHandoutWithTwoGivenPackages() throws IOException {
+  void createHandoutWithTwoJars() throws IOException {
     for (String name : new String[] {"raft", "kvsrv"}) {
       Path jar = FileTree.withParents(folder.resolve(GivenPackages.jar(name)));
       try (ZipOutputStream zip = new ZipOutputStream(Files.newOutputStream(jar))) {
@@ -28,13 +28,13 @@ class GivenPackagesTest {
   }
 
   @Test
-  void areUsedByTheSkeletons() throws IOException {
+  void usesPrecompiledPackagesByDefault() throws IOException {
     write("src/main/java/kvsrv/VersionedStore.java"); // a contract that another lab needs
     assertThat(used(Map.of())).containsOnlyKeys("kvsrv", "raft");
   }
 
   @Test
-  void aStudentsOwnIsUsedInPlaceOfIt() throws IOException {
+  void prefersStudentsOwnPackage() throws IOException {
     write("src/main/java/kvsrv/Given.java");
     assertThat(used(Map.of())).containsOnlyKeys("raft");
     assertThat(used(Map.of("SOLUTION", "other"))).containsOnlyKeys("kvsrv", "raft");

@@ -29,7 +29,7 @@ public final class GoldenFile {
     assertMatches(Path.of(module, "src/test/golden", name + ".txt"), text);
   }
 
-  /** The same for a file anywhere. */
+  /** Compares the text with a file at any path. */
   public static void assertMatches(Path file, String text) {
     String expected = text.endsWith("\n") ? text : text + "\n";
     try {

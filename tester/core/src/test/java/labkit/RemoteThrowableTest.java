@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.FieldSource;
 
-/** What is thrown may be of a class of the code under test, and its methods may do anything. */
+/** A solution's throwable may override its methods to do anything. */
 class RemoteThrowableTest {
 
   private static class Odd extends RuntimeException {
@@ -62,7 +62,7 @@ class RemoteThrowableTest {
     }
   }
 
-  static final List<Throwable> ODD =
+  static final List<Throwable> MISBEHAVING =
       List.of(
           new NoText(),
           new Throws(),
@@ -74,26 +74,26 @@ class RemoteThrowableTest {
           new IllegalStateException("x".repeat(5_000_000)));
 
   @ParameterizedTest
-  @FieldSource("ODD")
-  void whatStandsForItAnswersAsOthersDo(Throwable odd) {
-    Throwable tame = RemoteThrowable.tame(odd);
+  @FieldSource("MISBEHAVING")
+  void replacesMisbehavingThrowable(Throwable odd) {
+    Throwable safe = RemoteThrowable.tame(odd);
 
-    assertThat(tame).isNotSameAs(odd);
-    assertThat(tame.toString()).isNotEmpty().hasSizeLessThan(30_000);
-    assertThat(tame.getStackTrace()).doesNotContainNull();
-    for (Throwable cause = tame; cause != null; cause = cause.getCause()) {
+    assertThat(safe).isNotSameAs(odd);
+    assertThat(safe.toString()).isNotEmpty().hasSizeLessThan(30_000);
+    assertThat(safe.getStackTrace()).doesNotContainNull();
+    for (Throwable cause = safe; cause != null; cause = cause.getCause()) {
       assertThat(String.valueOf(cause.getMessage())).hasSizeLessThan(30_000);
     }
   }
 
   @Test
-  void keepsWhatIsAsUsual() {
+  void keepsOrdinaryThrowable() {
     Throwable usual = new IllegalStateException("oops", new AssertionError());
     assertThat(RemoteThrowable.tame(usual)).isSameAs(usual);
   }
 
   @Test
-  void isStillAnAssertionAndStillFromThere() {
+  void preservesAssertionTypeAndStack() {
     AssertionError odd =
         new AssertionError("expected 1") {
           @Override
@@ -102,11 +102,11 @@ class RemoteThrowableTest {
           }
         };
 
-    Throwable tame = RemoteThrowable.tame(odd);
+    Throwable safe = RemoteThrowable.tame(odd);
 
-    assertThat(tame).isInstanceOf(AssertionError.class).hasMessage("expected 1");
-    assertThat(tame.getStackTrace())
+    assertThat(safe).isInstanceOf(AssertionError.class).hasMessage("expected 1");
+    assertThat(safe.getStackTrace())
         .extracting(StackTraceElement::getMethodName)
-        .startsWith("isStillAnAssertionAndStillFromThere");
+        .startsWith("preservesAssertionTypeAndStack");
   }
 }

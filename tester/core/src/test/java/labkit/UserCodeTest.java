@@ -15,13 +15,13 @@ class UserCodeTest {
       new StackTraceElement(UserCodeTest.class.getName(), "execute", "Rsm.java", 80);
 
   @Test
-  void aLineWhoseSourceTheUserHasComesBeforeOneOfAJar() {
+  void prefersFramesWithSource() {
     assertThat(UserCode.withSource(List.of(COMPILED, OWN))).containsExactly(OWN);
     assertThat(UserCode.place(OWN)).isEqualTo("Rsm.java:80");
   }
 
   @Test
-  void aLineOfAJarSaysSo() {
+  void namesJarOfPrecompiledFrame() {
     assertThat(UserCode.withSource(List.of(COMPILED))).containsExactly(COMPILED);
     assertThat(UserCode.place(COMPILED)).matches("Raft\\.java:124 of junit-jupiter-api.*\\.jar");
   }

@@ -1,14 +1,10 @@
 package runner;
 
-/**
- * The command line by its name in earlier releases. Run configurations of editors name it; so keep
- * it.
- */
+/** The runner's name in earlier releases, which existing IDE run configurations still use. */
 public final class Main {
 
   private Main() {}
 
-  /** Does what {@link labkit.runner.Main} does. */
   public static void main(String[] arguments) throws InterruptedException {
     labkit.runner.Main.main(arguments);
   }

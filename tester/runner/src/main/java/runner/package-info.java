@@ -1,7 +1,4 @@
-/**
- * The command line by its name in earlier releases: {@link runner.Main}. Run configurations of
- * editors name it.
- */
+/** Keeps {@link runner.Main}, the runner's name in earlier releases, working. */
 @NullMarked
 package runner;
 

@@ -13,26 +13,25 @@ import org.apache.commons.compress.archivers.zip.ZipArchiveEntry;
 import org.apache.commons.compress.archivers.zip.ZipArchiveOutputStream;
 
 /**
- * Packs files: {@code labkit.handout.Archive ZIP ROOT FOLDER} packs all that is in a folder below
- * the root, with names relative to the root.
+ * Writes reproducible zip files: {@code labkit.handout.Archive ZIP ROOT FOLDER} packs a folder with
+ * names relative to the root.
  *
- * <p>The same files give the same bytes at any time and on any machine: they are sorted and not
- * compressed, and are executable if they are scripts, whatever their modes here. Their dates depend
- * on their contents: JVMs know a jar of which they have cached classes by its size and date.
+ * <p>Entries are sorted and uncompressed, and only scripts are executable, whatever their modes on
+ * disk. Timestamps are derived from the contents, because a JVM validates its class cache by a
+ * jar's size and timestamp.
  */
 public final class Archive {
 
   private static final LocalDateTime LATEST = LocalDateTime.of(2025, 12, 31, 0, 0);
 
-  /** A zip has times of two seconds. These are 23 days, in which no clock is changed. */
-  private static final long TIMES = 1_000_000;
+  /** At a zip's two-second resolution this spans 23 days, with no daylight saving change. */
+  private static final long TIMESTAMP_COUNT = 1_000_000;
 
-  private static final int FILE = 0100644;
-  private static final int SCRIPT = 0100755;
+  private static final int FILE_MODE = 0100644;
+  private static final int SCRIPT_MODE = 0100755;
 
   private Archive() {}
 
-  /** Takes the name of the archive, the root and the folder. */
   public static void main(String[] arguments) throws IOException {
     Path root = Path.of(arguments[1]);
     write(Path.of(arguments[0]), root, root.resolve(arguments[2]));
@@ -46,7 +45,7 @@ public final class Archive {
     write(zip, files);
   }
 
-  /** Packs files by their names, in this order. */
+  /** Writes the entries in the map's order. */
   static void write(Path zip, Map<String, byte[]> files) throws IOException {
     try (ZipArchiveOutputStream out = new ZipArchiveOutputStream(zip)) {
       for (Map.Entry<String, byte[]> file : files.entrySet()) {
@@ -58,17 +57,17 @@ public final class Archive {
   }
 
   private static ZipArchiveEntry entry(String name, byte[] content) {
-    CRC32 sum = new CRC32();
-    sum.update(content);
+    CRC32 checksum = new CRC32();
+    checksum.update(content);
     ZipArchiveEntry entry = new ZipArchiveEntry(name);
     entry.setMethod(ZipArchiveEntry.STORED);
     entry.setSize(content.length);
-    entry.setCrc(sum.getValue());
-    LocalDateTime date = LATEST.minusSeconds(2 * (sum.getValue() % TIMES));
-    // A zip has local times.
+    entry.setCrc(checksum.getValue());
+    LocalDateTime date = LATEST.minusSeconds(2 * (checksum.getValue() % TIMESTAMP_COUNT));
+    // Zip timestamps are in local time.
     entry.setTime(date.atZone(ZoneId.systemDefault()).toInstant().toEpochMilli());
     boolean isScript = content.length > 1 && content[0] == '#' && content[1] == '!';
-    entry.setUnixMode(isScript ? SCRIPT : FILE);
+    entry.setUnixMode(isScript ? SCRIPT_MODE : FILE_MODE);
     return entry;
   }
 }

@@ -9,18 +9,18 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 
 /**
- * Finds links in the documents of a handout to files that it does not have, such as a page that a
- * teacher has added in the wrong folder.
+ * Finds links in a handout's docs to missing files, such as a page that an instructor put in the
+ * wrong folder.
  */
 final class DeadLinks {
 
   private static final Pattern LINK = Pattern.compile("\\]\\(([^)#\\s]+)[^)]*\\)");
-  private static final Pattern ADDRESS = Pattern.compile("[a-z]+:.*");
+  private static final Pattern URL = Pattern.compile("[a-z]+:.*");
 
   private DeadLinks() {}
 
   /** A line for each dead link in a handout's folder. */
-  static List<String> in(Path folder) throws IOException {
+  static List<String> find(Path folder) throws IOException {
     List<String> notes = new ArrayList<>();
     for (Path file : HandoutCommand.filesIn(folder)) {
       if (!file.toString().endsWith(".md")) {
@@ -28,7 +28,7 @@ final class DeadLinks {
       }
       for (MatchResult link : LINK.matcher(Files.readString(file)).results().toList()) {
         String target = link.group(1);
-        if (!ADDRESS.matcher(target).matches()
+        if (!URL.matcher(target).matches()
             && Files.notExists(file.resolveSibling(target.replace("%20", " ")))) {
           notes.add(
               "note: %s links to %s, which is not in the handout; put your own pages in src/handout/docs"

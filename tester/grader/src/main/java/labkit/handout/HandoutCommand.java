@@ -25,28 +25,28 @@ import labkit.solution.SolutionRejectedException;
 /**
  * {@code make handout}: writes the folder {@code raft-labs} and its zip.
  *
- * <p>Arguments: the folder to write to, and the parts (such as {@code "3 4"}). Packages that these
- * need of other labs are included compiled; with the variable RAFT, that Raft always is.
+ * <p>Arguments: the output folder, and the labs to include (such as {@code "3 4"}). Packages that
+ * they need from other labs are included precompiled, and so is the Raft that RAFT names.
  */
 public final class HandoutCommand {
 
-  private static final int USAGE = 2;
+  private static final int EXIT_USAGE = 2;
   private static final String NAME = "raft-labs";
   private static final Path SCRIPTS = Path.of("scripts");
   private static final Path DOCUMENTS = Path.of("docs");
   private static final Path RULES = DOCUMENTS.resolve("submission-rules.md");
   private static final Path PICTURES = DOCUMENTS.resolve("pictures");
 
-  /** What editors, merges and compilers leave behind. It may hold an earlier text of a file. */
+  /** Files that editors, merges and compilers leave behind. They could leak a solution. */
   private static final Pattern LEFTOVER =
       Pattern.compile(".*(~|\\.(bak|class|orig|rej|sw[a-p]))|#.*#|\\.[#_].*|\\.DS_Store|\\.git");
 
-  private static final Path OWN_FILES = Path.of("src", "handout");
+  private static final Path TEMPLATES = Path.of("src", "handout");
   private static final Pattern IMPORT = Pattern.compile("(?m)^import ([a-z.]+\\.[A-Z]\\w*);$");
   private static final String RAFT = "raft";
 
-  /** The other files of this repository that students get as they are. */
-  private static final String SAME =
+  /** Files that students get unchanged. */
+  private static final String COPIED_FILES =
       """
       LICENSE lab
       build/allowed build/jdk build/jvm.args build/kit-files build/lab build/usage
@@ -58,25 +58,23 @@ public final class HandoutCommand {
   private final List<Lab> labs;
   private final LabPages pages;
 
-  /** The packages that students write. */
-  private final Set<String> written;
+  private final Set<String> studentPackages;
 
-  /** All packages that the labs need: Lab 4 also needs a Raft, and has its tests. */
-  private final Set<String> needed;
+  /** Includes dependencies: Lab 4 also needs Raft and its tests. */
+  private final Set<String> neededPackages;
 
-  /** The packages that students get compiled. */
-  private final Set<String> given;
+  private final Set<String> precompiledPackages;
 
   private HandoutCommand(Path folder, List<Lab> labs, Map<String, String> variables)
       throws IOException {
     this.folder = folder;
     this.labs = labs;
     pages = new LabPages(labs, Lab.all());
-    written = labs.stream().map(Lab::testPackage).collect(Collectors.toSet());
-    needed = Lab.packagesOf(labs);
-    given = Lab.packagesOfOthers(labs);
+    studentPackages = labs.stream().map(Lab::testPackage).collect(Collectors.toSet());
+    neededPackages = Lab.packagesOf(labs);
+    precompiledPackages = Lab.precompiledPackages(labs);
     if (!variables.getOrDefault("RAFT", "").isBlank()) {
-      given.add(RAFT);
+      precompiledPackages.add(RAFT);
     }
   }
 
@@ -91,22 +89,22 @@ public final class HandoutCommand {
             .collect(Collectors.joining(", ", "choose from ", ""));
     for (String part : parts) {
       if (all.stream().noneMatch(lab -> lab.part().equals(part))) {
-        refuse("PARTS: unknown lab " + part + "; " + choice + " (put several in quotes)");
+        exitWithError("PARTS: unknown lab " + part + "; " + choice + " (put several in quotes)");
       }
     }
     if (parts.isEmpty()) {
-      refuse("PARTS: no labs selected; " + choice + " (put several in quotes)");
+      exitWithError("PARTS: no labs selected; " + choice + " (put several in quotes)");
     }
     try {
-      AllowList.ofKit(); // students get this file
+      AllowList.ofKit(); // validate it now, because students get a copy
     } catch (IllegalArgumentException e) {
-      refuse(String.valueOf(e.getMessage()));
+      exitWithError(String.valueOf(e.getMessage()));
     }
     SolutionLeaks leaks = SolutionLeaks.inContracts();
     if (!leaks.errors().isEmpty()) {
-      refuse(String.join("\n", leaks.errors()));
+      exitWithError(String.join("\n", leaks.errors()));
     }
-    leaks.notes().forEach(HandoutCommand::note);
+    leaks.notes().forEach(HandoutCommand::printNote);
     List<Lab> labs = all.stream().filter(lab -> parts.contains(lab.part())).toList();
     Path folder = out.resolve(NAME);
     FileTree.delete(folder);
@@ -115,46 +113,47 @@ public final class HandoutCommand {
     try {
       new HandoutCommand(folder, labs, System.getenv()).write();
     } catch (SolutionRejectedException e) {
-      refuse(String.valueOf(e.getMessage()));
+      exitWithError(String.valueOf(e.getMessage()));
     }
-    SolutionLeaks.copiesIn(folder).forEach(HandoutCommand::note);
-    DeadLinks.in(folder).forEach(System.err::println);
+    SolutionLeaks.copiesIn(folder).forEach(HandoutCommand::printNote);
+    DeadLinks.find(folder).forEach(System.err::println);
     Archive.write(zip, out, folder);
     System.out.printf("%s: %d files, %d KB%n", zip, filesIn(folder).size(), Files.size(zip) >> 10);
   }
 
-  private static void note(String message) {
+  private static void printNote(String message) {
     System.err.println("note: " + message);
   }
 
-  private static void refuse(String message) {
+  private static void exitWithError(String message) {
     System.err.println(message);
-    System.exit(USAGE);
+    System.exit(EXIT_USAGE);
   }
 
   private void write() throws IOException, SolutionRejectedException {
-    HandoutLibraries libraries = new HandoutLibraries(folder.resolve("lib"), needed);
+    HandoutLibraries libraries = new HandoutLibraries(folder.resolve("lib"), neededPackages);
     writeLibraries(libraries);
     copyFiles();
     writeLists();
-    // The skeletons with the contracts that they fulfil, and the tests.
-    copyPackages(Lab.SKELETONS, Lab.MAIN, written, _ -> true);
-    copyPackages(Lab.MAIN, Lab.MAIN, needed, KitFiles::isContract);
+    // The skeletons, the contracts that they implement, and the tests.
+    copyPackages(Lab.SKELETONS, Lab.MAIN, studentPackages, _ -> true);
+    copyPackages(Lab.MAIN, Lab.MAIN, neededPackages, KitFiles::isContract);
     copyTests();
     copyImportedContracts();
-    Map<String, String> texts = new HashMap<>(new LabTexts(folder, labs, given).byPlace());
-    texts.put("@libraries", libraries.dependencies());
-    for (Path file : ownFiles()) {
-      replace(file, texts);
+    Map<String, String> replacements =
+        new HashMap<>(new LabTexts(folder, labs, precompiledPackages).placeholders());
+    replacements.put("@libraries", libraries.dependencies());
+    for (Path file : templateFiles()) {
+      fillPlaceholders(file, replacements);
     }
     removeLinksToOtherLabs();
     copyLinkedPictures();
   }
 
-  /** The files of src/handout that belong in this handout, by their paths in it. */
-  private List<Path> ownFiles() throws IOException {
-    return filesIn(OWN_FILES).stream()
-        .map(OWN_FILES::relativize)
+  /** The files in src/handout that belong in this handout, as relative paths. */
+  private List<Path> templateFiles() throws IOException {
+    return filesIn(TEMPLATES).stream()
+        .map(TEMPLATES::relativize)
         .filter(file -> !pages.isOmitted(file))
         .toList();
   }
@@ -171,7 +170,7 @@ public final class HandoutCommand {
   }
 
   private void copyFiles() throws IOException {
-    for (String file : List.of(SAME.split("\\s+"))) {
+    for (String file : List.of(COPIED_FILES.split("\\s+"))) {
       copy(Path.of(file), Path.of(file));
     }
     for (Path file : filesIn(DOCUMENTS)) {
@@ -179,11 +178,11 @@ public final class HandoutCommand {
         copy(file, file);
       }
     }
-    for (Path file : ownFiles()) {
-      copy(OWN_FILES.resolve(file), file);
+    for (Path file : templateFiles()) {
+      copy(TEMPLATES.resolve(file), file);
     }
     if (Files.exists(SCRIPTS)) {
-      copyPackages(SCRIPTS, SCRIPTS, written, _ -> true);
+      copyPackages(SCRIPTS, SCRIPTS, studentPackages, _ -> true);
     }
   }
 
@@ -205,32 +204,35 @@ public final class HandoutCommand {
   private void copyTests() throws IOException {
     Set<Path> withheld = SolutionLeaks.privateTests();
     copyPackages(
-        Lab.TESTS, Lab.TESTS, needed, file -> KitFiles.isLabTest(file) && !withheld.contains(file));
+        Lab.TESTS,
+        Lab.TESTS,
+        neededPackages,
+        file -> KitFiles.isLabTest(file) && !withheld.contains(file));
     withheld.forEach(file ->
-        note(
+        printNote(
             Lab.TESTS.resolve(file)
                 + " is left out of the handout, because build/lab-tests does not list it"));
   }
 
-  /** Writes the files that depend on the labs, or on the place of the kit. */
+  /** Writes the files that depend on the chosen labs or on the location of kit.jar. */
   private void writeLists() throws IOException {
-    text(Path.of("build", "labs"), labLines());
-    text(RULES, LabTexts.withPackages(Files.readString(RULES), labs));
+    writeText(Path.of("build", "labs"), labLines());
+    writeText(RULES, LabTexts.withPackages(Files.readString(RULES), labs));
     Stream<String> tests = KitFiles.tests().stream().map(file -> Lab.TESTS.relativize(file) + "\n");
-    text(Path.of("build", "lab-tests"), tests.sorted().collect(Collectors.joining()));
+    writeText(Path.of("build", "lab-tests"), tests.sorted().collect(Collectors.joining()));
     Path flags = Path.of("build", "sim.args");
-    text(flags, Files.readString(flags).replace("target/kit.jar", "lib/kit.jar"));
+    writeText(flags, Files.readString(flags).replace("target/kit.jar", "lib/kit.jar"));
   }
 
-  /** Replaces words in a file. It may be anything, such as a picture that a teacher has added. */
-  private void replace(Path file, Map<String, String> texts) throws IOException {
+  /** Leaves a file without placeholders untouched, because it may be binary. */
+  private void fillPlaceholders(Path file, Map<String, String> replacements) throws IOException {
     String bytes = Files.readString(folder.resolve(file), StandardCharsets.ISO_8859_1);
-    if (texts.keySet().stream().anyMatch(bytes::contains)) {
+    if (replacements.keySet().stream().anyMatch(bytes::contains)) {
       String text = Files.readString(folder.resolve(file));
-      for (Map.Entry<String, String> each : texts.entrySet()) {
+      for (Map.Entry<String, String> each : replacements.entrySet()) {
         text = text.replace(each.getKey(), each.getValue());
       }
-      text(file, text);
+      writeText(file, text);
     }
   }
 
@@ -238,18 +240,18 @@ public final class HandoutCommand {
       throws IOException, SolutionRejectedException {
     Path classes = Files.createTempDirectory(Path.of("target"), "given-");
     try {
-      SolutionCommand.compilePackages(System.getenv(), given, classes);
-      libraries.write(classes, given);
+      SolutionCommand.compilePackages(System.getenv(), precompiledPackages, classes);
+      libraries.write(classes, precompiledPackages);
     } finally {
       FileTree.delete(classes);
     }
   }
 
-  /** The list of labs without those whose tests are not there, but with its comments. */
+  /** The contents of build/labs, without the labs that are left out. */
   private String labLines() throws IOException {
     Set<String> names =
         Lab.all().stream()
-            .filter(lab -> needed.contains(lab.testPackage()))
+            .filter(lab -> neededPackages.contains(lab.testPackage()))
             .map(Lab::name)
             .collect(Collectors.toSet());
     return Files.readAllLines(Path.of("build", "labs")).stream()
@@ -258,10 +260,10 @@ public final class HandoutCommand {
         .collect(Collectors.joining());
   }
 
-  /** Lab 2 has the messages of Lab 4: students also want to read what they import. */
+  /** Adds contracts imported from other labs, such as Lab 4's messages that Lab 2 uses. */
   private void copyImportedContracts() throws IOException {
     Set<String> others = new TreeSet<>(Lab.all().stream().map(Lab::testPackage).toList());
-    others.removeAll(needed);
+    others.removeAll(neededPackages);
     Set<Path> imported = new TreeSet<>();
     for (Path file : filesIn(folder.resolve(Lab.MAIN))) {
       IMPORT
@@ -284,12 +286,12 @@ public final class HandoutCommand {
     }
   }
 
-  private void copy(Path file, Path place) throws IOException {
-    Files.copy(file, FileTree.withParents(folder.resolve(place)));
+  private void copy(Path file, Path destination) throws IOException {
+    Files.copy(file, FileTree.withParents(folder.resolve(destination)));
   }
 
-  private void text(Path place, String text) throws IOException {
-    Files.writeString(FileTree.withParents(folder.resolve(place)), text);
+  private void writeText(Path destination, String text) throws IOException {
+    Files.writeString(FileTree.withParents(folder.resolve(destination)), text);
   }
 
   /** The files below a folder, without leftovers and the history of a nested repository. */

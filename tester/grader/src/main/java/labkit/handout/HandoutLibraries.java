@@ -50,23 +50,20 @@ final class HandoutLibraries {
           entry("opentest4j", "org.opentest4j"),
           entry("picocli", "info.picocli"));
 
-  /** What only teachers need. */
-  private static final List<String> OMITTED = List.of("labkit/grader/", "labkit/handout/");
+  private static final List<String> INSTRUCTOR_ONLY = List.of("labkit/grader/", "labkit/handout/");
 
   private final Path folder;
   private final Set<String> packages;
   private final List<Path> libraries;
 
-  /** The other jars that editors need. */
-  private final List<Path> own = new ArrayList<>();
+  /** The jars besides the libraries that IDEs need on the class path. */
+  private final List<Path> kitJars = new ArrayList<>();
 
-  /**
-   * The scripts of other packages than these are left out, as are those an instructor has saved.
-   */
+  /** Only the bundled scripts for these packages are included. */
   HandoutLibraries(Path folder, Set<String> packages) {
     this.folder = folder;
     this.packages = packages;
-    own.add(folder.resolve("kit.jar"));
+    kitJars.add(folder.resolve("kit.jar"));
     libraries = KitJar.classPath().stream().filter(it -> GROUPS.containsKey(artifact(it))).toList();
     if (libraries.size() != GROUPS.size()) {
       throw new IllegalStateException(
@@ -98,7 +95,7 @@ final class HandoutLibraries {
     for (String name : given) {
       Path jar = folder.resolve(GivenPackages.jar(name).getFileName());
       Archive.write(jar, classes.resolve(name), classes.resolve(name));
-      own.add(jar);
+      kitJars.add(jar);
     }
   }
 
@@ -134,7 +131,7 @@ final class HandoutLibraries {
     if (name.startsWith("scripts/")) {
       return packages.stream().anyMatch(each -> name.startsWith("scripts/" + each + "/"));
     }
-    return OMITTED.stream().noneMatch(name::startsWith);
+    return INSTRUCTOR_ONLY.stream().noneMatch(name::startsWith);
   }
 
   private void writeSources() throws IOException {
@@ -157,13 +154,13 @@ final class HandoutLibraries {
     }
   }
 
-  /** The libraries for Maven, which finds them in the folder and downloads nothing. */
+  /** The pom's dependencies, which point into {@code lib} so that Maven downloads nothing. */
   String dependencies() {
     List<String> dependencies = new ArrayList<>();
     for (Path library : libraries) {
       dependencies.add(dependency(group(library), artifact(library), version(library), library));
     }
-    for (Path jar : own) {
+    for (Path jar : kitJars) {
       String name = jar.getFileName().toString().replace(".jar", "");
       dependencies.add(dependency("raftlab", name, "1", jar));
     }

@@ -17,8 +17,8 @@ import java.util.stream.Collectors;
 import labkit.Lab;
 
 /**
- * What a handout's README and the settings of editors say about its labs. It follows from the list
- * of labs, the skeletons and the titles of the labs' documents, so a new lab is in all of them.
+ * Generates the lab-specific text in a handout's README and IDE settings. It is derived from the
+ * list of labs, the skeletons and the docs' titles, so a new lab appears automatically.
  */
 final class LabTexts {
 
@@ -30,9 +30,10 @@ final class LabTexts {
   private final Collection<String> given;
 
   /**
-   * @param folder of the handout, which has its other files already
-   * @param labs those that students write
-   * @param given the packages that they get compiled
+   * Describes a handout whose other files have already been copied.
+   *
+   * @param labs the labs that students implement
+   * @param given the packages that they get precompiled
    */
   LabTexts(Path folder, List<Lab> labs, Collection<String> given) {
     this.folder = folder;
@@ -40,12 +41,12 @@ final class LabTexts {
     this.given = given;
   }
 
-  /** What replaces each of these words in the files of src/handout. */
-  Map<String, String> byPlace() throws IOException {
+  /** The replacement for each placeholder in src/handout. */
+  Map<String, String> placeholders() throws IOException {
     return Map.of(
         "@labs", String.join("\n", tasks()),
         "@commands", String.join("\n", commands()),
-        // These stand in quotes, in lists and alone.
+        // The templates supply the outer quotes.
         "@lab-names", String.join("\", \"", labs.stream().map(Lab::name).toList()),
         "@test-classes", String.join("\", \"", testClasses()),
         "@first-test-class", labs.getFirst().testClass());
@@ -61,8 +62,8 @@ final class LabTexts {
                 .computeIfAbsent(lab.part(), _ -> new LinkedHashSet<>())
                 .addAll(lab.packages()));
     StringBuilder rows = new StringBuilder();
-    packages.forEach(
-        (part, its) -> rows.append("| %s | `%s` |\n".formatted(part, String.join("`, `", its))));
+    packages.forEach((part, names) ->
+        rows.append("| %s | `%s` |\n".formatted(part, String.join("`, `", names))));
     return PACKAGES.matcher(rules).replaceFirst(Matcher.quoteReplacement(rows.toString()));
   }
 
@@ -135,7 +136,7 @@ final class LabTexts {
         .toList();
   }
 
-  /** A part's number, or the name of a lab that a teacher has added. */
+  /** Such as "Lab 3", or a custom lab's name. */
   private static String nameOf(String part) {
     return Character.isDigit(part.charAt(0)) ? "Lab " + part : part;
   }

@@ -103,9 +103,9 @@ final class SolutionLeaks {
   static List<String> copiesIn(Path handout) throws IOException {
     List<Path> files = HandoutCommand.filesIn(handout);
     List<String> copies = new ArrayList<>();
-    for (Path own : javaFiles(Lab.MAIN)) {
-      Path solution = Lab.MAIN.resolve(own);
-      if (KitFiles.isContract(own) || text(solution).contains("Your code here")) {
+    for (Path relative : javaFiles(Lab.MAIN)) {
+      Path solution = Lab.MAIN.resolve(relative);
+      if (KitFiles.isContract(relative) || text(solution).contains("Your code here")) {
         continue;
       }
       for (Path file : files) {

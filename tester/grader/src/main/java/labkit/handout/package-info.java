@@ -1,9 +1,9 @@
 /**
- * Makes what students get: a folder and a zip with the compiled kit, its libraries, the labs'
- * skeletons and tests, and the documents.
+ * Builds the students' handout: a folder and a zip with the compiled kit, its libraries, the labs'
+ * skeletons and tests, and the docs.
  *
- * <p>Read first: {@link labkit.handout.HandoutCommand} and {@link labkit.handout.HandoutLibraries}.
- * Called by {@code make handout}; not in the handout itself.
+ * <p>Start with {@link labkit.handout.HandoutCommand} and {@link labkit.handout.HandoutLibraries}.
+ * {@code make handout} runs this package, which is not itself part of a handout.
  */
 @NullMarked
 package labkit.handout;

@@ -16,13 +16,13 @@ import org.apache.commons.compress.archivers.zip.ZipFile;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** An archive tells which files are executable, and depends on nothing but names and contents. */
+/** Archives depend only on file names and contents. */
 class ArchiveTest {
 
   @TempDir private Path root;
 
   @Test
-  void scriptsAreExecutableWhateverTheModesAre() throws IOException {
+  void marksScriptsExecutableRegardlessOfFileModes() throws IOException {
     Path first = pack("first.zip", "rw-------");
     Path second = pack("second.zip", "rwxrwxrwx");
 
@@ -41,9 +41,9 @@ class ArchiveTest {
     }
   }
 
-  // A JVM keeps classes of a jar in a cache, and knows the jar by its size and date.
+  // A JVM validates its class cache by a jar's size and timestamp.
   @Test
-  void anotherContentHasAnotherDate() throws IOException {
+  void derivesTimestampFromContents() throws IOException {
     assertThat(dateOf("old kit")).isEqualTo(dateOf("old kit")).isNotEqualTo(dateOf("new kit"));
   }
 

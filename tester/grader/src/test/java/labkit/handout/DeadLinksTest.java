@@ -13,14 +13,14 @@ class DeadLinksTest {
   @TempDir private Path folder;
 
   @Test
-  void aPageThatIsNotInTheHandoutIsNamed() throws IOException {
+  void reportsLinkToMissingPage() throws IOException {
     Files.createDirectory(folder.resolve("docs"));
     Files.writeString(folder.resolve("docs/our rules.md"), "[up](../README.md#labs)");
     Files.writeString(
         folder.resolve("README.md"),
         "[a](https://example.edu/a.md) [b](#labs) [c](docs/our%20rules.md) [d](docs/dates.md#lab-3)");
 
-    assertThat(DeadLinks.in(folder))
+    assertThat(DeadLinks.find(folder))
         .singleElement()
         .asString()
         .startsWith("note: README.md ")

@@ -3,39 +3,39 @@ package labkit.command;
 import java.io.IOException;
 import java.util.List;
 import labkit.runner.ScriptPlayer;
-import labkit.runner.ScriptPlayer.Played;
+import labkit.runner.ScriptPlayer.Result;
 import labkit.runner.workers.Worker;
 import labkit.script.ScriptFile;
 import labkit.script.Syntax;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The solution as it was compiled last, on which scripts run.
+ * The most recently compiled solution, on which the playground runs scripts.
  *
- * <p>Threading: any thread may call the methods; scripts run one after another.
+ * <p>Thread-safe. Scripts run one at a time.
  */
 final class CurrentSolution {
 
-  /** Guards {@link #player}: a new solution comes between two scripts. */
-  private final Object running = new Object();
+  /** Guards {@link #player}, so that the solution is never replaced while a script runs. */
+  private final Object playerLock = new Object();
 
   private @Nullable ScriptPlayer player;
 
   // Guarded by this.
   private int version;
-  private List<String> problem = List.of("Compiling your solution...");
+  private List<String> errors = List.of("Compiling your solution...");
   private List<Syntax> forms = List.of();
 
   /**
-   * What a script has shown.
+   * The result of a script.
    *
-   * @param version of the solution: it grows with each change
+   * @param version the version of the solution that ran it; increases with each compilation
    */
-  record Shown(int version, Played played) {}
+  record VersionedResult(int version, Result result) {}
 
-  /** The solution has changed and compiles. */
-  void change(ScriptPlayer next) {
-    synchronized (running) {
+  /** Switches to a new version of the solution that compiled. */
+  void replacePlayer(ScriptPlayer next) {
+    synchronized (playerLock) {
       if (player != null) {
         player.close();
       }
@@ -43,52 +43,53 @@ final class CurrentSolution {
     }
     synchronized (this) {
       forms = next.forms();
-      change(List.of());
+      publish(List.of());
     }
   }
 
-  /** What a line of a script can say; nothing before the solution has been compiled once. */
+  /** The script syntax that the lab supports; empty until the solution first compiles. */
   synchronized List<Syntax> forms() {
     return forms;
   }
 
-  /** The solution has changed and does not compile. */
-  synchronized void change(List<String> why) {
-    problem = List.copyOf(why);
+  /** Announces a new version with its compile errors, if any, and wakes up waiting browsers. */
+  synchronized void publish(List<String> messages) {
+    errors = List.copyOf(messages);
     version++;
     notifyAll();
   }
 
   /** Runs a script on the newest solution. */
-  Shown show(ScriptFile script) throws IOException {
-    synchronized (running) {
-      int now = version();
-      List<String> why = problem();
-      if (!why.isEmpty() || player == null) {
-        return new Shown(now, Played.refused(why));
+  VersionedResult play(ScriptFile script) throws IOException {
+    synchronized (playerLock) {
+      int current = version();
+      List<String> messages = errors();
+      if (!messages.isEmpty() || player == null) {
+        return new VersionedResult(current, Result.notRun(messages));
       }
       try {
-        return new Shown(now, player.play(script));
+        return new VersionedResult(current, player.play(script));
       } catch (Worker.NotStartedException e) {
-        return new Shown(now, Played.refused(List.of(String.valueOf(e.getMessage()))));
+        return new VersionedResult(current, Result.notRun(List.of(String.valueOf(e.getMessage()))));
       }
     }
   }
 
-  private synchronized List<String> problem() {
-    return problem;
+  private synchronized List<String> errors() {
+    return errors;
   }
 
   private synchronized int version() {
     return version;
   }
 
-  /** Waits until the solution is another than this one, but no longer than so long. */
-  synchronized int awaitAnother(int known, long millis) throws InterruptedException {
-    long endNanos = System.nanoTime() + millis * 1_000_000;
-    for (long left = millis; version == known && left > 0; ) {
-      wait(left);
-      left = (endNanos - System.nanoTime()) / 1_000_000;
+  /** Waits until the version changes or the timeout expires, and returns the current version. */
+  synchronized int awaitNewVersion(int knownVersion, long timeoutMillis)
+      throws InterruptedException {
+    long endNanos = System.nanoTime() + timeoutMillis * 1_000_000;
+    for (long remaining = timeoutMillis; version == knownVersion && remaining > 0; ) {
+      wait(remaining);
+      remaining = (endNanos - System.nanoTime()) / 1_000_000;
     }
     return version;
   }

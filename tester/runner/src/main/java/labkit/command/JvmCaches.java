@@ -27,37 +27,37 @@ import labkit.solution.SolutionBuild;
 import labkit.solution.SolutionRejectedException;
 
 /**
- * Caches with which JVMs start sooner (AOT caches, JEP 483): they hold the classes that a JVM has
- * loaded before; and the classes that are rewritten for simulated runs. They depend on the JDK, so
- * each machine records its own, after the first run.
+ * Records the caches that make JVMs start faster: the AOT caches (JEP 483) and the classes
+ * rewritten for simulation. They depend on the JDK, so each machine records its own after the first
+ * run.
  */
 final class JvmCaches {
 
   private static final Path TARGET = Path.of("target");
 
-  /** While it is there, somebody records; after some minutes something has gone wrong. */
+  /** A temporary folder that doubles as a lock. A stale one is deleted after a timeout. */
   private static final Path RECORDING = TARGET.resolve("recording");
 
-  private static final Duration LONGEST = Duration.ofMinutes(10);
+  private static final Duration RECORDING_TIMEOUT = Duration.ofMinutes(10);
 
   private JvmCaches() {}
 
   /** The command that runs this program again, with its cache if there is one. */
-  static List<String> labCommand(List<String> words) {
-    return labCommand(Cache.LAB.options(), words);
+  static List<String> labCommand(List<String> arguments) {
+    return labCommand(Cache.LAB.options(), arguments);
   }
 
-  private static List<String> labCommand(List<String> options, List<String> words) {
+  private static List<String> labCommand(List<String> options, List<String> arguments) {
     List<String> program =
         new ArrayList<>(
             KitJar.isInHandout()
                 ? List.of("-jar", KitJar.path().toString())
                 : List.of("-cp", kitClassPath(), LabCommand.class.getName()));
-    program.addAll(words);
+    program.addAll(arguments);
     return Jvm.command(withScriptOptions(options), program);
   }
 
-  /** Adds those of the script {@code lab}: a cache fits only the options it was recorded with. */
+  /** Adds the {@code lab} script's options, because a cache works only with matching options. */
   private static List<String> withScriptOptions(List<String> options) {
     return Stream.concat(
             Stream.of(
@@ -74,24 +74,24 @@ final class JvmCaches {
     return Jvm.classPath(KitJar.classPath());
   }
 
-  private static Path recording(Cache cache) {
+  private static Path temporaryFile(Cache cache) {
     return RECORDING.resolve(cache.file().getFileName());
   }
 
-  /** Records missing caches in a process of low priority that goes on after this one. */
+  /** Records missing caches in a low-priority process that outlives this one. */
   static void recordInBackground(Variables variables) {
     if (variables.values().getOrDefault("AOT", "yes").isBlank() || areUpToDate()) {
       return;
     }
     List<String> command = labCommand(List.of(), List.of("record-caches"));
-    List<String> patient = new ArrayList<>(List.of("nice"));
-    patient.addAll(command);
-    if (!start(patient)) {
-      start(command);
+    List<String> lowPriority = new ArrayList<>(List.of("nice"));
+    lowPriority.addAll(command);
+    if (!tryStart(lowPriority)) {
+      tryStart(command);
     }
   }
 
-  private static boolean start(List<String> command) {
+  private static boolean tryStart(List<String> command) {
     try {
       new ProcessBuilder(command)
           .redirectErrorStream(true)
@@ -100,7 +100,7 @@ final class JvmCaches {
           .getOutputStream()
           .close();
       return true;
-    } catch (IOException _) { // runs only start later without the caches
+    } catch (IOException _) { // without the caches, runs just start more slowly
       return false;
     }
   }
@@ -123,21 +123,22 @@ final class JvmCaches {
         "-XX:AOTCacheOutput=" + cache);
   }
 
-  /** Records all caches, unless another process does so. */
+  /** Records all caches, unless another process is already doing so. */
   static void record() throws IOException, InterruptedException {
-    if (!begin()) {
+    if (!tryLock()) {
       return;
     }
     try {
-      run(labCommand(recordingOptions(recording(Cache.LAB)), List.of("train")));
+      run(labCommand(recordingOptions(temporaryFile(Cache.LAB)), List.of("train")));
       List<String> node =
           Jvm.command(withScriptOptions(List.of()), kitClassPath(), NodeCommand.class);
-      node.addAll(recordingOptions(recording(Cache.NODE))); // for the server that it starts
+      node.addAll(
+          recordingOptions(temporaryFile(Cache.NODE))); // passed on to the server that it starts
       run(node);
       for (Cache cache : Cache.values()) {
-        Path recorded = recording(cache);
+        Path recorded = temporaryFile(cache);
         if (!Files.exists(recorded)) {
-          Files.createFile(recorded); // this JVM cannot: do not try again after each run
+          Files.createFile(recorded); // this JVM can't record it, so don't retry after every run
         }
         Files.move(recorded, cache.file(), StandardCopyOption.REPLACE_EXISTING);
       }
@@ -147,11 +148,11 @@ final class JvmCaches {
     }
   }
 
-  private static boolean begin() throws IOException {
+  private static boolean tryLock() throws IOException {
     if (Files.exists(RECORDING)
         && Files.getLastModifiedTime(RECORDING)
             .toInstant()
-            .isBefore(Instant.now().minus(LONGEST))) {
+            .isBefore(Instant.now().minus(RECORDING_TIMEOUT))) {
       FileTree.delete(RECORDING);
     }
     try {
@@ -170,7 +171,7 @@ final class JvmCaches {
         .waitFor();
   }
 
-  /** Does once what a run does: compiles, and runs a test that passes and one that fails. */
+  /** The workload for recording: compiles a solution, and runs a passing and a failing test. */
   static int train() throws IOException, InterruptedException {
     Lab lab = Lab.all().getFirst();
     try {
@@ -178,17 +179,17 @@ final class JvmCaches {
               Map.of(),
               TARGET.relativize(RECORDING.resolve("build")).toString(),
               lab.testClass(),
-              lab.others())
+              lab.otherPackages())
           .compile();
     } catch (SolutionRejectedException _) {
-      // Most of the compiler has been loaded all the same.
+      // Most of the compiler has been loaded anyway.
     }
     Locale.setDefault(Locale.US);
     return Main.run(
         Flags.parse(
             Map.of("VIS_FILE", RECORDING.resolve("page.html").toString()),
             List.of(WorkerAotTraining.class.getName()),
-            Launch.of(kitClassPath(), recordingOptions(recording(Cache.RUN)))),
-        Main.Steps.NONE);
+            Launch.of(kitClassPath(), recordingOptions(temporaryFile(Cache.RUN)))),
+        Main.Hooks.NONE);
   }
 }

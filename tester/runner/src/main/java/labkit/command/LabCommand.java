@@ -25,37 +25,37 @@ import labkit.solution.VerifierCommand;
  * Runs a lab's tests, or another command: {@code [VARIABLES] TARGET [FLAGS]}, as described in
  * docs/command-line.md.
  *
- * <p>Exit status: that of the runner; 1 if the solution does not compile or is refused; 2 if the
- * command is wrong.
+ * <p>Exits with the test run's status, with 1 if the solution does not compile or is rejected, and
+ * with 2 for a usage error.
  */
 public final class LabCommand {
 
-  private static final int FAILED = 1;
-  private static final int USAGE = 2;
+  private static final int EXIT_FAILED = 1;
+  private static final int EXIT_USAGE = 2;
 
-  /** Before the words of a replay line. */
+  /** Precedes the arguments of a replay command, and asks for a thorough minimization. */
   private static final String WHY = "why";
 
-  /** Before a lab, or alone. */
+  /** Starts the playground, for the given lab or a default one. */
   private static final String PLAY = "play";
 
-  private static final String FIRST_TO_PLAY = "raft1";
+  private static final String DEFAULT_PLAYGROUND_LAB = "raft1";
 
   static final String WATCH = "-watch";
   private static final String CLASS_PATH = "class-path";
   private static final String TORTURE = "torture";
-  private static final String TORTURE_OF_LAB_4 = "torture4";
+  private static final String LAB_4_TORTURE = "torture4";
 
-  /** How a flag RUN may name the parts of Lab 4. */
-  private static final List<String> PARTS_OF_LAB_4 = List.of("4A", "4B", "4C", "4[");
+  /** The ways in which a {@code -run} pattern can select parts of Lab 4. */
+  private static final List<String> LAB_4_PARTS = List.of("4A", "4B", "4C", "4[");
 
-  private final TypedWords typed;
+  private final CommandLineArgs args;
   private final Variables variables;
   private final List<Lab> labs;
 
-  private LabCommand(TypedWords typed) throws IOException {
-    this.typed = typed;
-    variables = Variables.of(typed.variables(), System.getenv());
+  private LabCommand(CommandLineArgs args) throws IOException {
+    this.args = args;
+    variables = Variables.of(args.variables(), System.getenv());
     labs = Lab.all();
   }
 
@@ -68,36 +68,36 @@ public final class LabCommand {
       System.out.println("Raft lab kit " + KitVersion.number() + ", Java " + Runtime.version());
       return;
     }
-    Runtime.getRuntime().halt(status(arguments));
+    Runtime.getRuntime().halt(execute(arguments));
   }
 
-  private static int status(String... arguments) throws InterruptedException {
+  private static int execute(String... arguments) throws InterruptedException {
     try {
       requireProject();
-      return new LabCommand(typed(arguments)).run();
+      return new LabCommand(parse(arguments)).run();
     } catch (UsageException e) {
       System.err.println(e.getMessage());
-      return USAGE;
+      return EXIT_USAGE;
     } catch (SolutionRejectedException e) {
       return report(e);
     } catch (IOException e) {
       System.err.println("Cannot read or write a file: " + e);
-      return USAGE;
+      return EXIT_USAGE;
     }
   }
 
-  private static TypedWords typed(String... arguments) {
-    TypedWords typed = TypedWords.of(List.of(arguments));
-    String from = System.getenv(TypedPaths.FROM);
-    return from == null ? typed : new TypedPaths(Path.of(from)).resolve(typed);
+  private static CommandLineArgs parse(String... arguments) {
+    CommandLineArgs args = CommandLineArgs.parse(List.of(arguments));
+    String from = System.getenv(PathResolver.USER_FOLDER_VARIABLE);
+    return from == null ? args : new PathResolver(Path.of(from)).resolve(args);
   }
 
   /** Prints why a solution was rejected, and returns the exit status. */
-  static int report(SolutionRejectedException refusal) {
-    if (!String.valueOf(refusal.getMessage()).isEmpty()) {
-      System.err.println(refusal.getMessage());
+  static int report(SolutionRejectedException rejection) {
+    if (!String.valueOf(rejection.getMessage()).isEmpty()) {
+      System.err.println(rejection.getMessage());
     }
-    return refusal.status();
+    return rejection.status();
   }
 
   private static void requireProject() throws IOException {
@@ -128,22 +128,22 @@ public final class LabCommand {
   }
 
   private int run() throws IOException, InterruptedException, SolutionRejectedException {
-    List<String> targets = new ArrayList<>(typed.targets());
-    boolean isExplained = targets.remove(WHY);
-    if (isExplained && targets.isEmpty()) {
+    List<String> targets = new ArrayList<>(args.targets());
+    boolean wantsWhy = targets.remove(WHY);
+    if (wantsWhy && targets.isEmpty()) {
       throw new UsageException(
           "'why' needs the arguments of a replay line: why SIM=1 SEED=..." + " RUN=\"...\" raft1");
     }
-    boolean isPlayed = targets.remove(PLAY);
-    if (isPlayed && targets.isEmpty()) {
+    boolean wantsPlayground = targets.remove(PLAY);
+    if (wantsPlayground && targets.isEmpty()) {
       targets.add(
-          find(FIRST_TO_PLAY)
-              .or(() -> scripted().findFirst())
+          find(DEFAULT_PLAYGROUND_LAB)
+              .or(() -> labsWithScripts().findFirst())
               .orElseThrow(
                   () -> new UsageException("None of the labs here supports the playground"))
               .name());
     }
-    if (isPlayed && targets.size() > 1) {
+    if (wantsPlayground && targets.size() > 1) {
       throw new UsageException("play takes only one lab at a time");
     }
     if (targets.isEmpty()) {
@@ -152,45 +152,45 @@ public final class LabCommand {
     if (targets.getFirst().equals(CLASS_PATH)) {
       return printClassPath(targets.subList(1, targets.size()));
     }
-    if (targets.size() > 1 || isSeveral(targets.getFirst())) {
-      return new SeveralCommands(typed, variables).run(targets, labs);
+    if (targets.size() > 1 || isAggregate(targets.getFirst())) {
+      return new MultiTargetRun(args, variables).run(targets, labs);
     }
     String target = targets.getFirst();
-    Optional<Lab> lab = lab(target);
-    if (isPlayed) {
+    Optional<Lab> lab = resolveLab(target);
+    if (wantsPlayground) {
       Lab played = lab.orElseThrow(() -> new UsageException("Unknown lab " + target));
-      new Play(new LabRun(scripted(played), variables, typed.flags(), program(), false)).run();
+      new Playground(new LabRun(forScripts(played), variables, args.flags(), program(), false))
+          .run();
     }
     if (lab.isPresent()) {
       variables.notes().forEach(System.err::println);
-      List<String> flags = new ArrayList<>(typed.flags());
+      List<String> flags = new ArrayList<>(args.flags());
       boolean isWatched = flags.remove(WATCH) || variables.isOn("WATCH");
-      LabRun run = new LabRun(withItsTest(lab.get()), variables, flags, program(), isExplained);
+      LabRun run = new LabRun(selectTestClass(lab.get()), variables, flags, program(), wantsWhy);
       if (isWatched) {
         new Watch(run).run();
       }
       return run.run();
     }
-    return other(target);
+    return runUtility(target);
   }
 
-  /** The lab, or the one of its tests that takes what was typed. */
-  private Lab withItsTest(Lab lab) {
+  /** The lab with the test class that FOLDER or SCRIPT requires, if either is set. */
+  private Lab selectTestClass(Lab lab) {
     if (variables.get(LabRun.FOLDER).isPresent()) {
       return lab.forFolder()
           .orElseThrow(() -> new UsageException(lab.name() + " does not support FOLDER"));
     }
-    return variables.get("SCRIPT").isEmpty() ? lab : scripted(lab);
+    return variables.get("SCRIPT").isEmpty() ? lab : forScripts(lab);
   }
 
-  /** The labs that run scripts. */
-  private Stream<Lab> scripted() {
+  private Stream<Lab> labsWithScripts() {
     return labs.stream().filter(lab -> !lab.isTorture() && lab.forScripts().isPresent());
   }
 
-  /** The lab with the class that runs scripts. */
-  private Lab scripted(Lab lab) {
-    String others = scripted().map(Lab::name).collect(Collectors.joining(", "));
+  /** The lab with its script-running test class; a usage error if it has none. */
+  private Lab forScripts(Lab lab) {
+    String others = labsWithScripts().map(Lab::name).collect(Collectors.joining(", "));
     return lab.forScripts()
         .orElseThrow(() ->
             new UsageException(
@@ -199,7 +199,7 @@ public final class LabCommand {
                     + (others.isEmpty() ? "" : "; try one of these labs: " + others)));
   }
 
-  private static boolean isSeveral(String target) {
+  private static boolean isAggregate(String target) {
     return target.equals("all") || (target.equals("test") && KitJar.isInHandout());
   }
 
@@ -208,22 +208,22 @@ public final class LabCommand {
     for (String name : names) {
       Lab lab = find(name).orElseThrow(() -> new UsageException("Unknown lab " + name));
       System.out.println(
-          new LabRun(withItsTest(lab), variables, List.of(), "", false).compiledClassPath());
+          new LabRun(selectTestClass(lab), variables, List.of(), "", false).compiledClassPath());
     }
     return 0;
   }
 
-  private Optional<Lab> lab(String name) {
+  private Optional<Lab> resolveLab(String name) {
     Optional<Lab> lab = find(name);
-    Optional<Lab> ofLab4 = find(TORTURE_OF_LAB_4);
-    if (!name.equals(TORTURE) || ofLab4.isEmpty()) {
+    Optional<Lab> lab4Torture = find(LAB_4_TORTURE);
+    if (!name.equals(TORTURE) || lab4Torture.isEmpty()) {
       return lab;
     }
-    // In the release 4575b3f, this target had the tests of both labs.
-    String flags = variables.get("RUN").orElse("") + typed.flags();
-    if (PARTS_OF_LAB_4.stream().anyMatch(flags::contains)
+    // In release 4575b3f this target covered Labs 3 and 4, and its old commands must still work.
+    String flags = variables.get("RUN").orElse("") + args.flags();
+    if (LAB_4_PARTS.stream().anyMatch(flags::contains)
         || GivenPackages.usedBy(Path.of(""), variables.values()).containsKey("raft")) {
-      return ofLab4;
+      return lab4Torture;
     }
     System.err.println("note: torture covers only Lab 3; run torture4 to include Lab 4");
     return lab;
@@ -233,20 +233,20 @@ public final class LabCommand {
     return labs.stream().filter(lab -> lab.name().equals(name)).findFirst();
   }
 
-  /** What the user has typed before the target. */
+  /** How the user invoked the kit, such as {@code make} or {@code ./lab}. */
   private static String program() {
-    if (System.getenv(Variables.TYPED_AFTER_MAKE) != null) {
+    if (System.getenv(Variables.MAKE_VARIABLE_NAMES) != null) {
       return "make";
     }
     return Optional.ofNullable(System.getenv("LAB_PROGRAM")).orElse("java -jar " + KitJar.path());
   }
 
-  private int other(String target)
+  private int runUtility(String target)
       throws IOException, InterruptedException, SolutionRejectedException {
     switch (target) {
-      case "help" -> help();
+      case "help" -> printHelp();
       case "check-submission" -> {
-        return checkSubmission() ? 0 : FAILED;
+        return checkSubmission() ? 0 : EXIT_FAILED;
       }
       case "check" -> {
         return CheckHistoryCommand.run(variables.get("HISTORY").orElse(""));
@@ -261,14 +261,14 @@ public final class LabCommand {
           throw new UsageException(
               "Unknown target " + target + "; run " + program() + " help for a list of targets");
         }
-        return new SeveralCommands(typed, variables).runMake(target);
+        return new MultiTargetRun(args, variables).runMake(target);
       }
     }
     return 0;
   }
 
-  /** The script prints the same where there is no JDK. */
-  private void help() throws IOException {
+  /** The {@code lab} script prints the same text when there is no JDK. */
+  private void printHelp() throws IOException {
     for (String line : Files.readAllLines(Path.of("build", "usage"))) {
       if (line.equals("@labs")) {
         labs.stream()

@@ -28,13 +28,11 @@ import org.apache.commons.lang3.math.NumberUtils;
 /**
  * Compiles a solution for one lab and runs the lab's tests.
  *
- * @param program what the user typed first, for the replay command
- * @param isExplained whether to search longer for the choices that a failure needs
+ * @param wantsWhy whether the user asked for a thorough minimization of failures
  */
-record LabRun(
-    Lab lab, Variables variables, List<String> flags, String program, boolean isExplained) {
+record LabRun(Lab lab, Variables variables, List<String> flags, String program, boolean wantsWhy) {
 
-  /** The variable with a folder of the user, on whose files the solution runs. */
+  /** The variable that names a folder of input files to run the solution on. */
   static final String FOLDER = "FOLDER";
 
   private static final int DEBUG_PORT = 5005;
@@ -52,7 +50,7 @@ record LabRun(
           "-agentlib:jdwp=transport=dt_socket,server=y,suspend=y,address=localhost:" + port);
     }
     Optional<Path> folder = folder();
-    if (folder.isPresent()) { // the work needs more than one core, so servers are processes
+    if (folder.isPresent()) { // real work needs several cores, so run servers as processes
       values.putAll(Map.of("PROCESS", "1", "VIS_ENABLE", "always"));
       workerOptions.add("-Dlab.folder=" + folder.get());
       workerOptions.add(
@@ -68,7 +66,7 @@ record LabRun(
             workerOptions);
     return Main.run(
         parse(values, launch),
-        new Main.Steps() {
+        new Main.Hooks() {
           @Override
           public int build() throws IOException {
             try {
@@ -76,12 +74,12 @@ record LabRun(
             } catch (SolutionRejectedException e) {
               return LabCommand.report(e);
             }
-            Locale.setDefault(Locale.US); // some locales have other digits, which no seed has
+            Locale.setDefault(Locale.US); // some locales would print seeds in non-ASCII digits
             return 0;
           }
 
           @Override
-          public void atEnd() {
+          public void beforeExit() {
             JvmCaches.recordInBackground(variables);
           }
         });
@@ -89,27 +87,27 @@ record LabRun(
 
   private Flags parse(Map<String, String> values, Launch launch) {
     List<String> arguments =
-        new ArrayList<>(List.of(lab.testClass(), "-target", variables.chosen() + lab.name()));
-    if (isExplained) {
+        new ArrayList<>(List.of(lab.testClass(), "-target", variables.replayPrefix() + lab.name()));
+    if (wantsWhy) {
       arguments.add("-why");
     }
     arguments.addAll(flags);
     return Flags.parse(values, arguments, launch);
   }
 
-  /** The flags of simulated runs, without a range of seeds. */
+  /** The flags for watch mode and the playground, which simulate and choose their own seeds. */
   Flags simulatedFlags(SolutionBuild build) {
     if (variables.get(FOLDER).isPresent()) {
-      throw realTimeOnly();
+      throw realTimeOnlyError();
     }
-    Map<String, String> own = new HashMap<>(variables.values());
-    own.keySet().removeAll(Set.of("SEED", "SEEDS", "PROCESS"));
-    own.put("SIM", "1");
-    return parse(own, new Launch(program, classPath(build), false, false, 0, List.of()));
+    Map<String, String> values = new HashMap<>(variables.values());
+    values.keySet().removeAll(Set.of("SEED", "SEEDS", "PROCESS"));
+    values.put("SIM", "1");
+    return parse(values, new Launch(program, classPath(build), false, false, 0, List.of()));
   }
 
   SolutionBuild build() throws SolutionRejectedException, IOException {
-    return SolutionBuild.of(variables.values(), lab.name(), lab.testClass(), lab.others());
+    return SolutionBuild.of(variables.values(), lab.name(), lab.testClass(), lab.otherPackages());
   }
 
   /** Compiles the lab and returns the class path with which its tests run. */
@@ -140,10 +138,10 @@ record LabRun(
     if (folder.isEmpty()) {
       return Optional.empty();
     }
-    if (variables.isOn("SIM") || variables.get("SEEDS").isPresent() || isExplained) {
-      throw realTimeOnly();
+    if (variables.isOn("SIM") || variables.get("SEEDS").isPresent() || wantsWhy) {
+      throw realTimeOnlyError();
     }
-    Path path = TypedPaths.expandHome(folder.get());
+    Path path = PathResolver.expandHome(folder.get());
     if (!Files.isDirectory(path)) {
       throw new UsageException(
           Files.exists(path)
@@ -156,19 +154,19 @@ record LabRun(
     return Optional.of(path);
   }
 
-  private static UsageException realTimeOnly() {
+  private static UsageException realTimeOnlyError() {
     return new UsageException("FOLDER works only in real time: remove SIM, SEEDS, WATCH and why");
   }
 
-  /** 0 without DEBUG. */
+  /** The debugger's port, or 0 if DEBUG is off. */
   private int debugPort() {
-    String typed = variables.get("DEBUG").orElse("0");
-    if (Variable.isOff(typed)) {
+    String value = variables.get("DEBUG").orElse("0");
+    if (Variable.isOff(value)) {
       return 0;
     }
-    int port = Variable.isOn(typed) ? DEBUG_PORT : NumberUtils.toInt(typed);
+    int port = Variable.isOn(value) ? DEBUG_PORT : NumberUtils.toInt(value);
     if (port <= 0 || port > MAX_PORT) {
-      throw new UsageException("DEBUG must be 1 or a port number, not " + typed);
+      throw new UsageException("DEBUG must be 1 or a port number, not " + value);
     }
     return port;
   }

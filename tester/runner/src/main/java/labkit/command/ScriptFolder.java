@@ -24,11 +24,7 @@ import labkit.script.ScriptFile;
 import labkit.script.Syntax;
 import org.apache.commons.lang3.Strings;
 
-/**
- * The scripts of a lab, which the playground lists and adds to.
- *
- * <p>Threading: any thread; saves happen one at a time.
- */
+/** The folder of a lab's scripts, which the playground lists and saves to. Thread-safe. */
 final class ScriptFolder {
 
   private static final Pattern NAME = Pattern.compile("[A-Za-z0-9][A-Za-z0-9_-]{0,60}");
@@ -39,22 +35,22 @@ final class ScriptFolder {
   private final String lab;
   private final String program;
   private final Path folder;
-  private final String first;
+  private final String initialScript;
 
-  /** By name: the revision that was saved last. Guarded by this. */
+  /** The last saved revision of each script, by name. Guarded by this. */
   private final Map<String, String> lastSaved = new HashMap<>();
 
   /**
-   * Opens the folder of a lab, which need not exist yet.
+   * Opens a lab's folder, which need not exist yet.
    *
-   * @param program what the user types before the lab
+   * @param program how the user invokes the kit, such as {@code make}
    * @param first the script with which the playground opens; may be empty
    */
   ScriptFolder(String lab, Path folder, String program, String first) {
     this.lab = lab;
     this.program = program;
     this.folder = folder;
-    this.first = first;
+    this.initialScript = first;
   }
 
   /**
@@ -62,11 +58,11 @@ final class ScriptFolder {
    *
    * @param lab such as {@code raft1}
    * @param scripts the scripts in the folder
-   * @param problems why other files that are named like scripts cannot be offered
-   * @param forms what a line can say, with an example of each
+   * @param problems why any other script files could not be read
+   * @param forms the syntax of each script line, mapped to an example
    * @param first the script with which the playground opens; empty for its default
    */
-  record Lesson(
+  record Catalog(
       String lab,
       List<ScriptFile> scripts,
       List<String> problems,
@@ -74,7 +70,7 @@ final class ScriptFolder {
       String first) {}
 
   /** Reads each script on its own, so that one bad file does not hide the others. */
-  Lesson lesson(List<Syntax> lines) {
+  Catalog catalog(List<Syntax> lines) {
     Map<String, String> forms = new LinkedHashMap<>();
     lines.forEach(line -> forms.put(line.form(), line.example()));
     List<ScriptFile> scripts = new ArrayList<>();
@@ -86,7 +82,7 @@ final class ScriptFolder {
         problems.add(String.valueOf(e.getMessage()));
       }
     }
-    return new Lesson(lab, scripts, problems, forms, first);
+    return new Catalog(lab, scripts, problems, forms, initialScript);
   }
 
   private List<Path> scriptFiles(List<String> problems) {

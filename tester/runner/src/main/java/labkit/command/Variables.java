@@ -21,40 +21,39 @@ import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.text.similarity.LevenshteinDistance;
 
 /**
- * The variables of a command: those that were typed, and those of the environment that are meant
- * for the kit. Other programs export variables with the same names, such as {@code DEBUG=true}.
+ * A command's variables: those on the command line, plus the environment variables that are meant
+ * for the kit. Other programs export some of the same names, such as {@code DEBUG=true}.
  *
- * @param values by name
- * @param notes lines about variables of the environment that do nothing
+ * @param notes messages about environment variables that were ignored
  */
 public record Variables(Map<String, String> values, List<String> notes) {
 
-  /** The names of the variables that make was given, separated by spaces. */
-  static final String TYPED_AFTER_MAKE = "LAB_TYPED";
+  /** Set by the Makefile to the space-separated names of the variables on its command line. */
+  static final String MAKE_VARIABLE_NAMES = "LAB_TYPED";
 
-  /** What LIBS is if it is meant for the kit: other programs have flags of a linker in it. */
+  /** LIBS is meant for the kit only if it names jars; C toolchains use it for linker flags. */
   private static final Pattern JARS = Pattern.compile("(?s:.*)\\.jar");
 
-  /** Variables of other programs, which may be typed, too. */
-  private static final Pattern OF_PROGRAMS =
+  /** Common variables of other programs, which are allowed on the command line. */
+  private static final Pattern FOREIGN_NAMES =
       Pattern.compile(
           "(JAVA|JDK|MAVEN|MVN|MAKE|LC|XDG)(_.*)?|CDPATH|CI|HOME|LANG|LANGUAGE|NO_COLOR|PATH|SHELL"
               + "|TERM|TMPDIR|TZ|V");
 
-  private static final List<String> SIMULATE = List.of("SIM", "SEEDS");
+  private static final List<String> SIMULATION_VARIABLES = List.of("SIM", "SEEDS");
 
   private static final Set<String> FLAG_VARIABLES = Flags.variables();
 
   private static final LevenshteinDistance DISTANCE = LevenshteinDistance.getDefaultInstance();
-  private static final int SIMILAR = 2;
+  private static final int MAX_EDIT_DISTANCE = 2;
 
   /**
-   * Throws a {@link UsageException} for a typed name that nobody knows: it would be ignored, and a
-   * test could pass without having tried what was wanted.
+   * Rejects unknown names on the command line with a {@link UsageException}. If they were ignored,
+   * a test could pass without checking what the user asked for.
    */
   static Variables of(Map<String, String> typed, Map<String, String> environment) {
     Map<String, String> all = new HashMap<>(typed);
-    for (String name : StringUtils.split(environment.getOrDefault(TYPED_AFTER_MAKE, ""))) {
+    for (String name : StringUtils.split(environment.getOrDefault(MAKE_VARIABLE_NAMES, ""))) {
       all.putIfAbsent(name, environment.getOrDefault(name, ""));
     }
     new TreeSet<>(all.keySet()).forEach(Variables::requireKnown);
@@ -66,7 +65,7 @@ public record Variables(Map<String, String> values, List<String> notes) {
       }
       Variable known = Variable.named(name).orElse(null);
       if (known == null) {
-        mistyped(name)
+        intendedName(name)
             .map(
                 ("note: ignoring unknown environment variable " + name + "; did you mean %s?")
                     ::formatted)
@@ -96,41 +95,42 @@ public record Variables(Map<String, String> values, List<String> notes) {
         && (value.isBlank()
             || (variable == Variable.LIBS
                 ? JARS.matcher(value.strip()).matches()
-                : Flags.canBe(variable, value.strip())));
+                : Flags.isValidValue(variable, value.strip())));
   }
 
   private static boolean deservesNote(Variable variable) {
     return !variable.has(Trait.TYPED_ONLY) && !variable.has(Trait.COMMON);
   }
 
-  /** In the environment, ONLY counts only if this is true. */
+  /** An exported ONLY is used only for simulated runs. */
   private static boolean isSimulated(Map<String, String> all, Map<String, String> environment) {
-    return SIMULATE.stream()
+    return SIMULATION_VARIABLES.stream()
         .map(name -> all.getOrDefault(name, environment.getOrDefault(name, "")))
         .anyMatch(value -> !value.isBlank() && !Variable.isOff(value));
   }
 
   private static void requireKnown(String name) {
-    if (!known().contains(name) && !OF_PROGRAMS.matcher(name).matches()) {
-      String similar = similar(name).map(other -> "; did you mean " + other + "?").orElse("");
+    if (!known().contains(name) && !FOREIGN_NAMES.matcher(name).matches()) {
+      String similar = closestName(name).map(other -> "; did you mean " + other + "?").orElse("");
       throw new UsageException(
           "Unknown variable " + name + " (see docs/command-line.md)" + similar);
     }
   }
 
-  private static Optional<String> similar(String name) {
+  private static Optional<String> closestName(String name) {
     String upper = name.toUpperCase(Locale.ROOT);
     return known().stream()
-        .filter(other -> DISTANCE.apply(upper, other) <= Math.min(SIMILAR, other.length() / 2))
+        .filter(other ->
+            DISTANCE.apply(upper, other) <= Math.min(MAX_EDIT_DISTANCE, other.length() / 2))
         .min(Comparator.comparing(other -> DISTANCE.apply(upper, other)));
   }
 
   /**
-   * What a variable of the environment was probably meant to be: {@code RACES=1 make rsm1} would
-   * run without looking for races. Only small differences count, as other programs have variables,
-   * too.
+   * The name that a misspelled environment variable probably stands for: {@code RACES=1 make rsm1}
+   * would silently skip race detection. Only near misses count, since most variables belong to
+   * other programs.
    */
-  private static Optional<String> mistyped(String name) {
+  private static Optional<String> intendedName(String name) {
     return FLAG_VARIABLES.stream()
         .filter(known -> deservesNote(Variable.valueOf(known)))
         .filter(known ->
@@ -156,16 +156,16 @@ public record Variables(Map<String, String> values, List<String> notes) {
         : '"' + value + '"';
   }
 
-  /** What was typed to choose the solution, as a replay line must repeat it. */
-  String chosen() {
-    StringBuilder chosen = new StringBuilder();
+  /** The variables that select the code under test, formatted for a replay command. */
+  String replayPrefix() {
+    StringBuilder prefix = new StringBuilder();
     for (Variable variable : Variable.values()) {
       String value = values.get(variable.name());
       boolean isDefault = variable == Variable.SOLUTION && "src/main/java".equals(value);
       if (variable.has(Trait.REPLAYED) && value != null && !isDefault) {
-        chosen.append(variable).append('=').append(quoted(value)).append(' ');
+        prefix.append(variable).append('=').append(quoted(value)).append(' ');
       }
     }
-    return chosen.toString();
+    return prefix.toString();
   }
 }

@@ -15,29 +15,29 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * {@code ./lab rsm1 -watch}: after each save, compiles the solution and simulates the lab's tests,
- * first those that have failed before. The screen shows the first failure.
+ * starting with those that failed last time. The screen shows the first failure.
  */
 final class Watch {
 
-  private static final String FEW_SEEDS = "1-3";
+  private static final String DEFAULT_SEEDS = "1-3";
 
   private final LabRun run;
   private final String seeds;
   private final WatchedFiles files;
   private final WatchScreen screen;
-  private Map<String, Long> failed = Map.of();
+  private Map<String, Long> failedSeeds = Map.of();
   private @Nullable Prepared next;
 
   /**
-   * A round whose process starts while the student still thinks.
+   * The next round, whose worker JVM boots while the student is still editing.
    *
-   * @param build its classes come to the folder that is on the class path of that process
+   * @param build compiles into a folder that is already on that worker's class path
    */
   private record Prepared(SolutionBuild build, WatchRound round) {}
 
   Watch(LabRun run) {
     this.run = run;
-    seeds = run.variables().get("SEEDS").orElse(FEW_SEEDS);
+    seeds = run.variables().get("SEEDS").orElse(DEFAULT_SEEDS);
     files = new WatchedFiles(run.variables());
     screen = new WatchScreen(run.lab().name());
   }
@@ -46,11 +46,11 @@ final class Watch {
   void run() throws IOException, InterruptedException {
     try {
       while (true) {
-        files.remember();
+        files.takeSnapshot();
         try {
-          round();
+          runRound();
         } catch (SolutionRejectedException e) { // for example a file whose name is not allowed
-          screen.doesNotCompile(String.valueOf(e.getMessage()));
+          screen.showCompileErrors(String.valueOf(e.getMessage()));
           next = null;
         }
         files.awaitChange();
@@ -60,7 +60,7 @@ final class Watch {
     }
   }
 
-  private void round()
+  private void runRound()
       throws IOException,
           InterruptedException,
           SolutionRejectedException,
@@ -71,7 +71,7 @@ final class Watch {
     }
     String problems = compile(next.build);
     if (!problems.isEmpty()) {
-      screen.doesNotCompile(problems);
+      screen.showCompileErrors(problems);
       return;
     }
     Thread thread = Thread.ofPlatform().name("watch-round").start(next.round::run);
@@ -79,28 +79,29 @@ final class Watch {
     if (thread.isAlive()) {
       next.round.stop();
       thread.join();
-      screen.interrupted();
+      screen.showRestart();
     }
-    failed = next.round.failed();
+    failedSeeds = next.round.failed();
     next = prepare(next.build);
   }
 
   private Prepared prepare(SolutionBuild last)
       throws IOException, SolutionRejectedException, Worker.NotStartedException {
     SolutionBuild build = last.inNewFolder();
-    return new Prepared(build, new WatchRound(run.simulatedFlags(build), seeds, failed, screen));
+    return new Prepared(
+        build, new WatchRound(run.simulatedFlags(build), seeds, failedSeeds, screen));
   }
 
-  /** Compiles, and returns what the compiler says about mistakes. */
-  static String compile(SolutionBuild folder) throws IOException {
+  /** Compiles, and returns the compiler's error messages; empty on success. */
+  static String compile(SolutionBuild build) throws IOException {
     PrintStream err = System.err;
-    ByteArrayOutputStream said = new ByteArrayOutputStream();
-    System.setErr(new PrintStream(said, true, StandardCharsets.UTF_8));
+    ByteArrayOutputStream diagnostics = new ByteArrayOutputStream();
+    System.setErr(new PrintStream(diagnostics, true, StandardCharsets.UTF_8));
     try {
-      folder.inSameFolder().compile();
+      build.inSameFolder().compile();
       return "";
     } catch (SolutionRejectedException e) {
-      return said + String.valueOf(e.getMessage());
+      return diagnostics + String.valueOf(e.getMessage());
     } finally {
       System.setErr(err);
     }

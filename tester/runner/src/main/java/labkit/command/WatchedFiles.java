@@ -11,16 +11,16 @@ import java.util.Map;
 import java.util.stream.Stream;
 
 /**
- * The Java files of a solution and of the tests. They are looked at again and again: that takes a
- * millisecond, and works on every file system, where notifications are late or missing.
+ * Detects changes to the Java files of the solution and the tests. It polls, because a scan takes a
+ * millisecond and change notifications are late or missing on some file systems.
  */
 final class WatchedFiles {
 
-  private static final int DEPTH = 20;
+  private static final int MAX_DEPTH = 20;
   private static final int POLL_MILLIS = 100;
 
   private final List<Path> folders;
-  private Map<Path, String> remembered = Map.of();
+  private Map<Path, String> snapshot = Map.of();
 
   WatchedFiles(Variables variables) {
     folders =
@@ -38,33 +38,33 @@ final class WatchedFiles {
         && !file.getFileName().toString().startsWith(".");
   }
 
-  void remember() {
-    remembered = states();
+  void takeSnapshot() {
+    snapshot = scan();
   }
 
-  /** Waits until a file differs from when they were remembered, or one was added or deleted. */
+  /** Waits until a file has been changed, added or deleted since the last snapshot. */
   void awaitChange() throws InterruptedException {
-    while (states().equals(remembered)) {
+    while (scan().equals(snapshot)) {
       Thread.sleep(POLL_MILLIS);
     }
   }
 
-  /** The same, but no longer than the thread lives. */
+  /** Like {@link #awaitChange}, but also returns when the thread ends. */
   void awaitChangeOrEnd(Thread thread) throws InterruptedException {
-    while (thread.isAlive() && states().equals(remembered)) {
+    while (thread.isAlive() && scan().equals(snapshot)) {
       thread.join(POLL_MILLIS);
     }
   }
 
-  private Map<Path, String> states() {
+  private Map<Path, String> scan() {
     Map<Path, String> states = new HashMap<>();
     for (Path folder : folders) {
-      try (Stream<Path> files = Files.find(folder, DEPTH, WatchedFiles::isSource)) {
+      try (Stream<Path> files = Files.find(folder, MAX_DEPTH, WatchedFiles::isSource)) {
         for (Path file : (Iterable<Path>) files::iterator) {
           states.put(file, Files.getLastModifiedTime(file) + " " + Files.size(file));
         }
       } catch (IOException | UncheckedIOException _) {
-        // An editor replaces a file: the next look finds it.
+        // An editor is replacing a file; the next scan will see it.
       }
     }
     return states;

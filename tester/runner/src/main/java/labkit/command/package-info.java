@@ -1,14 +1,13 @@
 /**
- * The program behind every command that a student types: {@code ./lab rsm1}, {@code make rsm1} and
- * {@code java -jar lib/kit.jar rsm1}. It compiles the solution and runs the tests of a lab.
+ * The program behind every student command: {@code ./lab rsm1}, {@code make rsm1} and {@code java
+ * -jar lib/kit.jar rsm1}. It compiles the solution and runs a lab's tests.
  *
- * <p>Read first: {@link labkit.command.LabCommand}, {@link labkit.command.LabRun} and {@link
- * labkit.command.Variables}. Called by the script {@code lab}.
+ * <p>Start with {@link labkit.command.LabCommand}, {@link labkit.command.LabRun} and {@link
+ * labkit.command.Variables}.
  *
- * <p>{@link labkit.command.PlayServer} answers the page on which students drive a cluster of their
- * own servers: each click adds a line to a script, and the whole script runs again on what {@link
- * labkit.command.CurrentSolution} has compiled last. The page is in page/; the picture of a run is
- * that of {@link labkit.report.RunPage}.
+ * <p>{@link labkit.command.PlaygroundServer} serves the playground, whose files are in {@code
+ * page/}. Each click there adds a line to a script, the whole script reruns on the {@link
+ * labkit.command.CurrentSolution}, and {@link labkit.report.RunPage} draws the result.
  */
 @NullMarked
 package labkit.command;

@@ -16,17 +16,16 @@ import labkit.checker.OverlappingCalls;
 import org.apache.commons.lang3.StringUtils;
 
 /**
- * Checks a history from a file: {@code labkit.runner.CheckHistoryCommand history.jsonl}, see {@link
- * HistoryFile}.
+ * {@code make check}: checks whether a {@link HistoryFile} is linearizable.
  *
- * <p>Exit status: 0 linearizable; 1 not; 2 nothing to check because no operation returned, or the
- * file cannot be read.
+ * <p>Exits with 0 if it is, with 1 if it is not, and with 2 if the file is unreadable or no
+ * operation ever returned.
  */
 public final class CheckHistoryCommand {
 
-  private static final int ILLEGAL = 1;
-  private static final int UNKNOWN = 2;
-  private static final int LONGEST_PROBLEM = 400;
+  private static final int EXIT_NOT_LINEARIZABLE = 1;
+  private static final int EXIT_UNDECIDED = 2;
+  private static final int MAX_ERROR_LENGTH = 400;
 
   private final PrintStream out;
   private final PrintStream err;
@@ -49,31 +48,31 @@ public final class CheckHistoryCommand {
   /** Checks the history in a file, prints the result, and returns the exit status. */
   int status(String... arguments) {
     if (arguments.length != 1 || arguments[0].isBlank()) {
-      return unknown("no history file given; run make check HISTORY=file.jsonl");
+      return reportUndecided("no history file given; run make check HISTORY=file.jsonl");
     }
     Path file = Path.of(arguments[0]);
     if (!Files.isReadable(file) || Files.isDirectory(file)) {
-      return unknown(file + ": the file does not exist or is not readable");
+      return reportUndecided(file + ": the file does not exist or is not readable");
     }
     try {
       return check(HistoryFile.read(file));
     } catch (IOException e) {
-      return unknown(file + ": " + e.getMessage());
+      return reportUndecided(file + ": " + e.getMessage());
     } catch (OutOfMemoryError _) {
-      return unknown(file + ": the history is too large to fit in memory");
+      return reportUndecided(file + ": the history is too large to fit in memory");
     } catch (RuntimeException | Error e) {
-      // The checker has failed: the status must not say that the history is not linearizable.
-      return unknown(file + ": the checker failed: " + e);
+      // The checker crashed, so the exit status must not claim a violation.
+      return reportUndecided(file + ": the checker failed: " + e);
     }
   }
 
   private int check(List<Operation<KvInput, KvOutput>> history) {
     if (history.isEmpty()) {
-      return unknown("the history is empty, so there is nothing to check");
+      return reportUndecided("the history is empty, so there is nothing to check");
     }
     OverlappingCalls.warning(history).ifPresent(warning -> err.println("warning: " + warning));
     if (history.stream().allMatch(Operation::isPending)) {
-      return unknown(
+      return reportUndecided(
           "no operation ever returned (operations: %d), so there is nothing to check"
               .formatted(history.size()));
     }
@@ -85,14 +84,14 @@ public final class CheckHistoryCommand {
       case CheckResult.Illegal illegal -> {
         out.println("history is not linearizable");
         illegal.explanation().forEach(out::println);
-        yield ILLEGAL;
+        yield EXIT_NOT_LINEARIZABLE;
       }
     };
   }
 
-  private int unknown(String problem) {
+  private int reportUndecided(String problem) {
     String line = problem.replaceAll("\\p{Cntrl}", "?");
-    err.println(StringUtils.abbreviate(line, LONGEST_PROBLEM));
-    return UNKNOWN;
+    err.println(StringUtils.abbreviate(line, MAX_ERROR_LENGTH));
+    return EXIT_UNDECIDED;
   }
 }

@@ -12,8 +12,8 @@ import java.util.Locale;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Writes all standard output, in whole lines: as plain text, or with -json as events in the format
- * of Go's {@code test2json}, which also say what starts and ends. Thread-safe.
+ * Writes all standard output, a whole line at a time: as plain text, or with -json as events in the
+ * format of Go's {@code test2json}. Thread-safe.
  */
 final class Console {
 
@@ -39,7 +39,7 @@ final class Console {
     JSON
   }
 
-  /** An event of test2json. Gson leaves out what is null. */
+  /** A test2json event. Gson omits null fields. */
   private record Event(
       @SerializedName("Time") String time,
       @SerializedName("Action") String action,
@@ -48,69 +48,70 @@ final class Console {
       @SerializedName("Elapsed") @Nullable Double elapsedSeconds,
       @SerializedName("Output") @Nullable String output) {}
 
-  /** Prints a line; it belongs to the test that is running, if one is. */
-  synchronized void line(String line) {
+  /** Prints a line, attributed to the current test if there is one. */
+  synchronized void println(String line) {
     if (json == null) {
       write(line);
     } else {
-      event("output", null, line + "\n");
+      writeEvent("output", null, line + "\n");
     }
   }
 
   synchronized void started() {
-    event("start", null, null);
+    writeEvent("start", null, null);
   }
 
-  /** The test has started; what is printed from now on belongs to it. */
+  /** Starts a test, and attributes further output to it. */
   synchronized void testStarted(String name) {
     test = name;
-    event("run", null, null);
+    writeEvent("run", null, null);
   }
 
-  /** The test has started, and others run at the same time: it prints after it continues. */
-  synchronized void testStartedBesideOthers(String name) {
+  /** Starts a test whose output will follow later, after {@link #testResumed}. */
+  synchronized void concurrentTestStarted(String name) {
     testStarted(name);
     test = null;
   }
 
-  /** What is printed from now on belongs to this test, which has started before. */
-  synchronized void testContinues(String name) {
+  /** Attributes further output to a test that started earlier. */
+  synchronized void testResumed(String name) {
     test = name;
   }
 
   /** The test has ended; the action is pass, fail or skip. */
   synchronized void testEnded(String action, double elapsedSeconds) {
-    event(action, elapsedSeconds, null);
+    writeEvent(action, elapsedSeconds, null);
     test = null;
   }
 
-  /** A run of a test with one of many seeds has failed: it is reported as a subtest. */
+  /** Reports a failing seed of a sweep as a subtest. */
   synchronized void seedFailed(String name, long seed, double elapsedSeconds, List<String> lines) {
     String outer = test;
     test = name + "/seed=" + seed;
-    event("run", null, null);
+    writeEvent("run", null, null);
     for (String line : json == null ? List.<String>of() : lines) {
-      event("output", null, line + "\n");
+      writeEvent("output", null, line + "\n");
     }
-    event("fail", elapsedSeconds, null);
+    writeEvent("fail", elapsedSeconds, null);
     test = outer;
   }
 
-  /** Prints the overall result; any test that is still running has ended. */
+  /** Prints the overall result. */
   synchronized void ended(Result result, double elapsedSeconds) {
-    line(result.name());
+    println(result.name());
     summarize(result, elapsedSeconds);
   }
 
-  /** Ends a list of tests. None has run, so there is no PASS. */
+  /** Ends the output of {@code -list}, without a PASS because nothing ran. */
   synchronized void listed(double elapsedSeconds) {
     summarize(Result.PASS, elapsedSeconds);
   }
 
   private void summarize(Result result, double elapsedSeconds) {
-    line(String.format(Locale.ROOT, "%s\t%s\t%.3fs", result.summary, packageName, elapsedSeconds));
+    println(
+        String.format(Locale.ROOT, "%s\t%s\t%.3fs", result.summary, packageName, elapsedSeconds));
     test = null;
-    event(result.name().toLowerCase(Locale.ROOT), elapsedSeconds, null);
+    writeEvent(result.name().toLowerCase(Locale.ROOT), elapsedSeconds, null);
   }
 
   /** The result of a whole command, with the word that {@code go test} prints before a package. */
@@ -126,19 +127,19 @@ final class Console {
     }
   }
 
-  /** From now on only the calling thread can print: the process is about to end. */
-  synchronized void silenceOthers() {
+  /** Discards other threads' output from now on, because the process is about to exit. */
+  synchronized void silenceOtherThreads() {
     onlyWriter = Thread.currentThread();
   }
 
-  private void event(String action, @Nullable Double elapsedSeconds, @Nullable String output) {
+  private void writeEvent(String action, @Nullable Double elapsedSeconds, @Nullable String output) {
     if (json != null) {
       String now = Instant.now().toString();
       write(json.toJson(new Event(now, action, packageName, test, elapsedSeconds, output)));
     }
   }
 
-  // Flushes each line, so that a run can be watched, and its output survives a sudden end.
+  // Flushes each line, so that users can follow a run and its output survives a crash.
   private void write(String line) {
     if (onlyWriter != null && onlyWriter != Thread.currentThread()) {
       return;
@@ -147,7 +148,7 @@ final class Console {
       out.write((line + "\n").getBytes(StandardCharsets.UTF_8));
       out.flush();
     } catch (IOException e) {
-      // The reader has ended, as in `make rsm1 | head`.
+      // The pipe was closed, as in `make rsm1 | head`.
       Runtime.getRuntime().halt(BROKEN_PIPE);
     }
   }

@@ -18,7 +18,7 @@ import picocli.CommandLine;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Which values {@link Flags} can have, and which flags go together. */
+/** Converts flag values, and checks that the {@link Flags} are valid in combination. */
 record FlagRules(Flags flags) {
 
   static CommandLine registerWith(CommandLine commandLine) {
@@ -68,8 +68,8 @@ record FlagRules(Flags flags) {
     };
   }
 
-  /** A list of choices that {@link ChoiceList} can read. */
-  static final class Choices implements ITypeConverter<String> {
+  /** Accepts only values that {@link ChoiceList} can parse. */
+  static final class ChoicesConverter implements ITypeConverter<String> {
 
     @Override
     public String convert(String text) {
@@ -82,7 +82,7 @@ record FlagRules(Flags flags) {
     }
   }
 
-  /** Reads the durations of Go that are in common use: 90s, 10m, 1h30m, 500ms. */
+  /** Parses the common forms of Go durations: 90s, 10m, 1h30m, 500ms. */
   private static Duration duration(String text) {
     try {
       return text.matches("[0-9]+ms")
@@ -94,34 +94,34 @@ record FlagRules(Flags flags) {
     }
   }
 
-  static void refuseIf(boolean isWrong, String message) {
-    if (isWrong) {
+  static void rejectIf(boolean isInvalid, String message) {
+    if (isInvalid) {
       throw new UsageException(message);
     }
   }
 
-  /** Checks the rules for all runs; throws a {@link UsageException} for the first broken one. */
+  /** Throws a {@link UsageException} for the first invalid value or combination. */
   void check() {
-    refuseIf(flags.count < 1, "-count must be at least 1, not " + flags.count);
-    refuseIf(flags.timeout.isNegative(), "-timeout must not be negative");
-    refuseIf(
+    rejectIf(flags.count < 1, "-count must be at least 1, not " + flags.count);
+    rejectIf(flags.timeout.isNegative(), "-timeout must not be negative");
+    rejectIf(
         flags.jobs != null && flags.jobs < 1,
         (flags.parallel == null ? "-j" : "-parallel") + " must be at least 1, not " + flags.jobs);
-    String here = Path.of("").toAbsolutePath().toString();
-    refuseIf(
-        flags.sim && here.contains(File.pathSeparator),
+    String workingDirectory = Path.of("").toAbsolutePath().toString();
+    rejectIf(
+        flags.sim && workingDirectory.contains(File.pathSeparator),
         "cannot simulate in a folder whose path contains '%s'; rename or move %s"
-            .formatted(File.pathSeparator, here));
-    refuseIf(
+            .formatted(File.pathSeparator, workingDirectory));
+    rejectIf(
         flags.launch.isRealTimeOnly()
             && (flags.sim || flags.simulation.race || !flags.simulation.faults.isEmpty()),
         "FOLDER works only in real time: remove -sim, -seeds, RACE and FAULTS");
-    refuseIf(
+    rejectIf(
         flags.sim && flags.processes != Which.NONE,
         "-process works only in real time, because a simulation runs all servers in"
             + " one process");
     flags.simulation.check(flags.sim);
-    refuseIf(
+    rejectIf(
         !flags.scripts.isEmpty() && !Lab.isScriptClass(flags.testClass),
         "-script cannot be used directly: put SCRIPT=FILE before the lab's name instead");
     if (flags.xml != null) {
@@ -130,18 +130,18 @@ record FlagRules(Flags flags) {
       if (folder == null || Files.isDirectory(file)) {
         throw new UsageException("-xml: " + file + " is a folder; specify a file");
       }
-      refuseIf(
+      rejectIf(
           !Files.isDirectory(folder) || !Files.isWritable(folder),
           "-xml: the folder for " + file + " does not exist or is read-only");
     }
-    refuseIf(
+    rejectIf(
         flags.visFile != null && Files.isDirectory(flags.visFile),
         "-vis-file: " + flags.visFile + " is a folder; specify a file");
   }
 
   void checkSweep(boolean isSeedGiven) {
-    refuseIf(isSeedGiven, "-seed and -seeds cannot be used together");
-    refuseIf(flags.count > 1, "-count cannot be used with -seeds: use a larger seed range instead");
-    refuseIf(flags.xml != null, "-xml cannot be used with -seeds: use -json instead");
+    rejectIf(isSeedGiven, "-seed and -seeds cannot be used together");
+    rejectIf(flags.count > 1, "-count cannot be used with -seeds: use a larger seed range instead");
+    rejectIf(flags.xml != null, "-xml cannot be used with -seeds: use -json instead");
   }
 }

@@ -35,17 +35,19 @@ import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
 
 /**
- * The flags of {@code go test} that the labs need, and those of simulated runs; with one dash or
- * two. Some can be set by a {@link Variable}; a flag overrides its variable. Nothing changes them
- * after {@link #parse}.
+ * The configuration of a test run: the {@code go test} flags that the labs need, plus the kit's
+ * own. Flags take one dash or two, and override the corresponding {@link Variable}.
+ *
+ * <p>Immutable once {@link #parse} returns. The fields can't be final because Picocli assigns them,
+ * so {@code FlagsTest} checks that no other class does.
  */
 public final class Flags {
 
-  /** The topic that asks for messages in full. */
-  private static final String WHOLE_MESSAGES = "messages";
+  /** The trace topic that turns off the abbreviation of RPC messages. */
+  private static final String FULL_MESSAGES_TOPIC = "messages";
 
-  // Small, so that it is easy to type again.
-  private static final int LARGEST_DRAWN_SEED = 999_999;
+  // Small, so that a seed is easy to retype.
+  private static final int MAX_RANDOM_SEED = 999_999;
 
   private static final int TESTS_PER_CORE = 4;
 
@@ -75,18 +77,18 @@ public final class Flags {
   @Option(names = "-timeout", paramLabel = "DURATION")
   Duration timeout = Duration.ZERO;
 
-  /** The seed of the first repetition; each further one has the next seed. */
+  /** The seed of the first repetition; each later repetition adds one. */
   @Option(names = "-seed", paramLabel = "N")
-  long seed = ThreadLocalRandom.current().nextInt(1, LARGEST_DRAWN_SEED + 1);
+  long seed = ThreadLocalRandom.current().nextInt(1, MAX_RANDOM_SEED + 1);
 
   @Option(names = "-xml", paramLabel = "FILE")
   @Nullable Path xml;
 
-  /** Simulate: in virtual time, with all random choices drawn from the seed. */
+  /** Whether to simulate: in virtual time, with all random choices derived from the seed. */
   @Option(names = "-sim", arity = "0..1", fallbackValue = "true")
   boolean sim;
 
-  /** Each test is simulated with each of these; null: with {@link #seed} only. */
+  /** The seeds of a sweep, which simulates each test once per seed; null if this is not one. */
   @Option(names = "-seeds", paramLabel = "A-B")
   @Nullable SeedRange seeds;
 
@@ -103,41 +105,41 @@ public final class Flags {
   @Option(names = "-script", paramLabel = "FILE")
   @Nullable Path scriptFile;
 
-  /** Those in {@link #scriptFile}; each is a test. None: the tests have plans of their own. */
+  /** The scripts in {@link #scriptFile}, which run instead of the class's tests; often empty. */
   List<ScriptFile> scripts = List.of();
 
-  /** What the monitors are for; null: the default of the test class. */
+  /** What to do about invariant violations; null selects the test class's default. */
   @Option(names = "-monitors", paramLabel = "attack|strict|explain")
   @Nullable Monitors monitors;
 
-  /** The topics of the solution's own log that are printed, with commas between them. */
+  /** The comma-separated topics of the solution's trace messages to print. */
   @Option(names = "-trace", paramLabel = "TOPIC,...")
   String trace = "";
 
-  /** The tests that are visualized. */
+  /** Which runs get a timeline. */
   @Option(names = "-vis", paramLabel = "always|never")
-  Drawn drawn = Drawn.FAILED;
+  Drawn timelines = Drawn.FAILED;
 
-  /** The file of the visualization, instead of one for each test. */
+  /** One file for the timeline, instead of one per test. */
   @Option(names = "-vis-file", paramLabel = "FILE")
   @Nullable Path visFile;
 
-  /** What runs in processes of its own. */
+  /** Whether servers, or servers and clerks, run as separate processes. */
   @Option(names = "-process", paramLabel = "1|all")
   Which processes = Which.NONE;
 
-  /** The number of the server that is debugged. */
+  /** The index of the server that waits for a debugger. */
   @Option(names = "-debug-server", hidden = true)
   int debugServer;
 
-  /** The lab, and before it what else chooses the tested code, for the replay command. */
+  /** The end of a replay command: the variables that select the code under test, and the lab. */
   @Option(names = "-target", hidden = true)
   @Nullable String target;
 
   @Parameters(paramLabel = "CLASS")
   String testClass = "";
 
-  /** The variables from which flags that were not typed have their values. */
+  /** The variables that supplied the defaults. */
   final Map<String, String> variables;
 
   final Launch launch;
@@ -149,14 +151,14 @@ public final class Flags {
     this.classPath = launch.classPath();
   }
 
-  /** All flags by their names, with one dash. */
-  private static final class Known {
+  /** Holds the flags' specifications, so that they are built on first use. */
+  private static final class Options {
 
-    static final Map<String, OptionSpec> ALL =
-        reader(new Flags(Map.of(), Launch.DIRECT)).getCommandSpec().optionsMap();
+    static final Map<String, OptionSpec> BY_NAME =
+        parser(new Flags(Map.of(), Launch.DIRECT)).getCommandSpec().optionsMap();
   }
 
-  private static CommandLine reader(Flags flags) {
+  private static CommandLine parser(Flags flags) {
     return FlagRules.registerWith(new CommandLine(flags))
         .setPosixClusteredShortOptionsAllowed(false)
         .setOverwrittenOptionsAllowed(true);
@@ -164,7 +166,7 @@ public final class Flags {
 
   /** Whether the next word is the value of this flag. */
   public static boolean needsValue(String flag) {
-    OptionSpec option = Known.ALL.get(flag.replaceFirst("^--", "-"));
+    OptionSpec option = Options.BY_NAME.get(flag.replaceFirst("^--", "-"));
     return !flag.contains("=") && (option == null || option.arity().min() > 0);
   }
 
@@ -176,9 +178,9 @@ public final class Flags {
         .collect(Collectors.toSet());
   }
 
-  /** Whether a variable can have this value. Other programs use some of the names, too. */
-  public static boolean canBe(Variable variable, String value) {
-    OptionSpec option = variable.flag == null ? null : Known.ALL.get(variable.flag);
+  /** Whether the kit accepts this value. If not, the variable may belong to another program. */
+  public static boolean isValidValue(Variable variable, String value) {
+    OptionSpec option = variable.flag == null ? null : Options.BY_NAME.get(variable.flag);
     if (option == null) {
       return variable != Variable.RUN || value.startsWith("-");
     }
@@ -186,7 +188,7 @@ public final class Flags {
       return Variable.isOn(value) || Variable.isOff(value);
     }
     try {
-      reader(new Flags(Map.of(), Launch.DIRECT)).parseArgs(option.longestName(), value, "a.Test");
+      parser(new Flags(Map.of(), Launch.DIRECT)).parseArgs(option.longestName(), value, "a.Test");
       return true;
     } catch (CommandLine.ParameterException _) {
       return false;
@@ -197,30 +199,30 @@ public final class Flags {
     return option.type() == boolean.class;
   }
 
-  /** Reads a command line without variables. */
+  /** Parses a command line, with no variables set. */
   static Flags parse(String... arguments) {
     return parse(Map.of(), List.of(arguments));
   }
 
-  /** Reads the command line of a runner that was started directly. */
+  /** Parses the command line of a runner that was started directly. */
   public static Flags parse(Map<String, String> variables, List<String> arguments) {
     return parse(variables, arguments, Launch.DIRECT);
   }
 
-  /** Reads the command line; throws a {@link UsageException} if it is wrong. */
+  /** Parses a command line; throws a {@link UsageException} if it is invalid. */
   public static Flags parse(Map<String, String> variables, List<String> arguments, Launch launch) {
     Flags flags = new Flags(variables, launch);
     CommandLine commandLine =
-        reader(flags).setDefaultValueProvider(argument -> fromVariable(argument, variables));
+        parser(flags).setDefaultValueProvider(argument -> fromVariable(argument, variables));
     try {
       commandLine.parseArgs(
-          Stream.concat(arguments.stream(), Stream.of(moreFlags(variables)))
+          Stream.concat(arguments.stream(), Stream.of(flagsFromRunVariable(variables)))
               .map(argument -> withOneDash(argument, commandLine.getCommandSpec().optionsMap()))
               .toArray(String[]::new));
     } catch (CommandLine.UnmatchedArgumentException e) {
       throw new UsageException(
           "unknown flag %s; valid flags are %s (see docs/command-line.md)"
-              .formatted(e.getUnmatched().getFirst(), String.join(" ", shown())));
+              .formatted(e.getUnmatched().getFirst(), String.join(" ", visibleFlagNames())));
     } catch (CommandLine.ParameterException e) {
       throw new UsageException(String.valueOf(e.getMessage()));
     }
@@ -228,7 +230,7 @@ public final class Flags {
         commandLine.getParseResult().hasMatchedOption("-seed")
             || value(variables, Variable.SEED) != null;
     if (flags.seeds == null) {
-      flags.takeNamedSeed(isSeedGiven);
+      flags.useSeedFromRunPattern(isSeedGiven);
     }
     if (flags.scriptFile != null) {
       flags.readScripts(flags.scriptFile, isSeedGiven);
@@ -243,7 +245,7 @@ public final class Flags {
     return flags;
   }
 
-  /** Without a seed, a script has the calmest run, which is the easiest to understand. */
+  /** Unless a seed is given, scripts run with nothing injected, which is easiest to follow. */
   private void readScripts(Path file, boolean isSeedGiven) {
     try {
       scripts = ScriptFile.find(file, packageName());
@@ -258,16 +260,16 @@ public final class Flags {
   }
 
   /** Simulates the seed that -run names, as in {@code TestRejoin3B/seed=2}. */
-  private void takeNamedSeed(boolean isSeedGiven) {
+  private void useSeedFromRunPattern(boolean isSeedGiven) {
     SortedSet<Long> named = run.seeds();
     if (named.isEmpty()) {
       return;
     }
     long first = named.first();
-    FlagRules.refuseIf(
+    FlagRules.rejectIf(
         named.size() > 1,
         "-run selects more than one seed: add -seeds=" + first + "-" + named.last());
-    FlagRules.refuseIf(
+    FlagRules.rejectIf(
         isSeedGiven && seed != first, "-run selects seed " + first + ", but -seed is " + seed);
     seed = first;
     sim = true;
@@ -278,8 +280,8 @@ public final class Flags {
     return options.containsKey(name) ? argument.replaceFirst("^--", "-") : argument;
   }
 
-  // With quotes around words that contain blanks.
-  private static String[] moreFlags(Map<String, String> variables) {
+  // Splits at spaces, except inside quotes.
+  private static String[] flagsFromRunVariable(Map<String, String> variables) {
     return new StringTokenizer(
             variables.getOrDefault(Variable.RUN.name(), ""),
             StringMatcherFactory.INSTANCE.spaceMatcher())
@@ -287,8 +289,8 @@ public final class Flags {
         .getTokenArray();
   }
 
-  private static List<String> shown() {
-    return Known.ALL.values().stream()
+  private static List<String> visibleFlagNames() {
+    return Options.BY_NAME.values().stream()
         .filter(option -> !option.hidden())
         .map(OptionSpec::longestName)
         .toList();
@@ -323,16 +325,18 @@ public final class Flags {
   }
 
   WorkerSetup setup() {
-    Monitors its = monitors == null ? Monitors.of(testClass) : monitors;
+    Monitors mode = monitors == null ? Monitors.of(testClass) : monitors;
     return new WorkerSetup(
         testClass,
-        its,
-        isSweep() ? its.tracesOfMany() : Traces.KEPT,
+        mode,
+        isSweep() ? mode.sweepTraces() : Traces.KEPT,
         RunSettings.topics(trace),
         new FailureArtifacts(
-            isSweep() ? Drawn.NONE : drawn,
+            isSweep() ? Drawn.NONE : timelines,
             visFile == null ? null : visFile.toString(),
-            RunSettings.topics(trace).contains(WHOLE_MESSAGES) ? Messages.WHOLE : Messages.SHORT),
+            RunSettings.topics(trace).contains(FULL_MESSAGES_TOPIC)
+                ? Messages.WHOLE
+                : Messages.SHORT),
         new ProcessMode(processes, launch.debugPort(), debugServer),
         sim ? simulation.setup(this) : null,
         scripts);
@@ -347,7 +351,7 @@ public final class Flags {
     return !sim && !launch.isRealTimeOnly() && jobs != null && jobs > 1;
   }
 
-  /** The note for a command that has J, but also something that only one test at a time can use. */
+  /** A note if J is set but another option forces tests to run one at a time. */
   Optional<String> whyNotParallel() {
     boolean isDebugged = launch.debugPort() != 0 || !launch.workerOptions().isEmpty();
     return wantsParallel() && (isDebugged || visFile != null)

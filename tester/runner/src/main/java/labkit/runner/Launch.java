@@ -3,14 +3,14 @@ package labkit.runner;
 import java.util.List;
 
 /**
- * The part of the configuration that the lab command works out itself, instead of reading flags.
+ * The settings that come from how the runner was launched rather than from flags.
  *
- * @param program what the user typed before the target, for replay commands
- * @param classPath the class path of the workers
- * @param isTerminal whether the error output is a terminal, which can show a progress line
+ * @param program how the user invoked the kit, for replay commands
+ * @param classPath the workers' class path
+ * @param isTerminal whether stderr is a terminal that can redraw a progress line
  * @param isRealTimeOnly whether the tests cannot be simulated
  * @param debugPort where a server that runs as a process waits for a debugger; 0 for none
- * @param workerOptions more JVM options for the worker, such as a debugger's
+ * @param workerOptions extra JVM options for the worker, such as a debugger's
  */
 public record Launch(
     String program,

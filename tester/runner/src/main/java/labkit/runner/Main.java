@@ -11,25 +11,25 @@ import labkit.simulator.Simulation;
 
 /**
  * Runs the tests of one class: {@code labkit.runner.Main rsm.RsmTest [flags]}. The tests run in
- * workers; this process loads no class of a solution, so that none can change its report.
+ * worker processes, so a solution cannot tamper with the report.
  *
- * <p>Exit status: 0 all passed; 1 a test failed, or there was none to run; 2 the command line is
- * wrong, or the time is up; 128 + n ended by signal n.
+ * <p>Exits with 0 if all tests passed, 1 if one failed or none ran, 2 for a usage error or timeout,
+ * and 128 + n after signal n.
  */
 public final class Main {
 
-  private static final int FAILED = 1;
-  private static final int USAGE = 2;
+  private static final int EXIT_FAILED = 1;
+  private static final int EXIT_USAGE = 2;
 
   private Main() {}
 
-  /** What is done besides running the tests. */
-  public interface Steps {
+  /** Lets the caller add work before and after the tests. */
+  public interface Hooks {
 
-    Steps NONE = new Steps() {};
+    Hooks NONE = new Hooks() {};
 
     /**
-     * Compiles the classes that the tests need, while the JVM that will load them starts.
+     * Compiles the tests' classes while the first worker boots.
      *
      * @return 0, or the exit status if the tests cannot run
      */
@@ -37,36 +37,36 @@ public final class Main {
       return 0;
     }
 
-    /** The result has been printed, and the process is about to end. */
-    default void atEnd() {}
+    /** Called after the result has been printed. */
+    default void beforeExit() {}
   }
 
   public static void main(String[] arguments) throws InterruptedException {
     Locale.setDefault(Locale.US);
     int status;
     try {
-      status = run(Flags.parse(System.getenv(), List.of(arguments)), Steps.NONE);
+      status = run(Flags.parse(System.getenv(), List.of(arguments)), Hooks.NONE);
     } catch (UsageException | IOException e) {
       System.err.println(e.getMessage());
-      status = USAGE;
+      status = EXIT_USAGE;
     }
     Runtime.getRuntime().halt(status);
   }
 
   /**
-   * Runs the tests and returns the exit status. The caller must halt with it: {@link RunEnd} takes
-   * any other exit for a failure.
+   * Runs the tests and returns the exit status. The caller must use {@link Runtime#halt}, because
+   * {@link RunEnd} reports any other exit as a failure.
    */
-  public static int run(Flags flags, Steps steps) throws IOException, InterruptedException {
+  public static int run(Flags flags, Hooks hooks) throws IOException, InterruptedException {
     try {
-      return runTests(flags, steps);
+      return runTests(flags, hooks);
     } catch (Worker.NotStartedException e) {
       System.err.println(e.getMessage());
-      return e instanceof Worker.RefusedException ? USAGE : FAILED;
+      return e instanceof Worker.RefusedException ? EXIT_USAGE : EXIT_FAILED;
     }
   }
 
-  private static int runTests(Flags flags, Steps steps)
+  private static int runTests(Flags flags, Hooks hooks)
       throws Worker.NotStartedException, IOException, InterruptedException {
     Console console =
         new Console(
@@ -80,29 +80,29 @@ public final class Main {
             ? new ParallelPool(flags, progress)
             : new WorkerPool(flags, flags.workerCommand(), reporter);
     WorkerSlot first = pool.first();
-    RunEnd end = new RunEnd(reporter, pool, steps::atEnd);
+    RunEnd shutdown = new RunEnd(reporter, pool, hooks::beforeExit);
     if (flags.sim && !flags.isSweep() && Simulation.isAvailable()) {
-      // An editor has started this process for debugging, with the flags of a simulation.
-      end.watch();
+      // An IDE started this JVM with the simulator's options, so let its debugger see the tests.
+      shutdown.watch();
       first.startInThisProcess();
     } else {
-      first.startEarly();
-      int status = steps.build();
+      first.prestart();
+      int status = hooks.build();
       if (status != 0) {
         return status;
       }
-      end.watch();
+      shutdown.watch();
     }
-    Suite suite = Suite.of(flags, first.ready().tests());
+    Suite suite = Suite.of(flags, first.ensureWorker().tests());
     if (flags.list != null) {
-      reporter.list(
-          suite.asked().stream().map(TestMethod::name).filter(flags.list::match).toList());
+      reporter.printList(
+          suite.selected().stream().map(TestMethod::name).filter(flags.list::matches).toList());
       return 0;
     }
     reporter.runStarted(suite);
-    flags.whyNotParallel().ifPresent(reporter::line);
-    end.limit(flags.timeout);
+    flags.whyNotParallel().ifPresent(reporter::println);
+    shutdown.startTimeout(flags.timeout);
     pool.runAll(suite);
-    return end.normal();
+    return shutdown.finishNormally();
   }
 }

@@ -60,7 +60,7 @@ final class ParallelPool implements TestPool {
   @Override
   public synchronized void runAll(Suite suite) throws InterruptedException {
     RunList runs = RunList.of(flags, suite);
-    StartOrder order = new StartOrder(runs, suite.asked(), times);
+    StartOrder order = new StartOrder(runs, suite.selected(), times);
     MachineLoad.Meter meter = new MachineLoad.Meter();
     long startNanos = System.nanoTime();
     long sampledNanos = startNanos;
@@ -93,7 +93,7 @@ final class ParallelPool implements TestPool {
     lane.pending = pending;
     lane.runsAlone = entry.runsAlone();
     busy.add(lane);
-    if (total == 1) { // as in a replay; there is nothing to keep its lines apart from
+    if (total == 1) { // as in a replay: there is no other output to keep it apart from
       output.printLive(pending);
     }
     Thread.ofPlatform().name("worker-" + entry.index()).start(() -> work(lane, pending));
@@ -128,7 +128,7 @@ final class ParallelPool implements TestPool {
       boolean isInconclusive =
           result.details().mayBeTiming() && load.wasOverloadedSince(pending.startNanos);
       output.ended(pending, result, isInconclusive);
-      if (reporter.isLast(result) || (flags.failfast && result.isFailure())) {
+      if (reporter.shouldStopAfter(result) || (flags.failfast && result.isFailure())) {
         abandonAllBut(null);
       }
     } catch (RuntimeException e) { // for example, the XML report cannot be written
@@ -142,14 +142,14 @@ final class ParallelPool implements TestPool {
    * thread dumps of all tests would not fit on a screen.
    */
   @Override
-  public synchronized boolean stop(Failure why, boolean wantsThreads) {
+  public synchronized boolean stop(Failure reason, boolean wantsThreadDump) {
     Lane oldest = busy.isEmpty() ? null : busy.getFirst();
     abandonAllBut(oldest);
     if (oldest == null || oldest.pending == null) {
       return false;
     }
     output.printLive(oldest.pending);
-    return oldest.slot.stop(why, wantsThreads);
+    return oldest.slot.stop(reason, wantsThreadDump);
   }
 
   /** Starts no more tests, kills those that are running, and prints all finished ones. */
@@ -160,7 +160,7 @@ final class ParallelPool implements TestPool {
     busy.removeAll(abandoned);
     output.printFinished();
     if (!abandoned.isEmpty()) {
-      reporter.line(
+      reporter.println(
           abandoned.size() == 1
               ? "note: stopped 1 other running test, which has no result"
               : "note: stopped %d other running tests, which have no result"

@@ -9,46 +9,45 @@ import java.time.Duration;
 import org.apache.commons.lang3.StringUtils;
 
 /**
- * Shows progress on the error output. On a terminal it rewrites one line; elsewhere it prints a
- * line now and then, if nothing else has been printed meanwhile. Guarded by its {@link Reporter}.
+ * Shows progress on stderr. On a terminal it redraws one line. Elsewhere it prints an occasional
+ * line when there has been no other output. Guarded by its {@link Reporter}.
  */
 final class ProgressLine {
 
-  private static final Duration ON_A_TERMINAL = Duration.ofMillis(100);
-  private static final Duration ELSEWHERE = Duration.ofSeconds(30);
+  private static final Duration TERMINAL_INTERVAL = Duration.ofMillis(100);
+  private static final Duration LOG_INTERVAL = Duration.ofSeconds(30);
 
   private final OutputStream err;
-  private final boolean isRewritten;
-  private final Duration between;
+  private final boolean isInPlace;
+  private final Duration minInterval;
   private int length;
   private long lastNanos = System.nanoTime();
 
-  /** Rewrites one line or prints several, with at least this time between them. */
-  ProgressLine(OutputStream err, boolean isRewritten, Duration between) {
+  ProgressLine(OutputStream err, boolean isInPlace, Duration minInterval) {
     this.err = err;
-    this.isRewritten = isRewritten;
-    this.between = between;
+    this.isInPlace = isInPlace;
+    this.minInterval = minInterval;
   }
 
-  static ProgressLine onErrorOutput(boolean isTerminal) {
-    boolean isRewritten =
+  static ProgressLine onStderr(boolean isTerminal) {
+    boolean isInPlace =
         isTerminal
             && !"dumb".equals(System.getenv("TERM"))
             && StringUtils.isEmpty(System.getenv("CI"));
     return new ProgressLine(
         new FileOutputStream(FileDescriptor.err),
-        isRewritten,
-        isRewritten ? ON_A_TERMINAL : ELSEWHERE);
+        isInPlace,
+        isInPlace ? TERMINAL_INTERVAL : LOG_INTERVAL);
   }
 
   /** Shows the progress, unless it was shown a short time ago. */
   void show(String text) {
     long now = System.nanoTime();
-    if (now - lastNanos < between.toNanos()) {
+    if (now - lastNanos < minInterval.toNanos()) {
       return;
     }
     lastNanos = now;
-    if (isRewritten) {
+    if (isInPlace) {
       print("\r" + text + " ".repeat(Math.max(0, length - text.length())));
       length = text.length();
     } else {
@@ -56,7 +55,7 @@ final class ProgressLine {
     }
   }
 
-  /** Makes room for a line of the output. */
+  /** Erases the progress line, so that regular output can be printed. */
   void clear() {
     lastNanos = System.nanoTime();
     if (length > 0) {
@@ -69,7 +68,7 @@ final class ProgressLine {
     try {
       err.write(text.getBytes(StandardCharsets.UTF_8));
     } catch (IOException _) {
-      // It is lost, and the run goes on.
+      // Progress is not worth failing the run for.
     }
   }
 }

@@ -7,8 +7,8 @@ import labkit.runner.workers.TaskResult;
 import labkit.runner.workers.Worker;
 
 /**
- * Prints the results of a command: {@link TestProgress} each run, {@link SweepReport} a summary of
- * each test's seeds. Thread-safe.
+ * Prints a command's results. {@link TestProgress} reports every run, and {@link SweepReport}
+ * summarizes each test's seeds. Thread-safe.
  */
 abstract sealed class Reporter implements Worker.Listener permits TestProgress, SweepReport {
 
@@ -29,24 +29,24 @@ abstract sealed class Reporter implements Worker.Listener permits TestProgress, 
     this.flags = flags;
     this.console = console;
     this.commands = new SuggestedCommands(flags);
-    this.progressLine = ProgressLine.onErrorOutput(flags.launch.isTerminal());
+    this.progressLine = ProgressLine.onStderr(flags.launch.isTerminal());
   }
 
-  /** The tests begin. If there are none, the command has failed. */
+  /** Called before the first test. An empty selection fails the command. */
   synchronized void runStarted(Suite suite) {
     startNanos = System.nanoTime();
     console.started();
-    suite.notes().forEach(this::line);
-    if (suite.asked().isEmpty()) {
+    suite.notes().forEach(this::println);
+    if (suite.selected().isEmpty()) {
       failed = true;
-      line(suite.nothingToRun(flags));
+      println(suite.noTestsMessage(flags));
     }
   }
 
   /** Prints the names of these tests instead of running them, as {@code go test -list} does. */
-  final synchronized void list(List<String> tests) {
+  final synchronized void printList(List<String> tests) {
     console.started();
-    tests.forEach(console::line);
+    tests.forEach(console::println);
     console.listed(secondsSince(startNanos));
   }
 
@@ -54,30 +54,30 @@ abstract sealed class Reporter implements Worker.Listener permits TestProgress, 
 
   abstract void ended(Run run, TaskResult result);
 
-  /** Whether nothing is to be run after this result, which has been reported. */
-  abstract boolean isLast(TaskResult result);
+  /** Whether the command should stop after this result, which has already been reported. */
+  abstract boolean shouldStopAfter(TaskResult result);
 
-  /** Nothing more can be run, because of a problem of the kit or of this machine. */
-  abstract void broken(Failure why);
+  /** Reports that a problem with the kit or the machine prevents further runs. */
+  abstract void infrastructureFailed(Failure reason);
 
-  /** The command stops where it is; what is running has failed. */
-  abstract void cutShort(Failure why);
+  /** Reports that the command was stopped early, which fails any running test. */
+  abstract void aborted(Failure reason);
 
-  /** Nothing more comes: prints the overall result. */
+  /** Prints the overall result. */
   abstract void runEnded();
 
   @Override
   public synchronized void failedOutsideTests(Failure failure) {
     failed = true;
-    failure.lines().forEach(this::line);
+    failure.lines().forEach(this::println);
   }
 
-  /** Whether anything has failed; after {@link #runEnded}, also if something has not run. */
+  /** Whether anything failed. After {@link #runEnded}, tests that never ran count too. */
   synchronized boolean failed() {
     return failed;
   }
 
-  /** Prints the overall result. If nothing applied, nothing has passed and nothing is wrong. */
+  /** Prints FAIL, PASS, or SKIP if no test applied to this solution. */
   final synchronized void printResult(double seconds) {
     progressLine.clear();
     console.ended(
@@ -85,9 +85,9 @@ abstract sealed class Reporter implements Worker.Listener permits TestProgress, 
         seconds);
   }
 
-  synchronized void line(String line) {
+  synchronized void println(String line) {
     progressLine.clear();
-    console.line(line);
+    console.println(line);
   }
 
   static double secondsSince(long nanos) {

@@ -6,53 +6,53 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.concurrent.locks.LockSupport;
 import labkit.runner.execution.Failure;
-import labkit.runner.workers.ExitWatch;
+import labkit.runner.workers.ExitDetector;
 import org.apache.commons.lang3.ThreadUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Ends the run when all tests have run, at a signal, or when the time is up, whichever comes first.
- * In the last two cases the main thread may be stuck, so this class halts the process itself.
+ * Ends the command when the tests finish, a signal arrives or the timeout expires. In the last two
+ * cases the main thread may be stuck, so this class halts the process itself.
  */
-final class RunEnd implements ExitWatch.Listener {
+final class RunEnd implements ExitDetector.Listener {
 
   interface Stopper {
 
-    /** Returns whether a report may come. */
-    boolean stop(Failure why, boolean wantsThreads);
+    /** Asks the running test to stop, and returns whether to wait for its report. */
+    boolean stop(Failure reason, boolean wantsThreadDump);
   }
 
-  private static final int FAILED = 1;
-  private static final int OUT_OF_TIME = 2;
+  private static final int EXIT_FAILED = 1;
+  private static final int EXIT_TIMEOUT = 2;
 
   /** The exit status after Ctrl-C. */
-  private static final int INTERRUPTED = 130;
+  private static final int EXIT_INTERRUPTED = 130;
 
   private static final Duration GRACE = Duration.ofSeconds(5);
 
-  private final Reporter report;
+  private final Reporter reporter;
   private final Stopper stopper;
-  private final Runnable atEnd;
+  private final Runnable beforeExit;
   private final AtomicBoolean isEnding = new AtomicBoolean();
 
-  /** Why the run was stopped, if it was, and with which exit status. */
+  /** Set if the run was stopped early. */
   private final AtomicReference<@Nullable Stop> stop = new AtomicReference<>();
 
-  private record Stop(Failure why, int status) {}
+  private record Stop(Failure reason, int status) {}
 
-  /** Creates it; {@code atEnd} is called after a run that no signal has ended. */
-  RunEnd(Reporter report, Stopper stopper, Runnable atEnd) {
-    this.report = report;
+  /** The {@code beforeExit} callback is skipped if a signal ends the run. */
+  RunEnd(Reporter reporter, Stopper stopper, Runnable beforeExit) {
+    this.reporter = reporter;
     this.stopper = stopper;
-    this.atEnd = atEnd;
+    this.beforeExit = beforeExit;
   }
 
   void watch() {
-    ExitWatch.start(this);
+    ExitDetector.install(this);
   }
 
-  /** The tests begin: starts the time limit for all of them; zero: none. */
-  void limit(Duration timeout) {
+  /** Starts the time limit for the whole command; zero means none. */
+  void startTimeout(Duration timeout) {
     if (!timeout.isZero()) {
       Thread.ofPlatform()
           .daemon()
@@ -60,72 +60,72 @@ final class RunEnd implements ExitWatch.Listener {
           .start(() -> {
             ThreadUtils.sleepQuietly(timeout);
             String limit = timeout.toString().substring("PT".length()).toLowerCase(Locale.ROOT);
-            Failure why = Failure.of(Failure.Kind.PANIC, "test timed out after " + limit);
-            stop(new Stop(why, OUT_OF_TIME), true);
+            Failure reason = Failure.of(Failure.Kind.PANIC, "test timed out after " + limit);
+            stop(new Stop(reason, EXIT_TIMEOUT), true);
           });
     }
   }
 
-  /** All tests are reported: prints the result and returns the exit status. */
-  int normal() {
-    begin();
+  /** Prints the overall result after the last test, and returns the exit status. */
+  int finishNormally() {
+    claimShutdown();
     Stop stopped = stop.get();
-    if (stopped != null && !report.failed()) { // the stop came after the last test
-      report.cutShort(stopped.why);
+    if (stopped != null && !reporter.failed()) { // the stop came after the last test
+      reporter.aborted(stopped.reason);
     }
     return finish(stopped == null ? 0 : stopped.status);
   }
 
   // Only one thread gets past this; the others wait here until it ends the process.
-  private void begin() {
+  private void claimShutdown() {
     while (!isEnding.compareAndSet(false, true)) {
       LockSupport.park(this);
     }
-    report.console.silenceOthers();
+    reporter.console.silenceOtherThreads();
   }
 
   private int finish(int status) {
-    report.runEnded();
-    if (status <= OUT_OF_TIME) {
-      atEnd.run();
+    reporter.runEnded();
+    if (status <= EXIT_TIMEOUT) {
+      beforeExit.run();
     }
-    return status != 0 ? status : report.failed() ? FAILED : 0;
+    return status != 0 ? status : reporter.failed() ? EXIT_FAILED : 0;
   }
 
-  /** Gives the running test a moment to end by itself, after which {@link #normal} is called. */
-  private void stop(Stop next, boolean wantsThreads) {
+  /** Gives the running test a moment to report, which lets the main thread finish normally. */
+  private void stop(Stop next, boolean wantsThreadDump) {
     if (!stop.compareAndSet(null, next)) {
       return;
     }
-    if (stopper.stop(next.why, wantsThreads)) {
+    if (stopper.stop(next.reason, wantsThreadDump)) {
       ThreadUtils.sleepQuietly(GRACE);
     }
-    begin();
-    report.cutShort(next.why);
+    claimShutdown();
+    reporter.aborted(next.reason);
     Runtime.getRuntime().halt(finish(next.status));
   }
 
-  /** Does not wait any longer for the report on the running test. Does not return. */
-  private void endNow(Stop stopped) {
+  /** Halts without waiting for the running test's report. */
+  private void haltNow(Stop stopped) {
     if (isEnding.compareAndSet(false, true)) {
-      report.console.silenceOthers();
-      report.cutShort(stopped.why);
-      report.runEnded();
+      reporter.console.silenceOtherThreads();
+      reporter.aborted(stopped.reason);
+      reporter.runEnded();
     }
     Runtime.getRuntime().halt(stopped.status);
   }
 
   @Override
   public void exitCalled(String call, Throwable stack) {
-    ending();
+    shuttingDown();
   }
 
   /** The second Ctrl-C ends the process at once. */
   @Override
-  public void signalled(int status, String name) {
+  public void signalReceived(int status, String name) {
     Stop stopped = stop.get();
-    if (stopped != null && status == INTERRUPTED) {
-      endNow(stopped);
+    if (stopped != null && status == EXIT_INTERRUPTED) {
+      haltNow(stopped);
     }
     stop(new Stop(Failure.of(Failure.Kind.STOPPED, "signal: " + name), status), false);
     while (true) {
@@ -134,8 +134,9 @@ final class RunEnd implements ExitWatch.Listener {
   }
 
   @Override
-  public void ending() {
+  public void shuttingDown() {
     stop(
-        new Stop(Failure.of(Failure.Kind.PANIC, "the process exited unexpectedly"), FAILED), false);
+        new Stop(Failure.of(Failure.Kind.PANIC, "the process exited unexpectedly"), EXIT_FAILED),
+        false);
   }
 }

@@ -5,56 +5,56 @@ import java.util.List;
 import labkit.runner.execution.TestMethod;
 
 /**
- * What a command runs, in order: each test with each of its seeds. Each repetition runs all of this
- * again with the next seeds.
+ * All runs of a command, in order: each test with each of its seeds. With {@code -count}, the list
+ * repeats with the seeds increased by one.
  */
-record RunList(List<Part> parts, int repetitions) {
+record RunList(List<SeededTest> tests, int repetitions) {
 
-  record Part(String test, SeedRange seeds) {}
+  record SeededTest(String test, SeedRange seeds) {}
 
   record Run(String test, long seed) {}
 
   RunList {
-    parts = List.copyOf(parts);
+    tests = List.copyOf(tests);
   }
 
   static RunList of(Flags flags, Suite suite) {
-    List<Part> parts = new ArrayList<>();
-    for (TestMethod test : suite.asked()) {
+    List<SeededTest> tests = new ArrayList<>();
+    for (TestMethod test : suite.selected()) {
       if (flags.seeds == null) {
-        parts.add(new Part(test.name(), new SeedRange(flags.seed, flags.seed)));
+        tests.add(new SeededTest(test.name(), new SeedRange(flags.seed, flags.seed)));
       } else if (test.disabled() == null) {
         Suite.seeds(flags, flags.seeds, test.name())
-            .forEach(seeds -> parts.add(new Part(test.name(), seeds)));
+            .forEach(seeds -> tests.add(new SeededTest(test.name(), seeds)));
       }
     }
-    return new RunList(parts, flags.count);
+    return new RunList(tests, flags.count);
   }
 
   /**
    * The run at an index. It is computed, because a sweep may have more seeds than fit in memory.
    */
   Run get(long index) {
-    long repetition = index / sizeOfRepetition();
-    long rest = index % sizeOfRepetition();
-    for (Part part : parts) {
-      if (rest < part.seeds.count()) {
-        return new Run(part.test, part.seeds.first() + rest + repetition);
+    long repetition = index / runsPerRepetition();
+    long rest = index % runsPerRepetition();
+    for (SeededTest entry : tests) {
+      if (rest < entry.seeds.count()) {
+        return new Run(entry.test, entry.seeds.first() + rest + repetition);
       }
-      rest -= part.seeds.count();
+      rest -= entry.seeds.count();
     }
     throw new IndexOutOfBoundsException(index);
   }
 
   long size() {
-    return sizeOfRepetition() * repetitions;
+    return runsPerRepetition() * repetitions;
   }
 
-  /** The largest long if there are more runs. */
-  private long sizeOfRepetition() {
+  /** Saturates at {@code Long.MAX_VALUE}. */
+  private long runsPerRepetition() {
     long size = 0;
-    for (Part part : parts) {
-      size += Math.min(part.seeds.count(), Long.MAX_VALUE - size);
+    for (SeededTest entry : tests) {
+      size += Math.min(entry.seeds.count(), Long.MAX_VALUE - size);
     }
     return size;
   }

@@ -23,77 +23,78 @@ import labkit.script.Syntax;
 import org.apache.commons.lang3.StringUtils;
 
 /**
- * Runs one script after another on a compiled solution, for a page that shows them. They run in a
- * process of their own, which is replaced if the solution hangs or ends it.
+ * Runs the playground's scripts on a compiled solution. They run in a worker process, which is
+ * replaced if the solution hangs or kills it.
  *
- * <p>Threading: one thread runs scripts; any may call {@link #close}.
+ * <p>One thread runs scripts; any thread may call {@link #close}.
  */
 public final class ScriptPlayer implements AutoCloseable {
 
-  /** So long a thread may go on without letting others run: somebody looks at the page. */
-  private static final Duration PATIENCE = Duration.ofSeconds(3);
+  /** How long a thread may run without yielding. Short, because the user is waiting. */
+  private static final Duration HANG_TIMEOUT = Duration.ofSeconds(3);
 
-  private static final int MAX_PRINTED = 200;
+  private static final int MAX_OUTPUT_LINES = 200;
 
   /**
-   * What a run has shown.
+   * The result of a script.
    *
-   * @param problem why the script has failed, or could not run; empty if it has passed
-   * @param printed by the solution
-   * @param data of the run for {@link RunPage}, as JSON; empty if there are none
+   * @param problem why the script failed or could not run; empty if it passed
+   * @param printed the solution's output
+   * @param data the JSON for {@link RunPage}; empty if there is none
    */
-  public record Played(List<String> problem, List<String> printed, String data) {
+  public record Result(List<String> problem, List<String> printed, String data) {
 
-    public Played {
+    public Result {
       problem = List.copyOf(problem);
       printed = List.copyOf(printed);
     }
 
-    /** Nothing has run. */
-    public static Played refused(List<String> why) {
-      return new Played(why, List.of(), "");
+    public static Result notRun(List<String> errors) {
+      return new Result(errors, List.of(), "");
     }
   }
 
   private final Flags flags;
-  private final Path data;
+  private final Path dataFile;
   private final List<String> printed = new ArrayList<>();
   private final WorkerSlot slot;
   private Forms forms = Forms.OF_ALL_LABS;
 
   /**
-   * Starts the process. The classes need not be there yet: so both take the same second.
+   * Starts the worker, which can boot while the solution is still compiling.
    *
-   * @param flags of the lab's class for scripts, with the solution on the class path
-   * @param folder for files
+   * @param flags for the lab's script-running test class, with the solution on the class path
+   * @param folder where to put temporary files
    */
   public ScriptPlayer(Flags flags, Path folder) throws Worker.NotStartedException {
     this.flags = flags;
-    data = folder.resolve("run-" + ProcessHandle.current().pid() + ".json").toAbsolutePath();
-    data.toFile().deleteOnExit();
+    dataFile = folder.resolve("run-" + ProcessHandle.current().pid() + ".json").toAbsolutePath();
+    dataFile.toFile().deleteOnExit();
     List<String> command = WorkerCommand.single(flags.setup(), flags.classPath, List.of());
-    slot = new WorkerSlot(flags, command, flags.setup().forPage(data, PATIENCE), new Output());
-    slot.startEarly();
+    slot =
+        new WorkerSlot(
+            flags, command, flags.setup().forPlayground(dataFile, HANG_TIMEOUT), new Output());
+    slot.prestart();
   }
 
-  /** The solution has been compiled, and scripts can run. */
+  /** Prepares to run scripts. Call it once the solution has been compiled. */
   public void open() throws IOException, Worker.NotStartedException {
     forms = formsOf(flags);
-    slot.ready();
+    slot.ensureWorker();
   }
 
-  /** What a line of a script for this lab can say. */
+  /** The script syntax that this lab supports. */
   public List<Syntax> forms() {
     return forms.all();
   }
 
   private static Forms formsOf(Flags flags) throws IOException {
-    List<URL> places = new ArrayList<>();
-    for (String place : StringUtils.split(flags.classPath, File.pathSeparator)) {
-      places.add(Path.of(place).toUri().toURL());
+    List<URL> urls = new ArrayList<>();
+    for (String entry : StringUtils.split(flags.classPath, File.pathSeparator)) {
+      urls.add(Path.of(entry).toUri().toURL());
     }
-    // The test's class is the kit's. It is not initialized, so no class of the solution is loaded.
-    try (URLClassLoader loader = new URLClassLoader(places.toArray(URL[]::new))) {
+    // The test class is trusted, and is not initialized, so no solution code runs here.
+    try (URLClassLoader loader = new URLClassLoader(urls.toArray(URL[]::new))) {
       Class<?> test = Class.forName(flags.testClass, false, loader);
       return ScriptRunner.formsOf(test);
     } catch (ClassNotFoundException e) {
@@ -101,24 +102,24 @@ public final class ScriptPlayer implements AutoCloseable {
     }
   }
 
-  /** Runs a script in the calm run of seed 1: a changed line changes nothing before it. */
-  public Played play(ScriptFile script) throws IOException, Worker.NotStartedException {
+  /** Runs a script with seed 1 and nothing injected, so an edit never affects earlier lines. */
+  public Result play(ScriptFile script) throws IOException, Worker.NotStartedException {
     try {
       Script _ = Script.parse(script, forms);
     } catch (ScriptException e) {
-      return Played.refused(List.of(String.valueOf(e.getMessage())));
+      return Result.notRun(List.of(String.valueOf(e.getMessage())));
     }
-    slot.ready(); // what a new worker prints at its start belongs to no script
+    slot.ensureWorker(); // first, so that a new worker's startup output is discarded
     synchronized (printed) {
       printed.clear();
     }
-    Files.deleteIfExists(data);
+    Files.deleteIfExists(dataFile);
     Failure failure = slot.run(new Run(script.test(), 1), script).failure();
     synchronized (printed) {
-      return new Played(
+      return new Result(
           failure == null ? List.of() : failure.lines(),
           printed,
-          Files.exists(data) ? Files.readString(data) : "");
+          Files.exists(dataFile) ? Files.readString(dataFile) : "");
     }
   }
 
@@ -132,7 +133,7 @@ public final class ScriptPlayer implements AutoCloseable {
     @Override
     public void printed(String line) {
       synchronized (printed) {
-        if (printed.size() < MAX_PRINTED) {
+        if (printed.size() < MAX_OUTPUT_LINES) {
           printed.add(line);
         }
       }

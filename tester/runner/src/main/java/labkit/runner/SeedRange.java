@@ -5,12 +5,12 @@ import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
-/** A range of seeds. */
+/** An inclusive range of seeds. */
 record SeedRange(long first, long last) {
 
   private static final Pattern RANGE = Pattern.compile("([0-9]{1,18})(?:-([0-9]{1,18}))?");
 
-  /** Reads {@code 1-1000} or one number. Its exception has a message for the user. */
+  /** Parses {@code 1-1000} or a single seed. Error messages are meant for the user. */
   static SeedRange parse(String text) {
     Matcher range = RANGE.matcher(text);
     if (!range.matches()) {
@@ -33,7 +33,7 @@ record SeedRange(long first, long last) {
     return first <= seed && seed <= last;
   }
 
-  /** The ranges that are left without a seed. */
+  /** The zero to two ranges that remain after removing a seed. */
   List<SeedRange> without(long seed) {
     if (!contains(seed)) {
       return List.of(this);

@@ -1,6 +1,6 @@
 package labkit.runner;
 
-import static labkit.runner.FlagRules.refuseIf;
+import static labkit.runner.FlagRules.rejectIf;
 
 import java.time.Duration;
 import java.util.ArrayList;
@@ -25,7 +25,7 @@ final class SimulationFlags {
   @Option(names = "-race", arity = "0..1", fallbackValue = "true")
   boolean race;
 
-  /** Reads that race may find old values, as Java allows. */
+  /** Racy reads may return stale values, as the Java memory model allows. */
   @Option(names = "-stale")
   boolean stale;
 
@@ -41,7 +41,7 @@ final class SimulationFlags {
   @Option(
       names = "-only",
       paramLabel = "none|KIND,...|CHOICE,...",
-      converter = FlagRules.Choices.class)
+      converter = FlagRules.ChoicesConverter.class)
   String only = "";
 
   /** Spends longer on minimizing a failure. */
@@ -54,12 +54,12 @@ final class SimulationFlags {
 
   void check(boolean isSimulated) {
     boolean isReal = !isSimulated;
-    refuseIf(isReal && twice, "-twice requires simulation: add -sim or -seeds");
-    refuseIf(isReal && race, "-race requires simulation: add -sim or -seeds");
-    refuseIf(isReal && !faults.isEmpty(), "-faults requires simulation: add -sim or -seeds");
-    refuseIf(stale && !race, "-stale requires race detection: add -race");
-    refuseIf(isReal && why, "-why requires simulation: add -sim");
-    refuseIf(isReal && !only.isEmpty(), "-only requires simulation: add -sim");
+    rejectIf(isReal && twice, "-twice requires simulation: add -sim or -seeds");
+    rejectIf(isReal && race, "-race requires simulation: add -sim or -seeds");
+    rejectIf(isReal && !faults.isEmpty(), "-faults requires simulation: add -sim or -seeds");
+    rejectIf(stale && !race, "-stale requires race detection: add -race");
+    rejectIf(isReal && why, "-why requires simulation: add -sim");
+    rejectIf(isReal && !only.isEmpty(), "-only requires simulation: add -sim");
   }
 
   /** The variables of a replay command. Scripts are always simulated, so they need no SIM. */

@@ -8,10 +8,10 @@ import labkit.runner.workers.ReplayLine;
 import labkit.timeline.ScriptCommand;
 import org.jspecify.annotations.Nullable;
 
-/** The commands that a failed test suggests, as they are to be typed. */
+/** Builds the commands that a failure report suggests, ready to paste into a shell. */
 final class SuggestedCommands {
 
-  private static final String HUNTED_SEEDS = "1-200";
+  private static final String HUNT_SEEDS = "1-200";
 
   private final Flags flags;
 
@@ -23,7 +23,7 @@ final class SuggestedCommands {
     this.scripts = findScripts(flags);
   }
 
-  /** Runs the test once more with some seed, in the way in which it has failed. */
+  /** The command that reruns a test in the same mode. The caller supplies the seed. */
   ReplayLine replay(String test) {
     List<String> variables =
         switch (flags.processes) {
@@ -32,10 +32,10 @@ final class SuggestedCommands {
           case NONE -> flags.simulation.replayVariables(flags.sim && flags.scripts.isEmpty());
         };
     return new ReplayLine(
-        flags.launch.program(), flags.target, scripts, flags.testClass, variables, run(test));
+        flags.launch.program(), flags.target, scripts, flags.testClass, variables, runFlags(test));
   }
 
-  /** Torture tests and scripts are for the same solution, but scripts have a lab's name. */
+  /** How to run a script on this solution. It needs the lab's name, even after a torture test. */
   private static @Nullable ScriptCommand findScripts(Flags flags) {
     if (flags.target == null) {
       return null;
@@ -54,20 +54,20 @@ final class SuggestedCommands {
     }
   }
 
-  /** The same with a seed, and with the adverse choices that the flags allow. */
+  /** The replay command for a seed, with the current ONLY setting. */
   String replay(String test, long seed) {
     return replay(test).with(seed, flags.simulation.only);
   }
 
-  /** Simulates the test with many seeds, of which one may fail as it has failed in real time. */
+  /** A sweep that looks for a seed that reproduces a real-time failure. */
   String hunt(String test) {
-    String run = "-failfast " + run(test); // one failing seed is enough
+    String run = "-failfast " + runFlags(test); // one failing seed is enough
     return new ReplayLine(
             flags.launch.program(), flags.target, null, flags.testClass, List.of(), run)
-        .with(List.of("SEEDS=" + HUNTED_SEEDS));
+        .with(List.of("SEEDS=" + HUNT_SEEDS));
   }
 
-  private String run(String test) {
+  private String runFlags(String test) {
     String monitors =
         flags.monitors == null
             ? ""

@@ -21,13 +21,14 @@ import labkit.script.ScriptFile;
 import org.apache.commons.text.similarity.LevenshteinDistance;
 
 /**
- * The tests of a class, in the order in which they run, and those that are asked for.
+ * A class's tests in run order, and the ones that the flags select.
  *
- * @param notes what the user must know of this choice
+ * @param notes messages to the user about the selection
  */
-record Suite(String testClass, List<TestMethod> all, List<TestMethod> asked, List<String> notes) {
+record Suite(
+    String testClass, List<TestMethod> all, List<TestMethod> selected, List<String> notes) {
 
-  private static final String NOTHING = "testing: warning: no tests to run";
+  private static final String NO_TESTS = "testing: warning: no tests to run";
 
   private static final Path TESTS = Path.of("src", "test", "java");
   private static final Pattern TEST = Pattern.compile("void (Test\\w+)\\(");
@@ -39,19 +40,19 @@ record Suite(String testClass, List<TestMethod> all, List<TestMethod> asked, Lis
 
   Suite {
     all = List.copyOf(all);
-    asked = List.copyOf(asked);
+    selected = List.copyOf(selected);
     notes = List.copyOf(notes);
   }
 
   static Suite of(Flags flags, List<TestMethod> all) {
     Suite suite = of(flags, all, GivenPackages.usedBy(Path.of(""), flags.variables).keySet());
-    List<String> notes = Stream.concat(suite.notes.stream(), suite.editedScripts()).toList();
-    return new Suite(suite.testClass, all, suite.asked, notes);
+    List<String> notes = Stream.concat(suite.notes.stream(), suite.editedScriptNotes()).toList();
+    return new Suite(suite.testClass, all, suite.selected, notes);
   }
 
   /** Script tests ignore the files in scripts/, which surprises anyone who has just edited one. */
-  private Stream<String> editedScripts() {
-    return asked.stream()
+  private Stream<String> editedScriptNotes() {
+    return selected.stream()
         .filter(test -> Lab.isScriptTest(test.name()))
         .map(TestMethod::packageName)
         .distinct()
@@ -63,11 +64,12 @@ record Suite(String testClass, List<TestMethod> all, List<TestMethod> asked, Lis
   }
 
   /**
-   * The tests of a package that was given to the student run only if {@code -run} or the target
-   * names them: they take most of the time, and test nothing that the student has written.
+   * Skips the tests of precompiled packages unless {@code -run} or the target names them. They take
+   * most of the time, and check nothing that the student wrote.
    */
   static Suite of(Flags flags, List<TestMethod> all, Set<String> given) {
-    List<TestMethod> matching = all.stream().filter(test -> isAsked(flags, test.name())).toList();
+    List<TestMethod> matching =
+        all.stream().filter(test -> isSelected(flags, test.name())).toList();
     if (!flags.run.toString().isEmpty()) {
       return new Suite(flags.testClass, all, matching, List.of());
     }
@@ -96,30 +98,30 @@ record Suite(String testClass, List<TestMethod> all, List<TestMethod> asked, Lis
                         .collect(Collectors.joining(" and "))));
   }
 
-  private static boolean isAsked(Flags flags, String name) {
-    return flags.run.match(name)
-        && !flags.skip.matchWithAllSeeds(name)
+  private static boolean isSelected(Flags flags, String name) {
+    return flags.run.matches(name)
+        && !flags.skip.matchesAllSeeds(name)
         && (flags.seeds == null || !seeds(flags, flags.seeds, name).isEmpty());
   }
 
   static List<SeedRange> seeds(Flags flags, SeedRange all, String test) {
-    List<SeedRange> asked =
-        flags.run.matchWithAllSeeds(test)
+    List<SeedRange> selected =
+        flags.run.matchesAllSeeds(test)
             ? List.of(all)
             : flags.run.seeds(test).stream()
                 .filter(all::contains)
                 .map(seed -> new SeedRange(seed, seed))
                 .toList();
     for (long skipped : flags.skip.seeds(test)) {
-      asked = asked.stream().flatMap(seeds -> seeds.without(skipped).stream()).toList();
+      selected = selected.stream().flatMap(seeds -> seeds.without(skipped).stream()).toList();
     }
-    return asked;
+    return selected;
   }
 
-  /** The message if no test matches the flags, with what the user probably means. */
-  String nothingToRun(Flags flags) {
-    if (all.stream().map(TestMethod::name).anyMatch(flags.run::match)) {
-      return NOTHING; // -skip or the seeds leave nothing
+  /** The message when no test matches, with a guess at what the user meant. */
+  String noTestsMessage(Flags flags) {
+    if (all.stream().map(TestMethod::name).anyMatch(flags.run::matches)) {
+      return NO_TESTS; // -run matched, but -skip or the seeds excluded everything
     }
     String wanted = flags.run.toString().replaceAll("/.*|\\W", "");
     Optional<String> similar =
@@ -128,34 +130,34 @@ record Suite(String testClass, List<TestMethod> all, List<TestMethod> asked, Lis
             .filter(name -> DISTANCE.apply(wanted, name) <= wanted.length() / 4)
             .min(Comparator.comparing(name -> DISTANCE.apply(wanted, name)))
             .map(name -> "; did you mean " + name + "?");
-    return NOTHING
-        + otherCase(flags)
-            .or(() -> labOf(flags.run).map(lab -> whyNotHere(lab, flags)))
+    return NO_TESTS
+        + caseHint(flags)
+            .or(() -> labWithTest(flags.run).map(lab -> labHint(lab, flags)))
             .or(() -> similar)
             .orElse("");
   }
 
-  /** Names have capitals: {@code -run 5A}. */
-  private Optional<String> otherCase(Flags flags) {
+  /** A hint for a pattern that matches only if case is ignored, such as {@code -run 5a}. */
+  private Optional<String> caseHint(Flags flags) {
     Pattern anyCase = Pattern.compile(flags.run.toString(), Pattern.CASE_INSENSITIVE);
     return all.stream()
         .map(TestMethod::name)
-        .filter(name -> anyCase.matcher(name).find() && !flags.run.match(name))
+        .filter(name -> anyCase.matcher(name).find() && !flags.run.matches(name))
         .findFirst()
         .map("; test names are case-sensitive, as in %s"::formatted);
   }
 
-  private static String whyNotHere(Lab lab, Flags flags) {
+  private static String labHint(Lab lab, Flags flags) {
     return lab.testClass().equals(flags.testClass)
         ? "; the matching test runs only in simulation, so add SIM=1"
         : "; there is a matching test in %s".formatted(lab.name());
   }
 
-  /** The first lab with a test that matches, such as {@code lock1}. */
-  private static Optional<Lab> labOf(TestSelection wanted) {
+  /** The first lab that has a matching test. */
+  private static Optional<Lab> labWithTest(TestSelection wanted) {
     try {
       for (Lab lab : Lab.all()) {
-        if (!lab.isTorture() && tests(lab).stream().anyMatch(wanted::match)) {
+        if (!lab.isTorture() && tests(lab).stream().anyMatch(wanted::matches)) {
           return Optional.of(lab);
         }
       }

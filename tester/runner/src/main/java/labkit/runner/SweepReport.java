@@ -13,22 +13,20 @@ import labkit.runner.execution.TestMethod;
 import labkit.runner.workers.TaskResult;
 
 /**
- * Reports a sweep: a line for each test when all its seeds have run, in the order of the tests, and
- * the overall result at the end. What the tests print is dropped. Thread-safe.
+ * Reports a sweep, which runs each test with many seeds. It prints one line per test, in order,
+ * once all its seeds have run, and discards the tests' own output. Thread-safe.
  */
 final class SweepReport extends Reporter {
 
-  /**
-   * Of so many failed tests all kinds of failures are shown; of each further one only the first.
-   */
+  /** This many failing tests show every kind of failure; later ones show only their first. */
   private static final int FULL_REPORTS = 3;
 
-  /** The tallies of the tests that are not reported yet, in order. Guarded by this. */
-  private final SequencedMap<String, TestTally> open = new LinkedHashMap<>();
+  /** The tests that have not been reported yet, in order. Guarded by this. */
+  private final SequencedMap<String, TestTally> pending = new LinkedHashMap<>();
 
   // Guarded by this.
-  private final Map<Run, Long> startNanosOfRuns = new LinkedHashMap<>();
-  private boolean isOver;
+  private final Map<Run, Long> runStartNanos = new LinkedHashMap<>();
+  private boolean isFinished;
   private int nameWidth;
   private int failedTests;
   private int shortened;
@@ -41,10 +39,10 @@ final class SweepReport extends Reporter {
   synchronized void runStarted(Suite suite) {
     super.runStarted(suite);
     SeedRange seeds = Objects.requireNonNull(flags.seeds);
-    for (TestMethod test : suite.asked()) {
+    for (TestMethod test : suite.selected()) {
       long count =
           Suite.seeds(flags, seeds, test.name()).stream().mapToLong(SeedRange::count).sum();
-      open.put(test.name(), new TestTally(test, count));
+      pending.put(test.name(), new TestTally(test, count));
       nameWidth = Math.max(nameWidth, test.name().length());
     }
     reportComplete();
@@ -52,25 +50,25 @@ final class SweepReport extends Reporter {
 
   @Override
   synchronized void started(Run run) {
-    if (isOver) {
+    if (isFinished) {
       return;
     }
-    startNanosOfRuns.put(run, System.nanoTime());
+    runStartNanos.put(run, System.nanoTime());
     TestTally tally = tally(run);
     if (!tally.isStarted()) {
       tally.started();
-      console.testStartedBesideOthers(run.test());
+      console.concurrentTestStarted(run.test());
     }
     showProgress();
   }
 
   @Override
   synchronized void ended(Run run, TaskResult result) {
-    if (isOver) {
+    if (isFinished) {
       return;
     }
     tally(run).ended(run.seed(), result);
-    long start = Objects.requireNonNull(startNanosOfRuns.remove(run), "it had not started");
+    long start = Objects.requireNonNull(runStartNanos.remove(run), "it had not started");
     hasPassed |= result.kind() == TaskResult.Kind.PASSED;
     hasInapplicableRun |= result.kind() == TaskResult.Kind.SKIPPED; // disabled tests get no runs
     if (result.isFailure()) {
@@ -82,35 +80,35 @@ final class SweepReport extends Reporter {
   }
 
   private TestTally tally(Run run) {
-    return Objects.requireNonNull(open.get(run.test()), "all its seeds had ended");
+    return Objects.requireNonNull(pending.get(run.test()), "all its seeds had ended");
   }
 
   private void reportComplete() {
-    while (!open.isEmpty() && open.firstEntry().getValue().isComplete()) {
-      report(open.pollFirstEntry().getValue());
+    while (!pending.isEmpty() && pending.firstEntry().getValue().isComplete()) {
+      report(pending.pollFirstEntry().getValue());
     }
   }
 
   private void report(TestTally tally) {
     progressLine.clear();
     if (tally.isStarted()) {
-      console.testContinues(tally.test.name());
+      console.testResumed(tally.test.name());
     } else {
       console.testStarted(tally.test.name());
     }
     List<String> warnings = new ArrayList<>(tally.skipLines());
     warnings.addAll(tally.warningLines());
     if (flags.verbose || tally.failed > 0 || !warnings.isEmpty()) {
-      console.line(tally.line(nameWidth));
+      console.println(tally.summaryLine(nameWidth));
     }
-    warnings.forEach(console::line);
-    failureLines(tally).forEach(console::line);
+    warnings.forEach(console::println);
+    failureLines(tally).forEach(console::println);
     console.testEnded(tally.action(), tally.seconds());
   }
 
   private List<String> failureLines(TestTally tally) {
     failedTests += tally.failed > 0 ? 1 : 0;
-    if (flags.json || failedTests <= FULL_REPORTS || !tally.hasKindsOfFailures()) {
+    if (flags.json || failedTests <= FULL_REPORTS || !tally.hasSeveralFailureKinds()) {
       return tally.failureLines(commands);
     }
     shortened++;
@@ -118,57 +116,58 @@ final class SweepReport extends Reporter {
   }
 
   private void showProgress() {
-    Map.Entry<String, TestTally> first = open.firstEntry();
+    Map.Entry<String, TestTally> first = pending.firstEntry();
     if (first != null) {
       progressLine.show(first.getValue().progress());
     }
   }
 
   @Override
-  boolean isLast(TaskResult result) {
+  boolean shouldStopAfter(TaskResult result) {
     return flags.failfast && result.isFailure();
   }
 
   @Override
-  void broken(Failure why) {
-    failedOutsideTests(why);
+  void infrastructureFailed(Failure reason) {
+    failedOutsideTests(reason);
   }
 
   @Override
-  synchronized void cutShort(Failure why) {
-    isOver = true;
+  synchronized void aborted(Failure reason) {
+    isFinished = true;
     failed = true;
-    reportOpen();
-    why.lines().forEach(this::line);
-    if (why.kind() != Failure.Kind.STOPPED) {
-      line("running: " + whatRuns());
+    reportPending();
+    reason.lines().forEach(this::println);
+    if (reason.kind() != Failure.Kind.STOPPED) {
+      println("running: " + describeRunning());
     }
   }
 
-  private void reportOpen() {
-    List<TestTally> begun = open.values().stream().filter(tally -> tally.done() > 0).toList();
-    begun.forEach(this::report);
-    for (TestTally tally : open.values()) {
+  private void reportPending() {
+    List<TestTally> started = pending.values().stream().filter(tally -> tally.done() > 0).toList();
+    started.forEach(this::report);
+    for (TestTally tally : pending.values()) {
       if (tally.done() == 0 && tally.isStarted()) {
-        console.testContinues(tally.test.name());
+        console.testResumed(tally.test.name());
         console.testEnded(tally.action(), tally.seconds());
       }
     }
-    if (open.size() > begun.size()) {
-      line("tests not run: " + (open.size() - begun.size()));
+    if (pending.size() > started.size()) {
+      println("tests not run: " + (pending.size() - started.size()));
     }
-    open.clear();
+    pending.clear();
   }
 
   @Override
   synchronized void runEnded() {
-    isOver = true;
+    isFinished = true;
     failed |=
-        !open.isEmpty() || !(hasPassed || hasInapplicableRun); // what was not run has not passed
-    reportOpen();
+        !pending.isEmpty()
+            || !(hasPassed || hasInapplicableRun); // a test that never ran did not pass
+    reportPending();
     progressLine.clear();
     if (shortened > 0) {
-      console.line(
+      console.println(
           shortened == 1
               ? "note: one test shows only its first failure; run it on its own to see the rest"
               : "note: %d tests show only their first failure; run one on its own to see the rest"
@@ -177,9 +176,9 @@ final class SweepReport extends Reporter {
     printResult(secondsSince(startNanos));
   }
 
-  private String whatRuns() {
+  private String describeRunning() {
     String running =
-        startNanosOfRuns.keySet().stream()
+        runStartNanos.keySet().stream()
             .map(run -> run.test() + " with seed " + run.seed())
             .collect(Collectors.joining(", "));
     return running.isEmpty() ? "no test" : running;

@@ -1,6 +1,6 @@
 package labkit.runner;
 
-/** The workers of one command, and the policy by which they get its runs. */
+/** A command's workers, and the policy for assigning runs to them. */
 sealed interface TestPool extends RunEnd.Stopper permits WorkerPool, ParallelPool {
 
   /** The worker that lists the tests. It can be started before their classes are compiled. */

@@ -15,14 +15,13 @@ import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reports a run in the form of {@code go test -v}: each test between its {@code === RUN} and its
- * {@code --- PASS}, and the result of all at the end. The times of simulated tests are virtual,
- * unless the run is cut short. Thread-safe.
+ * Reports each run in the format of {@code go test -v}, between {@code === RUN} and {@code ---
+ * PASS}. Simulated tests show virtual time, unless they are aborted. Thread-safe.
  */
 final class TestProgress extends Reporter {
 
-  // With -v=false a test's own lines are shown only if it fails, and not more of them than this.
-  private static final int REMEMBERED_LINES = 1000;
+  // With -v=false, a test's last lines are buffered and shown only if it fails.
+  private static final int MAX_BUFFERED_LINES = 1000;
 
   static final String REPLAY = "    replay: ";
   private static final String HUNT = "    hunt: ";
@@ -34,8 +33,8 @@ final class TestProgress extends Reporter {
           + " model; press Ctrl-C during a replay to see where your code spends its time";
 
   // Guarded by this.
-  private final Deque<String> remembered = new ArrayDeque<>();
-  private final ShownFailures shown = new ShownFailures();
+  private final Deque<String> buffered = new ArrayDeque<>();
+  private final ShownFailures abbreviator = new ShownFailures();
   private final Set<String> disabled = new HashSet<>();
   private @Nullable XmlReport xml;
   private @Nullable Run running;
@@ -49,7 +48,7 @@ final class TestProgress extends Reporter {
   @Override
   synchronized void runStarted(Suite suite) {
     super.runStarted(suite);
-    suite.asked().stream()
+    suite.selected().stream()
         .filter(test -> test.disabled() != null)
         .forEach(test -> disabled.add(test.name()));
     xml = flags.xml == null ? null : new XmlReport(flags.xml, suite, flags.seed);
@@ -65,52 +64,50 @@ final class TestProgress extends Reporter {
     progressLine.clear();
     running = run;
     runningSinceNanos = sinceNanos;
-    remembered.clear();
+    buffered.clear();
     console.testStarted(run.test());
     if (flags.verbose) {
-      console.line("=== RUN   " + run.test());
+      console.println("=== RUN   " + run.test());
     }
     if (xml != null) {
       xml.started(run);
     }
   }
 
-  /** A line that was printed while the tests ran, by whatever code. */
   @Override
   public synchronized void printed(String line) {
     progressLine.clear();
     if (flags.verbose || running == null) {
-      console.line(line);
+      console.println(line);
       return;
     }
-    if (remembered.size() == REMEMBERED_LINES) {
-      remembered.removeFirst();
+    if (buffered.size() == MAX_BUFFERED_LINES) {
+      buffered.removeFirst();
     }
-    remembered.addLast(line);
+    buffered.addLast(line);
   }
 
-  /** A simulation prints nothing for long, and the search after its failure neither. */
+  /** Shows progress, because simulation and minimization can be silent for a long time. */
   @Override
-  public synchronized void goesOn(String doing) {
+  public synchronized void stillRunning(String activity) {
     if (flags.sim && !flags.json && running != null) {
-      progressLine.show(goesOn(running.test(), doing, secondsSince(runningSinceNanos)));
+      progressLine.show(progressText(running.test(), activity, secondsSince(runningSinceNanos)));
     }
   }
 
-  /** Shows how far parallel tests are, on a terminal only. */
+  /** Shows the progress of parallel tests, on a terminal only. */
   synchronized void showProgress(String text) {
     if (flags.launch.isTerminal() && !flags.json) {
       progressLine.show(text);
     }
   }
 
-  /** What is done with a test that has begun some seconds ago. */
-  static String goesOn(String test, String doing, double seconds) {
+  static String progressText(String test, String activity, double seconds) {
     return String.format(
         Locale.ROOT,
         "%s %s (%.0f s)",
         test,
-        doing.isEmpty() ? "is being simulated" : "failed; " + doing,
+        activity.isEmpty() ? "is being simulated" : "failed; " + activity,
         seconds);
   }
 
@@ -129,7 +126,7 @@ final class TestProgress extends Reporter {
 
   private static TaskResult withOverloadNote(TaskResult result) {
     Failure failure = result.theFailure();
-    return result.failedWith(failure.with(overloadLines(failure)));
+    return result.failedWith(failure.withLines(overloadLines(failure)));
   }
 
   /** Leaves out the monitors' suspicions, which a starved but correct server raises, too. */
@@ -141,14 +138,15 @@ final class TestProgress extends Reporter {
 
   private void print(Run ended, TaskResult result, boolean isInconclusive) {
     progressLine.clear();
-    boolean isWhole = result.kind() != TaskResult.Kind.ENDED;
-    double seconds = isWhole ? result.time().toNanos() / 1e9 : secondsSince(runningSinceNanos);
+    boolean ranToCompletion = result.kind() != TaskResult.Kind.ENDED;
+    double seconds =
+        ranToCompletion ? result.time().toNanos() / 1e9 : secondsSince(runningSinceNanos);
     simulatedSeconds += seconds;
-    String word =
+    String verdict =
         switch (result.kind()) {
           case PASSED -> {
             hasPassed = true;
-            result.details().files().forEach(console::line);
+            result.details().files().forEach(console::println);
             yield "PASS";
           }
           case SKIPPED -> {
@@ -156,44 +154,45 @@ final class TestProgress extends Reporter {
             hasInapplicableRun |= isInapplicable;
             if (isInapplicable) {
               String test = flags.verbose ? "" : ended.test() + " ";
-              console.line("    %sdoes not apply: %s".formatted(test, result.skipped()));
+              console.println("    %sdoes not apply: %s".formatted(test, result.skipped()));
             } else if (flags.verbose && !StringUtils.isEmpty(result.skipped())) {
-              console.line("    " + result.skipped());
+              console.println("    " + result.skipped());
             }
-            result.details().files().forEach(console::line);
+            result.details().files().forEach(console::println);
             yield "SKIP";
           }
           case FAILED, ENDED -> {
             failed = true;
-            remembered.forEach(console::line);
+            buffered.forEach(console::println);
             (isInconclusive ? inconclusiveLines(ended, result) : failureLines(ended, result))
-                .forEach(console::line);
+                .forEach(console::println);
             yield "FAIL";
           }
         };
     if (flags.verbose || result.isFailure()) {
-      console.line(String.format(Locale.ROOT, "--- %s: %s (%.2fs)", word, ended.test(), seconds));
+      console.println(
+          String.format(Locale.ROOT, "--- %s: %s (%.2fs)", verdict, ended.test(), seconds));
     }
-    console.testEnded(word.toLowerCase(Locale.ROOT), seconds);
+    console.testEnded(verdict.toLowerCase(Locale.ROOT), seconds);
     running = null;
   }
 
   @Override
-  synchronized boolean isLast(TaskResult result) {
+  synchronized boolean shouldStopAfter(TaskResult result) {
     return result.kind() == TaskResult.Kind.ENDED || (flags.failfast && failed);
   }
 
   @Override
-  void broken(Failure why) {
-    cutShort(why);
+  void infrastructureFailed(Failure reason) {
+    aborted(reason);
   }
 
   @Override
-  synchronized void cutShort(Failure why) {
+  synchronized void aborted(Failure reason) {
     if (running == null) {
-      failedOutsideTests(why);
+      failedOutsideTests(reason);
     } else {
-      print(running, TaskResult.ended(0, why), false);
+      print(running, TaskResult.ended(0, reason), false);
     }
   }
 
@@ -201,10 +200,10 @@ final class TestProgress extends Reporter {
   synchronized void runEnded() {
     if (!hasPassed && !hasInapplicableRun && !failed) {
       failed = true;
-      console.line("testing: warning: all tests were skipped, so none passed");
+      console.println("testing: warning: all tests were skipped, so none passed");
     }
     if (!flags.json) {
-      shown.note().forEach(console::line);
+      abbreviator.note().forEach(console::println);
     }
     printResult(flags.sim ? simulatedSeconds : secondsSince(startNanos));
   }
@@ -219,13 +218,13 @@ final class TestProgress extends Reporter {
     return lines;
   }
 
-  /** Other programs get all lines of all failures. */
+  /** With -json nothing is abbreviated, because a program reads the output. */
   private List<String> failureLines(Run ended, TaskResult result) {
     Failure failure = result.theFailure();
     NeededChoices choices = result.details().choices();
     long seed = choices == null ? ended.seed() : choices.seed();
     List<String> reason = flags.sim ? failure.linesWithSeed(seed) : failure.lines();
-    if (!shown.isNextInFull(result) && !flags.json) {
+    if (!abbreviator.admitInFull(result) && !flags.json) {
       List<String> lines = ShownFailures.reason(failure.kind(), reason);
       lines.add(REPLAY + replay(ended, choices));
       return lines;
@@ -241,14 +240,14 @@ final class TestProgress extends Reporter {
     return lines;
   }
 
-  // In real time a seed gives the same network, not the same schedule. To repeat a test that was
-  // blocked most likely ends in the same wait, so there the hunt in a simulation comes first.
+  // In real time a seed fixes the network's behavior but not the thread schedule. Replaying a
+  // blocked test would probably just block again, so in that case the sweep is suggested first.
   private List<String> commandLines(Run ended, TaskResult result) {
     NeededChoices choices = result.details().choices();
     String replay = REPLAY + replay(ended, choices);
     if (choices != null && !choices.only().isEmpty()) {
-      String whole = commands.replay(ended.test(), ended.seed());
-      return List.of(replay, "    original run: " + whole);
+      String original = commands.replay(ended.test(), ended.seed());
+      return List.of(replay, "    original run: " + original);
     }
     if (flags.sim || flags.launch.isRealTimeOnly()) {
       return List.of(replay);

@@ -12,28 +12,28 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The value of {@code -run} or {@code -skip}: a regular expression for the names of tests. After a
- * slash it may name a seed, as in {@code TestRejoin3B/seed=2}. As for {@code go test}, slashes and
- * bars separate only outside of brackets.
+ * The value of {@code -run} or {@code -skip}: a regular expression for test names, optionally
+ * followed by a seed, as in {@code TestRejoin3B/seed=2}. As in {@code go test}, slashes and bars
+ * are separators only outside brackets and parentheses.
  */
 final class TestSelection {
 
   private static final Pattern SEED = Pattern.compile("\\^?seed=([0-9]{1,18})\\$?");
 
-  /** One of the alternatives; a seed of null: all seeds. */
+  /** One branch of the pattern. A null seed matches all seeds. */
   private record Alternative(Pattern test, @Nullable Long seed) {}
 
-  private final String typed;
+  private final String text;
   private final List<Alternative> alternatives = new ArrayList<>();
 
-  /** Throws an IllegalArgumentException if something else than a seed follows a slash. */
-  TestSelection(String typed) {
-    this.typed = typed;
-    if (split(typed, '/').size() == 1) {
-      alternatives.add(new Alternative(Pattern.compile(typed), null));
+  /** Throws an IllegalArgumentException if anything but a seed follows a slash. */
+  TestSelection(String text) {
+    this.text = text;
+    if (split(text, '/').size() == 1) {
+      alternatives.add(new Alternative(Pattern.compile(text), null));
       return;
     }
-    for (String alternative : split(typed, '|')) {
+    for (String alternative : split(text, '|')) {
       List<String> parts = split(alternative, '/');
       Long seed = parts.size() == 1 ? null : seed(alternative, parts);
       alternatives.add(new Alternative(Pattern.compile(parts.getFirst()), seed));
@@ -52,20 +52,20 @@ final class TestSelection {
   private static List<String> split(String regex, char separator) {
     List<String> parts = new ArrayList<>();
     int begin = 0;
-    int squares = 0;
-    int rounds = 0;
+    int brackets = 0;
+    int parentheses = 0;
     for (int i = 0; i < regex.length(); i++) {
       char next = regex.charAt(i);
-      if (next == separator && squares == 0 && rounds == 0) {
+      if (next == separator && brackets == 0 && parentheses == 0) {
         parts.add(regex.substring(begin, i));
         begin = i + 1;
       }
       switch (next) {
         case '\\' -> i++;
-        case '[' -> squares++;
-        case ']' -> squares = Math.max(0, squares - 1);
-        case '(' -> rounds += squares == 0 ? 1 : 0;
-        case ')' -> rounds -= squares == 0 ? 1 : 0;
+        case '[' -> brackets++;
+        case ']' -> brackets = Math.max(0, brackets - 1);
+        case '(' -> parentheses += brackets == 0 ? 1 : 0;
+        case ')' -> parentheses -= brackets == 0 ? 1 : 0;
         default -> {}
       }
     }
@@ -74,11 +74,11 @@ final class TestSelection {
   }
 
   /** Whether a test matches with at least one seed. */
-  boolean match(String test) {
+  boolean matches(String test) {
     return alternatives.stream().anyMatch(it -> it.test.matcher(test).find());
   }
 
-  boolean matchWithAllSeeds(String test) {
+  boolean matchesAllSeeds(String test) {
     return alternatives.stream().anyMatch(it -> it.seed == null && it.test.matcher(test).find());
   }
 
@@ -100,6 +100,6 @@ final class TestSelection {
 
   @Override
   public String toString() {
-    return typed;
+    return text;
   }
 }

@@ -17,7 +17,9 @@ import labkit.runner.workers.TaskResult;
 import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.lang3.Strings;
 
-/** The results of one test of a sweep. Guarded by its {@link SweepReport}. */
+/**
+ * One test's results in a sweep, with similar failures grouped. Guarded by its {@link SweepReport}.
+ */
 final class TestTally {
 
   /** Further kinds of failures are counted together. */
@@ -26,21 +28,21 @@ final class TestTally {
   private static final int MAX_KINDS_SHOWN = 5;
   private static final int MAX_SEEDS_SHOWN = 5;
   private static final int MAX_WARNINGS_SHOWN = 3;
-  private static final int LONGEST_WARNING = 160;
-  private static final int LONGEST_NOTE = 240;
+  private static final int MAX_WARNING_LENGTH = 160;
+  private static final int MAX_NOTE_LENGTH = 240;
 
-  /** Begins a warning of something that is perhaps no fault. */
+  /** Prefixes a warning that may be harmless. */
   private static final String NOTE = "note: ";
 
   final TestMethod test;
   private final long seeds;
   private final Map<String, Group> failures = new HashMap<>();
 
-  /** Warnings of seeds that have passed. For others the failure is reported instead. */
+  /** Warnings from passing seeds only; a failing seed reports its failure instead. */
   private final Map<String, Group> warnings = new HashMap<>();
 
-  /** Notes of seeds that have failed. One that all of them have may tell why. */
-  private final Map<String, Group> notesOfFailures = new HashMap<>();
+  /** Notes from failing seeds. A note that they all share may explain the failure. */
+  private final Map<String, Group> failureNotes = new HashMap<>();
 
   private final Map<String, Group> skipReasons = new HashMap<>();
 
@@ -63,17 +65,17 @@ final class TestTally {
 
     private long count;
 
-    static void add(Map<String, Group> groups, String likeness, long seed, List<String> lines) {
-      if (groups.containsKey(likeness) || groups.size() < MAX_KINDS) {
-        groups.computeIfAbsent(likeness, _ -> new Group()).add(seed, lines);
+    static void add(Map<String, Group> groups, String key, long seed, List<String> lines) {
+      if (groups.containsKey(key) || groups.size() < MAX_KINDS) {
+        groups.computeIfAbsent(key, _ -> new Group()).add(seed, lines);
       }
     }
 
-    private void add(long seed, List<String> itsLines) {
+    private void add(long seed, List<String> seedLines) {
       count++;
       seeds.add(seed);
       if (seeds.first() == seed) {
-        lines = itsLines;
+        lines = seedLines;
       }
       if (seeds.size() > MAX_SEEDS_SHOWN) {
         seeds.pollLast();
@@ -117,15 +119,12 @@ final class TestTally {
         failed++;
         Failure failure = result.theFailure();
         Group.add(failures, failure.likeness(), seed, failure.headlines());
-        add(
-            result.warnings().stream().filter(line -> line.startsWith(NOTE)),
-            seed,
-            notesOfFailures);
+        add(result.warnings().stream().filter(line -> line.startsWith(NOTE)), seed, failureNotes);
       }
     }
   }
 
-  /** Similar lines of a seed count once. */
+  /** Similar lines count once per seed. */
   private static void add(Stream<String> lines, long seed, Map<String, Group> groups) {
     Map<String, String> byKind = new LinkedHashMap<>();
     lines.forEach(line -> byKind.putIfAbsent(Failure.likeness(line), line));
@@ -144,7 +143,7 @@ final class TestTally {
     return isStarted() ? Reporter.secondsSince(startNanos) : 0;
   }
 
-  /** In the words of test2json. A test that has not run with all its seeds has failed. */
+  /** The test2json action. A test that did not finish all its seeds has failed. */
   String action() {
     if (failed > 0 || !isComplete()) {
       return "fail";
@@ -152,12 +151,12 @@ final class TestTally {
     return passed == 0 ? "skip" : "pass";
   }
 
-  String line(int width) {
+  String summaryLine(int width) {
     String name = StringUtils.rightPad(test.name(), width);
     if (test.disabled() != null) {
       return name + "  skipped: " + test.disabled();
     }
-    String all = count(seeds, "seed");
+    String all = pluralize(seeds, "seed");
     return name
         + "  "
         + all
@@ -172,28 +171,28 @@ final class TestTally {
 
   String progress() {
     String failures = failed > 0 ? ", " + failed + " failed" : "";
-    return test.name() + "  " + done() + "/" + count(seeds, "seed") + failures;
+    return test.name() + "  " + done() + "/" + pluralize(seeds, "seed") + failures;
   }
 
-  boolean hasKindsOfFailures() {
+  boolean hasSeveralFailureKinds() {
     return failures.size() > 1;
   }
 
-  /** The kinds of failures, the earliest seeds first, each with a command that replays one. */
+  /** Each kind of failure with a replay command, ordered by earliest seed. */
   List<String> failureLines(SuggestedCommands commands) {
     return failureLines(commands, MAX_KINDS_SHOWN);
   }
 
-  /** The same with the first kind only. */
+  /** Like {@link #failureLines}, but only the first kind. */
   List<String> firstFailureLines(SuggestedCommands commands) {
     return failureLines(commands, 1);
   }
 
-  private List<String> failureLines(SuggestedCommands commands, int mostKinds) {
+  private List<String> failureLines(SuggestedCommands commands, int maxKinds) {
     List<Group> shown =
         failures.values().stream()
             .sorted(Comparator.comparingLong(Group::first))
-            .limit(mostKinds)
+            .limit(maxKinds)
             .toList();
     List<String> lines = new ArrayList<>();
     for (Group group : shown) {
@@ -203,16 +202,17 @@ final class TestTally {
     }
     if (failures.size() > shown.size()) {
       long others = failed - shown.stream().mapToLong(group -> group.count).sum();
-      lines.add("    and other failures in " + count(others, "seed"));
+      lines.add("    and other failures in " + pluralize(others, "seed"));
     }
-    notesOfFailures.values().stream()
+    failureNotes.values().stream()
         .filter(group -> group.count == failed)
         .map(group -> Strings.CS.removeStart(group.lines.getFirst(), NOTE))
         .sorted()
         .limit(MAX_WARNINGS_SHOWN)
         .forEach(note ->
             lines.add(
-                "    note in every failing seed: " + StringUtils.abbreviate(note, LONGEST_NOTE)));
+                "    note in every failing seed: "
+                    + StringUtils.abbreviate(note, MAX_NOTE_LENGTH)));
     return lines;
   }
 
@@ -224,13 +224,13 @@ final class TestTally {
         .map(group ->
             "    does not apply in %s (first: %d): %s"
                 .formatted(
-                    count(group.count, "seed"),
+                    pluralize(group.count, "seed"),
                     group.first(),
-                    StringUtils.abbreviate(group.lines.getFirst(), LONGEST_NOTE)))
+                    StringUtils.abbreviate(group.lines.getFirst(), MAX_NOTE_LENGTH)))
         .toList();
   }
 
-  /** What was wrong in seeds that have passed, the most frequent first. */
+  /** The warnings from passing seeds, most frequent first. */
   List<String> warningLines() {
     List<String> lines = new ArrayList<>();
     warnings.values().stream()
@@ -245,9 +245,10 @@ final class TestTally {
               "    %s in %s (first: %d): %s"
                   .formatted(
                       line.startsWith(NOTE) ? "note" : "warning",
-                      count(group.count, "seed"),
+                      pluralize(group.count, "seed"),
                       group.first(),
-                      StringUtils.abbreviate(Strings.CS.removeStart(line, NOTE), LONGEST_WARNING)));
+                      StringUtils.abbreviate(
+                          Strings.CS.removeStart(line, NOTE), MAX_WARNING_LENGTH)));
         });
     if (warnings.size() > MAX_WARNINGS_SHOWN) {
       lines.add("    and other warnings");
@@ -255,7 +256,7 @@ final class TestTally {
     return lines;
   }
 
-  private static String count(long number, String what) {
+  private static String pluralize(long number, String what) {
     return number + " " + what + (number == 1 ? "" : "s");
   }
 }

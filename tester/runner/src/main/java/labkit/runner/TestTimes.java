@@ -13,7 +13,7 @@ import org.apache.commons.lang3.math.NumberUtils;
 /**
  * How long a lab's tests are expected to take in real time: as long as when they last passed in a
  * parallel run, or else as long as with the reference solution. The times only decide the {@link
- * StartOrder}, so a missing or damaged file is no error. Not thread-safe.
+ * StartOrder}, so a missing or damaged file is ignored. Not thread-safe.
  */
 final class TestTimes {
 

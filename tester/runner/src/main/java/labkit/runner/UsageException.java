@@ -1,6 +1,6 @@
 package labkit.runner;
 
-/** The command line is wrong. The message is shown to the user. */
+/** Thrown for an invalid command line. The message is shown to the user. */
 public final class UsageException extends RuntimeException {
 
   private static final long serialVersionUID = 1;

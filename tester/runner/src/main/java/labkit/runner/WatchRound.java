@@ -18,10 +18,10 @@ import labkit.runner.workers.WorkerSetup;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Simulates a lab's tests with a few seeds each, after an edit: first those that have failed
- * before, with the same seeds.
+ * One round of watch mode: simulates a lab's tests with a few seeds each, starting with the runs
+ * that failed last time.
  *
- * <p>Threading: one thread runs it; any may call {@link #stop}.
+ * <p>One thread runs it; any thread may call {@link #stop}.
  */
 public final class WatchRound {
 
@@ -34,17 +34,17 @@ public final class WatchRound {
   private volatile WorkerSlot slot;
   private volatile boolean isStopped;
 
-  /** The text of the test that runs. */
+  /** Formats the running test's report into a buffer. */
   private @Nullable TestProgress progress;
 
   private String running = "";
   private long startNanos;
 
   /**
-   * Starts the process that will run the tests. Their classes need not be there yet.
+   * Starts the worker, which can boot before the classes are compiled.
    *
-   * @param flags of simulated runs; each test runs with each of these seeds
-   * @param failedBefore the tests that failed in the last round, and with which seeds
+   * @param seeds the range of seeds for each test
+   * @param failedBefore the failing seed of each test that failed in the last round
    */
   public WatchRound(Flags flags, String seeds, Map<String, Long> failedBefore, WatchScreen screen)
       throws Worker.NotStartedException {
@@ -56,11 +56,11 @@ public final class WatchRound {
     }
     this.failedBefore = new LinkedHashMap<>(failedBefore);
     this.screen = screen;
-    slot = slot(flags.setup());
-    slot.startEarly();
+    slot = newSlot(flags.setup());
+    slot.prestart();
   }
 
-  private WorkerSlot slot(WorkerSetup setup) {
+  private WorkerSlot newSlot(WorkerSetup setup) {
     List<String> command = WorkerCommand.single(setup, flags.classPath, List.of());
     return new WorkerSlot(flags, command, setup, new Output());
   }
@@ -68,10 +68,10 @@ public final class WatchRound {
   /** Runs the tests, and shows the result unless the round was stopped. */
   public void run() {
     try {
-      runAll(Suite.of(flags, slot.ready().tests()));
+      runAll(Suite.of(flags, slot.ensureWorker().tests()));
     } catch (Worker.NotStartedException e) {
       if (!isStopped) {
-        screen.broken(String.valueOf(e.getMessage()));
+        screen.showError(String.valueOf(e.getMessage()));
       }
     } finally {
       stop();
@@ -81,25 +81,25 @@ public final class WatchRound {
   private void runAll(Suite suite) throws Worker.NotStartedException {
     List<Run> runs = List.copyOf(runs(suite));
     if (runs.isEmpty()) {
-      screen.broken(suite.nothingToRun(flags));
+      screen.showError(suite.noTestsMessage(flags));
       return;
     }
     for (int i = 0; i < runs.size() && !isStopped; i++) {
       if (!failed.containsKey(runs.get(i).test())) {
         run(runs.get(i));
       }
-      screen.progress(i + 1, runs.size());
+      screen.showProgress(i + 1, runs.size());
     }
     if (!isStopped) {
       passed.removeAll(failed.keySet());
-      screen.ended(passed.size());
+      screen.showSummary(passed.size());
     }
   }
 
-  /** First what has failed, then all tests with the first seed, then with the next one. */
+  /** Earlier failures first, then every test with the first seed, then the second, and so on. */
   private Set<Run> runs(Suite suite) {
     List<String> tests =
-        suite.asked().stream()
+        suite.selected().stream()
             .filter(test -> test.disabled() == null)
             .map(TestMethod::name)
             .toList();
@@ -131,13 +131,13 @@ public final class WatchRound {
     }
     if (failed.isEmpty()) { // only the first failure is explained, which takes time
       slot.close();
-      slot = slot(flags.setup().onlyResults());
+      slot = newSlot(flags.setup().resultsOnly());
     }
     failed.put(run.test(), run.seed());
-    screen.failed(run.test(), text.toString(StandardCharsets.UTF_8).lines().toList());
+    screen.showFailure(run.test(), text.toString(StandardCharsets.UTF_8).lines().toList());
   }
 
-  /** The tests that have failed, with their seeds; also those of before that have not run yet. */
+  /** The failing seed of each failed test, including earlier failures that were not rerun. */
   public Map<String, Long> failed() {
     Map<String, Long> all = new LinkedHashMap<>(failed);
     failedBefore.forEach((test, seed) -> {
@@ -154,7 +154,7 @@ public final class WatchRound {
     slot.close();
   }
 
-  /** Adds what the worker prints to the text of its test. */
+  /** Adds the worker's output to the running test's report. */
   private final class Output implements Worker.Listener {
 
     @Override
@@ -165,13 +165,14 @@ public final class WatchRound {
     }
 
     @Override
-    public void goesOn(String doing) {
-      screen.goesOn(TestProgress.goesOn(running, doing, Reporter.secondsSince(startNanos)));
+    public void stillRunning(String activity) {
+      screen.showActivity(
+          TestProgress.progressText(running, activity, Reporter.secondsSince(startNanos)));
     }
 
     @Override
     public void failedOutsideTests(Failure failure) {
-      screen.broken(String.join("\n", failure.lines()));
+      screen.showError(String.join("\n", failure.lines()));
     }
   }
 }

@@ -12,30 +12,28 @@ import java.util.Locale;
 import java.util.Optional;
 
 /**
- * What {@code -watch} shows: the first failure, as much of it as fits, and the number of the
- * others. On a terminal each round begins with an empty screen, and the last line says what goes
- * on; elsewhere a line does so now and then.
+ * The display of {@code -watch}: as much of the first failure as fits, and a count of the others.
+ * On a terminal, each round clears the screen and the last line shows progress.
  */
 public final class WatchScreen {
 
   private static final String CLEAR = "\033[H\033[2J\033[3J";
   private static final String CLEAR_LINE = "\r\033[K";
-  private static final int USUAL_HEIGHT = 40;
-  private static final int FEW = 3;
-  private static final Duration BETWEEN_LINES = Duration.ofSeconds(30);
+  private static final int DEFAULT_HEIGHT = 40;
+  private static final int MAX_NAMES = 3;
+  private static final Duration LOG_INTERVAL = Duration.ofSeconds(30);
 
-  /** The head, the status, and the cursor's own line. */
-  private static final int OTHER_LINES = 5;
+  /** For the header, the status and the cursor. */
+  private static final int RESERVED_LINES = 5;
 
   private final String lab;
   private final boolean isTerminal;
   private final List<String> failed = new ArrayList<>();
   private long startNanos;
-  private int runs;
-  private int allRuns;
+  private int finishedRuns;
+  private int totalRuns;
 
-  /** When something was printed last. */
-  private long lastNanos;
+  private long lastPrintNanos;
 
   public WatchScreen(String lab) {
     this.lab = lab;
@@ -46,71 +44,70 @@ public final class WatchScreen {
   public void begin() {
     failed.clear();
     startNanos = System.nanoTime();
-    runs = 0;
+    finishedRuns = 0;
     String now = LocalTime.now().format(DateTimeFormatter.ofPattern("HH:mm:ss"));
     print((isTerminal ? CLEAR : "\n") + "watching " + lab + ", " + now + "\n");
   }
 
-  public void doesNotCompile(String problems) {
+  public void showCompileErrors(String problems) {
     show(problems.lines().toList());
-    status("Compilation failed. Waiting for the next save.\n");
+    showStatus("Compilation failed. Waiting for the next save.\n");
   }
 
-  /** The first failure of a test in this round, as a run of this test alone prints it. */
-  synchronized void failed(String test, List<String> lines) {
+  /** Records a failed test, and prints its report if it is the round's first failure. */
+  synchronized void showFailure(String test, List<String> lines) {
     if (failed.isEmpty()) {
-      status("");
+      showStatus("");
       show(lines);
     }
     failed.add(test);
   }
 
-  /** Something else than a test has failed. */
-  synchronized void broken(String why) {
-    status("");
-    show(why.lines().toList());
+  /** Shows a problem other than a test failure. */
+  synchronized void showError(String message) {
+    showStatus("");
+    show(message.lines().toList());
     print("Waiting for the next save.\n");
   }
 
   private void show(List<String> lines) {
-    int most = Math.max(1, height() - OTHER_LINES);
-    if (!isTerminal || lines.size() <= most) {
+    int maxLines = Math.max(1, height() - RESERVED_LINES);
+    if (!isTerminal || lines.size() <= maxLines) {
       lines.forEach(line -> print(line + "\n"));
       return;
     }
-    lines.subList(0, Math.max(1, most - 2)).forEach(line -> print(line + "\n"));
+    lines.subList(0, Math.max(1, maxLines - 2)).forEach(line -> print(line + "\n"));
     print("    ...\n");
     lines.stream()
         .filter(line -> line.startsWith(TestProgress.REPLAY))
         .forEach(line -> print(line + "\n"));
   }
 
-  synchronized void progress(int done, int all) {
-    runs = done;
-    allRuns = all;
-    goesOn("");
+  synchronized void showProgress(int done, int all) {
+    finishedRuns = done;
+    totalRuns = all;
+    showActivity("");
   }
 
-  /** Says which test runs, and what is done with it. */
-  synchronized void goesOn(String what) {
-    String done = allRuns == 0 ? "" : "%d of %d runs%s".formatted(runs, allRuns, others());
-    String separator = done.isEmpty() || what.isEmpty() ? "" : "; ";
+  /** Shows the count of finished runs, and what the worker is doing. */
+  synchronized void showActivity(String activity) {
+    String done =
+        totalRuns == 0 ? "" : "%d of %d runs%s".formatted(finishedRuns, totalRuns, failedSuffix());
+    String separator = done.isEmpty() || activity.isEmpty() ? "" : "; ";
     if (isTerminal) {
-      status(done + separator + what);
-    } else if (System.nanoTime() - lastNanos > BETWEEN_LINES.toNanos()) {
-      print(done + separator + what + "\n");
+      showStatus(done + separator + activity);
+    } else if (System.nanoTime() - lastPrintNanos > LOG_INTERVAL.toNanos()) {
+      print(done + separator + activity + "\n");
     }
   }
 
-  /** A file was saved before all tests had run. */
-  public synchronized void interrupted() {
-    status("A file changed; restarting.\n");
+  public synchronized void showRestart() {
+    showStatus("A file changed; restarting.\n");
   }
 
-  /** All tests have run; so many of them have passed with all seeds. */
-  synchronized void ended(int passed) {
+  synchronized void showSummary(int passed) {
     double seconds = Duration.ofNanos(System.nanoTime() - startNanos).toMillis() / 1e3;
-    status(
+    showStatus(
         String.format(
             Locale.ROOT,
             "%s: %d tests passed%s (%.1f s). Waiting for the next save.\n",
@@ -122,35 +119,36 @@ public final class WatchScreen {
             seconds));
   }
 
-  private String others() {
-    return failed.isEmpty() ? "" : "; failed: " + names();
+  private String failedSuffix() {
+    return failed.isEmpty() ? "" : "; failed: " + failedNames();
   }
 
-  private String names() {
-    List<String> few = failed.subList(0, Math.min(FEW, failed.size()));
-    String more = failed.size() > FEW ? " and %d more".formatted(failed.size() - FEW) : "";
+  private String failedNames() {
+    List<String> few = failed.subList(0, Math.min(MAX_NAMES, failed.size()));
+    String more =
+        failed.size() > MAX_NAMES ? " and %d more".formatted(failed.size() - MAX_NAMES) : "";
     return String.join(", ", few) + more;
   }
 
-  private void status(String text) {
+  private void showStatus(String text) {
     print((isTerminal ? CLEAR_LINE : "") + text);
   }
 
-  /** The height of the terminal: Java does not know it, and it may change. */
+  /** Asks {@code stty} each time, because Java has no API for it and the window can be resized. */
   private static int height() {
     try {
       Process size =
           new ProcessBuilder("stty", "size").redirectInput(ProcessBuilder.Redirect.INHERIT).start();
       String rowsAndColumns = new String(size.getInputStream().readAllBytes(), US_ASCII);
       int rows = Integer.parseInt(rowsAndColumns.replaceFirst("(?s)\\s.*", ""));
-      return rows > 0 ? rows : USUAL_HEIGHT; // a terminal without a window says 0
+      return rows > 0 ? rows : DEFAULT_HEIGHT; // a terminal without a window reports 0
     } catch (IOException | NumberFormatException _) {
-      return USUAL_HEIGHT;
+      return DEFAULT_HEIGHT;
     }
   }
 
   private void print(String text) {
-    lastNanos = System.nanoTime();
+    lastPrintNanos = System.nanoTime();
     System.out.print(text);
     System.out.flush();
   }

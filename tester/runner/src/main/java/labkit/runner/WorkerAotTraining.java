@@ -10,9 +10,8 @@ import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
 
 /**
- * Run once by the Makefile after each build of the kit, to record for the JVM which classes a run
- * loads (an AOT cache), so that later runs start in less time. One test passes and one fails, so
- * that both ways are recorded.
+ * The workload for recording a worker's AOT cache. One test passes and one fails, so that the
+ * classes of both paths are cached.
  */
 @LabTest
 public final class WorkerAotTraining {

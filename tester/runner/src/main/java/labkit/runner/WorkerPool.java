@@ -12,9 +12,9 @@ import labkit.runner.workers.WorkerCommand;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Hands runs to workers in the order of the {@link RunList}, and reports each result as it comes. A
- * sweep has several workers: the next test begins while the last seeds of the one before still run.
- * Any other command has one.
+ * Hands runs to workers in {@link RunList} order, and reports each result as it arrives. A sweep
+ * has several workers, so one test can start while the last seeds of another are still running.
+ * Other commands have one worker.
  */
 final class WorkerPool implements TestPool {
 
@@ -24,8 +24,8 @@ final class WorkerPool implements TestPool {
   private final WorkerSlot first;
 
   // Guarded by this.
-  private final List<WorkerSlot> killedAtStop = new ArrayList<>();
-  private long begun;
+  private final List<WorkerSlot> closedOnStop = new ArrayList<>();
+  private long startedRuns;
   private boolean isStopped;
 
   WorkerPool(Flags flags, List<String> command, Reporter reporter) {
@@ -41,8 +41,8 @@ final class WorkerPool implements TestPool {
   }
 
   @Override
-  public boolean stop(Failure why, boolean wantsThreads) {
-    return !flags.isSweep() && first.stop(why, wantsThreads);
+  public boolean stop(Failure reason, boolean wantsThreadDump) {
+    return !flags.isSweep() && first.stop(reason, wantsThreadDump);
   }
 
   @Override
@@ -53,13 +53,15 @@ final class WorkerPool implements TestPool {
     if (!isFirstReused) {
       first.close();
     }
-    List<String> chosen = WorkerCommand.with(jit, command);
+    List<String> tunedCommand = WorkerCommand.with(jit, command);
     List<Thread> threads = new ArrayList<>();
     for (int i = 0; i < Math.clamp(runs.size(), 1, flags.workers()); i++) {
       WorkerSlot slot =
-          i == 0 && isFirstReused ? first : new WorkerSlot(flags, chosen, flags.setup(), reporter);
+          i == 0 && isFirstReused
+              ? first
+              : new WorkerSlot(flags, tunedCommand, flags.setup(), reporter);
       if (flags.isSweep()) { // any other command's worker ends with this process
-        killAtStop(slot);
+        closeOnStop(slot);
       }
       threads.add(Thread.ofPlatform().name("worker-" + i).start(() -> work(slot, runs)));
     }
@@ -68,41 +70,42 @@ final class WorkerPool implements TestPool {
     }
     stop();
     if (!flags.isSweep() && !flags.launch.workerOptions().isEmpty()) {
-      first.end(); // its JVM may have to write a file when it ends
+      first.awaitExit(); // a clean exit lets its JVM write files, such as an AOT cache
     }
   }
 
-  // Any exception here stops all runs with a failure: otherwise it would look as if all had run.
+  // Any exception fails the command, which would otherwise look as if everything had run.
   private void work(WorkerSlot slot, RunList runs) {
     try {
       WorkerSlot other = flags.simulation.twice ? slotForComparison() : null;
-      for (Run run = begin(runs); run != null; run = begin(runs)) {
+      for (Run run = startNext(runs); run != null; run = startNext(runs)) {
         TaskResult result = slot.run(run);
-        if (flags.isSweep() && slot.mayHaveBeenDamaged()) {
+        if (flags.isSweep() && slot.mayHaveDiedFromEarlierRun()) {
           result = slot.run(run);
         }
-        ended(run, other == null ? result : compared(run, result, other));
+        ended(run, other == null ? result : checkDeterminism(run, result, other));
       }
     } catch (Worker.NotStartedException e) {
-      broken(Failure.of(Failure.Kind.PANIC, String.valueOf(e.getMessage())));
+      abort(Failure.of(Failure.Kind.PANIC, String.valueOf(e.getMessage())));
     } catch (Throwable e) {
-      broken(FailureText.of(e));
+      abort(FailureText.of(e));
     }
   }
 
   private WorkerSlot slotForComparison() {
-    List<String> ofSweep = WorkerCommand.ofSweep(flags.simulation.races(), flags.classPath);
+    List<String> sweepCommand = WorkerCommand.ofSweep(flags.simulation.races(), flags.classPath);
     WorkerSlot slot =
-        new WorkerSlot(flags, ofSweep, flags.setup().forComparison(), new Worker.Listener() {});
-    killAtStop(slot);
+        new WorkerSlot(
+            flags, sweepCommand, flags.setup().forComparison(), new Worker.Listener() {});
+    closeOnStop(slot);
     return slot;
   }
 
   /**
-   * The result, or a failure if the run differs in another process. This finds values from outside,
-   * such as the time of a file: they can be the same in two runs of one process.
+   * Fails a result if the run differs in a second process. This catches external inputs, such as a
+   * file's timestamp, that can stay the same for two runs in one process.
    */
-  private static TaskResult compared(Run run, TaskResult result, WorkerSlot other)
+  private static TaskResult checkDeterminism(Run run, TaskResult result, WorkerSlot other)
       throws Worker.NotStartedException {
     if (result.hash() == null || result.hash().equals(other.run(run).hash())) {
       return result;
@@ -115,39 +118,39 @@ final class WorkerPool implements TestPool {
                 + " property or a file's timestamp"));
   }
 
-  /** Begins the next run; null: there is none. */
-  private synchronized @Nullable Run begin(RunList runs) {
-    if (isStopped || begun == runs.size()) {
+  /** Claims the next run; null if there is none left. */
+  private synchronized @Nullable Run startNext(RunList runs) {
+    if (isStopped || startedRuns == runs.size()) {
       return null;
     }
-    Run run = runs.get(begun++);
+    Run run = runs.get(startedRuns++);
     reporter.started(run);
     return run;
   }
 
-  /** After a stop, the runs that were going on do not count. */
+  /** Ignores runs that finish after a stop. */
   private synchronized void ended(Run run, TaskResult result) {
     if (!isStopped) {
       reporter.ended(run, result);
-      if (reporter.isLast(result)) {
+      if (reporter.shouldStopAfter(result)) {
         stop();
       }
     }
   }
 
-  private synchronized void broken(Failure why) {
+  private synchronized void abort(Failure reason) {
     if (!isStopped) {
-      reporter.broken(why);
+      reporter.infrastructureFailed(reason);
       stop();
     }
   }
 
-  private synchronized void killAtStop(WorkerSlot slot) {
-    killedAtStop.add(slot);
+  private synchronized void closeOnStop(WorkerSlot slot) {
+    closedOnStop.add(slot);
   }
 
   private synchronized void stop() {
     isStopped = true;
-    killedAtStop.forEach(WorkerSlot::close);
+    closedOnStop.forEach(WorkerSlot::close);
   }
 }

@@ -15,23 +15,22 @@ import labkit.script.ScriptFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Gives runs to a worker. It starts the worker when it is first needed, and another one when that
- * has ended.
+ * Holds one worker, which it starts on demand and replaces if it dies.
  *
- * <p>Threading: one thread runs tests; any may call {@link #stop} and {@link #close}.
+ * <p>One thread runs tests; any thread may call {@link #stop} and {@link #close}.
  */
 final class WorkerSlot implements AutoCloseable {
 
-  /** Then a silent worker is killed; its own watchdog reports a hanging test before. */
-  private static final Duration SILENCE = Duration.ofSeconds(60);
+  /** Only for a frozen JVM: the worker's own watchdog reports a hung test sooner. */
+  private static final Duration KEEP_ALIVE_TIMEOUT = Duration.ofSeconds(60);
 
   private final SuggestedCommands commands;
   private final List<String> command;
   private final WorkerSetup setup;
   private final Worker.Listener listener;
 
-  /** A process that waits for its setup. */
-  private volatile @Nullable Process early;
+  /** A JVM that is booting or waiting for its setup. */
+  private volatile @Nullable Process prestarted;
 
   private volatile @Nullable Worker worker;
   private volatile boolean isClosed;
@@ -45,20 +44,17 @@ final class WorkerSlot implements AutoCloseable {
     this.listener = listener;
   }
 
-  /**
-   * Starts the worker's JVM, which needs as long for that as the compiler for a lab. The classes of
-   * the tests need not be there yet.
-   */
-  void startEarly() throws NotStartedException {
-    early = Worker.startProcess(command);
+  /** Starts the worker's JVM, so that it boots while the tests are being compiled. */
+  void prestart() throws NotStartedException {
+    prestarted = Worker.startProcess(command);
   }
 
   void startInThisProcess() throws NotStartedException {
     worker = Worker.inThisProcess(setup, listener);
   }
 
-  /** The worker for the next run. */
-  Worker ready() throws NotStartedException {
+  /** The current worker, or a new one if it has ended. */
+  Worker ensureWorker() throws NotStartedException {
     Worker last = worker;
     if (last != null && !last.isSpent()) {
       return last;
@@ -66,11 +62,14 @@ final class WorkerSlot implements AutoCloseable {
     if (last != null) {
       last.close();
     }
-    Process process = early;
-    early = null;
+    Process process = prestarted;
+    prestarted = null;
     Worker next =
         new Worker(
-            process == null ? Worker.startProcess(command) : process, setup, listener, SILENCE);
+            process == null ? Worker.startProcess(command) : process,
+            setup,
+            listener,
+            KEEP_ALIVE_TIMEOUT);
     worker = next;
     if (isClosed) {
       next.close();
@@ -82,38 +81,38 @@ final class WorkerSlot implements AutoCloseable {
     return run(run, null);
   }
 
-  /** Runs a test, or a script that the setup lacks. If the worker dies, the run has failed. */
+  /** Runs a test, or a script that is not in the setup. If the worker dies, the run fails. */
   TaskResult run(Run run, @Nullable ScriptFile script) throws NotStartedException {
-    Worker asked = ready();
+    Worker current = ensureWorker();
     Task task = new Task(++tasks, run.test(), run.seed(), commands.replay(run.test()), script);
-    Optional<TaskResult> result = asked.run(task);
-    hasDied = result.isEmpty() && !asked.wasSilent();
-    return result.orElseGet(() -> TaskResult.ended(task.number(), asked.whyItDied()));
+    Optional<TaskResult> result = current.run(task);
+    hasDied = result.isEmpty() && !current.hasTimedOut();
+    return result.orElseGet(() -> TaskResult.ended(task.number(), current.whyItDied()));
   }
 
-  /** Whether the worker has died in the last run, and an earlier run may have damaged it. */
-  boolean mayHaveBeenDamaged() {
+  /** Whether the worker died in the last run after earlier runs, which may be the real cause. */
+  boolean mayHaveDiedFromEarlierRun() {
     return hasDied && tasks > 1 && !isClosed;
   }
 
   /** Asks the worker to stop its test; returns whether there is a worker. */
-  boolean stop(Failure why, boolean wantsThreads) {
+  boolean stop(Failure reason, boolean wantsThreadDump) {
     Worker running = worker;
     if (running != null) {
-      running.stop(why, wantsThreads);
+      running.stop(reason, wantsThreadDump);
     }
     return running != null;
   }
 
-  /** Lets the worker end by itself, and waits for that. */
-  void end() throws InterruptedException {
-    Objects.requireNonNull(worker).end();
+  /** Lets the worker exit normally, and waits for it. */
+  void awaitExit() throws InterruptedException {
+    Objects.requireNonNull(worker).awaitExit();
   }
 
   @Override
   public void close() {
     isClosed = true;
-    Optional.ofNullable(early).ifPresent(Process::destroyForcibly);
+    Optional.ofNullable(prestarted).ifPresent(Process::destroyForcibly);
     Optional.ofNullable(worker).ifPresent(Worker::close);
   }
 }

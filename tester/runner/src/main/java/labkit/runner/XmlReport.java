@@ -21,9 +21,9 @@ import org.apache.commons.lang3.StringUtils;
 import org.apache.commons.text.StringEscapeUtils;
 
 /**
- * Writes the results as JUnit XML to a file. The file is complete from the beginning, and is
- * replaced in one step whenever a test begins or ends. So however the run ends, the file says which
- * tests have not run ({@code skipped}) and which one was cut short ({@code error}).
+ * Writes the results as JUnit XML. The file is replaced atomically whenever a test starts or ends,
+ * so however the run ends, it shows which tests never ran ({@code skipped}) and which one was
+ * aborted ({@code error}).
  */
 final class XmlReport {
 
@@ -34,7 +34,7 @@ final class XmlReport {
 
   private static final TaskResult NOT_RUN =
       TaskResult.of(0, TaskResult.Kind.SKIPPED, "not run", null, 0);
-  private static final TaskResult CUT_SHORT =
+  private static final TaskResult ABORTED =
       TaskResult.ended(
           0, Failure.of(Failure.Kind.STOPPED, "cut short: the run ended before this test did"));
 
@@ -43,17 +43,17 @@ final class XmlReport {
   private final long firstSeed;
   private final String host = host();
 
-  // Of the current repetition.
+  // The current repetition.
   private long seed;
-  private LocalDateTime begin;
+  private LocalDateTime startTime;
 
-  /** What would be true of each test if the run ended now. */
+  /** Each test's result if the run were to end now. */
   private Map<String, TaskResult> results = new LinkedHashMap<>();
 
-  /** By seed. When parallel tests are interrupted, the last result can be of an earlier one. */
+  /** Keyed by seed, because after an interrupt a parallel test can report for an earlier one. */
   private final Map<Long, Map<String, TaskResult>> repetitions = new HashMap<>();
 
-  /** Each repetition has a report; that of the second goes to {@code report-2.xml}. */
+  /** Each repetition gets its own file, such as {@code report-2.xml} for the second. */
   XmlReport(Path file, Suite suite, long seed) {
     this.firstFile = file;
     this.suite = suite;
@@ -62,11 +62,11 @@ final class XmlReport {
     write();
   }
 
-  private void beginRepetition(long itsSeed) {
-    seed = itsSeed;
-    begin = LocalDateTime.now().truncatedTo(ChronoUnit.SECONDS);
-    results = repetitions.computeIfAbsent(itsSeed, _ -> new LinkedHashMap<>());
-    suite.asked().forEach(test -> results.putIfAbsent(test.name(), NOT_RUN));
+  private void beginRepetition(long repetitionSeed) {
+    seed = repetitionSeed;
+    startTime = LocalDateTime.now().truncatedTo(ChronoUnit.SECONDS);
+    results = repetitions.computeIfAbsent(repetitionSeed, _ -> new LinkedHashMap<>());
+    suite.selected().forEach(test -> results.putIfAbsent(test.name(), NOT_RUN));
   }
 
   private static Path numbered(Path file, long number) {
@@ -87,7 +87,7 @@ final class XmlReport {
     if (run.seed() != seed) {
       beginRepetition(run.seed());
     }
-    ended(run.test(), CUT_SHORT);
+    ended(run.test(), ABORTED);
   }
 
   void ended(String test, TaskResult result) {
@@ -114,7 +114,7 @@ final class XmlReport {
             .formatted(
                 seconds(results.values().stream().mapToLong(TaskResult::nanos).sum()),
                 escaped(host),
-                DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(begin)));
+                DateTimeFormatter.ISO_LOCAL_DATE_TIME.format(startTime)));
     PROPERTIES.forEach(name -> xml.append(property(name, System.getProperty(name, ""))));
     xml.append(property("lab.seed", Long.toString(seed))).append("</properties>");
     results.forEach((test, result) -> xml.append('\n').append(testCase(test, result)));
@@ -163,7 +163,7 @@ final class XmlReport {
     };
   }
 
-  // XML has no way at all to hold most control characters.
+  // XML 1.0 cannot represent most control characters, even escaped.
   private static String escaped(String text) {
     return StringEscapeUtils.escapeXml10(
         text.replaceAll("[^\\t\\n -\\uD7FF\\uE000-\\uFFFD\\x{10000}-\\x{10FFFF}]", "\uFFFD"));

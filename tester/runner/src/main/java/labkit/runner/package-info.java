@@ -1,11 +1,11 @@
 /**
- * The command line behind {@code make raft1}, {@code make rsm1} and {@code make kvraft1}: runs the
- * tests of one class with the flags and the output of {@code go test -v}, as the course does.
+ * The test runner behind {@code make raft1} and the other labs. It runs one test class with the
+ * flags and output format of {@code go test -v}, as the course does.
  *
- * <p>Read first: {@link labkit.runner.Main}. From the {@link labkit.runner.Flags} it makes a {@link
- * labkit.runner.RunList} of tests and seeds. A {@link labkit.runner.TestPool} runs them, and a
- * {@link labkit.runner.Reporter} prints the results. {@link labkit.runner.CheckHistoryCommand} is a
- * program of its own, behind {@code make check}. Called by {@code labkit.command}.
+ * <p>Start with {@link labkit.runner.Main}. It turns the {@link labkit.runner.Flags} into a {@link
+ * labkit.runner.RunList} of tests and seeds, a {@link labkit.runner.TestPool} runs them in worker
+ * processes, and a {@link labkit.runner.Reporter} prints the results. A <i>sweep</i> is a command
+ * that simulates each test with many seeds.
  */
 @NullMarked
 package labkit.runner;

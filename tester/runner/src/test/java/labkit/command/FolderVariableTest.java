@@ -23,8 +23,8 @@ class FolderVariableTest {
     return new LabRun(lab, variables, List.of(), "make", false).folder();
   }
 
-  private static Map<String, String> typedIn(Path from, String word) {
-    return new TypedPaths(from).resolve(TypedWords.of(List.of(word))).variables();
+  private static Map<String, String> resolvedIn(Path from, String word) {
+    return new PathResolver(from).resolve(CommandLineArgs.parse(List.of(word))).variables();
   }
 
   @Test
@@ -49,13 +49,13 @@ class FolderVariableTest {
 
   @Test
   void aColonIsPartOfTheName() {
-    assertThat(typedIn(Path.of("/course"), "FOLDER=notes 10:30"))
+    assertThat(resolvedIn(Path.of("/course"), "FOLDER=notes 10:30"))
         .containsEntry("FOLDER", "/course/notes 10:30");
   }
 
   @Test
-  void expandsATildeThatTheShellHasLeft() {
-    assertThat(typedIn(Path.of("/course"), "FOLDER=~/books"))
+  void expandsLeadingTilde() {
+    assertThat(resolvedIn(Path.of("/course"), "FOLDER=~/books"))
         .containsEntry("FOLDER", Path.of(System.getProperty("user.home"), "books").toString());
   }
 }

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** What was typed counts or is refused; what other programs have exported does not disturb. */
+/** Command-line variables are used or rejected, and other programs' exports are ignored. */
 class VariablesTest {
 
   @ParameterizedTest
@@ -32,7 +32,7 @@ class VariablesTest {
     "LIBS, a.jar:b.jar",
     "SOLUTION, somewhere",
   })
-  void variablesOfTheEnvironmentCountInTheirForm(String name, String value) {
+  void acceptsValidEnvironmentVariables(String name, String value) {
     Variables variables = Variables.of(Map.of(), Map.of(name, value));
     assertThat(variables.get(name)).contains(value);
     assertThat(variables.notes()).isEmpty();
@@ -56,14 +56,14 @@ class VariablesTest {
     "DEBUG, 1, 0",
     "WATCH, 1, 0",
   })
-  void variablesOfOtherProgramsDoNothing(String name, String value, int notes) {
+  void ignoresVariablesOfOtherPrograms(String name, String value, int notes) {
     Variables variables = Variables.of(Map.of(), Map.of(name, value));
     assertThat(variables.get(name)).isEmpty();
     assertThat(variables.notes()).hasSize(notes).allMatch(note -> note.contains(name));
   }
 
   @Test
-  void choicesInTheEnvironmentAreForSimulatedRuns() {
+  void readsOnlyFromEnvironmentWhenSimulating() {
     assertThat(Variables.of(Map.of("SIM", "1"), Map.of("ONLY", "none")).get("ONLY"))
         .contains("none");
     assertThat(Variables.of(Map.of("ONLY", "none"), Map.of()).get("ONLY")).contains("none");
@@ -77,9 +77,9 @@ class VariablesTest {
   }
 
   @Test
-  void makeSaysWhichVariablesWereTyped() {
+  void treatsMakeArgumentsAsCommandLineVariables() {
     Map<String, String> environment =
-        Map.of(Variables.TYPED_AFTER_MAKE, "DEBUG SEED", "DEBUG", "6006", "SEED", "abc");
+        Map.of(Variables.MAKE_VARIABLE_NAMES, "DEBUG SEED", "DEBUG", "6006", "SEED", "abc");
     Variables variables = Variables.of(Map.of(), environment);
     assertThat(variables.get("DEBUG")).contains("6006");
     assertThat(variables.get("SEED")).contains("abc"); // which the runner will refuse
@@ -97,7 +97,7 @@ class VariablesTest {
     "TEST, ''",
     "FOO, ''",
   })
-  void aTypedNameThatNobodyKnowsIsRefused(String name, String meant) {
+  void rejectsUnknownVariable(String name, String meant) {
     assertThatThrownBy(() -> Variables.of(Map.of(name, "1"), Map.of()))
         .isInstanceOf(UsageException.class)
         .hasMessageContaining(name)
@@ -105,13 +105,13 @@ class VariablesTest {
   }
 
   @Test
-  void variablesOfProgramsMayBeTyped() {
+  void allowsCommonSystemVariables() {
     assertThat(Variables.of(Map.of("TZ", "Asia/Tokyo", "V", "1", "LC_ALL", "C"), Map.of()).notes())
         .isEmpty();
   }
 
   @Test
-  void aNameThatIsAlmostTheKitsGetsANote() {
+  void notesMisspelledEnvironmentVariable() {
     Variables variables = Variables.of(Map.of(), Map.of("RACES", "1", "SEEDED", "1", "PATH", "x"));
     assertThat(variables.notes())
         .singleElement()
@@ -124,11 +124,12 @@ class VariablesTest {
   @Test
   void theReplayLineRepeatsWhatChoosesTheSolution() {
     Map<String, String> typed = Map.of("SOLUTION", "my labs/src", "RAFT", "lib/raft.jar");
-    assertThat(Variables.of(typed, Map.of()).chosen())
+    assertThat(Variables.of(typed, Map.of()).replayPrefix())
         .isEqualTo("SOLUTION=\"my labs/src\" RAFT=lib/raft.jar ");
-    assertThat(Variables.of(Map.of("SOLUTION", "src/main/java"), Map.of()).chosen()).isEmpty();
-    Map<String, String> onKits = Map.of("SOLUTION", "ada", "RAFT", "src/main/java");
-    assertThat(Variables.of(onKits, Map.of()).chosen())
+    assertThat(Variables.of(Map.of("SOLUTION", "src/main/java"), Map.of()).replayPrefix())
+        .isEmpty();
+    Map<String, String> onReferenceRaft = Map.of("SOLUTION", "ada", "RAFT", "src/main/java");
+    assertThat(Variables.of(onReferenceRaft, Map.of()).replayPrefix())
         .isEqualTo("SOLUTION=ada RAFT=src/main/java ");
   }
 

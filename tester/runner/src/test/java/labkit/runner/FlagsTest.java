@@ -23,7 +23,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The flags: which are taken, in which notations, and what is said about those that are not. */
+/** Flag syntax, defaults and error messages. */
 class FlagsTest {
 
   @Test
@@ -50,9 +50,9 @@ class FlagsTest {
           -v                           | verbose | true
           -v=true                      | verbose | true
           -v=false                     | verbose | false
-          ''                           | drawn   | FAILED
-          -vis always                  | drawn   | ALL
-          -vis=never                   | drawn   | NONE
+          ''                           | timelines | FAILED
+          -vis always                  | timelines | ALL
+          -vis=never                   | timelines | NONE
           # Durations as Go writes them.
           -timeout 90s                 | timeout | PT1M30S
           -timeout 10m                 | timeout | PT10M
@@ -76,7 +76,7 @@ class FlagsTest {
   }
 
   @Test
-  void theMonitorsShowWhenToAttackInTortureUnlessToldOtherwise() {
+  void tortureTestsDefaultToAttackMode() {
     assertThat(monitors("raft.RaftTest")).isEqualTo(Monitors.EXPLAIN);
     assertThat(monitors("raft.RaftTest", "-monitors=strict")).isEqualTo(Monitors.STRICT);
     assertThat(monitors("raft.TortureTest")).isEqualTo(Monitors.ATTACK);
@@ -89,7 +89,7 @@ class FlagsTest {
   }
 
   @Test
-  void drawsASeedIfNoneIsGiven() {
+  void picksRandomSeedByDefault() {
     assertThat(parse("").seed).isBetween(1L, 999_999L);
   }
 

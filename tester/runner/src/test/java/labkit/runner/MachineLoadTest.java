@@ -35,7 +35,7 @@ class MachineLoadTest {
   }
 
   @Test
-  void aShortBurstIsNoOverload() {
+  void ignoresShortBurst() {
     sample(20, 0.2);
     long burst = nanos;
     sample(10, 1.0);
@@ -54,7 +54,7 @@ class MachineLoadTest {
   }
 
   @Test
-  void aStallIsOverloadWhateverTheLoad() {
+  void countsStallAsOverloadAtAnyLoad() {
     sample(10, 0.1);
     load.add(++nanos, 0.1, Duration.ofMillis(400));
     assertThat(load.wasOverloadedSince(0)).isTrue();

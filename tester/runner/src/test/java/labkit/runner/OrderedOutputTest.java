@@ -46,7 +46,7 @@ class OrderedOutputTest {
   void anInconclusiveFailureFailsButBlamesTheMachine() {
     Failure failure =
         Failure.of(Failure.Kind.FATAL, "no leader")
-            .with(List.of("Fatal: no leader", "    suspicious: S1 sends no heartbeats"));
+            .withLines(List.of("Fatal: no leader", "    suspicious: S1 sends no heartbeats"));
     output.ended(a, TaskResult.of(0, TaskResult.Kind.FAILED, null, failure, 0), true);
 
     assertThat(String.join("\n", lines()))

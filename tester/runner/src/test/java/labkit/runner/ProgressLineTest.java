@@ -7,13 +7,13 @@ import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import org.junit.jupiter.api.Test;
 
-/** How far a sweep is, told where no line can be rewritten. */
+/** Progress output when stderr is not a terminal. */
 class ProgressLineTest {
 
   private final ByteArrayOutputStream err = new ByteArrayOutputStream();
 
   @Test
-  void printsALineNowAndThen() {
+  void printsSeparateLinesWithoutTerminal() {
     show(Duration.ZERO);
     assertThat(err.toString(StandardCharsets.UTF_8)).isEqualTo("1 of 9\n2 of 9\n");
   }
@@ -24,8 +24,8 @@ class ProgressLineTest {
     assertThat(err.size()).isZero();
   }
 
-  private void show(Duration between) {
-    ProgressLine line = new ProgressLine(err, false, between);
+  private void show(Duration minInterval) {
+    ProgressLine line = new ProgressLine(err, false, minInterval);
     line.show("1 of 9");
     line.clear();
     line.show("2 of 9");

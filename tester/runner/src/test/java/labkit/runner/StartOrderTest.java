@@ -61,7 +61,7 @@ class StartOrderTest {
   private List<String> order(String flag) {
     Flags flags = Flags.parse("raft.RaftTest", "-seed=7", flag);
     Suite suite = Suite.of(flags, TESTS);
-    StartOrder order = new StartOrder(RunList.of(flags, suite), suite.asked(), times());
+    StartOrder order = new StartOrder(RunList.of(flags, suite), suite.selected(), times());
     List<String> entries = new ArrayList<>();
     while (order.hasNext()) {
       StartOrder.Entry next = order.next();

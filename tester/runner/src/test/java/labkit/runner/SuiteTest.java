@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
-/** Which tests run if a course has given some packages to the students. */
+/** Test selection, and the hints when nothing matches. */
 class SuiteTest {
 
   private static final String NO_TESTS = "testing: warning: no tests to run";
@@ -23,10 +23,10 @@ class SuiteTest {
           new TestMethod("raft", "TestTortureStarts3B", null));
 
   @Test
-  void leavesOutTheTestsOfGivenPackagesAndSaysSo() {
+  void skipsTestsOfPrecompiledPackagesWithNote() {
     Suite suite = Suite.of(Flags.parse("kvraft.TortureKvTest"), TESTS, Set.of("raft"));
 
-    assertThat(suite.asked()).extracting(TestMethod::name).containsExactly("TestTortureReads");
+    assertThat(suite.selected()).extracting(TestMethod::name).containsExactly("TestTortureReads");
     assertThat(suite.notes())
         .singleElement()
         .asString()
@@ -35,14 +35,15 @@ class SuiteTest {
   }
 
   @Test
-  void runsThemForAStudentWhoHasWrittenThePackageAndForAnybodyWhoNamesThem() {
-    assertThat(Suite.of(Flags.parse("kvraft.TortureKvTest"), TESTS, Set.of()).asked()).hasSize(3);
+  void runsTestsOfOwnOrExplicitlySelectedPackages() {
+    assertThat(Suite.of(Flags.parse("kvraft.TortureKvTest"), TESTS, Set.of()).selected())
+        .hasSize(3);
     assertThat(
             Suite.of(Flags.parse("kvraft.TortureKvTest", "-run=Test"), TESTS, Set.of("raft"))
-                .asked())
+                .selected())
         .hasSize(3);
     Suite torture3 = Suite.of(Flags.parse("raft.TortureTest"), TESTS.subList(1, 3), Set.of("raft"));
-    assertThat(torture3.asked()).hasSize(2);
+    assertThat(torture3.selected()).hasSize(2);
     assertThat(torture3.notes()).isEmpty();
   }
 
@@ -53,13 +54,13 @@ class SuiteTest {
     "-run=TestTortureRead5, TestTortureReads",
   })
   void suggestsATestOrLabIfNothingMatches(String flag, String suggestion) {
-    assertThat(nothingToRun(flag)).startsWith(NO_TESTS).contains(suggestion);
+    assertThat(noTestsMessage(flag)).startsWith(NO_TESTS).contains(suggestion);
   }
 
   @ParameterizedTest
   @CsvSource({"-run=Nothing", "-skip=Test"})
   void suggestsNothingIfNoTestIsClose(String flag) {
-    assertThat(nothingToRun(flag)).isEqualTo(NO_TESTS);
+    assertThat(noTestsMessage(flag)).isEqualTo(NO_TESTS);
   }
 
   @Tag("golden")
@@ -71,13 +72,13 @@ class SuiteTest {
         String.join(
             "\n",
             given.notes().getFirst(),
-            nothingToRun("-run=^TestReliablePut$"),
-            nothingToRun("-run=reads"),
-            nothingToRun("-run=TestTortureRead5")));
+            noTestsMessage("-run=^TestReliablePut$"),
+            noTestsMessage("-run=reads"),
+            noTestsMessage("-run=TestTortureRead5")));
   }
 
-  private static String nothingToRun(String flag) {
+  private static String noTestsMessage(String flag) {
     Flags flags = Flags.parse("kvraft.TortureKvTest", flag);
-    return Suite.of(flags, TESTS, Set.of()).nothingToRun(flags);
+    return Suite.of(flags, TESTS, Set.of()).noTestsMessage(flags);
   }
 }

@@ -16,7 +16,7 @@ import labkit.runner.workers.TaskResult;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** A sweep passes only if all has run, and something has passed. */
+/** A sweep passes only if everything ran and something passed. */
 class SweepReportTest {
 
   private static final TaskResult PASSED = TaskResult.of(1, TaskResult.Kind.PASSED, null, null, 5);
@@ -68,7 +68,7 @@ class SweepReportTest {
 
   @Tag("golden")
   @Test
-  void showsAllKindsOfFailuresOfThreeTestsAndOneOfEachFurther() {
+  void abbreviatesFailuresAfterThreeTests() {
     String[] tests = {"TestA", "TestB", "TestC", "TestD", "TestE"};
     begin(tests);
     for (String test : tests) {
@@ -83,7 +83,7 @@ class SweepReportTest {
   }
 
   @Test
-  void eachTestAndEachSeedThatFailsHasABeginAndATimedEndInItsJson() {
+  void emitsJsonStartAndEndForTestsAndFailingSeeds() {
     report = new SweepReport(flags, new Console(out, "some", Console.Format.JSON));
     begin("TestX", "TestY");
     report.started(new Run("TestX", 1));

@@ -35,7 +35,7 @@ class TestSelectionTest {
           -skip=TestX/seed=1                 | 2-5
           -skip=TestY/seed=1                 | 1-5
           """)
-  void selectTheSeedsOfATest(String flag, String seeds) {
+  void selectsSeedsOfATest(String flag, String seeds) {
     Flags flags = Flags.parse("some.Tests", "-seeds=1-5", flag);
 
     assertThat(Suite.seeds(flags, ALL, "TestX"))
@@ -46,9 +46,9 @@ class TestSelectionTest {
   @Test
   void aTestWithoutSeedsIsNotRun() {
     List<TestMethod> tests = List.of(new TestMethod("", "TestX", null));
-    assertThat(Suite.of(Flags.parse("some.Tests", "-seeds=1-5", "-run=X/seed=5"), tests).asked())
+    assertThat(Suite.of(Flags.parse("some.Tests", "-seeds=1-5", "-run=X/seed=5"), tests).selected())
         .hasSize(1);
-    assertThat(Suite.of(Flags.parse("some.Tests", "-seeds=1-5", "-run=X/seed=6"), tests).asked())
+    assertThat(Suite.of(Flags.parse("some.Tests", "-seeds=1-5", "-run=X/seed=6"), tests).selected())
         .isEmpty();
   }
 }

@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The numbers of a test's seeds, and which failures count as alike. */
+/** Counting a test's seeds, and grouping similar failures. */
 class TestTallyTest {
 
   private static final SuggestedCommands COMMANDS =
@@ -23,7 +23,7 @@ class TestTallyTest {
   private final TestTally tally = new TestTally(new TestMethod("", "TestX", null), 1000);
 
   @Test
-  void takesFailuresForAlikeThatDifferInNumbersOnlyAndShowsTheFirstSeed() {
+  void groupsFailuresThatDifferOnlyInNumbers() {
     fail(9, "3 of 7");
     fail(4, "12 of 7");
     fail(5, "none");
@@ -37,7 +37,7 @@ class TestTallyTest {
   }
 
   @Test
-  void takesFailuresForAlikeThatDifferInKeysAndValuesOnly() {
+  void groupsFailuresThatDifferOnlyInKeysAndValues() {
     fail(4, "wrong answer to Put(\"k\", \"{\"id\":0}\", version 0) of client 0");
     fail(5, "wrong answer to Put(\"1\", \"13\", version 2) of client 3");
 
@@ -45,7 +45,7 @@ class TestTallyTest {
   }
 
   @Test
-  void takesFailuresForAlikeInWhichTheSameWasWrongFirst() {
+  void groupsFailuresByFirstViolation() {
     fail(9, "3 of 7", "term 12 has two leaders");
     fail(4, "none", "term 4 has two leaders");
     fail(5, "none");
@@ -68,7 +68,7 @@ class TestTallyTest {
   }
 
   @Test
-  void namesAFewSeedsOfMany() {
+  void listsOnlyTheFirstSeeds() {
     for (int seed = 1; seed <= 9; seed++) {
       fail(seed, "none");
     }
@@ -89,13 +89,13 @@ class TestTallyTest {
   }
 
   @Test
-  void countsWhatHasNotRun() {
+  void countsSeedsThatDidNotRun() {
     tally.started();
     tally.ended(1, TaskResult.of(1, TaskResult.Kind.PASSED, null, null, 5));
     tally.ended(2, TaskResult.of(2, TaskResult.Kind.SKIPPED, "no", null, 5));
     fail(3, "none");
 
-    assertThat(tally.line(8))
+    assertThat(tally.summaryLine(8))
         .startsWith("TestX     1000 seeds     1 passed  1 skipped  1 FAILED  997 not run  ");
     assertThat(tally.isComplete()).isFalse();
     assertThat(tally.action()).isEqualTo("fail");

@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 class WatchRoundTest {
 
   @Test
-  void wrongSeedsAreAMistakeOfTheCommand() {
+  void rejectsInvalidSeedRange() {
     Flags flags = Flags.parse("some.Tests", "-sim");
 
     assertThatThrownBy(() -> new WatchRound(flags, "few", Map.of(), new WatchScreen("rsm1")))

@@ -21,7 +21,7 @@ import org.w3c.dom.Document;
 import org.w3c.dom.Element;
 import org.xml.sax.SAXException;
 
-/** A report is valid at each moment, and has the names that JUnit's own writer gives. */
+/** The report is always valid, and uses the same names as JUnit's own writer. */
 class XmlReportTest {
 
   private static final Path SCHEMA =
@@ -31,7 +31,7 @@ class XmlReportTest {
 
   @Test
   void namesTestsAndSuitesAsJUnitDoes() throws Exception {
-    begin("TestBasic4A").ended("TestBasic4A", answer(TaskResult.Kind.PASSED, null, null));
+    begin("TestBasic4A").ended("TestBasic4A", result(TaskResult.Kind.PASSED, null, null));
 
     Element suite = report().getDocumentElement();
     assertThat(suite.getAttribute("name")).isEqualTo("JUnit Jupiter");
@@ -43,7 +43,7 @@ class XmlReportTest {
   }
 
   @Test
-  void tellsTheSeed() throws Exception {
+  void recordsTheSeed() throws Exception {
     begin("TestBasic4A");
 
     Element last = (Element) report().getElementsByTagName("properties").item(0).getLastChild();
@@ -52,12 +52,12 @@ class XmlReportTest {
   }
 
   @Test
-  void tellsAnAssertionFromAnException() throws Exception {
+  void distinguishesAssertionsFromExceptions() throws Exception {
     XmlReport report = begin("TestA", "TestB", "TestC", "TestD", "TestE", "TestF");
     report.ended("TestA", failed(TaskResult.Kind.FAILED, Failure.Kind.ASSERTION));
     report.ended("TestB", failed(TaskResult.Kind.FAILED, Failure.Kind.PANIC));
     report.ended("TestC", failed(TaskResult.Kind.ENDED, Failure.Kind.PANIC));
-    report.ended("TestD", answer(TaskResult.Kind.SKIPPED, "not yet", null));
+    report.ended("TestD", result(TaskResult.Kind.SKIPPED, "not yet", null));
     report.started(new RunList.Run("TestE", 42));
 
     assertThat(problem(0)).isEqualTo("failure assertion: wrong");
@@ -88,10 +88,10 @@ class XmlReportTest {
   }
 
   private static TaskResult failed(TaskResult.Kind how, Failure.Kind why) {
-    return answer(how, null, Failure.of(why, "wrong"));
+    return result(how, null, Failure.of(why, "wrong"));
   }
 
-  private static TaskResult answer(
+  private static TaskResult result(
       TaskResult.Kind kind, @Nullable String skipped, @Nullable Failure failure) {
     return TaskResult.of(1, kind, skipped, failure, 5);
   }

@@ -17,22 +17,22 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** What tasks throw that were given to executors and futures is known, and told. */
+/** Exceptions that executors and futures would swallow are reported. */
 class TaskCallsTest {
 
-  private final ClassLoader watched = new Watched();
+  private final ClassLoader loader = new InstrumentingLoader();
 
-  static String[] waysToAFuture() {
+  static String[] waysToSubmit() {
     return """
-    submittedRunnable submittedCallable delayed async chained futureTask allAtOnce byReference
-    byFreeReference ownClassOfPool forked adapted executedByScheduler
+    submittedRunnable submittedCallable delayed async chained futureTask invokedAll byReference
+    byUnboundReference poolSubclass forked adapted executedByScheduler
     """
         .split("\\s+");
   }
 
   @ParameterizedTest
-  @MethodSource("waysToAFuture")
-  void namesWhatAFutureKeeps(String way) {
+  @MethodSource("waysToSubmit")
+  void reportsExceptionHiddenInFuture(String way) {
     assertThat(failsAfter(way).output().lines())
         .singleElement()
         .asString()
@@ -40,7 +40,7 @@ class TaskCallsTest {
   }
 
   @Test
-  void saysThatATaskIsNotRepeatedAnyMore() {
+  void saysThatPeriodicTaskHasStopped() {
     String once = adviceIn(failsAfter("submittedRunnable").output());
     String repeated = failsAfter("repeated").output();
 
@@ -50,12 +50,12 @@ class TaskCallsTest {
 
   @ParameterizedTest
   @ValueSource(strings = {"silentThread", "silentVirtualThread", "silentGroup", "silentByDefault"})
-  void failsWithWhatEndsAThreadThatHasAHandlerOfItsOwn(String way) {
+  void failsDespiteCustomExceptionHandler(String way) {
     assertThat(Outcome.of(() -> call(way)).message()).isEqualTo("oops");
   }
 
   @Test
-  void whatAnExecutorRefusesHasItsLine() {
+  void keepsLineNumbersOfRejectedTask() {
     Throwable refused = Outcome.of(() -> call("toAClosedPool")).failure().orElseThrow();
     assertThat(refused.getStackTrace())
         .filteredOn(frame -> frame.getClassName().equals(SwallowedTasks.class.getName()))
@@ -64,7 +64,7 @@ class TaskCallsTest {
   }
 
   @Test
-  void countsWhatIsAlike() {
+  void groupsSimilarExceptions() {
     Outcome outcome =
         Outcome.of(() -> {
           call("async");
@@ -75,18 +75,18 @@ class TaskCallsTest {
   }
 
   @Test
-  void isNoFailureByItself() {
+  void hiddenExceptionAloneDoesNotFailTest() {
     Outcome outcome = Outcome.of(() -> call("async"));
     assertThat(outcome.failure()).isEmpty();
     assertThat(outcome.output()).isEmpty();
   }
 
   @Test
-  void leavesClassesAsTheyAreThatGiveNoTasksAway() {
+  void skipsClassesThatSubmitNoTasks() {
     assertThat(rewritten(StandingStill.class.getName())).isEmpty();
   }
 
-  // ---- steps
+  // ---- Helpers
 
   /** The advice at the end of a note, which depends on whether the task is periodic. */
   private static String adviceIn(String note) {
@@ -105,7 +105,7 @@ class TaskCallsTest {
 
   private void call(String way) throws Throwable {
     try {
-      watched.loadClass(SwallowedTasks.class.getName()).getMethod(way).invoke(null);
+      loader.loadClass(SwallowedTasks.class.getName()).getMethod(way).invoke(null);
     } catch (InvocationTargetException e) {
       throw e.getCause();
     }
@@ -124,10 +124,10 @@ class TaskCallsTest {
     }
   }
 
-  /** Has the fixture's classes as the intake makes them. */
-  private static final class Watched extends ClassLoader {
+  /** Loads the fixture's classes instrumented as a solution's would be. */
+  private static final class InstrumentingLoader extends ClassLoader {
 
-    Watched() {
+    InstrumentingLoader() {
       super(TaskCallsTest.class.getClassLoader());
     }
 

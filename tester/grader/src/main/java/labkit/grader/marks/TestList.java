@@ -128,7 +128,8 @@ public final class TestList {
   /** The packages that a handout for these labs provides precompiled. */
   public Set<String> packagesGivenWith(Collection<Lab> chosen) {
     Set<String> parts = chosen.stream().map(Lab::part).collect(Collectors.toSet());
-    return Lab.packagesOfOthers(labs.stream().filter(lab -> parts.contains(lab.part())).toList());
+    return Lab.precompiledPackages(
+        labs.stream().filter(lab -> parts.contains(lab.part())).toList());
   }
 
   /** The part of a test, which must exist. */

@@ -15,18 +15,18 @@ import labkit.monitors.GuardedMonitors;
 import labkit.monitors.MonitorRunner;
 
 /**
- * Runs the monitors of real-time tests on a thread of their own, so that a thread that adds an
- * event does not wait for them. Thread-safe.
+ * Runs a real-time test's invariant monitors on their own thread, so that recording an event never
+ * waits for them. Thread-safe.
  */
 final class BackgroundMonitors implements EventListener {
 
-  private static final Duration PATIENCE = Duration.ofSeconds(20);
+  private static final Duration TIMEOUT = Duration.ofSeconds(20);
 
   private final EventListener monitors;
 
-  // The thread belongs to no test, so it inherits nothing from the one that starts it. What comes
-  // after the end is ignored.
-  private final ThreadPoolExecutor thread =
+  // The thread belongs to no test, so it must not inherit thread-locals. Events that arrive after
+  // the end are discarded.
+  private final ThreadPoolExecutor executor =
       new ThreadPoolExecutor(
           1,
           1,
@@ -42,53 +42,53 @@ final class BackgroundMonitors implements EventListener {
 
   BackgroundMonitors(EventListener monitors) {
     this.monitors = monitors;
-    thread.prestartCoreThread();
+    executor.prestartCoreThread();
   }
 
-  static void watchTests() {
+  static void install() {
     EventLog.watchWith(() ->
         new BackgroundMonitors(new GuardedMonitors(MonitorRunner.Pace.STEADY, RunNotes::add)));
   }
 
   @Override
   public void take(RecordedEvent entry) {
-    thread.execute(() -> monitors.take(entry));
+    executor.execute(() -> monitors.take(entry));
   }
 
   @Override
   public void end() {
-    thread.shutdown();
+    executor.shutdown();
   }
 
-  /** The violations in all events until now. A test that is cut short has no end. */
+  /** The violations so far. An aborted test never calls {@link #end}, so this can't wait for it. */
   @Override
   public List<Violation> violations() {
-    return ask(monitors::violations).orElse(List.of());
+    return query(monitors::violations).orElse(List.of());
   }
 
   @Override
   public List<RecordedEvent> lasting() {
-    return ask(monitors::lasting).orElse(List.of());
+    return query(monitors::lasting).orElse(List.of());
   }
 
   @Override
   public Optional<String> whoWaits() {
-    return ask(monitors::whoWaits).flatMap(waits -> waits);
+    return query(monitors::whoWaits).flatMap(waits -> waits);
   }
 
-  /** What the monitors say when they have seen all events until now; empty if that takes long. */
-  private <T> Optional<T> ask(Callable<T> question) {
+  /** Queries the monitors once they have caught up with the events; empty on timeout. */
+  private <T> Optional<T> query(Callable<T> query) {
     try {
-      if (thread.isShutdown()) {
-        return thread.awaitTermination(PATIENCE.toSeconds(), TimeUnit.SECONDS)
-            ? Optional.of(question.call())
+      if (executor.isShutdown()) {
+        return executor.awaitTermination(TIMEOUT.toSeconds(), TimeUnit.SECONDS)
+            ? Optional.of(query.call())
             : Optional.empty();
       }
-      return Optional.of(thread.submit(question).get(PATIENCE.toSeconds(), TimeUnit.SECONDS));
+      return Optional.of(executor.submit(query).get(TIMEOUT.toSeconds(), TimeUnit.SECONDS));
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return Optional.empty();
-    } catch (Exception _) { // of the question, or because it has taken too long
+    } catch (Exception _) { // the query failed or timed out
       return Optional.empty();
     }
   }

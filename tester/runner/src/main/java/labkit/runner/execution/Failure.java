@@ -8,28 +8,28 @@ import labkit.events.Violation;
 import org.apache.commons.lang3.StringUtils;
 
 /**
- * Why a test failed, or why a run ended.
+ * Why a test failed or a run was aborted.
  *
- * @param reason in one line, without the prefix of its kind
- * @param place file and line in the user's code; empty if there is none
- * @param lines all that is printed of it, not more than fit on a screen
- * @param firstWrong the first violation of a rule, in a few words; empty if none is known
- * @param cause which limit on time the test exceeded, if any
+ * @param reason one line, without the kind's prefix
+ * @param place the file and line in the user's code; empty if there is none
+ * @param lines the full report, at most one screen
+ * @param firstWrong the first invariant violation, in a few words; empty if none is known
+ * @param cause which time limit the test exceeded, if any
  */
 public record Failure(
     Kind kind, String reason, String place, List<String> lines, String firstWrong, Cause cause) {
 
-  /** What has failed; decides the prefix of the reason. */
+  /** The kind of failure, which determines the message's prefix. */
   public enum Kind {
-    /** A check of the kit, which ends the test. */
+    /** One of the kit's checks failed. */
     FATAL("Fatal: "),
-    /** A deadlock, or nothing else has moved for long. */
+    /** A deadlock, or no progress for a long time. */
     STANDSTILL("Fatal: "),
     ASSERTION(""),
-    /** An exception, or whatever else ends a thread or the process: Go's word for it. */
+    /** An uncaught exception, or anything else that kills a thread or the process. */
     PANIC("panic: "),
     RACE(""),
-    /** A user or another program has stopped the run. */
+    /** A user or another program stopped the run. */
     STOPPED("");
 
     final String prefix;
@@ -39,7 +39,7 @@ public record Failure(
     }
   }
 
-  private static final int LONGEST_SUMMARY = 160;
+  private static final int MAX_SUMMARY_LENGTH = 160;
   private static final String INDENT = "    ";
 
   public Failure {
@@ -54,16 +54,15 @@ public record Failure(
     return new Failure(kind, reason, "", List.of(kind.prefix + reason));
   }
 
-  public Failure with(List<String> others) {
-    return new Failure(kind, reason, place, others, firstWrong, cause);
+  public Failure withLines(List<String> newLines) {
+    return new Failure(kind, reason, place, newLines, firstWrong, cause);
   }
 
   /**
-   * The same with the best explanation below the reason, and the first difference between a server
-   * before and after a restart.
+   * Inserts the first violation below the reason, and the first difference in a server's state
+   * across a restart.
    *
-   * @param violations that explain it, the best one first; see {@link
-   *     labkit.events.EventLog#explanation}
+   * @param violations best explanation first; see {@link labkit.events.EventLog#explanation}
    */
   public Failure because(List<Violation> violations) {
     if (violations.isEmpty()) {
@@ -84,7 +83,7 @@ public record Failure(
     return new Failure(kind, reason, place, more, first.title(), cause);
   }
 
-  /** In one line, with the place where that says more than the reason. */
+  /** A one-line summary, which includes the source location where that helps. */
   public String summary() {
     return switch (kind) {
       case FATAL, RACE, STANDSTILL, STOPPED -> shortened(kind.prefix + reason);
@@ -94,28 +93,28 @@ public record Failure(
   }
 
   private static String shortened(String text) {
-    return StringUtils.abbreviate(text, LONGEST_SUMMARY);
+    return StringUtils.abbreviate(text, MAX_SUMMARY_LENGTH);
   }
 
-  /** Its lines in the report on many seeds: the first violation if one is known, and a summary. */
+  /** The lines for a sweep's report: the first violation if one is known, and the summary. */
   public List<String> headlines() {
     return firstWrong.isEmpty() ? List.of(summary()) : List.of(firstWrong, summary());
   }
 
   /**
-   * The same text for similar failures: the first violation or the summary, without the numbers,
-   * which differ from seed to seed. The line numbers of a race are kept.
+   * A key that is equal for similar failures. It ignores numbers, which vary from seed to seed,
+   * except for the line numbers of a race.
    */
   public String likeness() {
     return kind == Kind.RACE ? summary() : likeness(headlines().getFirst());
   }
 
-  /** A line without its numbers and without what is in quotes: the same for similar lines. */
+  /** Masks the numbers and quoted strings in a line. */
   public static String likeness(String line) {
     return line.replaceAll("[0-9]+", "#").replaceAll("\".*\"", "\"...\"");
   }
 
-  /** The lines, the first of which begins with the seed. */
+  /** The report, with the seed inserted in its first line. */
   public List<String> linesWithSeed(long seed) {
     List<String> all = new ArrayList<>(lines);
     all.set(0, lines.getFirst().replaceFirst("^\\s*", "$0seed " + seed + ": "));

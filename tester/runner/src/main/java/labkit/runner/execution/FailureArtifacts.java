@@ -18,11 +18,12 @@ import labkit.timeline.SimilarRun;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What helps to understand a test that has run: the state of its servers, the last events, and a
- * visualization of the run. A problem here is reported in a line and changes no result.
+ * Produces the debugging aids for a finished test: the servers' state, the last events and the
+ * timeline. An error here is reported in one line and never changes the verdict.
  *
- * @param file the file of the page; null: one for each test
- * @param messages how much the log shows of messages that are not the paper's
+ * @param drawn which runs get a timeline
+ * @param file the timeline's file; null for one file per test
+ * @param messages whether the log abbreviates RPCs that are not in the Raft paper
  */
 public record FailureArtifacts(Drawn drawn, @Nullable String file, Messages messages) {
 
@@ -30,7 +31,7 @@ public record FailureArtifacts(Drawn drawn, @Nullable String file, Messages mess
     ALL,
     FAILED,
     NONE,
-    /** Only the data of each run, for a page that is open. */
+    /** Every run, but only as JSON for the playground. */
     DATA
   }
 
@@ -40,12 +41,11 @@ public record FailureArtifacts(Drawn drawn, @Nullable String file, Messages mess
   public static final FailureArtifacts NONE =
       new FailureArtifacts(Drawn.NONE, null, Messages.SHORT);
 
-  /** Whether they are made of runs that pass, too. */
-  public boolean areOfAll() {
+  public boolean includesPassingRuns() {
     return drawn == Drawn.ALL || drawn == Drawn.DATA;
   }
 
-  /** The table of the servers and the last events that matter, to be printed below a failure. */
+  /** The table of servers and the last relevant events, to print below a failure. */
   public List<String> summary(int printedLines) {
     try {
       return recording().map(run -> FailureSummary.of(run, printedLines)).orElse(List.of());
@@ -54,19 +54,19 @@ public record FailureArtifacts(Drawn drawn, @Nullable String file, Messages mess
     }
   }
 
-  /** The recording of the latest test, if that has servers. */
+  /** The latest test's recording, if the test had servers. */
   private static Optional<RecordedRun> recording() {
     return RecordedRun.latest().filter(latest -> latest.log().hasServers());
   }
 
-  /** Writes the page and the log, if they are wanted, and says where they are. */
+  /** Writes the timeline and the log if they are wanted, and returns lines that say where. */
   public List<String> write(RunSummary summary, Optional<SimilarRun> similarRun) {
     boolean hasFailed =
         summary.result() == RunSummary.Result.FAILED
             || summary.result() == RunSummary.Result.INTERRUPTED;
-    boolean isWanted = areOfAll() || (drawn == Drawn.FAILED && hasFailed);
+    boolean isWanted = includesPassingRuns() || (drawn == Drawn.FAILED && hasFailed);
     Optional<RecordedRun> recording = recording();
-    // A simulated thread cannot do all of this.
+    // Simulated threads can't do this kind of I/O.
     if (!isWanted || recording.isEmpty() || Simulation.isRunning()) {
       return List.of();
     }

@@ -15,45 +15,45 @@ import labkit.runner.execution.Failure.Kind;
 import org.apache.commons.lang3.StringUtils;
 import org.jspecify.annotations.Nullable;
 
-/** Describes in a few lines what a test has thrown, with the frames of the user's code only. */
+/** Turns a throwable into a short {@link Failure} that shows only the user's stack frames. */
 public final class FailureText {
 
   // One screen.
   private static final int MAX_LINES = 24;
   private static final int MAX_FRAMES = 10;
   private static final int MAX_CAUSES = 3;
-  private static final int LONGEST_LINE = 400;
+  private static final int MAX_LINE_LENGTH = 400;
   private static final String INDENT = "    ";
 
-  /** Control characters, which a terminal would obey instead of showing. */
+  /** Control characters, which a terminal would interpret instead of displaying. */
   private static final Pattern CONTROL = Pattern.compile("[\\p{Cntrl}&&[^\\t]]");
 
   private FailureText() {}
 
   /**
-   * Describes what a test has thrown: a check of the kit as {@code Fatal:}, data races, an
-   * assertion with its place, and anything else as {@code panic:} with its stack and causes, as Go
-   * does.
+   * Follows Go's conventions: a failed kit check is {@code Fatal:}, an assertion shows its source
+   * location, and any other exception is {@code panic:} with its stack and causes.
    */
   public static Failure of(Throwable thrown) {
-    Throwable tame = RemoteThrowable.tame(thrown);
-    return switch (tame) {
+    Throwable safe = RemoteThrowable.tame(thrown);
+    return switch (safe) {
       case DeadlockError check -> ofCheck(Kind.STANDSTILL, check);
       case CheckFailedError check -> ofCheck(Kind.FATAL, check);
       case DataRaces races ->
-          new Failure(Kind.RACE, races.summary(), races.place(), cut(races.lines()));
+          new Failure(Kind.RACE, races.summary(), races.place(), truncate(races.lines()));
       case AssertionError failed -> ofAssertion(failed);
       default ->
           new Failure(
               Kind.PANIC,
-              firstLine(tame.toString()),
-              placeAndCaller(tame),
-              lines(Kind.PANIC.prefix, tame.toString(), frames(tame), tame));
+              firstLine(safe.toString()),
+              placeAndCaller(safe),
+              lines(Kind.PANIC.prefix, safe.toString(), frames(safe), safe));
     };
   }
 
   private static Failure ofCheck(Kind kind, CheckFailedError check) {
-    List<String> places = ownFrames(check).map(frame -> INDENT + UserCode.place(frame)).toList();
+    List<String> places =
+        framesWithSource(check).map(frame -> INDENT + UserCode.place(frame)).toList();
     return new Failure(
         kind,
         firstLine(message(check)),
@@ -65,23 +65,23 @@ public final class FailureText {
 
   private static Failure ofAssertion(AssertionError failed) {
     String place = firstPlace(failed);
-    String start = INDENT + (place.isEmpty() ? "" : place + ": ");
-    // A message of two lines is a sentence and its reason; of longer ones the first line says all.
+    String prefix = INDENT + (place.isEmpty() ? "" : place + ": ");
+    // A two-line message is a statement and its reason. In longer ones, the first line is enough.
     List<String> message = message(failed).strip().lines().map(String::strip).toList();
     return new Failure(
         Kind.ASSERTION,
         message.size() == 2 ? String.join(": ", message) : firstLine(message(failed)),
         place,
-        lines(start, message(failed), List.of(), failed));
+        lines(prefix, message(failed), List.of(), failed));
   }
 
-  public static Failure ofEnd(String what, Throwable stack) {
+  public static Failure ofProcessExit(String what, Throwable stack) {
     List<String> lines = new ArrayList<>(List.of(Kind.PANIC.prefix + what));
     lines.addAll(frames(stack));
-    return new Failure(Kind.PANIC, what, firstPlace(stack), cut(lines));
+    return new Failure(Kind.PANIC, what, firstPlace(stack), truncate(lines));
   }
 
-  /** A failure of the kit, whose stack would say nothing to the user. */
+  /** An error that the kit raises itself, so its stack trace would not help the user. */
   public static AssertionError withoutStack(String message, @Nullable Throwable cause) {
     AssertionError failure = new AssertionError(message, cause);
     failure.setStackTrace(new StackTraceElement[0]);
@@ -89,9 +89,9 @@ public final class FailureText {
   }
 
   private static List<String> lines(
-      String start, String message, List<String> frames, Throwable thrown) {
+      String prefix, String message, List<String> frames, Throwable thrown) {
     List<String> lines = new ArrayList<>();
-    addMessage(lines, start, message);
+    addMessage(lines, prefix, message);
     lines.addAll(frames);
     Throwable cause = thrown.getCause();
     for (int i = 0; i < MAX_CAUSES && cause != null; i++) {
@@ -105,12 +105,12 @@ public final class FailureText {
         lines.addAll(races.lines());
       }
     }
-    return cut(lines);
+    return truncate(lines);
   }
 
-  private static void addMessage(List<String> lines, String start, String message) {
+  private static void addMessage(List<String> lines, String prefix, String message) {
     String[] parts = message.strip().split("\\R");
-    lines.add(start + parts[0]);
+    lines.add(prefix + parts[0]);
     Arrays.stream(parts).skip(1).forEach(part -> lines.add("        " + part));
   }
 
@@ -123,17 +123,17 @@ public final class FailureText {
   }
 
   private static String firstPlace(Throwable thrown) {
-    return ownFrames(thrown).findFirst().map(UserCode::place).orElse("");
+    return framesWithSource(thrown).findFirst().map(UserCode::place).orElse("");
   }
 
   /**
-   * Where it was thrown. That may be in a class that is used everywhere, such as the log: so this
-   * has also the place in another file where it was called.
+   * Where it was thrown, plus the first caller in another file, because the top frame is often in a
+   * widely used helper such as the log.
    */
   private static String placeAndCaller(Throwable thrown) {
     String where = firstPlace(thrown);
     String file = StringUtils.substringBefore(where, ":") + ":";
-    return ownFrames(thrown)
+    return framesWithSource(thrown)
         .map(UserCode::place)
         .filter(place -> !place.startsWith(file))
         .findFirst()
@@ -158,14 +158,14 @@ public final class FailureText {
   }
 
   /** The frames whose source the user has, if there are any. */
-  private static Stream<StackTraceElement> ownFrames(Throwable thrown) {
+  private static Stream<StackTraceElement> framesWithSource(Throwable thrown) {
     return UserCode.withSource(userFrames(thrown).toList()).stream().limit(MAX_FRAMES);
   }
 
-  private static List<String> cut(List<String> lines) {
+  private static List<String> truncate(List<String> lines) {
     List<String> first = new ArrayList<>();
     for (String line : lines.subList(0, Math.min(MAX_LINES, lines.size()))) {
-      first.add(StringUtils.abbreviate(CONTROL.matcher(line).replaceAll("?"), LONGEST_LINE));
+      first.add(StringUtils.abbreviate(CONTROL.matcher(line).replaceAll("?"), MAX_LINE_LENGTH));
     }
     if (lines.size() > MAX_LINES) {
       first.add("    ... and " + (lines.size() - MAX_LINES) + " more lines");

@@ -22,8 +22,8 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
 /**
- * Runs tests by JUnit, in real time. Each test is an execution of its own for JUnit, so that a run
- * can stop after any of them.
+ * Runs tests in real time through JUnit. Each test is a separate JUnit execution, so that a run can
+ * stop after any of them.
  */
 public final class JUnitTestExecutor implements TestExecutor {
 
@@ -33,10 +33,10 @@ public final class JUnitTestExecutor implements TestExecutor {
 
   public JUnitTestExecutor(Class<?> testClass) {
     this.testClass = testClass;
-    BackgroundMonitors.watchTests();
+    BackgroundMonitors.install();
   }
 
-  // Nothing is looked up on the class path: that takes time, and a test run must not depend on it.
+  // Disables class path scanning, which is slow and could make a run depend on unrelated jars.
   private static Launcher newLauncher() {
     return LauncherFactory.create(
         LauncherConfig.builder()
@@ -70,7 +70,7 @@ public final class JUnitTestExecutor implements TestExecutor {
         classes.stream().flatMap(type -> TestClasses.methodNames(type).stream()).toList();
     return ids.keySet().stream()
         .sorted(Comparator.<String>comparingInt(order::indexOf).thenComparing(name -> name))
-        .map(name -> TestMethod.of(TestClasses.having(name, testClass), name))
+        .map(name -> TestMethod.of(TestClasses.ownerOf(name, testClass), name))
         .toList();
   }
 
@@ -103,13 +103,13 @@ public final class JUnitTestExecutor implements TestExecutor {
       skipped = skipped == null ? reason : skipped;
     }
 
-    // An assumption that does not hold in a running test is a failure: the code under test could
-    // throw the same exception, and would skip the test that it fails.
+    // A failed assumption counts as a failure. Otherwise a solution could throw the same exception
+    // to skip a test that it fails.
     @Override
     public void executionFinished(TestIdentifier identifier, TestExecutionResult result) {
       if (result.getStatus() == TestExecutionResult.Status.SUCCESSFUL) {
         hasPassed |= identifier.isTest();
-      } else if (failure == null) { // the first one says the most
+      } else if (failure == null) { // the first failure is the most informative
         failure = result.getThrowable().orElseGet(() -> new AssertionError("failed"));
       }
     }

@@ -21,10 +21,8 @@ import labkit.simulator.ChoiceRecorder;
 import labkit.simulator.SimulationOptions;
 
 /**
- * Runs scripts on the solution on the class path, one after another, in this process: a JVM that
- * can simulate. A solution can hang or end that JVM, so it should be a process of its own.
- *
- * <p>Threading: one thread.
+ * Runs scripts in this process, which must be set up for simulation, against the solution on the
+ * class path. A solution can hang or kill the JVM, so use a dedicated process. Not thread-safe.
  */
 public final class ScriptRunner {
 
@@ -32,19 +30,19 @@ public final class ScriptRunner {
   private final SimulatedTestExecutor executor;
 
   /**
-   * What a line of a script did. Its events are those from {@code first} on, and before {@code end}
-   * (see {@link RecordedEvent#number}).
+   * The time and events that one script line covers. The range of {@link RecordedEvent#number}s
+   * includes {@code first} and excludes {@code end}.
    *
-   * @param line its number in the file, from 1
+   * @param line the line number, starting at 1
    */
   public record LineRun(int line, long fromNanos, long toNanos, long first, long end) {}
 
   /**
-   * The run of a script.
+   * The result of a script.
    *
-   * @param recording its events, and what the monitors found wrong: {@code recording.log()}
-   * @param lines in their order; those after a failure have not run
-   * @param failure why it has failed, explained by what was wrong first; empty if it has passed
+   * @param recording its events and invariant violations
+   * @param lines the lines that ran, in order
+   * @param failure empty if the script passed
    */
   public record ScriptRun(RecordedRun recording, List<LineRun> lines, Optional<Failure> failure) {
     public ScriptRun {
@@ -53,10 +51,10 @@ public final class ScriptRunner {
   }
 
   /**
-   * Prepares a lab.
+   * Creates a runner for one lab.
    *
    * @param labPackage such as {@code raft}
-   * @throws ClassNotFoundException if the lab runs no scripts
+   * @throws ClassNotFoundException if the lab does not support scripts
    */
   public ScriptRunner(String labPackage) throws ClassNotFoundException {
     testClass = Class.forName(labPackage + Lab.SCRIPT_TEST, false, getClass().getClassLoader());
@@ -68,13 +66,12 @@ public final class ScriptRunner {
   }
 
   /**
-   * Runs a script as {@code make SCRIPT=FILE} does: the calm run of seed 1, the same each time. A
-   * changed line changes nothing before it.
+   * Runs a script as {@code make SCRIPT=FILE} does: with seed 1 and nothing injected.
    *
-   * @throws ScriptException if the script cannot be read, or the lab lacks an action of it
+   * @throws ScriptException if the script is malformed or uses an action that the lab lacks
    */
   public ScriptRun run(ScriptFile script) throws ScriptException {
-    requireKnown(script, testClass);
+    requireSupported(script, testClass);
     RunSettings settings = RunSettings.withSeed(1).with(Traces.KEPT).with(Optional.of(script));
     RecordedRun.forget();
     TestOutcome outcome = executor.execute(script.test(), settings);
@@ -106,19 +103,19 @@ public final class ScriptRunner {
   }
 
   /** Checks that a lab's test can run a script, without initializing the solution. */
-  public static void requireKnown(ScriptFile file, Class<?> testClass) throws ScriptException {
+  public static void requireSupported(ScriptFile file, Class<?> testClass) throws ScriptException {
     if (!testClass.isAnnotationPresent(RunsScripts.class)) {
       throw new ScriptException(testClass.getName() + " does not support scripts");
     }
     Script _ = Script.parse(file, formsOf(testClass));
   }
 
-  /** What a line of a script can say that a lab's test runs. */
+  /** The script syntax that a test class supports. */
   public static Forms formsOf(Class<?> testClass) {
-    return Forms.of(testClass.getPackageName(), action -> isKnown(action, testClass));
+    return Forms.of(testClass.getPackageName(), action -> isSupported(action, testClass));
   }
 
-  private static boolean isKnown(Action action, Class<?> testClass) {
+  private static boolean isSupported(Action action, Class<?> testClass) {
     return action instanceof Action.OfNetwork
         || Arrays.stream(testClass.getAnnotation(RunsScripts.class).value())
             .anyMatch(group -> group.isInstance(action));

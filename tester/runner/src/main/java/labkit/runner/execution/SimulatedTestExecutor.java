@@ -21,12 +21,12 @@ import labkit.simulator.SimulationOptions;
 import labkit.simulator.rewriting.StaticState;
 import org.jspecify.annotations.Nullable;
 
-/** Runs tests in simulations. One at a time: a process has one simulation. */
+/** Runs tests under the simulator, one at a time, because a process has only one simulation. */
 public final class SimulatedTestExecutor implements TestExecutor {
 
   public enum Runs {
     ONCE,
-    /** The two runs must be the same. */
+    /** Runs each seed twice, and fails if the runs differ. */
     TWICE
   }
 
@@ -40,32 +40,32 @@ public final class SimulatedTestExecutor implements TestExecutor {
   private final Set<String> pendingNotes = new LinkedHashSet<>();
 
   private boolean isPrepared;
-  private @Nullable Throwable unprepared;
+  private @Nullable Throwable initializationFailure;
   private volatile boolean isRepetition;
 
-  /** Of the test that runs. */
-  private volatile boolean doesScriptPause;
+  /** Whether the running test's script pauses a server. */
+  private volatile boolean scriptHasPause;
 
   public SimulatedTestExecutor(Class<?> testClass, SimulationOptions options, Runs runs) {
     this.testClass = testClass;
     this.options = options;
     this.runs = runs;
-    EventLog.watchWith(() -> new GuardedMonitors(pace(), this::noteOfMonitors));
+    EventLog.watchWith(() -> new GuardedMonitors(pace(), this::addMonitorNote));
   }
 
-  /** Faults delay servers, as scripts can do, and the monitors must not report that. */
+  /** Faults and scripts can delay servers, and the monitors must not blame the solution. */
   private MonitorRunner.Pace pace() {
-    return Simulation.faults().isEmpty() && !doesScriptPause
+    return Simulation.faults().isEmpty() && !scriptHasPause
         ? MonitorRunner.Pace.STEADY
         : MonitorRunner.Pace.MAY_PAUSE;
   }
 
-  private static boolean doesPause(ScriptFile script) {
+  private static boolean hasPause(ScriptFile script) {
     try {
       return Script.parse(script).lines().stream()
           .anyMatch(line -> line.action() instanceof Action.Pause);
     } catch (ScriptException _) {
-      return false; // its test says what is wrong
+      return false; // running the script will report the error
     }
   }
 
@@ -80,11 +80,11 @@ public final class SimulatedTestExecutor implements TestExecutor {
 
   @Override
   public TestOutcome execute(String test, RunSettings settings) {
-    Class<?> type = TestClasses.having(test, testClass);
+    Class<?> type = TestClasses.ownerOf(test, testClass);
     String disabled = TestMethod.of(type, test).disabled();
     prepare();
-    if (disabled != null || unprepared != null) {
-      return TestOutcome.notRun(disabled, disabled == null ? unprepared : null);
+    if (disabled != null || initializationFailure != null) {
+      return TestOutcome.notRun(disabled, disabled == null ? initializationFailure : null);
     }
     try {
       return simulate(type, test, settings);
@@ -95,7 +95,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
 
   @Override
   public boolean playsStrictScript(String test) {
-    return TestClasses.script(TestClasses.having(test, testClass), test)
+    return TestClasses.script(TestClasses.ownerOf(test, testClass), test)
         .filter(script -> !script.skipsIfUnreachable())
         .isPresent();
   }
@@ -117,23 +117,24 @@ public final class SimulatedTestExecutor implements TestExecutor {
               .map(Class::getName)
               .toArray(String[]::new));
     } catch (Throwable e) {
-      unprepared = e;
+      initializationFailure = e;
     }
   }
 
   /** Whether all classes that the tests need could be initialized. */
   public boolean canRepeat() {
-    return isPrepared && unprepared == null;
+    return isPrepared && initializationFailure == null;
   }
 
-  /** Repeats a test with other options. Must be called after {@link #execute}. */
-  public Simulation.Outcome again(String test, RunSettings settings, SimulationOptions others) {
-    Class<?> type = TestClasses.having(test, testClass);
+  /** Reruns a test with different options. Must be called after {@link #execute}. */
+  public Simulation.Outcome rerun(
+      String test, RunSettings settings, SimulationOptions rerunOptions) {
+    Class<?> type = TestClasses.ownerOf(test, testClass);
     isRepetition = true;
     try {
       Simulation.Outcome run =
           Simulation.run(
-              settings.seed(), withFaultProfile(type, others), body(type, test, settings));
+              settings.seed(), withFaultProfile(type, rerunOptions), body(type, test, settings));
       addNotes(run);
       return run;
     } finally {
@@ -143,17 +144,17 @@ public final class SimulatedTestExecutor implements TestExecutor {
 
   private Simulation.Body body(Class<?> type, String test, RunSettings settings) {
     Optional<ScriptFile> script = settings.script().or(() -> TestClasses.script(type, test));
-    doesScriptPause = script.filter(SimulatedTestExecutor::doesPause).isPresent();
+    scriptHasPause = script.filter(SimulatedTestExecutor::hasPause).isPresent();
     return () -> SimulatedTest.run(type.getName(), test, settings.with(script));
   }
 
   private TestOutcome simulate(Class<?> type, String test, RunSettings settings) {
     Simulation.Body body = body(type, test, settings);
-    SimulationOptions conditions = withFaultProfile(type, options);
+    SimulationOptions runOptions = withFaultProfile(type, options);
     Simulation.Outcome run =
         switch (runs) {
-          case ONCE -> Simulation.run(settings.seed(), conditions, body);
-          case TWICE -> simulateTwice(settings.seed(), conditions, body);
+          case ONCE -> Simulation.run(settings.seed(), runOptions, body);
+          case TWICE -> simulateTwice(settings.seed(), runOptions, body);
         };
     if (run.difference().isPresent()) {
       Throwable difference =
@@ -161,13 +162,13 @@ public final class SimulatedTestExecutor implements TestExecutor {
       return new TestOutcome(null, difference, run.virtualTime(), null);
     }
     if (!run.races().isEmpty()) {
-      run = withMoreRaces(settings.seed(), conditions, run, body);
+      run = withMoreRaces(settings.seed(), runOptions, run, body);
     }
     addNotes(run);
     return new TestOutcome(null, run.failure(), run.virtualTime(), run.hash());
   }
 
-  private void noteOfMonitors(String note) {
+  private void addMonitorNote(String note) {
     if (Simulation.isRunning()) {
       pendingNotes.add(note);
     } else {
@@ -193,22 +194,22 @@ public final class SimulatedTestExecutor implements TestExecutor {
         .forEach(failed -> RunNotes.add("note: " + failed.describe()));
   }
 
-  /** Repeats the run, which shows more of its races now that their places are known. */
+  /** Reruns the test, which finds more races now that the racy locations are known. */
   private Simulation.Outcome withMoreRaces(
-      long seed, SimulationOptions conditions, Simulation.Outcome run, Simulation.Body body) {
+      long seed, SimulationOptions runOptions, Simulation.Outcome run, Simulation.Body body) {
     isRepetition = true;
-    Simulation.Outcome again = Simulation.runAgain(seed, conditions, run, body);
+    Simulation.Outcome again = Simulation.runAgain(seed, runOptions, run, body);
     isRepetition = false;
     return again.hash() == run.hash() ? again : run;
   }
 
   private Simulation.Outcome simulateTwice(
-      long seed, SimulationOptions conditions, Simulation.Body body) {
+      long seed, SimulationOptions runOptions, Simulation.Body body) {
     isRepetition = true;
     boolean[] first = {true};
     return Simulation.runTwice(
         seed,
-        conditions,
+        runOptions,
         () -> {
           isRepetition = first[0];
           first[0] = false;
@@ -216,10 +217,10 @@ public final class SimulatedTestExecutor implements TestExecutor {
         });
   }
 
-  private static SimulationOptions withFaultProfile(Class<?> type, SimulationOptions conditions) {
-    LabTest asked = type.getAnnotation(LabTest.class);
-    return asked != null && asked.faultProfile() == LabTest.FaultProfile.TORTURE
-        ? conditions.in(FaultProfile.TORTURE)
-        : conditions;
+  private static SimulationOptions withFaultProfile(Class<?> type, SimulationOptions runOptions) {
+    LabTest labTest = type.getAnnotation(LabTest.class);
+    return labTest != null && labTest.faultProfile() == LabTest.FaultProfile.TORTURE
+        ? runOptions.in(FaultProfile.TORTURE)
+        : runOptions;
   }
 }

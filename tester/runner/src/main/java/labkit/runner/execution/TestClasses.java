@@ -59,7 +59,7 @@ public final class TestClasses {
   }
 
   /** The class that declares or inherits a test. */
-  static Class<?> having(String test, Class<?> testClass) {
+  static Class<?> ownerOf(String test, Class<?> testClass) {
     List<Class<?>> classes = of(testClass);
     return classes.stream()
         .filter(type -> testMethod(type, test).isPresent())

@@ -10,7 +10,7 @@ public interface TestExecutor {
 
   TestOutcome execute(String test, RunSettings settings);
 
-  /** Whether a test runs a bundled script that fails if its situation is not reached. */
+  /** Whether a test runs a bundled script that fails if it cannot set up its scenario. */
   default boolean playsStrictScript(String test) {
     return false;
   }

@@ -11,10 +11,10 @@ import org.junit.jupiter.api.Tag;
 import org.junit.platform.commons.support.AnnotationSupport;
 
 /**
- * One test.
+ * A test, as a worker lists it.
  *
- * @param packageName that of its class
- * @param disabled why it is disabled; null: it is not
+ * @param packageName the package of its class
+ * @param disabled why it is disabled; null if it is enabled
  * @param measuresSpeed whether it is tagged {@code speed}, so that no other test may run beside it
  */
 public record TestMethod(
@@ -26,7 +26,6 @@ public record TestMethod(
     this(packageName, name, disabled, false);
   }
 
-  /** The test of this name, with the reason that {@code @Disabled} gives on it or its class. */
   static TestMethod of(Class<?> testClass, String name) {
     Stream<Method> methods =
         Stream.concat(

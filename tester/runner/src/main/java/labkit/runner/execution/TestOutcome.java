@@ -5,24 +5,24 @@ import java.util.Optional;
 import org.jspecify.annotations.Nullable;
 
 /**
- * How a run of a test ended.
+ * The raw outcome of one run of a test.
  *
- * @param skipped why the test is disabled, or says nothing about this solution; null: it counts
- * @param failure what the test, its set-up or another thread has thrown; null: nothing
- * @param time how long it took; in simulation, virtual time
- * @param hash of all that a simulated run did; null in real time, and if two runs differed
+ * @param skipped why the test is disabled or does not apply to this solution; otherwise null
+ * @param failure what the test, its setup or another thread threw; otherwise null
+ * @param time how long it took; virtual time in simulation
+ * @param hash a digest of the simulated run; null in real time, or if two runs differed
  */
 public record TestOutcome(
     @Nullable String skipped, @Nullable Throwable failure, Duration time, @Nullable Long hash) {
 
-  /** The same, but skipped if the test has not failed and there is a reason for it. */
+  /** Marks the outcome as skipped if a reason is present, unless the test failed. */
   public TestOutcome skippedIf(Optional<String> reason) {
     return failure == null && reason.isPresent()
         ? new TestOutcome(reason.get(), null, time, hash)
         : this;
   }
 
-  /** The test did not run: one of the two is null. */
+  /** The outcome of a test that was disabled or could not start. */
   static TestOutcome notRun(@Nullable String skipped, @Nullable Throwable failure) {
     return new TestOutcome(skipped, failure, Duration.ZERO, null);
   }

@@ -11,8 +11,8 @@ import labkit.cluster.environment.AllThreads;
 import labkit.simulator.Simulation;
 
 /**
- * Shows on one screen what the threads of this process do, virtual ones included: only those that
- * run the user's code, with equal ones in one group.
+ * A one-screen thread dump. It includes virtual threads, omits threads that are not in user code,
+ * and groups identical stacks.
  */
 public final class ThreadDump {
 
@@ -22,12 +22,11 @@ public final class ThreadDump {
   private ThreadDump() {}
 
   /**
-   * What a thread does: where it waits in the JDK, if it does, and its frames of user code.
+   * A thread's state, its top frame and its frames of user code.
    *
-   * @param waitsFor the name of the thread that holds the lock it waits for; empty if it waits for
-   *     none, or nobody knows
+   * @param lockHolder the thread that holds the lock it is waiting for; empty if none or unknown
    */
-  private record Activity(Thread.State state, String waitsFor, List<StackTraceElement> frames) {
+  private record Activity(Thread.State state, String lockHolder, List<StackTraceElement> frames) {
 
     static Activity of(Thread thread) {
       StackTraceElement[] stack = thread.getStackTrace();
@@ -35,12 +34,12 @@ public final class ThreadDump {
           thread.getState(),
           AllThreads.holderOfLockFor(thread).map(Thread::getName).orElse(""),
           Stream.concat(
-                  Stream.of(stack).limit(1).filter(frame -> !isUsers(frame)),
-                  Stream.of(stack).filter(Activity::isUsers).limit(MAX_FRAMES))
+                  Stream.of(stack).limit(1).filter(frame -> !isUserCode(frame)),
+                  Stream.of(stack).filter(Activity::isUserCode).limit(MAX_FRAMES))
               .toList());
     }
 
-    private static boolean isUsers(StackTraceElement frame) {
+    private static boolean isUserCode(StackTraceElement frame) {
       return CodeOrigin.of(frame.getClassName()) == CodeOrigin.USER;
     }
   }
@@ -48,22 +47,22 @@ public final class ThreadDump {
   /** The lines to print. */
   public static List<String> take() {
     try {
-      List<String> lines = ofRealThreads();
-      return lines.isEmpty() && Simulation.isAvailable() ? ofSimulatedThreads() : lines;
+      List<String> lines = realThreadLines();
+      return lines.isEmpty() && Simulation.isAvailable() ? simulatedThreadLines() : lines;
     } catch (RuntimeException e) {
       return List.of("could not list the threads: " + e);
     }
   }
 
-  /** The JDK does not list them. */
-  private static List<String> ofSimulatedThreads() {
+  /** The JDK does not know about simulated threads. */
+  private static List<String> simulatedThreadLines() {
     List<Thread> threads =
         Simulation.threads().filter(thread -> !AllThreads.placeOf(thread).isEmpty()).toList();
     return threads.isEmpty() ? List.of() : List.of(AllThreads.summary(threads));
   }
 
-  /** Sorted by name: the test comes first, since it begins with a capital. */
-  private static List<String> ofRealThreads() {
+  /** Sorted by name, which puts the test's thread first because its name is capitalized. */
+  private static List<String> realThreadLines() {
     Map<Activity, List<String>> names = new LinkedHashMap<>();
     AllThreads.stream()
         .sorted(
@@ -75,11 +74,12 @@ public final class ThreadDump {
                 .add(thread.getName()));
     List<String> lines = new ArrayList<>();
     names.forEach((activity, group) -> {
-      if (activity.frames.stream().anyMatch(Activity::isUsers)
+      if (activity.frames.stream().anyMatch(Activity::isUserCode)
           && activity.state != Thread.State.TERMINATED) {
         String name = group.getFirst().isEmpty() ? "(unnamed)" : group.getFirst();
         String others = group.size() == 1 ? "" : " and " + (group.size() - 1) + " similar";
-        String lock = activity.waitsFor.isEmpty() ? "" : " for a lock held by " + activity.waitsFor;
+        String lock =
+            activity.lockHolder.isEmpty() ? "" : " for a lock held by " + activity.lockHolder;
         lines.add("thread " + name + others + " [" + activity.state + "]" + lock);
         activity.frames.forEach(frame -> lines.add("    " + frame));
       }

@@ -1,9 +1,8 @@
 /**
- * One run of one test, in real time or simulated, and its result.
+ * Finds a class's tests, runs one of them in real time or in simulation, and describes its failure.
  *
- * <p>Read first: {@link labkit.runner.execution.TestExecutor}, {@link
- * labkit.runner.execution.TestOutcome}, {@link labkit.runner.execution.FailureText} and {@link
- * labkit.runner.execution.FailureArtifacts}. Called in the processes that run tests.
+ * <p>Start with {@link labkit.runner.execution.TestClasses}, {@link
+ * labkit.runner.execution.TestExecutor} and {@link labkit.runner.execution.FailureText}.
  */
 @NullMarked
 package labkit.runner.execution;

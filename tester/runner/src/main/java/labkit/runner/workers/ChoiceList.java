@@ -11,27 +11,28 @@ import labkit.simulator.AllowedChoices;
 import labkit.simulator.ChoiceKind;
 
 /**
- * Reads and writes which choices may be adverse: {@code none}, kinds such as {@code
- * lost-reply,yield}, or single choices such as {@code 1B2K9,3QZ}, in capitals and digits.
+ * Parses and formats the value of ONLY, which limits the faults and delays that the simulator
+ * injects: {@code none}, kinds such as {@code lost-reply,yield}, or base-36 IDs such as {@code
+ * 1B2K9,3QZ}.
  */
 public final class ChoiceList {
 
-  /** No choice is adverse. */
+  /** Injects nothing. */
   public static final String NONE = "none";
 
   private static final int RADIX = Character.MAX_RADIX;
 
   private ChoiceList() {}
 
-  public static String typed(List<AdverseChoice> choices) {
+  public static String format(List<AdverseChoice> choices) {
     return choices.stream()
         .map(choice -> Long.toUnsignedString(choice.id(), RADIX).toUpperCase(Locale.ROOT))
         .collect(Collectors.joining(","));
   }
 
-  /** Parses such a text; the exception for a wrong one lists the kinds. */
-  public static AllowedChoices parse(String typed) {
-    String text = typed.strip();
+  /** An empty value allows everything. The error for an unknown kind lists the valid ones. */
+  public static AllowedChoices parse(String value) {
+    String text = value.strip();
     if (text.isEmpty()) {
       return AllowedChoices.ALL;
     }

@@ -6,12 +6,12 @@ import labkit.simulator.AdverseChoice;
 import labkit.simulator.ChoiceKind;
 
 /**
- * What an adverse choice does, in words that students know.
+ * Describes an injected fault or delay to students.
  *
- * @param isOfMessage whether it happens to a message, not to a thread or server
- * @param what has the chosen value as {ns}, {ms} or {%}, after its unit
+ * @param affectsMessage whether it happens to a message rather than a thread or server
+ * @param template contains {ns}, {ms} or {%} for the chosen value, depending on that value's unit
  */
-record ChoiceText(boolean isOfMessage, String what, String plural) {
+record ChoiceText(boolean affectsMessage, String template, String plural) {
 
   private static final double NANOS_PER_S = 1e9;
   private static final double NANOS_PER_MS = 1e6;
@@ -42,28 +42,31 @@ record ChoiceText(boolean isOfMessage, String what, String plural) {
     };
   }
 
-  private static ChoiceText ofThread(String what, String plural) {
-    return new ChoiceText(false, what, plural);
+  private static ChoiceText ofThread(String text, String plural) {
+    return new ChoiceText(false, text, plural);
   }
 
-  private static ChoiceText ofMessage(String what, String plural) {
-    return new ChoiceText(true, what, plural);
+  private static ChoiceText ofMessage(String text, String plural) {
+    return new ChoiceText(true, text, plural);
   }
 
-  /** A line that says when, who, what and where, with a description of the message. */
-  static String line(AdverseChoice choice, UnaryOperator<String> messages) {
+  /** One line with the time, subject, effect and location. The function describes an RPC. */
+  static String describe(AdverseChoice choice, UnaryOperator<String> messages) {
     ChoiceText text = of(choice.kind());
-    String what =
-        text.what
+    String effect =
+        text.template
             .replace("{ns}", ms(choice.value() / NANOS_PER_MS))
             .replace("{ms}", ms((double) choice.value()))
             .replace("{%}", choice.value() + " %");
     String line =
-        text.isOfMessage
-            ? what
+        text.affectsMessage
+            ? effect
                 + ": "
                 + (choice.about().isEmpty() ? choice.who() : messages.apply(choice.about()))
-            : choice.who() + " " + what + (choice.place().isEmpty() ? "" : " at " + choice.place());
+            : choice.who()
+                + " "
+                + effect
+                + (choice.place().isEmpty() ? "" : " at " + choice.place());
     return String.format(Locale.ROOT, "%.6f s  %s", choice.nanos() / NANOS_PER_S, line);
   }
 

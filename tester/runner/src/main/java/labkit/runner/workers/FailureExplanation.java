@@ -6,20 +6,18 @@ import java.util.function.UnaryOperator;
 import labkit.simulator.AdverseChoice;
 
 /**
- * Why a seed fails.
+ * The result of minimizing a failure.
  *
- * @param choices the few choices that the failure needs; empty if it needs none, or too many to
- *     list
- * @param needs lines that compare kinds of choices over many seeds
- * @param seed the run to look at: the one that failed, or one that fails with fewer choices
- * @param only the adverse choices of that run, as {@link ChoiceList} reads them; empty: all that
- *     the seed draws
+ * @param choices the faults and delays that the failure needs; empty if none, or too many to list
+ * @param comparisons lines that compare failure rates across seeds
+ * @param seed the run to show: the original, or one that fails with less injected
+ * @param only that run's ONLY value (see {@link ChoiceList}); empty to inject everything
  */
 record FailureExplanation(
     Kind kind,
     String verdict,
     List<AdverseChoice> choices,
-    List<String> needs,
+    List<String> comparisons,
     long seed,
     String only) {
 
@@ -43,11 +41,11 @@ record FailureExplanation(
     return new FailureExplanation(kind, verdict, List.of(), List.of(), seed, only);
   }
 
-  /** The lines to print, with descriptions of the messages that choices name. */
+  /** The lines to print. The function describes an RPC, given its name. */
   List<String> lines(UnaryOperator<String> messages) {
     List<String> lines = new ArrayList<>(List.of("why: " + verdict));
-    choices.forEach(choice -> lines.add("  " + ChoiceText.line(choice, messages)));
-    needs.forEach(line -> lines.add("  " + line));
+    choices.forEach(choice -> lines.add("  " + ChoiceText.describe(choice, messages)));
+    comparisons.forEach(line -> lines.add("  " + line));
     return lines;
   }
 }

@@ -17,44 +17,44 @@ import labkit.simulator.ChoiceKind;
 import labkit.simulator.ChoiceRecorder;
 
 /**
- * Searches for the few adverse choices that a failure needs. It tries first a run without any,
- * which explains more than half of the known mistakes; then one kind of choices alone, with this
- * seed or one of the next; then ever fewer of the seed's own choices. This order was the cheapest
- * on known mistakes.
+ * Finds the few injected faults and delays ("choices") that a simulated failure needs. It first
+ * injects nothing, which explains more than half of the mutants. Then it tries each kind of choice
+ * alone, with this seed or nearby ones, and finally ever smaller subsets. This order proved
+ * cheapest on the mutants.
  */
 public final class FailureMinimizer {
 
   /**
-   * Limits the cost of a search. It counts runs and thread switches, not seconds, so that the same
-   * failure has the same explanation on each computer, however busy it is.
+   * Limits the cost of a search. It counts runs and thread switches rather than seconds, so that a
+   * failure gets the same explanation on every machine.
    *
-   * @param switches in all runs together
+   * @param switches the total across all runs
    */
   record Budget(int runs, long switches) {
 
-    /** For a user who has asked for an explanation: about 20 s of processor time. */
-    static final Budget PATIENT = new Budget(400, 12_000_000);
+    /** When the user asks with {@code why}: about 20 s of CPU time. */
+    static final Budget THOROUGH = new Budget(400, 12_000_000);
 
-    /** For a user who has not asked: about 5 s of processor time. */
-    static final Budget SHORT = new Budget(60, 750_000);
+    /** After any simulated failure: about 5 s of CPU time. */
+    static final Budget QUICK = new Budget(60, 750_000);
 
     /** For a {@code @SimulatedTest}, whose runs are usually much shorter than a lab test's. */
     static final Budget STANDALONE = new Budget(300, 750_000);
   }
 
-  /** Repeats the test that has failed, with fewer adverse choices. */
+  /** Reruns the failed test with a subset of its faults and delays. */
   public interface TestRerun {
 
-    /** Runs the test until it ends, or until a limit in virtual time: then it counts as passed. */
+    /** A run that reaches the limit, in virtual time, counts as passed. */
     Result run(long seed, AllowedChoices allowed, ChoiceRecorder recorder, Duration limit);
   }
 
   /**
-   * The result of a run.
+   * The result of a rerun.
    *
-   * @param failure has the same text for the same kind of failure; empty if the run passed
-   * @param switches the number of thread switches, which measures the work; more if these have
-   *     taken much longer than usual
+   * @param failure a key that is equal for the same kind of failure; empty if the run passed
+   * @param switches the run's cost in thread switches, scaled up if they were unusually slow
+   * @param adverse the faults and delays that were injected
    */
   public record Result(
       Optional<String> failure, Duration time, long switches, List<AdverseChoice> adverse) {
@@ -66,101 +66,98 @@ public final class FailureMinimizer {
     }
   }
 
-  /** More choices than this say nothing one by one: they only change the timing. */
+  /** A longer list would not help, because its choices only shift the timing. */
   private static final int MAX_LISTED = 5;
 
-  /** The runs are so long that a short search cannot tell which choices matter. */
-  private static final String ENDED_EARLY =
+  /** For runs too long to minimize within the quick budget. */
+  private static final String INCONCLUSIVE_VERDICT =
       "the failure depends on timing or lost messages; to search longer, add why to"
           + " the replay command (make why ...)";
 
-  /** For more kinds than this a comparison over many seeds would say nothing. */
+  /** With more kinds than this, comparing them across seeds is uninformative. */
   private static final int MAX_KINDS = 3;
 
   private static final int NEXT_SEEDS = 20;
   private static final int COMPARED_SEEDS = 20;
   private static final Duration NO_LIMIT = Duration.ofHours(1);
 
-  /** Other runs are given up after this many times the first failure's time. */
-  private static final double PATIENCE = 1.2;
+  /** Reruns are cut off at this multiple of the original failure's virtual time. */
+  private static final double TIME_LIMIT_FACTOR = 1.2;
 
-  private static final Duration LEAST_LIMIT = Duration.ofMillis(100);
+  private static final Duration MIN_TIME_LIMIT = Duration.ofMillis(100);
 
   private final TestRerun test;
   private final long seed;
   private final Budget budget;
-  private final Result first;
+  private final Result original;
   private int runs;
   private long switches;
 
-  private FailureMinimizer(TestRerun test, long seed, Budget budget, Result first) {
+  private FailureMinimizer(TestRerun test, long seed, Budget budget, Result original) {
     this.test = test;
     this.seed = seed;
     this.budget = budget;
-    this.first = first;
+    this.original = original;
   }
 
   /** Minimizes a failure of a {@code @SimulatedTest}, and returns the lines that explain it. */
   public static List<String> explainStandalone(TestRerun test, long seed) {
-    return of(test, seed, Budget.STANDALONE).lines(message -> message);
+    return minimize(test, seed, Budget.STANDALONE).lines(message -> message);
   }
 
-  static FailureExplanation of(TestRerun test, long seed, Budget budget) {
-    Result first = test.run(seed, AllowedChoices.ALL, ChoiceRecorder.IDENTITIES, NO_LIMIT);
-    return first.failure().isEmpty()
+  static FailureExplanation minimize(TestRerun test, long seed, Budget budget) {
+    Result original = test.run(seed, AllowedChoices.ALL, ChoiceRecorder.IDENTITIES, NO_LIMIT);
+    return original.failure().isEmpty()
         ? FailureExplanation.of(
             Kind.NOT_REPRODUCED, "the failure did not recur when the seed was rerun", seed, "")
-        : new FailureMinimizer(test, seed, budget, first).explain();
+        : new FailureMinimizer(test, seed, budget, original).explain();
   }
 
   private FailureExplanation explain() {
-    if (failing(seed, AllowedChoices.NONE).isPresent()) {
-      return needsNone(seed);
+    if (reproduce(seed, AllowedChoices.NONE).isPresent()) {
+      return explainNothingInjected(seed);
     }
-    Optional<Start> start = oneKindAlone(seed);
-    if (start.isEmpty() && budget.equals(Budget.PATIENT)) {
-      start = withNextSeeds();
+    Optional<StartingPoint> start = trySingleKinds(seed);
+    if (start.isEmpty() && budget.equals(Budget.THOROUGH)) {
+      start = tryNextSeeds();
     }
-    Start from = start.orElseGet(() -> new Start(seed, first));
+    StartingPoint from = start.orElseGet(() -> new StartingPoint(seed, original));
     if (from.result.adverse().isEmpty()) {
-      return needsNone(from.seed);
+      return explainNothingInjected(from.seed);
     }
-    if (budget.equals(Budget.SHORT) && !canAfford(leastRuns(from.result))) {
-      return FailureExplanation.of(Kind.INCONCLUSIVE, ENDED_EARLY, seed, "");
+    if (budget.equals(Budget.QUICK) && !canAfford(minRunsNeeded(from.result))) {
+      return FailureExplanation.of(Kind.INCONCLUSIVE, INCONCLUSIVE_VERDICT, seed, "");
     }
-    List<AdverseChoice> smallest = smallest(from);
-    boolean isEndedEarly = isOver() && smallest.size() > MAX_LISTED;
-    return isEndedEarly && budget.equals(Budget.SHORT)
-        ? FailureExplanation.of(Kind.INCONCLUSIVE, ENDED_EARLY, seed, "")
-        : explained(from.seed, smallest);
+    List<AdverseChoice> smallest = reduce(from);
+    boolean isEndedEarly = isBudgetSpent() && smallest.size() > MAX_LISTED;
+    return isEndedEarly && budget.equals(Budget.QUICK)
+        ? FailureExplanation.of(Kind.INCONCLUSIVE, INCONCLUSIVE_VERDICT, seed, "")
+        : explainChoices(from.seed, smallest);
   }
 
-  /**
-   * How many runs it takes at least to find the choices that a failure needs: a bisection from each
-   * end. With fewer, the result would be that the search has ended early.
-   */
-  private static int leastRuns(Result failing) {
+  /** The cost of bisecting the choices from each end. A smaller budget would be wasted. */
+  private static int minRunsNeeded(Result failing) {
     return 2 * (Integer.SIZE - Integer.numberOfLeadingZeros(failing.adverse().size()));
   }
 
-  private record Start(long seed, Result result) {}
+  private record StartingPoint(long seed, Result result) {}
 
-  private Optional<Start> oneKindAlone(long itsSeed) {
-    return first.kinds().stream()
-        .takeWhile(_ -> !isOver())
-        .flatMap(kind -> failing(itsSeed, new AllowedChoices.Kinds(Set.of(kind))).stream())
+  private Optional<StartingPoint> trySingleKinds(long runSeed) {
+    return original.kinds().stream()
+        .takeWhile(_ -> !isBudgetSpent())
+        .flatMap(kind -> reproduce(runSeed, new AllowedChoices.Kinds(Set.of(kind))).stream())
         .min(Comparator.comparingInt(result -> result.adverse().size()))
-        .map(result -> new Start(itsSeed, result));
+        .map(result -> new StartingPoint(runSeed, result));
   }
 
-  // The same mistake often shows more simply with another seed.
-  private Optional<Start> withNextSeeds() {
-    for (long next = seed + 1; next <= seed + NEXT_SEEDS && !isOver(); next++) {
-      long itsSeed = next;
-      Optional<Start> found =
-          failing(itsSeed, AllowedChoices.NONE)
-              .map(result -> new Start(itsSeed, result))
-              .or(() -> oneKindAlone(itsSeed));
+  // Another seed often exposes the same bug more simply.
+  private Optional<StartingPoint> tryNextSeeds() {
+    for (long next = seed + 1; next <= seed + NEXT_SEEDS && !isBudgetSpent(); next++) {
+      long runSeed = next;
+      Optional<StartingPoint> found =
+          reproduce(runSeed, AllowedChoices.NONE)
+              .map(result -> new StartingPoint(runSeed, result))
+              .or(() -> trySingleKinds(runSeed));
       if (found.isPresent()) {
         return found;
       }
@@ -168,39 +165,44 @@ public final class FailureMinimizer {
     return Optional.empty();
   }
 
-  /** After each run that still fails, it keeps only the choices that were adverse in that run. */
-  private List<AdverseChoice> smallest(Start from) {
+  /** After each rerun that still fails, keeps only the choices that it actually injected. */
+  private List<AdverseChoice> reduce(StartingPoint from) {
     ListReduction<AdverseChoice> choices =
         new ListReduction<>(
             from.result.adverse(),
-            some -> failing(from.seed, only(some)).map(Result::adverse),
-            this::isOver);
+            subset -> reproduce(from.seed, only(subset)).map(Result::adverse),
+            this::isBudgetSpent);
     choices.removeGroups(AdverseChoice::kind);
-    choices.removeLast();
+    choices.removeSuffix();
     choices.removeGroups(AdverseChoice::kind);
     choices.removeChunks();
     return choices.smallest();
   }
 
-  private FailureExplanation needsNone(long itsSeed) {
-    String suffix = itsSeed == seed ? "" : ", as seed " + itsSeed + " shows";
+  private FailureExplanation explainNothingInjected(long runSeed) {
+    String suffix = runSeed == seed ? "" : ", as seed " + runSeed + " shows";
     String verdict = "the failure does not depend on any injected fault or delay" + suffix;
     return new FailureExplanation(
-        Kind.NOTHING_INJECTED, verdict, List.of(), otherSeeds(itsSeed), itsSeed, ChoiceList.NONE);
+        Kind.NOTHING_INJECTED,
+        verdict,
+        List.of(),
+        compareOtherSeeds(runSeed),
+        runSeed,
+        ChoiceList.NONE);
   }
 
   /** A seed also fixes the solution's own random numbers, so other seeds may well pass. */
-  private List<String> otherSeeds(long itsSeed) {
-    if (!budget.equals(Budget.PATIENT)) {
+  private List<String> compareOtherSeeds(long runSeed) {
+    if (!budget.equals(Budget.THOROUGH)) {
       return List.of();
     }
     long failing =
-        LongStream.range(itsSeed, itsSeed + COMPARED_SEEDS)
-            .takeWhile(_ -> !isOver())
+        LongStream.range(runSeed, runSeed + COMPARED_SEEDS)
+            .takeWhile(_ -> !isBudgetSpent())
             .mapToObj(next -> run(next, AllowedChoices.NONE, ChoiceRecorder.IDENTITIES, NO_LIMIT))
             .filter(result -> result.failure().isPresent())
             .count();
-    if (isOver()) {
+    if (isBudgetSpent()) {
       return List.of();
     }
     String advice =
@@ -211,8 +213,8 @@ public final class FailureMinimizer {
         "%d of %d seeds fail with nothing injected%s".formatted(failing, COMPARED_SEEDS, advice));
   }
 
-  private FailureExplanation explained(long itsSeed, List<AdverseChoice> smallest) {
-    Optional<Result> described = failing(itsSeed, only(smallest), ChoiceRecorder.WORDS);
+  private FailureExplanation explainChoices(long runSeed, List<AdverseChoice> smallest) {
+    Optional<Result> described = reproduce(runSeed, only(smallest), ChoiceRecorder.WORDS);
     if (described.isEmpty()) {
       return FailureExplanation.of(
           Kind.NONDETERMINISTIC,
@@ -222,39 +224,39 @@ public final class FailureMinimizer {
           "");
     }
     List<AdverseChoice> choices = described.get().adverse();
-    List<String> needs =
-        budget.equals(Budget.PATIENT) ? compared(itsSeed, described.get().kinds()) : List.of();
+    List<String> comparisons =
+        budget.equals(Budget.THOROUGH) ? compareKinds(runSeed, described.get().kinds()) : List.of();
     String count =
-        String.format(Locale.ROOT, "%,d of %,d events", choices.size(), first.adverse().size());
+        String.format(Locale.ROOT, "%,d of %,d events", choices.size(), original.adverse().size());
     if (choices.size() > (budget.equals(Budget.STANDALONE) ? 2 * MAX_LISTED : MAX_LISTED)) {
       String verdict = "the failure depends on precise timing (it needs " + count + ")";
-      return new FailureExplanation(Kind.PRECISE_TIMING, verdict, List.of(), needs, seed, "");
+      return new FailureExplanation(Kind.PRECISE_TIMING, verdict, List.of(), comparisons, seed, "");
     }
-    String suffix = itsSeed == seed ? ":" : " when run with seed " + itsSeed + ":";
+    String suffix = runSeed == seed ? ":" : " when run with seed " + runSeed + ":";
     return new FailureExplanation(
         Kind.FEW_CHOICES,
         "the failure needs only " + count + suffix,
         choices,
-        needs,
-        itsSeed,
-        ChoiceList.typed(choices));
+        comparisons,
+        runSeed,
+        ChoiceList.format(choices));
   }
 
   /**
-   * Counts how many seeds fail with all choices, with one kind only, and without that kind. This
-   * often tells something where no single choice does.
+   * Counts the failing seeds with everything injected, with only one kind, and without that kind.
+   * This often reveals a pattern when no single choice does.
    */
-  private List<String> compared(long firstSeed, Set<ChoiceKind> kinds) {
+  private List<String> compareKinds(long firstSeed, Set<ChoiceKind> kinds) {
     List<String> lines = new ArrayList<>();
     if (kinds.isEmpty() || kinds.size() > MAX_KINDS) {
       return lines;
     }
-    long all = failingSeeds(firstSeed, AllowedChoices.ALL);
+    long all = countFailingSeeds(firstSeed, AllowedChoices.ALL);
     for (ChoiceKind kind : kinds) {
-      long only = failingSeeds(firstSeed, new AllowedChoices.Kinds(Set.of(kind)));
+      long only = countFailingSeeds(firstSeed, new AllowedChoices.Kinds(Set.of(kind)));
       Set<ChoiceKind> others = EnumSet.complementOf(EnumSet.of(kind));
-      long without = failingSeeds(firstSeed, new AllowedChoices.Kinds(others));
-      if (isOver()) {
+      long without = countFailingSeeds(firstSeed, new AllowedChoices.Kinds(others));
+      if (isBudgetSpent()) {
         return lines;
       }
       lines.add(
@@ -264,41 +266,44 @@ public final class FailureMinimizer {
     return lines;
   }
 
-  private long failingSeeds(long firstSeed, AllowedChoices allowed) {
+  private long countFailingSeeds(long firstSeed, AllowedChoices allowed) {
     return LongStream.range(firstSeed, firstSeed + COMPARED_SEEDS)
-        .takeWhile(_ -> !isOver())
-        .filter(next -> failing(next, allowed).isPresent())
+        .takeWhile(_ -> !isBudgetSpent())
+        .filter(next -> reproduce(next, allowed).isPresent())
         .count();
   }
 
   // ---- Runs within the budget
 
-  /** The run with only these choices adverse, if it fails as the first one did. */
-  private Optional<Result> failing(long itsSeed, AllowedChoices allowed) {
-    return failing(itsSeed, allowed, ChoiceRecorder.IDENTITIES);
+  /** Reruns with only these choices allowed; empty unless it fails like the original. */
+  private Optional<Result> reproduce(long runSeed, AllowedChoices allowed) {
+    return reproduce(runSeed, allowed, ChoiceRecorder.IDENTITIES);
   }
 
-  private Optional<Result> failing(long itsSeed, AllowedChoices allowed, ChoiceRecorder recorder) {
-    long nanos = Math.max(LEAST_LIMIT.toNanos(), (long) (first.time().toNanos() * PATIENCE));
-    return Optional.of(run(itsSeed, allowed, recorder, Duration.ofNanos(nanos)))
-        .filter(it -> it.failure().equals(first.failure()));
+  private Optional<Result> reproduce(
+      long runSeed, AllowedChoices allowed, ChoiceRecorder recorder) {
+    long nanos =
+        Math.max(MIN_TIME_LIMIT.toNanos(), (long) (original.time().toNanos() * TIME_LIMIT_FACTOR));
+    return Optional.of(run(runSeed, allowed, recorder, Duration.ofNanos(nanos)))
+        .filter(it -> it.failure().equals(original.failure()));
   }
 
   private Result run(
-      long itsSeed, AllowedChoices allowed, ChoiceRecorder recorder, Duration limit) {
-    Result result = test.run(itsSeed, allowed, recorder, limit);
+      long runSeed, AllowedChoices allowed, ChoiceRecorder recorder, Duration limit) {
+    Result result = test.run(runSeed, allowed, recorder, limit);
     runs++;
     switches += result.switches();
     return result;
   }
 
-  private boolean isOver() {
+  private boolean isBudgetSpent() {
     return !canAfford(1);
   }
 
-  /** Whether the budget has room for so many runs more, each as long as the first one. */
-  private boolean canAfford(int more) {
-    return runs + more <= budget.runs() && switches + more * first.switches() <= budget.switches();
+  /** Assumes that each further run costs as much as the original. */
+  private boolean canAfford(int moreRuns) {
+    return runs + moreRuns <= budget.runs()
+        && switches + moreRuns * original.switches() <= budget.switches();
   }
 
   private static AllowedChoices only(List<AdverseChoice> choices) {

@@ -6,7 +6,7 @@ import java.io.OutputStream;
 import java.nio.channels.Channels;
 import java.nio.channels.Pipe;
 
-/** A worker in the process that has started it, so that an editor's debugger sees the tests. */
+/** Runs a worker on a thread of this process, so that an IDE's debugger can see the tests. */
 final class InProcessWorker extends Process {
 
   private final Pipe requests = Pipe.open();

@@ -8,16 +8,16 @@ import java.util.Locale;
 import java.util.stream.Collectors;
 import labkit.KitJar;
 
-/** Builds the command line of every JVM that the runner starts, on the JDK that it runs on. */
+/** Builds the command line of every JVM that the runner starts, using the current JDK. */
 public final class Jvm {
 
   /** The AOT caches (JEP 483), with which a JVM need not load and link its classes again. */
   public enum Cache {
     /** For the lab command. The script {@code lab} uses it, too. */
     LAB,
-    /** For workers in real time. */
+    /** For real-time workers. */
     RUN,
-    /** For servers as processes. */
+    /** For servers that run as processes. */
     NODE;
 
     public Path file() {
@@ -45,7 +45,7 @@ public final class Jvm {
   public static List<String> command(List<String> options, List<String> program) {
     List<String> command = new ArrayList<>();
     command.add(Path.of(System.getProperty("java.home"), "bin", "java").toString());
-    command.addAll(List.of("-Xlog:aot=off", "-Xlog:cds=off")); // an unusable cache is no error
+    command.addAll(List.of("-Xlog:aot=off", "-Xlog:cds=off")); // silently ignore an unusable cache
     command.addAll(options);
     command.addAll(program);
     return command;

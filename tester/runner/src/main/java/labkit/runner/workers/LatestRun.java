@@ -10,10 +10,10 @@ import labkit.runner.execution.Failure;
 import labkit.runner.execution.FailureText;
 
 /**
- * What a run leaves in this process. The next run replaces it, so code that repeats a run saves
- * this first, and restores it if the repetition shows nothing better.
+ * A snapshot of the global state that the last test run left behind. The next run overwrites that
+ * state, so code that reruns a test saves it first, and restores it if the rerun is no better.
  *
- * @param explanation what the kit has printed of its failure
+ * @param explanation the kit's notes about the failure
  */
 record LatestRun(Optional<RecordedRun> recording, List<String> explanation) {
 
@@ -34,13 +34,13 @@ record LatestRun(Optional<RecordedRun> recording, List<String> explanation) {
     return log().map(EventLog::violations).orElse(List.of());
   }
 
-  /** The violations that explain its failure, the best one first. */
-  static List<Violation> causes() {
+  /** Best explanation first. */
+  static List<Violation> explainingViolations() {
     return log().map(EventLog::explanation).orElse(List.of());
   }
 
-  /** What it has thrown, and what was wrong first. */
+  /** Describes what the run threw, together with its first invariant violation. */
   static Failure failure(Throwable thrown) {
-    return FailureText.of(thrown).because(causes());
+    return FailureText.of(thrown).because(explainingViolations());
   }
 }

@@ -7,13 +7,12 @@ import java.nio.charset.StandardCharsets;
 import java.util.function.Consumer;
 
 /**
- * Splits what is written into lines and passes each on as a whole, so that the lines of different
- * threads do not mix. Thread-safe. Holds at most one line of {@link #LONGEST_LINE} bytes; a longer
- * one is passed on in pieces.
+ * Splits a stream into whole lines, so that different threads' output does not interleave. Overlong
+ * lines are emitted in pieces. Thread-safe.
  */
 final class LineStream extends OutputStream {
 
-  private static final int LONGEST_LINE = 64 * 1024;
+  private static final int MAX_LINE_BYTES = 64 * 1024;
 
   // Guarded by this.
   private final ByteArrayOutputStream line = new ByteArrayOutputStream();
@@ -24,8 +23,8 @@ final class LineStream extends OutputStream {
   }
 
   /**
-   * A stream to print to; each call of a print method makes one call of {@code write} here. It
-   * ignores close(), which would close System.out for all.
+   * Each print call becomes a single {@code write}. The stream ignores {@code close()}, so that a
+   * solution cannot close System.out for everyone.
    */
   PrintStream toPrintStream() {
     return new PrintStream(this, false, StandardCharsets.UTF_8) {
@@ -47,9 +46,9 @@ final class LineStream extends OutputStream {
     int start = offset;
     for (int i = offset; i < end; i++) {
       boolean isLineEnd = bytes[i] == '\n';
-      if (isLineEnd || line.size() + (i - start) >= LONGEST_LINE) {
+      if (isLineEnd || line.size() + (i - start) >= MAX_LINE_BYTES) {
         line.write(bytes, start, i - start);
-        passOn();
+        emitLine();
         start = isLineEnd ? i + 1 : i;
       }
     }
@@ -58,11 +57,11 @@ final class LineStream extends OutputStream {
 
   synchronized void endLine() {
     if (line.size() > 0) {
-      passOn();
+      emitLine();
     }
   }
 
-  private void passOn() {
+  private void emitLine() {
     String text = line.toString(StandardCharsets.UTF_8);
     line.reset();
     lines.accept(text);

@@ -9,26 +9,27 @@ import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.stream.Collectors;
 
-/** Reduces what a failure needs, step by step, to what it cannot do without. */
+/** Shrinks a list to the elements that a failure needs, by delta debugging. */
 final class ListReduction<E> {
 
-  private final Function<List<E>, Optional<List<E>>> failing;
-  private final BooleanSupplier isOver;
+  private final Function<List<E>, Optional<List<E>>> reproduce;
+  private final BooleanSupplier isBudgetSpent;
   private List<E> smallest;
 
   /**
-   * Begins with all.
+   * Starts with the whole list.
    *
-   * @param failing what was used of these elements, if they fail; empty if they pass
-   * @param isOver whether there is no time for another run
+   * @param reproduce runs a candidate, and returns the elements that it used if it fails
+   * @param isBudgetSpent whether to stop searching
    */
-  ListReduction(List<E> all, Function<List<E>, Optional<List<E>>> failing, BooleanSupplier isOver) {
+  ListReduction(
+      List<E> all, Function<List<E>, Optional<List<E>>> reproduce, BooleanSupplier isBudgetSpent) {
     this.smallest = List.copyOf(all);
-    this.failing = failing;
-    this.isOver = isOver;
+    this.reproduce = reproduce;
+    this.isBudgetSpent = isBudgetSpent;
   }
 
-  /** The smallest list that fails, as far as it is known. */
+  /** The smallest failing list found so far. */
   List<E> smallest() {
     return smallest;
   }
@@ -38,10 +39,10 @@ final class ListReduction<E> {
   }
 
   private boolean isDone() {
-    return size() <= 1 || isOver.getAsBoolean();
+    return size() <= 1 || isBudgetSpent.getAsBoolean();
   }
 
-  /** Removes one group after another, the largest first: most of its elements are noise. */
+  /** Tries removing each group, starting with the largest because it is mostly noise. */
   <G extends Comparable<G>> void removeGroups(Function<E, G> groupOf) {
     Map<G, Long> sizes =
         smallest.stream().collect(Collectors.groupingBy(groupOf, Collectors.counting()));
@@ -49,19 +50,19 @@ final class ListReduction<E> {
     groups.sort(Comparator.<G, Long>comparing(sizes::get).reversed().thenComparing(group -> group));
     for (G group : groups) {
       if (!isDone()) {
-        keepIfItFails(smallest.stream().filter(it -> !groupOf.apply(it).equals(group)).toList());
+        tryCandidate(smallest.stream().filter(it -> !groupOf.apply(it).equals(group)).toList());
       }
     }
   }
 
-  /** Bisects how many of the first elements are enough. Assumes that more of them fail, too. */
-  void removeLast() {
+  /** Bisects for the shortest failing prefix, assuming that longer ones fail too. */
+  void removeSuffix() {
     List<E> all = smallest;
     int passes = 0;
     int fails = all.size();
     while (fails - passes > 1 && !isDone()) {
       int middle = (passes + fails) >>> 1;
-      if (keepIfItFails(all.subList(0, middle))) {
+      if (tryCandidate(all.subList(0, middle))) {
         fails = middle;
       } else {
         passes = middle;
@@ -69,7 +70,7 @@ final class ListReduction<E> {
     }
   }
 
-  /** Removes chunks, the last one first, then smaller ones, down to single elements (ddmin). */
+  /** Removes ever smaller chunks, working backward, down to single elements (ddmin). */
   void removeChunks() {
     int chunk = Math.max(1, size() / 2);
     while (!isDone()) {
@@ -88,7 +89,7 @@ final class ListReduction<E> {
       int begin = Math.max(0, end - length);
       List<E> rest = new ArrayList<>(smallest);
       rest.subList(begin, end).clear();
-      if (keepIfItFails(rest)) {
+      if (tryCandidate(rest)) {
         isReduced = true;
         end = Math.min(begin, size()); // this may have removed elements before the chunk, too
       } else {
@@ -98,12 +99,12 @@ final class ListReduction<E> {
     return isReduced;
   }
 
-  private boolean keepIfItFails(List<E> some) {
-    if (some.size() >= size()) {
+  private boolean tryCandidate(List<E> candidate) {
+    if (candidate.size() >= size()) {
       return false;
     }
-    Optional<List<E>> used = failing.apply(some);
-    used.ifPresent(its -> smallest = List.copyOf(its));
+    Optional<List<E>> used = reproduce.apply(candidate);
+    used.ifPresent(elements -> smallest = List.copyOf(elements));
     return used.isPresent();
   }
 }

@@ -8,13 +8,14 @@ import labkit.timeline.ScriptCommand;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The command that runs a test again, as it is to be typed.
+ * Builds the shell command that reruns a test.
  *
- * @param program what is typed first
- * @param target the lab, and before it what chooses the solution; null: no program was used
- * @param scripts how a script is run on the same solution; null: the lab runs none
- * @param variables {@code NAME=value}, before the seed
- * @param run the flags that name the test
+ * @param program how the user invokes the kit, such as {@code make}
+ * @param target the variables that select the solution, and the lab; null if the runner was started
+ *     directly
+ * @param scripts how to run a script on the same solution; null if the lab has no scripts
+ * @param variables {@code NAME=value} pairs that precede the seed
+ * @param run the flags that select the test
  */
 public record ReplayLine(
     String program,
@@ -33,15 +34,15 @@ public record ReplayLine(
     this("make", target, null, testClass, variables, run);
   }
 
-  /** With this seed, and only these adverse choices; empty: all. */
+  /** The command for a seed and an ONLY value, which is omitted if empty. */
   public String with(long seed, String only) {
     return with(only.isEmpty() ? List.of("SEED=" + seed) : List.of("SEED=" + seed, "ONLY=" + only));
   }
 
   /** With these variables in place of a seed. */
-  public String with(List<String> ownVariables) {
+  public String with(List<String> extraVariables) {
     List<String> all = new ArrayList<>(variables);
-    all.addAll(ownVariables);
+    all.addAll(extraVariables);
     return target == null
         ? "labkit.runner.Main " + testClass + asFlags(all) + " " + run
         : program

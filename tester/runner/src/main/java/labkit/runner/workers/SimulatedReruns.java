@@ -44,11 +44,11 @@ import labkit.timeline.SimilarRun;
 import org.apache.commons.lang3.StringUtils;
 
 /**
- * Repeats the simulated run of a task: to see more of it, to do harm in it, or to explain its
- * failure. The whole report of a failure is about one run, as another one may have other servers:
- * each method leaves that run as the {@link LatestRun}.
+ * Reruns a task's simulation to record full traces, to inject targeted faults ("attacks"), or to
+ * minimize its failure. A failure report must describe a single run, so each method leaves that run
+ * as the {@link LatestRun}.
  *
- * @param failure why a repeated run failed, if it did
+ * @param failure extracts the failure, if any, from a rerun's outcome
  */
 record SimulatedReruns(
     SimulatedTestExecutor executor,
@@ -58,11 +58,13 @@ record SimulatedReruns(
 
   private static final int MAX_ATTACKS = 4;
 
-  /** Several times the usual, so that in usual runs no clock decides when a search ends. */
+  /**
+   * Several times the normal cost of a switch, so that CPU time rarely decides when a search ends.
+   */
   private static final long SLOW_SWITCH_NANOS = 40_000;
 
   private static final Pattern BEFORE_3C = Pattern.compile(".*3[AB]");
-  private static final String DIFFERS =
+  private static final String NONDETERMINISM_NOTE =
       "note: rerunning the same seed produced a different run; use -twice to see"
           + " where the two diverge";
 
@@ -71,51 +73,50 @@ record SimulatedReruns(
   }
 
   private Optional<Throwable> failureOf(RunSettings settings, SimulationOptions options) {
-    return failure.apply(executor.again(task.test(), settings, options));
+    return failure.apply(executor.rerun(task.test(), settings, options));
   }
 
   /**
-   * Repeats a run that has failed, with all its traces. Most runs pass and need none; traces can
-   * cost more than the run itself.
+   * Reruns a failed test with full tracing. The first run skips tracing, because most runs pass and
+   * it can cost more than the run itself.
    *
-   * @return what the repeated run has thrown; {@code thrown} if it was another run
+   * @return what the rerun threw, or {@code thrown} if the rerun diverged
    */
   Throwable withTraces(TestOutcome first, Throwable thrown) {
     LatestRun before = LatestRun.save();
     Simulation.Outcome run =
-        executor.again(task.test(), setup.settings(task, Traces.KEPT), options());
+        executor.rerun(task.test(), setup.settings(task, Traces.KEPT), options());
     Optional<Throwable> again = failure.apply(run);
     if (Objects.equals(first.hash(), run.hash())) {
       return again.orElse(thrown);
     }
     before.restore();
-    TestOutput.explain(Stream.concat(before.explanation().stream(), Stream.of(DIFFERS)).toList());
+    TestOutput.explain(
+        Stream.concat(before.explanation().stream(), Stream.of(NONDETERMINISM_NOTE)).toList());
     return thrown;
   }
 
   // ---- Attacks
 
   /**
-   * The violations of a passed run that an attack may follow from. An attack crashes servers. To
-   * save their state is the task of 3C, so the tests of 3A and 3B, and scripts that somebody plays,
-   * attack no solution that has not saved something.
-   *
-   * @param isPlayed whether the run is no test, but a script
+   * The violations in a passing run that justify an attack. Attacks crash servers, and persistence
+   * is not required until 3C, so users' scripts and the tests of 3A and 3B spare a solution that
+   * does not persist its state.
    */
-  static List<Violation> attackable(String test, boolean isPlayed, List<Violation> violations) {
-    return (isPlayed || BEFORE_3C.matcher(test).matches())
+  static List<Violation> attackable(String test, boolean isUserScript, List<Violation> violations) {
+    return (isUserScript || BEFORE_3C.matcher(test).matches())
             && violations.stream().anyMatch(Violation::isOfPersistence)
         ? List.of()
         : violations.stream().filter(Violation::isSure).toList();
   }
 
   /**
-   * Repeats a run that has passed though a monitor is sure of a violation, and attacks the server
-   * at that moment, until one attack does harm. Only what clients can see makes a test fail: a
-   * solution may be right in another way than the monitor expects.
+   * Reruns a test that passed despite a certain violation, and attacks the server at the moment of
+   * the violation. The test fails only if clients then see a wrong result, because a correct
+   * solution may work differently than the monitor expects.
    *
    * @param violations the {@link #attackable} ones
-   * @return a note that says what has happened
+   * @return a note about the outcome
    */
   String attack(List<Violation> violations, TaskReport report) {
     LatestRun before = LatestRun.save();
@@ -156,42 +157,43 @@ record SimulatedReruns(
         .toList();
   }
 
-  // ---- What a failure needs
+  // ---- Minimization
 
-  /** Searches for the few choices that the failure needs, or for the few lines of a script. */
+  /** Minimizes the injected faults and delays, or the lines of a script. */
   void search(Search search, TaskReport report) {
     LatestRun before = LatestRun.save();
     Optional<ScriptFile> script = setup.script(task.test());
     if (search == Search.ASKED && script.isPresent()) {
-      new ShorterScript(this::likeness)
-          .of(script.get())
+      new ScriptMinimizer(this::groupingKeyOf)
+          .minimize(script.get())
           .map(lines -> new NeededChoices(lines, task.seed(), ""))
-          .ifPresent(needed -> report.needs(needed, Optional.empty()));
+          .ifPresent(needed -> report.setMinimized(needed, Optional.empty()));
       before.restore();
       return;
     }
-    Budget budget = search == Search.ASKED ? Budget.PATIENT : Budget.SHORT;
-    FailureExplanation why = FailureMinimizer.of(this::rerun, task.seed(), budget);
-    if (why.only().isEmpty() && why.seed() == task.seed()) { // no simpler run was found
+    Budget budget = search == Search.ASKED ? Budget.THOROUGH : Budget.QUICK;
+    FailureExplanation explanation = FailureMinimizer.minimize(this::rerun, task.seed(), budget);
+    if (explanation.only().isEmpty()
+        && explanation.seed() == task.seed()) { // no simpler run was found
       before.restore();
-      report.needs(choices(why), Optional.empty());
+      report.setMinimized(choices(explanation), Optional.empty());
       return;
     }
-    Optional<SimilarRun> similarRun = similarRun(why);
-    Optional<Throwable> thrown = repeat(why.seed(), why.only());
+    Optional<SimilarRun> similarRun = similarRun(explanation);
+    Optional<Throwable> thrown = repeat(explanation.seed(), explanation.only());
     if (thrown.isEmpty()) {
       before.restore();
       return;
     }
     if (similarRun.isPresent()) {
-      LatestRun.log().orElseThrow().needs(why.choices().getLast().nanos());
+      LatestRun.log().orElseThrow().needs(explanation.choices().getLast().nanos());
     }
     report.fail(LatestRun.failure(thrown.get()));
-    report.needs(choices(why), similarRun);
+    report.setMinimized(choices(explanation), similarRun);
   }
 
-  /** Runs another script. Returns the same text for similar failures; empty if it passes. */
-  private Optional<String> likeness(ScriptFile other) {
+  /** Runs a script, and returns its failure's grouping key; empty if it passes. */
+  private Optional<String> groupingKeyOf(ScriptFile other) {
     RunSettings settings =
         new RunSettings(task.seed(), Set.of(), Traces.WATCHED).with(Optional.of(other));
     return failureOf(settings, options()).map(thrown -> LatestRun.failure(thrown).likeness());
@@ -203,20 +205,22 @@ record SimulatedReruns(
         only.isEmpty() ? options() : options().with(ChoiceList.parse(only), ChoiceRecorder.NONE));
   }
 
-  /** The run without the last choice, if it passes: until that choice both runs are the same. */
-  private Optional<SimilarRun> similarRun(FailureExplanation why) {
-    if (why.choices().isEmpty()) {
+  /**
+   * The run without the last choice, if it passes. The two runs are identical up to that choice.
+   */
+  private Optional<SimilarRun> similarRun(FailureExplanation explanation) {
+    if (explanation.choices().isEmpty()) {
       return Optional.empty();
     }
-    List<AdverseChoice> fewer = why.choices().subList(0, why.choices().size() - 1);
-    String only = fewer.isEmpty() ? ChoiceList.NONE : ChoiceList.typed(fewer);
-    return repeat(why.seed(), only).isPresent()
+    List<AdverseChoice> fewer = explanation.choices().subList(0, explanation.choices().size() - 1);
+    String only = fewer.isEmpty() ? ChoiceList.NONE : ChoiceList.format(fewer);
+    return repeat(explanation.seed(), only).isPresent()
         ? Optional.empty()
         : RecordedRun.latest()
             .map(recording -> new SimilarRun(recording, "passes with ONLY=" + only));
   }
 
-  private static NeededChoices choices(FailureExplanation why) {
+  private static NeededChoices choices(FailureExplanation explanation) {
     Map<String, String> messages = new HashMap<>();
     for (RecordedEvent entry : LatestRun.log().map(EventLog::entries).orElse(List.of())) {
       if (entry.event() instanceof Event.Sent sent) {
@@ -226,20 +230,22 @@ record SimulatedReruns(
       }
     }
     return new NeededChoices(
-        why.lines(name -> messages.getOrDefault(name, name)), why.seed(), why.only());
+        explanation.lines(name -> messages.getOrDefault(name, name)),
+        explanation.seed(),
+        explanation.only());
   }
 
   private FailureMinimizer.Result rerun(
       long seed, AllowedChoices allowed, ChoiceRecorder recorder, Duration limit) {
-    Duration atMost = limit.compareTo(RunSettings.LIMIT) < 0 ? limit : RunSettings.LIMIT;
+    Duration cappedLimit = limit.compareTo(RunSettings.LIMIT) < 0 ? limit : RunSettings.LIMIT;
     Traces traces = setup.monitors() == Monitors.STRICT ? Traces.WATCHED : Traces.NONE;
     RunSettings settings =
-        new RunSettings(seed, Set.of(), traces, ProcessMode.NONE, atMost)
+        new RunSettings(seed, Set.of(), traces, ProcessMode.NONE, cappedLimit)
             .with(setup.script(task.test()));
     long begin = cpuNanos();
     Simulation.Outcome run =
-        executor.again(task.test(), settings, options().with(allowed, recorder));
-    long switches = switchesFor(run.switches(), cpuNanos() - begin);
+        executor.rerun(task.test(), settings, options().with(allowed, recorder));
+    long switches = effectiveSwitches(run.switches(), cpuNanos() - begin);
     // In similar failures the details after a semicolon may differ.
     Optional<String> kind =
         failure
@@ -248,12 +254,12 @@ record SimulatedReruns(
     return new FailureMinimizer.Result(kind, run.virtualTime(), switches, run.choices());
   }
 
-  /** The usual number of switches for this work: some runs do much between two of them. */
-  static long switchesFor(long switches, long cpuNanos) {
+  /** A run's cost in switches, scaled up if it computed a lot between them. */
+  static long effectiveSwitches(long switches, long cpuNanos) {
     return Math.max(switches, cpuNanos / SLOW_SWITCH_NANOS);
   }
 
-  /** Of this thread, which carries all simulated ones. */
+  /** The CPU time of this thread, which runs all simulated threads. */
   private static long cpuNanos() {
     return ManagementFactory.getThreadMXBean().getCurrentThreadCpuTime();
   }

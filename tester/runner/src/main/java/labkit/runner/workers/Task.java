@@ -4,9 +4,10 @@ import labkit.script.ScriptFile;
 import org.jspecify.annotations.Nullable;
 
 /**
- * One run of one test. The replay line is for the visualization.
+ * A request to run one test with one seed.
  *
- * @param script what the test runs, if the worker did not know it when it started
+ * @param replay the replay command to show in the timeline
+ * @param script the script to run, if it was not part of the worker's setup
  */
 public record Task(
     long number, String test, long seed, ReplayLine replay, @Nullable ScriptFile script) {

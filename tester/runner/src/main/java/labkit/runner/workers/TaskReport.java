@@ -26,20 +26,19 @@ import labkit.timeline.SimilarRun;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Collects what is known of the running task. At the end it writes the files that show the latest
- * run, and makes the task's result.
+ * Collects information about the running task, then writes its timeline and builds its result.
  *
- * <p>Threading: the task's thread; any may call {@link #atOnce} and {@link #cutShort}.
+ * <p>Confined to the task's thread, except for {@link #immediateLines} and {@link #abort}.
  */
 final class TaskReport {
 
-  /** For the monitors of a test that is stopped, which may be far behind it. */
-  private static final Duration LONGEST_WAIT = Duration.ofMillis(300);
+  /** How long a stopped test waits for its monitors, which may be far behind. */
+  private static final Duration MONITOR_TIMEOUT = Duration.ofMillis(300);
 
   private final WorkerSetup setup;
   private final Task task;
   private final long startNanos = System.nanoTime();
-  private final @Nullable BusyProcessors processors;
+  private final @Nullable CpuOverload overload;
   private final List<String> warnings = new ArrayList<>();
   private WorkDone work = WorkDone.NONE;
   private @Nullable Failure failure;
@@ -47,17 +46,17 @@ final class TaskReport {
   private Optional<SimilarRun> similarRun = Optional.empty();
   private volatile @Nullable Saved saved;
 
-  /** A failure, kept while its run is repeated to explain it: somebody may stop that. */
+  /** A failure that is kept during reruns, in case the user interrupts them. */
   private record Saved(Failure failure, LatestRun run) {}
 
   TaskReport(WorkerSetup setup, Task task) {
     this.setup = setup;
     this.task = task;
-    processors = setup.simulation() == null ? new BusyProcessors() : null;
+    overload = setup.simulation() == null ? new CpuOverload() : null;
   }
 
-  /** Takes the warnings and the work of the latest run. */
-  void takeCounts() {
+  /** Copies the latest run's warnings and work counters. */
+  void collectStatistics() {
     LatestRun.log()
         .ifPresent(log -> {
           warnings.addAll(log.warnings());
@@ -69,18 +68,17 @@ final class TaskReport {
     warnings.add(line);
   }
 
-  /** The task has failed as the latest run has. */
-  void fail(Failure why) {
-    failure = why;
+  void fail(Failure cause) {
+    failure = cause;
   }
 
-  /** Keeps a failure of the latest run, in case the task is cut short while it is repeated. */
-  void save(Failure why) {
-    saved = new Saved(why, LatestRun.save());
+  /** Keeps the latest run's failure, in case the task is aborted during a rerun. */
+  void save(Failure cause) {
+    saved = new Saved(cause, LatestRun.save());
   }
 
-  /** A search has found what the failure needs, and perhaps a similar run that passes. */
-  void needs(NeededChoices needed, Optional<SimilarRun> passing) {
+  /** Records the result of minimization, and a similar passing run if one was found. */
+  void setMinimized(NeededChoices needed, Optional<SimilarRun> passing) {
     choices = needed;
     similarRun = passing;
   }
@@ -93,10 +91,13 @@ final class TaskReport {
       details = details(failure);
     } else if (outcome.skipped() == null) {
       kind = Kind.PASSED;
-      details = Details.of(List.of(), files(summary(Result.PASSED, "", List.of(), replay())));
+      details =
+          Details.of(List.of(), writeArtifacts(summary(Result.PASSED, "", List.of(), replay())));
     } else if (LatestRun.log().flatMap(EventLog::whyItDoesNotApply).isPresent()) {
-      String why = "does not apply: " + outcome.skipped();
-      details = Details.of(List.of(), files(summary(Result.SKIPPED, why, List.of(), replay())));
+      String cause = "does not apply: " + outcome.skipped();
+      details =
+          Details.of(
+              List.of(), writeArtifacts(summary(Result.SKIPPED, cause, List.of(), replay())));
     }
     return new TaskResult(
         task.number(),
@@ -110,8 +111,8 @@ final class TaskReport {
         details);
   }
 
-  private Details details(Failure why) {
-    List<String> lines = new ArrayList<>(why.lines());
+  private Details details(Failure cause) {
+    List<String> lines = new ArrayList<>(cause.lines());
     String replay = replay();
     if (choices != null) {
       lines.addAll(choices.lines());
@@ -119,26 +120,26 @@ final class TaskReport {
     }
     List<String> explanation = TestOutput.explanation();
     List<String> files =
-        setup.artifacts().write(summary(Result.FAILED, why.reason(), lines, replay), similarRun);
-    boolean isSlow = processors != null && processors.explain(why);
+        setup.artifacts().write(summary(Result.FAILED, cause.reason(), lines, replay), similarRun);
+    boolean isSlow = overload != null && overload.explains(cause);
     boolean mayBeTiming =
-        setup.simulation() == null && BusyProcessors.mayBeTiming(why, LatestRun.log().orElse(null));
-    return new Details(explanation, choices, servers(lines), files, isSlow, mayBeTiming);
+        setup.simulation() == null && CpuOverload.mayBeTiming(cause, LatestRun.log().orElse(null));
+    return new Details(explanation, choices, serverStateLines(lines), files, isSlow, mayBeTiming);
   }
 
-  // ---- A task that is cut short
+  // ---- Aborted tasks
 
   /**
-   * What is printed at once if the task is stopped: why it has failed, if that is known. If a user
-   * has stopped it: where its threads are, and the rule that was broken first. This takes less than
-   * a second, also if all processors are busy; the page of the run may then take much longer.
+   * The lines to print as soon as the task is stopped: its failure if one is known, or else, after
+   * an interrupt, a thread dump and the first violation. This takes under a second even on a busy
+   * machine, whereas the timeline can take much longer.
    */
-  List<String> atOnce(Failure why) {
-    Saved known = saved;
-    if (known != null) {
-      return known.failure.linesWithSeed(task.seed());
+  List<String> immediateLines(Failure cause) {
+    Saved kept = saved;
+    if (kept != null) {
+      return kept.failure.linesWithSeed(task.seed());
     }
-    if (why.kind() != Failure.Kind.STOPPED) {
+    if (cause.kind() != Failure.Kind.STOPPED) {
       return List.of();
     }
     List<String> lines = new ArrayList<>();
@@ -147,57 +148,60 @@ final class TaskReport {
       lines.add("where the threads are now:");
       threads.forEach(line -> lines.add("  " + line));
     }
-    why.because(causesAtOnce()).lines().stream().skip(why.lines().size()).forEach(lines::add);
+    cause.because(violationsWithinTimeout()).lines().stream()
+        .skip(cause.lines().size())
+        .forEach(lines::add);
     return lines;
   }
 
-  private static List<Violation> causesAtOnce() {
+  private static List<Violation> violationsWithinTimeout() {
     try {
-      return CompletableFuture.supplyAsync(LatestRun::causes, Thread.ofPlatform().daemon()::start)
-          .get(LONGEST_WAIT.toMillis(), TimeUnit.MILLISECONDS);
+      return CompletableFuture.supplyAsync(
+              LatestRun::explainingViolations, Thread.ofPlatform().daemon()::start)
+          .get(MONITOR_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
     } catch (InterruptedException _) {
       Thread.currentThread().interrupt();
       return List.of();
     } catch (ExecutionException | TimeoutException _) {
-      return List.of(); // a simulated test changes them meanwhile, or there is no time
+      return List.of(); // timed out, or the simulation is still modifying them
     }
   }
 
-  /** The result; its details are those of the saved failure, if there is one. */
-  TaskResult cutShort(Worker.Stop stop) {
-    Saved known = saved;
-    if (known != null) {
-      known.run.restore();
-      return ended(stop.why(), Result.FAILED, known.failure, known.run.explanation());
+  /** The result of a stopped task, with the details of the saved failure if there is one. */
+  TaskResult abort(Worker.Stop stop) {
+    Saved kept = saved;
+    if (kept != null) {
+      kept.run.restore();
+      return ended(stop.why(), Result.FAILED, kept.failure, kept.run.explanation());
     }
-    Failure why = reason(stop, toString());
-    Result result = why.kind() == Failure.Kind.STOPPED ? Result.INTERRUPTED : Result.FAILED;
-    return ended(why, result, why, List.of());
+    Failure cause = reason(stop, toString());
+    Result result = cause.kind() == Failure.Kind.STOPPED ? Result.INTERRUPTED : Result.FAILED;
+    return ended(cause, result, cause, List.of());
   }
 
-  /** Why the worker stops; if threads are wanted, also what it runs and where they are. */
+  /** The reason for the stop, plus the running test and a thread dump if requested. */
   static Failure reason(Worker.Stop stop, String running) {
     List<String> lines = new ArrayList<>(stop.why().lines());
     if (stop.wantsThreads()) {
       lines.add("running: " + running);
       lines.addAll(ThreadDump.take());
     }
-    return stop.why().with(lines);
+    return stop.why().withLines(lines);
   }
 
-  private TaskResult ended(Failure why, Result result, Failure shown, List<String> explanation) {
-    List<String> files = files(summary(result, shown.reason(), shown.lines(), replay()));
-    return TaskResult.ended(task.number(), why)
-        .with(new Details(explanation, null, servers(shown.lines()), files, false));
+  private TaskResult ended(Failure cause, Result result, Failure shown, List<String> explanation) {
+    List<String> files = writeArtifacts(summary(result, shown.reason(), shown.lines(), replay()));
+    return TaskResult.ended(task.number(), cause)
+        .withDetails(new Details(explanation, null, serverStateLines(shown.lines()), files, false));
   }
 
-  // ---- What shows the latest run
+  // ---- Artifacts of the latest run
 
-  private List<String> servers(List<String> printed) {
+  private List<String> serverStateLines(List<String> printed) {
     return setup.traces() == Traces.KEPT ? setup.artifacts().summary(printed.size()) : List.of();
   }
 
-  private List<String> files(RunSummary summary) {
+  private List<String> writeArtifacts(RunSummary summary) {
     return setup.artifacts().write(summary, Optional.empty());
   }
 

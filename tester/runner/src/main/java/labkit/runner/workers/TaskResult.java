@@ -8,14 +8,14 @@ import labkit.runner.execution.Failure;
 import org.jspecify.annotations.Nullable;
 
 /**
- * What became of a task.
+ * The result of a {@link Task}.
  *
- * @param skipped why it was skipped; null: it was not
- * @param failure why it failed; null: it did not
- * @param nanos how long it took; in simulation, virtual time
- * @param hash of all that a simulated run did; null in real time
- * @param warnings problems that do not depend on the result
- * @param work how much has happened in it
+ * @param skipped why it was skipped; otherwise null
+ * @param failure why it failed; otherwise null
+ * @param nanos how long it took; virtual time in simulation
+ * @param hash a digest of the simulated run; null in real time
+ * @param warnings problems that do not affect the verdict
+ * @param work counters of the work that the run did
  */
 public record TaskResult(
     long task,
@@ -32,19 +32,18 @@ public record TaskResult(
     PASSED,
     SKIPPED,
     FAILED,
-    /** The task has failed, and its worker ends with it. */
+    /** The task failed, and its worker exited or died. */
     ENDED
   }
 
   /**
-   * What is printed besides the failure.
+   * The rest of a failure report.
    *
-   * @param explanation the kit's notes on a simulated run, above the failure
-   * @param choices which choices the failure needs; null: nobody has searched, or the failure did
-   *     not recur
-   * @param summary the state of the servers and the last events, below the failure
-   * @param files where the visualization is, at the end
-   * @param isSlow whether it failed because processors were busy, which no simulation shows
+   * @param explanation the kit's notes on a simulated run, printed above the failure
+   * @param choices the result of minimization; null if it did not run or the failure did not recur
+   * @param summary the servers' state and the last events, printed below the failure
+   * @param files lines that say where the timeline is
+   * @param isSlow whether it failed because the CPU was busy, which simulation cannot reproduce
    * @param mayBeTiming whether a starved but correct solution could have failed in the same way
    */
   public record Details(
@@ -78,11 +77,10 @@ public record TaskResult(
   }
 
   /**
-   * The few choices that a simulated failure needs.
+   * The injected faults and delays that a simulated failure needs.
    *
    * @param seed the seed of the run that shows the failure
-   * @param only the adverse choices of that run, as typed after ONLY=; empty: all that the seed
-   *     draws
+   * @param only that run's ONLY value; empty to inject everything
    */
   public record NeededChoices(List<String> lines, long seed, String only) {
 
@@ -106,8 +104,8 @@ public record TaskResult(
     return of(task, Kind.ENDED, null, failure, 0);
   }
 
-  TaskResult with(Details others) {
-    return new TaskResult(task, kind, skipped, failure, nanos, hash, warnings, work, others);
+  TaskResult withDetails(Details newDetails) {
+    return new TaskResult(task, kind, skipped, failure, nanos, hash, warnings, work, newDetails);
   }
 
   public TaskResult failedWith(Failure other) {

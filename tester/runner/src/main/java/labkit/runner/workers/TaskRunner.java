@@ -26,30 +26,30 @@ import labkit.simulator.Simulation;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs one task after another in a worker, and passes on what they print. It decides whether a task
- * has failed, and which {@link SimulatedReruns} it needs; a {@link TaskReport} collects the result.
+ * Runs tasks inside a worker and forwards their output. It decides whether a task failed and which
+ * {@link SimulatedReruns} it needs, and a {@link TaskReport} collects the result.
  */
 final class TaskRunner {
 
-  private static final int TRIES_OF_SCRIPTS = 4;
+  private static final int MAX_SCRIPT_ATTEMPTS = 4;
 
-  /** Far from the seeds that anybody types. */
-  private static final long NEXT_SEED = 1_000_000_007;
+  /** Keeps retry seeds far from any that a user would choose. */
+  private static final long RETRY_SEED_STRIDE = 1_000_000_007;
 
-  /** The topic that asks for what each line of a script has done. */
-  private static final String SCRIPT = "script";
+  /** The trace topic that prints the effect of each script line. */
+  private static final String SCRIPT_TOPIC = "script";
 
   private final WorkerSetup setup;
   private final TestExecutor executor;
   private final Consumer<WorkerMessage> out;
-  private final PrintedLines printed = new PrintedLines(this::print);
+  private final OutputCapture output = new OutputCapture(this::print);
 
   // The first uncaught exception of the running test's threads.
   private final AtomicReference<@Nullable Throwable> uncaught = new AtomicReference<>();
   private volatile @Nullable TaskReport running;
 
-  /** What is printed then was printed before. */
-  private volatile boolean isTriedAgain;
+  /** Suppresses output, which the first attempt has already printed. */
+  private volatile boolean isRetrying;
 
   TaskRunner(WorkerSetup setup, TestExecutor executor, Consumer<WorkerMessage> out) {
     this.setup = setup;
@@ -57,9 +57,9 @@ final class TaskRunner {
     this.out = out;
   }
 
-  /** From now on all output and all uncaught exceptions of this process come here. */
-  void takeOver() {
-    takeOverOutput();
+  /** Captures all of this process's output and uncaught exceptions from now on. */
+  void installHandlers() {
+    captureOutput();
     Thread.setDefaultUncaughtExceptionHandler((_, thrown) -> {
       if (running != null) {
         uncaught.compareAndSet(null, thrown);
@@ -69,11 +69,11 @@ final class TaskRunner {
     });
   }
 
-  private void takeOverOutput() {
+  private void captureOutput() {
     if (setup.artifacts().drawn() == Drawn.DATA) {
-      printed.takeOver(_ -> {}); // the page shows it in its own way
+      output.install(_ -> {}); // the playground displays the kit's output itself
     } else if (setup.traces() == Traces.KEPT) {
-      printed.takeOver(this::print);
+      output.install(this::print);
     } else {
       System.setOut(new PrintStream(OutputStream.nullOutputStream()));
       System.setErr(System.out);
@@ -81,7 +81,7 @@ final class TaskRunner {
   }
 
   private void print(String line) {
-    if (!executor.isRepetition() && !isTriedAgain) {
+    if (!executor.isRepetition() && !isRetrying) {
       out.accept(WorkerMessage.printed(line));
     }
   }
@@ -89,8 +89,8 @@ final class TaskRunner {
   TaskResult run(Task task) {
     uncaught.set(null);
     RecordedRun.forget();
-    takeOverOutput(); // again: an earlier test may have replaced the streams
-    printed.begin();
+    captureOutput(); // again: an earlier test may have replaced the streams
+    output.resetLimit();
     TaskReport report = new TaskReport(setup, task);
     running = report;
     TestOutcome outcome = execute(task);
@@ -99,16 +99,16 @@ final class TaskRunner {
         executor instanceof SimulatedTestExecutor simulated && simulated.canRepeat()
             ? Optional.of(new SimulatedReruns(simulated, setup, task, this::failureOfRerun))
             : Optional.empty();
-    if (thrown != null && setup.isRepeatedForTraces() && reruns.isPresent()) {
-      goOn(report, FailureText.of(thrown), "rerunning it to record a full trace");
+    if (thrown != null && setup.rerunsForTraces() && reruns.isPresent()) {
+      announceRerun(report, FailureText.of(thrown), "rerunning it to record a full trace");
       thrown = reruns.get().withTraces(outcome, thrown);
     }
-    if (setup.topics().contains(SCRIPT) && setup.traces() == Traces.KEPT) {
+    if (setup.topics().contains(SCRIPT_TOPIC) && setup.traces() == Traces.KEPT) {
       RecordedRun.latest().map(ScriptText::of).ifPresent(lines -> lines.forEach(this::print));
     }
-    report.takeCounts();
+    report.collectStatistics();
     if (thrown != null) {
-      fail(report, explained(task, outcome, thrown), reruns);
+      fail(report, explain(task, outcome, thrown), reruns);
     } else if (outcome.skipped() == null) {
       judgeViolations(task, report, reruns);
     }
@@ -119,17 +119,17 @@ final class TaskRunner {
 
   private TestOutcome execute(Task task) {
     RunSettings settings =
-        setup.settings(task, setup.isRepeatedForTraces() ? Traces.SKETCHED : setup.traces());
+        setup.settings(task, setup.rerunsForTraces() ? Traces.SKETCHED : setup.traces());
     TestOutcome outcome = executor.execute(task.test(), settings);
-    if (outcome.failure() != null && mayBeUnlucky(task.test())) {
-      outcome = withOtherSeeds(task.test(), settings);
+    if (outcome.failure() != null && isRetryable(task.test())) {
+      outcome = retryWithOtherSeeds(task.test(), settings);
     }
     outcome = outcome.skippedIf(LatestRun.log().flatMap(EventLog::whyItDoesNotApply));
     // Undo what the test may have left: an interrupt is not meant for the next test, and a locale
     // with other digits would change the lines that are still to be written.
     Thread.interrupted();
     Locale.setDefault(Locale.US);
-    printed.end();
+    output.flush();
     return outcome;
   }
 
@@ -138,7 +138,7 @@ final class TaskRunner {
    * The kit has no such script, but instructors' script tests for earlier releases rely on getting
    * other seeds then. A replay with chosen faults is never retried.
    */
-  private boolean mayBeUnlucky(String test) {
+  private boolean isRetryable(String test) {
     WorkerSetup.SimulationSetup simulation = setup.simulation();
     return simulation != null
         && simulation.only().isEmpty()
@@ -146,13 +146,14 @@ final class TaskRunner {
         && executor.playsStrictScript(test);
   }
 
-  /** The first run that passes; if there is none, that of the settings again, for its events. */
-  private TestOutcome withOtherSeeds(String test, RunSettings settings) {
-    isTriedAgain = true;
+  /** The first passing run. If none passes, reruns the original seed to restore its events. */
+  private TestOutcome retryWithOtherSeeds(String test, RunSettings settings) {
+    isRetrying = true;
     try {
-      for (int i = 1; i < TRIES_OF_SCRIPTS; i++) {
+      for (int i = 1; i < MAX_SCRIPT_ATTEMPTS; i++) {
         uncaught.set(null);
-        TestOutcome other = executor.execute(test, settings.with(settings.seed() + i * NEXT_SEED));
+        TestOutcome other =
+            executor.execute(test, settings.with(settings.seed() + i * RETRY_SEED_STRIDE));
         if (other.failure() == null && uncaught.get() == null) {
           return other;
         }
@@ -160,7 +161,7 @@ final class TaskRunner {
       uncaught.set(null);
       return executor.execute(test, settings);
     } finally {
-      isTriedAgain = false;
+      isRetrying = false;
     }
   }
 
@@ -170,10 +171,10 @@ final class TaskRunner {
   }
 
   /**
-   * The failure with what was wrong first. If nothing is traced, as in a sweep, the monitors have
-   * not watched: then a simulated run is repeated for them.
+   * Adds the first violation to a failure. A sweep runs without monitors, so the simulation is
+   * rerun with them.
    */
-  private Failure explained(Task task, TestOutcome outcome, Throwable thrown) {
+  private Failure explain(Task task, TestOutcome outcome, Throwable thrown) {
     if (setup.traces() != Traces.NONE) {
       return LatestRun.failure(thrown);
     }
@@ -187,7 +188,7 @@ final class TaskRunner {
         : FailureText.of(thrown);
   }
 
-  /** A run has passed. If it has broken a rule, strict monitors or an attack may fail it. */
+  /** Lets strict mode or an attack fail a run that passed despite an invariant violation. */
   private void judgeViolations(Task task, TaskReport report, Optional<SimulatedReruns> reruns) {
     List<Violation> violations = LatestRun.violations();
     Throwable strict = strictFailure(violations);
@@ -202,7 +203,7 @@ final class TaskRunner {
     }
   }
 
-  /** Why a test fails that has passed, if the monitors are strict and sure of a violation. */
+  /** The failure for a certain violation under {@code -monitors strict}; otherwise null. */
   private @Nullable Throwable strictFailure(List<Violation> violations) {
     boolean isSure = !violations.isEmpty() && violations.getFirst().isSure();
     return setup.monitors() == Monitors.STRICT && isSure
@@ -222,31 +223,32 @@ final class TaskRunner {
     report.fail(failure);
     Search search = setup.simulation() == null ? Search.NONE : setup.simulation().search();
     if (search != Search.NONE) {
-      goOn(report, failure, "searching for the faults and delays that trigger the failure");
+      announceRerun(
+          report, failure, "searching for the faults and delays that trigger the failure");
       reruns.ifPresent(all -> all.search(search, report));
     }
   }
 
-  /** The task has failed, and its run is going to be repeated. */
-  private void goOn(TaskReport report, Failure failure, String doing) {
+  /** Saves the failure, and tells the parent process why the task is not finished yet. */
+  private void announceRerun(TaskReport report, Failure failure, String activity) {
     report.save(failure);
-    out.accept(WorkerMessage.doing(doing));
+    out.accept(WorkerMessage.doing(activity));
   }
 
-  /** Prints at once what a user needs if the running task is stopped, and returns its result. */
-  TaskResult cutShort(Worker.Stop stop, Consumer<String> atOnce) {
+  /** Prints the most urgent information about a stopped task, then builds its result. */
+  TaskResult abort(Worker.Stop stop, Consumer<String> immediateOutput) {
     TaskReport report = running;
     if (report == null) {
       return TaskResult.ended(0, TaskReport.reason(stop, "no test"));
     }
     if (setup.traces() == Traces.KEPT) {
-      report.atOnce(stop.why()).forEach(atOnce);
+      report.immediateLines(stop.why()).forEach(immediateOutput);
     }
-    return report.cutShort(stop);
+    return report.abort(stop);
   }
 
   /** The end of a sentence, such as {@code during TestBasic4A (1.20s)}; empty in a sweep. */
-  String during() {
+  String duringClause() {
     return setup.traces() == Traces.KEPT ? " during " + Objects.toString(running, "no test") : "";
   }
 }

@@ -20,10 +20,10 @@ import org.apache.commons.lang3.ThreadUtils;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A process that runs one test after another, as seen by the process that started it. It ends when
- * its input ends, so it does not outlive this process.
+ * The parent's handle on a worker, a process that runs one test at a time. A worker exits when its
+ * input closes, so it never outlives its parent.
  *
- * <p>Threading: one thread runs tasks; {@link #stop} and {@link #close} may be called by any.
+ * <p>One thread runs tasks; any thread may call {@link #stop} and {@link #close}.
  */
 public final class Worker implements AutoCloseable {
 
@@ -32,114 +32,108 @@ public final class Worker implements AutoCloseable {
 
     private static final long serialVersionUID = 1;
 
-    NotStartedException(String why) {
-      super(why);
+    NotStartedException(String reason) {
+      super(reason);
     }
   }
 
-  /** The worker has started, but cannot do what the setup asks for. */
+  /** The worker started, but cannot run the requested setup. */
   public static final class RefusedException extends NotStartedException {
 
     private static final long serialVersionUID = 1;
 
-    RefusedException(String why) {
-      super(why);
+    RefusedException(String reason) {
+      super(reason);
     }
   }
 
-  /**
-   * Receives what a worker reports besides its results, on the thread that waits for these. By
-   * default, nothing is done with it.
-   */
+  /** Receives a worker's other messages, on the thread that is waiting for its result. */
   public interface Listener {
 
     default void printed(String line) {}
 
-    /** Something failed that belongs to no test. */
+    /** Something failed while no test was running. */
     default void failedOutsideTests(Failure failure) {}
 
     /**
-     * A test takes long; called every few seconds.
+     * Called every few seconds during a long task.
      *
-     * @param doing what the worker does now that the test has failed; empty while the test runs
+     * @param activity what the worker is doing after a failure; empty while the test runs
      */
-    default void goesOn(String doing) {}
+    default void stillRunning(String activity) {}
   }
 
-  /** A line of JSON: asks a worker to run a task, or to stop its test and report the state. */
+  /** A line of JSON that asks a worker to run a task, or to stop its test and report. */
   record Request(@Nullable Task task, @Nullable Stop stop) {}
 
   record Stop(Failure why, boolean wantsThreads) {}
 
   private static final Gson GSON = new Gson();
   private static final int TOKEN_LENGTH = 24;
-  private static final int LONGEST_LINE = 4 << 20;
-  private static final int REMEMBERED_LINES = 5;
-  private static final int LONGEST_REMEMBERED = 400;
+  private static final int MAX_LINE_BYTES = 4 << 20;
+  private static final int MAX_STRAY_LINES = 5;
+  private static final int MAX_STRAY_LINE_LENGTH = 400;
   private static final Duration NO_LIMIT = Duration.ofDays(365);
-  private static final Duration DYING = Duration.ofSeconds(10);
-  private static final Duration ENDING = Duration.ofMinutes(1);
+  private static final Duration DEATH_TIMEOUT = Duration.ofSeconds(10);
+  private static final Duration EXIT_TIMEOUT = Duration.ofMinutes(1);
 
-  /** The exit statuses after a signal to all processes of the terminal. */
-  private static final Set<Integer> SIGNALLED = Set.of(129, 130, 143);
+  /** The exit statuses after SIGHUP, SIGINT and SIGTERM, which reach the whole process group. */
+  private static final Set<Integer> SIGNAL_STATUSES = Set.of(129, 130, 143);
 
-  private static final int KILLED = 137;
+  private static final int SIGKILL_STATUS = 137;
 
-  /**
-   * Variables with options for every JVM, which other programs set: an agent or another collector
-   * would change what is measured.
-   */
+  /** Removed from the environment, because an agent or collector set there would change runs. */
   private static final Set<String> JVM_OPTIONS =
       Set.of("JAVA_TOOL_OPTIONS", "JDK_JAVA_OPTIONS", "_JAVA_OPTIONS");
 
-  private static final Duration OWN_SIGNAL = Duration.ofMillis(500);
+  private static final Duration SIGNAL_DELAY = Duration.ofMillis(500);
 
   private final Process process;
   private final Listener listener;
-  private final BoundedLines lines;
-  private final PrintedLines printed;
-  private final SilenceWatch silence;
+  private final BoundedLineReader lines;
+  private final OutputCapture output;
+  private final KeepAliveWatchdog watchdog;
   private final List<TestMethod> tests;
 
-  /** In front of each message, so that no other output is taken for one. */
+  /** A random prefix on every message, so that other output can't be mistaken for one. */
   private final String token;
 
-  /** What it has printed besides its messages, such as an error of the JVM. */
-  private final List<String> remembered = new ArrayList<>();
+  /** Output that was not a message, such as a JVM error. It may explain the worker's death. */
+  private final List<String> strayLines = new ArrayList<>();
 
   private boolean isSpent;
 
-  /** What it does now that its test has failed; empty while the test runs. */
-  private String doing = "";
+  /** What the worker is doing after a failure; empty while the test runs. */
+  private String activity = "";
 
   /**
-   * Waits until the worker can take a task.
+   * Waits until the worker is ready for a task.
    *
-   * @param process has been started; its errors must go to its output
-   * @param patience after so long without a sign of life it is killed
+   * @param process a started process, with stderr redirected to stdout
+   * @param timeout how long the worker may be silent before it is killed
    */
-  public Worker(Process process, WorkerSetup setup, Listener listener, Duration patience)
+  public Worker(Process process, WorkerSetup setup, Listener listener, Duration timeout)
       throws NotStartedException {
     this.process = process;
     this.listener = listener;
     token = RandomStringUtils.secure().nextAlphanumeric(TOKEN_LENGTH);
-    printed = new PrintedLines(listener::printed);
-    lines = new BoundedLines(process.getInputStream(), LONGEST_LINE);
-    silence = new SilenceWatch(patience, process::destroyForcibly);
-    silence.resume();
-    say(token);
-    say(GSON.toJson(setup));
+    output = new OutputCapture(listener::printed);
+    lines = new BoundedLineReader(process.getInputStream(), MAX_LINE_BYTES);
+    watchdog = new KeepAliveWatchdog(timeout, process::destroyForcibly);
+    watchdog.resume();
+    send(token);
+    send(GSON.toJson(setup));
     tests = awaitReady();
-    silence.pause();
+    watchdog.pause();
   }
 
   public static Worker start(
-      List<String> command, WorkerSetup setup, Listener listener, Duration patience)
+      List<String> command, WorkerSetup setup, Listener listener, Duration timeout)
       throws NotStartedException {
-    return new Worker(startProcess(command), setup, listener, patience);
+    return new Worker(startProcess(command), setup, listener, timeout);
   }
 
-  /** Starts the process of a worker, which waits for its setup. */
+  /** Starts a worker process, which then waits for its setup. */
   public static Process startProcess(List<String> command) throws NotStartedException {
     ProcessBuilder builder = new ProcessBuilder(command).redirectErrorStream(true);
     builder.environment().keySet().removeAll(JVM_OPTIONS);
@@ -150,7 +144,7 @@ public final class Worker implements AutoCloseable {
     }
   }
 
-  /** A worker in this process, for a debugger, which may halt it for any time. */
+  /** A worker in this process. It has no timeout, because a debugger may suspend it. */
   public static Worker inThisProcess(WorkerSetup setup, Listener listener)
       throws NotStartedException {
     try {
@@ -161,7 +155,7 @@ public final class Worker implements AutoCloseable {
   }
 
   private List<TestMethod> awaitReady() throws NotStartedException {
-    for (WorkerMessage message = next(); message != null; message = next()) {
+    for (WorkerMessage message = nextMessage(); message != null; message = nextMessage()) {
       if (message.tests() != null) {
         return message.tests();
       }
@@ -170,54 +164,54 @@ public final class Worker implements AutoCloseable {
       }
     }
     close();
-    String why = silence.isOver ? "it did not respond" : String.join("; ", remembered);
-    throw new NotStartedException("could not start the test process: " + why);
+    String reason = watchdog.hasTimedOut ? "it did not respond" : String.join("; ", strayLines);
+    throw new NotStartedException("could not start the test process: " + reason);
   }
 
-  /** All tests that it can run, in the order in which they run. */
+  /** The worker's tests, in run order. */
   public List<TestMethod> tests() {
     return tests;
   }
 
-  /** Whether it was killed because it gave no sign of life any more. */
-  public boolean wasSilent() {
-    return silence.isOver;
+  /** Whether the worker was killed for not responding. */
+  public boolean hasTimedOut() {
+    return watchdog.hasTimedOut;
   }
 
   public boolean isSpent() {
     return isSpent;
   }
 
-  /** The CPU time that its process and all descendants have used so far. */
+  /** The CPU time used so far by the worker and its descendants. */
   public Duration cpu() {
     return Stream.concat(Stream.of(process.toHandle()), process.descendants())
         .map(handle -> handle.info().totalCpuDuration().orElse(Duration.ZERO))
         .reduce(Duration.ZERO, Duration::plus);
   }
 
-  /** Whether a user or the kernel has killed it: nothing else gives this status. */
+  /** Whether a user or the kernel sent the worker SIGKILL. */
   public boolean wasKilled() {
-    return !silence.isOver && status() == KILLED;
+    return !watchdog.hasTimedOut && awaitExitStatus() == SIGKILL_STATUS;
   }
 
   /** Runs a task and waits for its result; empty if the worker has died without one. */
   public Optional<TaskResult> run(Task task) {
-    remembered.clear();
-    doing = "";
-    printed.begin();
-    silence.resume();
-    say(GSON.toJson(new Request(task, null)));
-    for (WorkerMessage message = next(); message != null; message = next()) {
+    strayLines.clear();
+    activity = "";
+    output.resetLimit();
+    watchdog.resume();
+    send(GSON.toJson(new Request(task, null)));
+    for (WorkerMessage message = nextMessage(); message != null; message = nextMessage()) {
       if (message.result() != null) {
-        silence.pause();
-        return Optional.of(checked(task, message.result()));
+        watchdog.pause();
+        return Optional.of(validate(task, message.result()));
       }
     }
     isSpent = true;
     return Optional.empty();
   }
 
-  private TaskResult checked(Task task, TaskResult result) {
+  private TaskResult validate(Task task, TaskResult result) {
     isSpent = result.kind() == TaskResult.Kind.ENDED;
     if (result.task() == task.number() || (isSpent && result.task() == 0)) {
       return result;
@@ -229,30 +223,30 @@ public final class Worker implements AutoCloseable {
         Failure.of(Failure.Kind.PANIC, "the test process returned a result for the wrong run"));
   }
 
-  /** Asks it to stop its task, and to report the state as the result. */
-  public void stop(Failure why, boolean wantsThreads) {
-    say(GSON.toJson(new Request(null, new Stop(why, wantsThreads))));
+  /** Asks the worker to stop its task, and to report the current state as the result. */
+  public void stop(Failure reason, boolean wantsThreadDump) {
+    send(GSON.toJson(new Request(null, new Stop(reason, wantsThreadDump))));
   }
 
-  private synchronized void say(String line) {
+  private synchronized void send(String line) {
     try {
       OutputStream to = process.getOutputStream();
       to.write((line + "\n").getBytes(StandardCharsets.UTF_8));
       to.flush();
     } catch (IOException _) {
-      // The process has ended, which shows when a result is read.
+      // The process has ended, which the next read will discover.
     }
   }
 
-  /** The next message, after the listener has received its part; null: none will come. */
-  private @Nullable WorkerMessage next() {
+  /** Reads the next message and notifies the listener; null at the end of the stream. */
+  private @Nullable WorkerMessage nextMessage() {
     try {
-      for (String line = lines.next(); line != null; line = lines.next()) {
-        silence.sign();
+      for (String line = lines.readLine(); line != null; line = lines.readLine()) {
+        watchdog.reset();
         WorkerMessage message =
             line.startsWith(token) ? WorkerMessage.parse(line.substring(token.length())) : null;
         if (message == null) {
-          otherOutput(line);
+          recordStrayLine(line);
           continue;
         }
         if (message.printed() != null) {
@@ -262,47 +256,47 @@ public final class Worker implements AutoCloseable {
           listener.failedOutsideTests(message.failure());
         }
         if (message.doing() != null) {
-          doing = message.doing();
+          activity = message.doing();
         }
-        if (message.isSignOfLife()) {
-          listener.goesOn(doing);
+        if (message.isKeepAlive()) {
+          listener.stillRunning(activity);
         }
         return message;
       }
     } catch (IOException _) {
-      // It has ended, or closed what it should not.
+      // The process ended or closed its output.
     }
     return null;
   }
 
   // From the JVM itself, a debugger, or code that writes to the file descriptor.
-  private void otherOutput(String line) {
-    printed.line(line);
-    if (remembered.size() < REMEMBERED_LINES && line.chars().anyMatch(Character::isLetter)) {
-      remembered.add(StringUtils.abbreviate(line.strip(), LONGEST_REMEMBERED));
+  private void recordStrayLine(String line) {
+    output.accept(line);
+    if (strayLines.size() < MAX_STRAY_LINES && line.chars().anyMatch(Character::isLetter)) {
+      strayLines.add(StringUtils.abbreviate(line.strip(), MAX_STRAY_LINE_LENGTH));
     }
   }
 
   public Failure whyItDied() {
-    int status = status();
-    if (silence.isOver) {
+    int status = awaitExitStatus();
+    if (watchdog.hasTimedOut) {
       return Failure.of(
           Failure.Kind.PANIC,
           "the test process did not respond for %d s of real time and was killed"
-              .formatted(silence.patience.toSeconds()));
+              .formatted(watchdog.timeout.toSeconds()));
     }
-    if (SIGNALLED.contains(status)) {
-      ThreadUtils.sleepQuietly(OWN_SIGNAL); // this process, too, may be about to end
+    if (SIGNAL_STATUSES.contains(status)) {
+      ThreadUtils.sleepQuietly(SIGNAL_DELAY); // the same signal may be about to end this process
     }
-    String output = remembered.isEmpty() ? "" : ": " + String.join("; ", remembered);
+    String detail = strayLines.isEmpty() ? "" : ": " + String.join("; ", strayLines);
     return Failure.of(
-        Failure.Kind.PANIC, "the test process died with exit status " + status + output);
+        Failure.Kind.PANIC, "the test process died with exit status " + status + detail);
   }
 
-  private int status() {
+  private int awaitExitStatus() {
     try {
-      if (!process.waitFor(DYING.toMillis(), TimeUnit.MILLISECONDS)) {
-        process.destroyForcibly(); // it has closed its output, but goes on
+      if (!process.waitFor(DEATH_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS)) {
+        process.destroyForcibly(); // it closed its output but kept running
       }
       return process.waitFor();
     } catch (InterruptedException e) {
@@ -310,19 +304,19 @@ public final class Worker implements AutoCloseable {
     }
   }
 
-  /** Closes its input, so that it ends by itself, and waits for that. */
-  public void end() throws InterruptedException {
+  /** Closes the worker's input, which makes it exit, and waits for it. */
+  public void awaitExit() throws InterruptedException {
     try {
       process.getOutputStream().close();
     } catch (IOException _) {
-      // Then it has ended.
+      // It has already exited.
     }
-    process.waitFor(ENDING.toMillis(), TimeUnit.MILLISECONDS);
+    process.waitFor(EXIT_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
   }
 
   @Override
   public void close() {
-    silence.end();
+    watchdog.stop();
     process.destroyForcibly();
   }
 }

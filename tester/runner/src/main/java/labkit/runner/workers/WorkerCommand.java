@@ -9,77 +9,76 @@ import labkit.cluster.ProcessMode.Which;
 import labkit.runner.workers.WorkerSetup.Races;
 import labkit.simulator.Simulation;
 
-/** The command that starts a worker: this process' JVM and class path, with the flags it needs. */
+/** Builds the command lines that start workers. */
 public final class WorkerCommand {
 
-  /** What a test needs at most; a sweep has several workers. */
+  /** Enough for any test, and capped because a sweep has several workers. */
   private static final int SWEEP_HEAP_MB = 1024;
 
   /** For the disks of all servers, and the recorded events. */
   private static final int TEST_HEAP_MB = 512;
 
-  /** What a JVM needs besides its heap. */
-  private static final int OTHER_MB = 256;
+  private static final int NON_HEAP_MB = 256;
 
   /** The optimizing compiler would take the cores from other tests, or from new processes. */
   private static final String QUICK_COMPILER = "-XX:TieredStopAtLevel=1";
 
   private WorkerCommand() {}
 
-  /** The command of a worker that runs tests while a user waits, with more flags of its JVM. */
-  public static List<String> single(WorkerSetup setup, String classPath, List<String> more) {
+  /** For the only worker of an interactive command. */
+  public static List<String> single(
+      WorkerSetup setup, String classPath, List<String> extraOptions) {
     List<String> flags = new ArrayList<>();
     if (setup.simulation() != null) {
-      flags.addAll(flagsOf(setup.simulation().races()));
-      // It keeps the events for the page. With less room for young objects, the collector would
-      // copy them again and again.
+      flags.addAll(simulationFlags(setup.simulation().races()));
+      // This worker keeps events for the timeline. With a smaller young generation, the collector
+      // would copy them repeatedly.
       flags.add("-Xmn300m");
     } else {
       if (setup.processes().which() != Which.NONE) {
         flags.add(QUICK_COMPILER);
       }
-      if (more.isEmpty()) {
+      if (extraOptions.isEmpty()) {
         flags.addAll(Jvm.Cache.RUN.options());
       }
     }
-    flags.addAll(more);
+    flags.addAll(extraOptions);
     return command(flags, classPath);
   }
 
-  /** The command of one of several workers that run tests in real time. */
+  /** For one of several real-time workers. */
   public static List<String> parallel(WorkerSetup setup, String classPath) {
     List<String> command = single(setup, classPath, List.of());
     command.add(command.indexOf("-cp"), QUICK_COMPILER);
     return command;
   }
 
-  /** The command of one of several workers that simulate many seeds. */
+  /** For one of several workers that simulate many seeds. */
   public static List<String> ofSweep(Races races, String classPath) {
     return ofSweep(races, classPath, SWEEP_HEAP_MB);
   }
 
-  /** The same with another limit of the heap. */
+  /** For a sweep worker with a custom heap limit. */
   public static List<String> ofSweep(Races races, String classPath, int heapMb) {
-    List<String> flags = flagsOf(races);
-    // Without this flag the error could hit any thread, such as the simulator's, and each time
-    // another.
+    List<String> flags = simulationFlags(races);
+    // Otherwise an OutOfMemoryError could hit a different thread each time, even the simulator's.
     flags.addAll(List.of("-XX:+ExitOnOutOfMemoryError", "-Xmx" + heapMb + "m"));
     return command(flags, classPath);
   }
 
-  /** The command of a worker in real time; {@code nodes} says how its nodes are started. */
+  /** For a real-time worker; {@code nodes} is the option that says how to start its servers. */
   public static List<String> withProcesses(String classPath, String nodes) {
     return command(List.of(QUICK_COMPILER, "-Xmx" + TEST_HEAP_MB + "m", nodes), classPath);
   }
 
-  /** The command of a simulating worker, with another setting of the JIT compiler. */
+  /** Adds JIT options to a simulating worker's command. */
   public static List<String> with(Jit jit, List<String> command) {
     List<String> tuned = new ArrayList<>(command);
     tuned.addAll(Math.max(0, command.indexOf("-cp")), jit.options());
     return tuned;
   }
 
-  private static List<String> flagsOf(Races races) {
+  private static List<String> simulationFlags(Races races) {
     List<String> flags = new ArrayList<>(List.of("@build/sim.args"));
     if (races != Races.IGNORED) {
       flags.add("-D" + Simulation.RACES + "=true");
@@ -102,7 +101,7 @@ public final class WorkerCommand {
 
   private static int fitInMemory(int heapMb) {
     OperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
-    long workers = (system.getTotalMemorySize() >> 20) * 3 / 4 / (heapMb + OTHER_MB);
+    long workers = (system.getTotalMemorySize() >> 20) * 3 / 4 / (heapMb + NON_HEAP_MB);
     return (int) Math.clamp(workers, 1, Integer.MAX_VALUE);
   }
 

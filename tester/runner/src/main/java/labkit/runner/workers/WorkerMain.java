@@ -31,30 +31,30 @@ import labkit.simulator.Watchdog;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The main class of a worker: runs the tasks that it reads, and writes their results. {@link
- * Worker} is the other side.
+ * A worker's main class: reads tasks from stdin and writes results to stdout. {@link Worker} is the
+ * other side.
  *
- * <p>It ends with its input. A signal does not end it: if one is sent to all processes of a
- * terminal, the process that waits for the results handles it.
+ * <p>It exits when its input closes. It ignores signals, because Ctrl-C reaches the whole process
+ * group and the parent handles it.
  */
-public final class WorkerMain implements ExitWatch.Listener {
+public final class WorkerMain implements ExitDetector.Listener {
 
   private static final Gson GSON = new Gson();
-  private static final int EXITED = 3;
-  private static final int LONGEST_REQUEST = 1 << 20;
-  private static final long NANOS_BETWEEN_SIGNS_OF_LIFE = 2_000_000_000L;
+  private static final int EXIT_ABORTED = 3;
+  private static final int MAX_REQUEST_BYTES = 1 << 20;
+  private static final long KEEP_ALIVE_INTERVAL_NANOS = 2_000_000_000L;
 
-  private final BoundedLines in;
+  private final BoundedLineReader in;
   private final OutputStream out;
   private final String token;
   private final WorkerSetup setup;
   private final BlockingQueue<Task> tasks = new LinkedBlockingQueue<>();
   private volatile @Nullable TaskRunner runner;
 
-  /** Only the last message is still to be written. Guarded by this. */
+  /** Once set, only the final result may be sent. Guarded by this. */
   private boolean isEnding;
 
-  private WorkerMain(BoundedLines in, OutputStream out, String token, WorkerSetup setup) {
+  private WorkerMain(BoundedLineReader in, OutputStream out, String token, WorkerSetup setup) {
     this.in = in;
     this.out = out;
     this.token = token;
@@ -65,11 +65,11 @@ public final class WorkerMain implements ExitWatch.Listener {
     serve(new FileInputStream(FileDescriptor.in), new FileOutputStream(FileDescriptor.out));
   }
 
-  /** Reads a token, a setup, and requests; does not return before the process ends. */
+  /** Reads the token and the setup, then serves requests until the process ends. */
   static void serve(InputStream from, OutputStream to) throws IOException, InterruptedException {
-    BoundedLines in = new BoundedLines(from, LONGEST_REQUEST);
-    String token = in.next();
-    String setup = in.next();
+    BoundedLineReader in = new BoundedLineReader(from, MAX_REQUEST_BYTES);
+    String token = in.readLine();
+    String setup = in.readLine();
     if (token != null && setup != null) {
       new WorkerMain(in, to, token, GSON.fromJson(setup, WorkerSetup.class)).serve();
     }
@@ -77,12 +77,12 @@ public final class WorkerMain implements ExitWatch.Listener {
 
   private void serve() throws InterruptedException {
     System.setIn(InputStream.nullInputStream());
-    ExitWatch.start(this);
+    ExitDetector.install(this);
     Class<?> testClass;
     TestExecutor executor;
     try {
       testClass = testClass();
-      requireScriptsFor(testClass);
+      requireScriptsSupported(testClass);
       executor = executor(testClass, setup.simulation());
     } catch (RefusedException e) {
       write(WorkerMessage.refused(String.valueOf(e.getMessage())));
@@ -92,20 +92,21 @@ public final class WorkerMain implements ExitWatch.Listener {
     TaskRunner taskRunner = new TaskRunner(setup, executor, this::write);
     runner = taskRunner;
     if (setup.simulation() != null) {
-      Duration patience = Duration.ofMillis(setup.simulation().patienceMillis());
+      Duration timeout = Duration.ofMillis(setup.simulation().patienceMillis());
       Watchdog.start(
-          patience, hang -> end(FailureText.ofEnd(String.valueOf(hang.getMessage()), hang)));
+          timeout,
+          hang -> abort(FailureText.ofProcessExit(String.valueOf(hang.getMessage()), hang)));
     }
-    Thread.ofPlatform().daemon().name("worker-input").start(this::read);
-    Thread.ofPlatform().daemon().name("worker-alive").start(this::giveSignsOfLife);
+    Thread.ofPlatform().daemon().name("worker-input").start(this::readRequests);
+    Thread.ofPlatform().daemon().name("worker-alive").start(this::sendKeepAlives);
     write(WorkerMessage.ready(tests(testClass, executor)));
     try {
-      taskRunner.takeOver();
+      taskRunner.installHandlers();
       while (true) {
         write(WorkerMessage.result(taskRunner.run(tasks.take())));
       }
-    } catch (RuntimeException | Error e) { // without this, the other side would wait
-      end(FailureText.ofEnd("internal error in the lab kit: " + e, e));
+    } catch (RuntimeException | Error e) { // otherwise the parent would wait forever
+      abort(FailureText.ofProcessExit("internal error in the lab kit: " + e, e));
     }
   }
 
@@ -121,7 +122,7 @@ public final class WorkerMain implements ExitWatch.Listener {
     Optional<String> problem =
         (simulation.races() == WorkerSetup.Races.IGNORED
                 ? Optional.<String>empty()
-                : Simulation.whyNoRaces().map(why -> "-race: " + why))
+                : Simulation.whyNoRaces().map(reason -> "-race: " + reason))
             .or(() -> TestClasses.whyNotSimulated(testClass));
     if (problem.isPresent()) {
       throw new RefusedException(problem.get());
@@ -129,11 +130,10 @@ public final class WorkerMain implements ExitWatch.Listener {
     return new SimulatedTestExecutor(testClass, simulation.options(), simulation.runs());
   }
 
-  /** Checks that the lab can run the scripts, if there are some. */
-  private void requireScriptsFor(Class<?> testClass) throws RefusedException {
+  private void requireScriptsSupported(Class<?> testClass) throws RefusedException {
     try {
       for (ScriptFile script : setup.scripts()) {
-        ScriptRunner.requireKnown(script, testClass);
+        ScriptRunner.requireSupported(script, testClass);
       }
     } catch (ScriptException e) {
       throw new RefusedException(String.valueOf(e.getMessage()));
@@ -157,28 +157,28 @@ public final class WorkerMain implements ExitWatch.Listener {
     }
   }
 
-  /** Reads on a thread of its own, so that it notices the end of the input while a test runs. */
-  private void read() {
+  /** Runs on its own thread, so that a stop request or end of input is noticed during a test. */
+  private void readRequests() {
     try {
-      for (String line = in.next(); line != null; line = in.next()) {
+      for (String line = in.readLine(); line != null; line = in.readLine()) {
         Worker.Request request = GSON.fromJson(line, Worker.Request.class);
         if (request.task() != null) {
           tasks.add(request.task());
         } else if (request.stop() != null) {
-          end(request.stop());
+          abort(request.stop());
         }
       }
     } catch (IOException _) {
-      // As at the end of the input: the other side has ended.
+      // The parent has exited.
     }
     Runtime.getRuntime().halt(0);
   }
 
-  private void giveSignsOfLife() {
+  private void sendKeepAlives() {
     while (true) {
-      LockSupport.parkNanos(NANOS_BETWEEN_SIGNS_OF_LIFE);
+      LockSupport.parkNanos(KEEP_ALIVE_INTERVAL_NANOS);
       Thread.interrupted(); // some solutions interrupt all threads that they find
-      write(WorkerMessage.SIGN_OF_LIFE);
+      write(WorkerMessage.KEEP_ALIVE);
     }
   }
 
@@ -188,52 +188,52 @@ public final class WorkerMain implements ExitWatch.Listener {
     }
   }
 
-  /** Writes the message as a whole, so that it survives a sudden end of the process. */
+  /** Writes and flushes a whole message, so that it survives a crash. */
   private synchronized void send(WorkerMessage message) {
     try {
       out.write((token + message.toJson() + "\n").getBytes(StandardCharsets.UTF_8));
       out.flush();
-    } catch (IOException _) { // the other side has ended
-      Runtime.getRuntime().halt(EXITED);
+    } catch (IOException _) { // the parent has exited
+      Runtime.getRuntime().halt(EXIT_ABORTED);
     }
   }
 
   @Override
   public void exitCalled(String call, Throwable stack) {
     TaskRunner taskRunner = runner;
-    String when = taskRunner == null ? "" : taskRunner.during();
-    end(FailureText.ofEnd(call + " was called by the code under test" + when, stack));
+    String when = taskRunner == null ? "" : taskRunner.duringClause();
+    abort(FailureText.ofProcessExit(call + " was called by the code under test" + when, stack));
   }
 
   @Override
-  public void signalled(int status, String name) {
+  public void signalReceived(int status, String name) {
     while (true) {
       LockSupport.park(this);
     }
   }
 
   @Override
-  public void ending() {
-    end(Failure.of(Failure.Kind.PANIC, "the process exited unexpectedly"));
+  public void shuttingDown() {
+    abort(Failure.of(Failure.Kind.PANIC, "the process exited unexpectedly"));
   }
 
-  private void end(Failure why) {
-    end(new Worker.Stop(why, false));
+  private void abort(Failure reason) {
+    abort(new Worker.Stop(reason, false));
   }
 
-  private void end(Worker.Stop stop) {
+  private void abort(Worker.Stop stop) {
     synchronized (this) {
-      isEnding = true; // the result of a task that ends meanwhile is too late
+      isEnding = true; // discard the result of a task that finishes from now on
     }
     TaskRunner taskRunner = runner;
     TaskResult result =
         Simulation.whileHalted(() ->
             taskRunner == null
                 ? TaskResult.ended(0, stop.why())
-                : taskRunner.cutShort(stop, line -> send(WorkerMessage.printed(line))));
+                : taskRunner.abort(stop, line -> send(WorkerMessage.printed(line))));
     synchronized (this) {
       send(WorkerMessage.result(result));
-      Runtime.getRuntime().halt(EXITED);
+      Runtime.getRuntime().halt(EXIT_ABORTED);
     }
   }
 }

@@ -7,13 +7,14 @@ import labkit.runner.execution.TestMethod;
 import org.jspecify.annotations.Nullable;
 
 /**
- * A message of a worker: a line of JSON after its token. One that has nothing is a sign of life.
+ * A message from a worker: its token, then a line of JSON with at most one field set. An empty
+ * message is a keep-alive.
  *
- * @param tests all tests: the worker waits for the first task
+ * @param tests the list of tests, which means that the worker is ready
  * @param refusal why the worker cannot run these tests
- * @param printed a line that the code under test has printed
- * @param failure one that belongs to no test
- * @param doing what the worker does from now on, after a test has failed
+ * @param printed a line of output
+ * @param failure a failure outside any test
+ * @param doing what the worker is about to do after a test failure
  */
 record WorkerMessage(
     @Nullable List<TestMethod> tests,
@@ -25,14 +26,14 @@ record WorkerMessage(
 
   private static final Gson GSON = new Gson();
 
-  static final WorkerMessage SIGN_OF_LIFE = new WorkerMessage(null, null, null, null, null, null);
+  static final WorkerMessage KEEP_ALIVE = new WorkerMessage(null, null, null, null, null, null);
 
   static WorkerMessage ready(List<TestMethod> tests) {
     return new WorkerMessage(tests, null, null, null, null, null);
   }
 
-  static WorkerMessage refused(String why) {
-    return new WorkerMessage(null, why, null, null, null, null);
+  static WorkerMessage refused(String reason) {
+    return new WorkerMessage(null, reason, null, null, null, null);
   }
 
   static WorkerMessage printed(String line) {
@@ -47,26 +48,26 @@ record WorkerMessage(
     return new WorkerMessage(null, null, null, null, null, result);
   }
 
-  static WorkerMessage doing(String what) {
-    return new WorkerMessage(null, null, null, null, what, null);
+  static WorkerMessage doing(String activity) {
+    return new WorkerMessage(null, null, null, null, activity, null);
   }
 
-  boolean isSignOfLife() {
-    return equals(SIGN_OF_LIFE);
+  boolean isKeepAlive() {
+    return equals(KEEP_ALIVE);
   }
 
   String toJson() {
     return GSON.toJson(this);
   }
 
-  /** Reads what follows the token; null: that is no message. */
+  /** Parses the text after the token; null if it is not a valid message. */
   static @Nullable WorkerMessage parse(String json) {
     try {
       WorkerMessage message = GSON.fromJson(json, WorkerMessage.class);
       boolean isComplete =
           message != null && (message.result == null || message.result.isComplete());
       return isComplete ? message : null;
-    } catch (RuntimeException _) { // whatever Gson and the constructors throw for a foreign line
+    } catch (RuntimeException _) { // Gson and the record constructors throw various exceptions
       return null;
     }
   }

@@ -20,11 +20,13 @@ import labkit.timeline.EventFormatter.Messages;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Which tests a worker runs, and how.
+ * Which tests a worker runs, and how. It is sent to the worker as JSON.
  *
- * @param topics of the solution's own log that are printed
- * @param simulation null: the tests run in real time
- * @param scripts the tests, if the class runs scripts
+ * @param monitors what to do about invariant violations
+ * @param traces how much of each run to record
+ * @param topics which of the solution's trace messages to print
+ * @param simulation null to run in real time
+ * @param scripts if not empty, these run instead of the class's tests
  */
 public record WorkerSetup(
     String testClass,
@@ -41,27 +43,27 @@ public record WorkerSetup(
   }
 
   public enum Monitors {
-    /** They explain failures. */
+    /** Violations only explain failures. */
     EXPLAIN,
     /**
-     * A simulated run that passes though they are sure of a violation is repeated, with an attack
-     * at that moment: the test fails if that does harm.
+     * If a simulated run passes despite a certain violation, it is rerun with a fault injected at
+     * that moment, and fails if clients notice.
      */
     ATTACK,
-    /** A test fails with what they find, too. */
+    /** A certain violation fails the test. */
     STRICT;
 
     /**
-     * The default for a test class. Torture tests and scripts are for mistakes that seldom do harm
-     * and break a rule far more often: there a violation shows when to attack.
+     * Torture tests and scripts target bugs that violate an invariant far more often than they
+     * cause visible harm, so they use violations to time attacks.
      */
     public static Monitors of(String testClass) {
       boolean attacks = Lab.isTortureClass(testClass) || Lab.isScriptClass(testClass);
       return attacks ? ATTACK : EXPLAIN;
     }
 
-    /** What is kept of each of many runs: any of them can be repeated to see more. */
-    public Traces tracesOfMany() {
+    /** A sweep records as little as possible, since any run can be repeated in full. */
+    public Traces sweepTraces() {
       return this == EXPLAIN ? Traces.NONE : Traces.WATCHED;
     }
   }
@@ -69,21 +71,21 @@ public record WorkerSetup(
   /**
    * How tests are simulated.
    *
-   * @param patienceMillis after so long without a step in real time a run counts as hanging
-   * @param only which choices may be adverse, as {@link ChoiceList} reads it
+   * @param patienceMillis the real time without a step after which a run counts as hung
+   * @param only which faults and delays may be injected (see {@link ChoiceList})
+   * @param search whether to minimize failures
    */
   public record SimulationSetup(
       Set<Fault> faults, Races races, Runs runs, long patienceMillis, String only, Search search) {
 
-    /** Each test once, without additional faults. */
-    public static SimulationSetup usual(Duration patience) {
+    /** Runs each test once, with no extra faults, race detection or minimization. */
+    public static SimulationSetup usual(Duration timeout) {
       return new SimulationSetup(
-          Set.of(), Races.IGNORED, Runs.ONCE, patience.toMillis(), "", Search.NONE);
+          Set.of(), Races.IGNORED, Runs.ONCE, timeout.toMillis(), "", Search.NONE);
     }
 
-    /** The same without a search for the choices that a failure needs. */
-    private SimulationSetup quick(Runs itsRuns) {
-      return new SimulationSetup(faults, races, itsRuns, patienceMillis, only, Search.NONE);
+    private SimulationSetup withoutSearch(Runs newRuns) {
+      return new SimulationSetup(faults, races, newRuns, patienceMillis, only, Search.NONE);
     }
 
     SimulationOptions options() {
@@ -105,17 +107,17 @@ public record WorkerSetup(
   public enum Races {
     IGNORED,
     LOOKED_FOR,
-    /** The same, and reads that race may find old values. */
+    /** Races are detected, and racy reads may return stale values. */
     SHOWN
   }
 
-  /** The setup of a worker that simulates many runs and reports only their results. */
+  /** For a worker that simulates many runs and reports only their results. */
   public static WorkerSetup ofManyRuns(String testClass, SimulationSetup simulation) {
     Monitors monitors = Monitors.of(testClass);
     return new WorkerSetup(
         testClass,
         monitors,
-        monitors.tracesOfMany(),
+        monitors.sweepTraces(),
         Set.of(),
         FailureArtifacts.NONE,
         ProcessMode.NONE,
@@ -123,30 +125,28 @@ public record WorkerSetup(
         List.of());
   }
 
-  /** The same for a class that runs scripts. */
-  public WorkerSetup with(List<ScriptFile> itsScripts) {
+  public WorkerSetup withScripts(List<ScriptFile> newScripts) {
     return new WorkerSetup(
-        testClass, monitors, traces, topics, artifacts, processes, simulation, itsScripts);
+        testClass, monitors, traces, topics, artifacts, processes, simulation, newScripts);
   }
 
-  /** The script that is a test; empty if the test has a plan of its own. */
+  /** The script with this test name; empty if the test is an ordinary method. */
   Optional<ScriptFile> script(String test) {
     return scripts.stream().filter(script -> script.test().equals(test)).findFirst();
   }
 
-  /** The settings of a task's test. */
-  RunSettings settings(Task task, Traces its) {
-    return new RunSettings(task.seed(), topics, its, processes)
+  RunSettings settings(Task task, Traces runTraces) {
+    return new RunSettings(task.seed(), topics, runTraces, processes)
         .with(Optional.ofNullable(task.script()).or(() -> script(task.test())));
   }
 
   /**
-   * The setup of a worker that runs scripts for a page, which gets the data of each run. Nothing
-   * goes wrong in them but what a script says.
+   * For the playground, which gets each run's timeline data. Nothing is injected beyond what the
+   * script says.
    *
-   * @param patience after so long without a step a run counts as hanging
+   * @param timeout the real time without a step after which a run counts as hung
    */
-  public WorkerSetup forPage(Path data, Duration patience) {
+  public WorkerSetup forPlayground(Path data, Duration timeout) {
     return new WorkerSetup(
         testClass,
         Monitors.EXPLAIN,
@@ -155,17 +155,17 @@ public record WorkerSetup(
         new FailureArtifacts(FailureArtifacts.Drawn.DATA, data.toString(), Messages.SHORT),
         ProcessMode.NONE,
         new SimulationSetup(
-            Set.of(), Races.IGNORED, Runs.ONCE, patience.toMillis(), ChoiceList.NONE, Search.NONE),
+            Set.of(), Races.IGNORED, Runs.ONCE, timeout.toMillis(), ChoiceList.NONE, Search.NONE),
         List.of());
   }
 
-  /** The same setup for simulated runs of which only the results are wanted. */
-  public WorkerSetup onlyResults() {
-    SimulationSetup its = Objects.requireNonNull(simulation);
-    return ofManyRuns(testClass, its.quick(its.runs)).with(scripts);
+  /** A copy that skips traces, timelines and minimization. */
+  public WorkerSetup resultsOnly() {
+    SimulationSetup current = Objects.requireNonNull(simulation);
+    return ofManyRuns(testClass, current.withoutSearch(current.runs)).withScripts(scripts);
   }
 
-  /** The setup of a worker that runs tests in real time, each server and each clerk a process. */
+  /** For a real-time worker that runs each server and clerk as a separate process. */
   public static WorkerSetup withProcesses(String testClass) {
     return new WorkerSetup(
         testClass,
@@ -178,9 +178,9 @@ public record WorkerSetup(
         List.of());
   }
 
-  /** The setup of another worker that repeats each simulated run once, for its hash. */
+  /** For a second worker that repeats each run, so that the hashes can be compared. */
   public WorkerSetup forComparison() {
-    SimulationSetup its = Objects.requireNonNull(simulation);
+    SimulationSetup current = Objects.requireNonNull(simulation);
     return new WorkerSetup(
         testClass,
         monitors,
@@ -188,17 +188,17 @@ public record WorkerSetup(
         topics,
         FailureArtifacts.NONE,
         processes,
-        its.quick(Runs.ONCE),
+        current.withoutSearch(Runs.ONCE),
         scripts);
   }
 
-  /** Whether only failures leave traces: a simulated run can be repeated for them. */
-  boolean isRepeatedForTraces() {
+  /** Whether to skip full tracing at first, and rerun a test with it only if it fails. */
+  boolean rerunsForTraces() {
     return traces == Traces.KEPT
         && simulation != null
         && simulation.runs == Runs.ONCE
         && simulation.races == Races.IGNORED
         && monitors == Monitors.EXPLAIN
-        && !artifacts.areOfAll();
+        && !artifacts.includesPassingRuns();
   }
 }

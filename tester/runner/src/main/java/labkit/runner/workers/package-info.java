@@ -1,16 +1,16 @@
 /**
- * Processes that run tests, one after another, and the channel to them. Only these processes load
- * classes of a solution, so that it cannot harm the one that reports the results.
+ * The worker processes that run tests, and the protocol for talking to them. Only workers load a
+ * solution's classes, so a solution cannot corrupt the process that reports results. The runner and
+ * the grader both use them.
  *
- * <p>Read first: {@link labkit.runner.workers.Worker} (the starter's side), {@link
- * labkit.runner.workers.WorkerMain} (the process itself), {@link
- * labkit.runner.workers.WorkerSetup}, {@link labkit.runner.workers.TaskRunner} (one run and its
- * repetitions) and {@link labkit.runner.workers.TaskResult}. Called by the runner and the grader.
+ * <p>Start with {@link labkit.runner.workers.Worker} (the parent's side), {@link
+ * labkit.runner.workers.WorkerMain} (the child's side), {@link labkit.runner.workers.WorkerSetup}
+ * and {@link labkit.runner.workers.TaskRunner}.
  *
- * <p>{@link labkit.runner.workers.FailureMinimizer} finds the few adverse choices that a simulated
- * failure needs, by Zeller's delta debugging, for schedules as in Choi and Zeller (Isolating
- * failure-inducing thread schedules, ISSTA 2002). This works because each choice has an identity
- * and a value that depends on nothing else: see {@link labkit.simulator.Choices}.
+ * <p>{@link labkit.runner.workers.FailureMinimizer} finds the injected faults and delays that a
+ * simulated failure needs, by delta debugging as in Choi and Zeller (Isolating failure-inducing
+ * thread schedules, ISSTA 2002). This works because each choice has a stable identity and a value
+ * that is independent of the others: see {@link labkit.simulator.Choices}.
  */
 @NullMarked
 package labkit.runner.workers;

@@ -6,29 +6,30 @@ import java.time.Duration;
 import labkit.monitors.MonitorRunner;
 import org.junit.jupiter.api.Test;
 
-/** In real time the monitors have a thread of their own, for which nobody waits in vain. */
+/** Queries to the monitors' thread return promptly. */
 class BackgroundMonitorsTest {
 
   private static final Duration AT_ONCE = Duration.ofSeconds(10);
 
   @Test
-  void answersThoughTheTestHasNotEnded() {
+  void answersWhileTestIsRunning() {
     assertAnswersAtOnce(new BackgroundMonitors(new MonitorRunner(MonitorRunner.Pace.STEADY)));
   }
 
   @Test
-  void answersAgainAndAgainAfterTheEnd() {
-    BackgroundMonitors watch = new BackgroundMonitors(new MonitorRunner(MonitorRunner.Pace.STEADY));
-    watch.end();
+  void answersRepeatedlyAfterTestEnds() {
+    BackgroundMonitors monitors =
+        new BackgroundMonitors(new MonitorRunner(MonitorRunner.Pace.STEADY));
+    monitors.end();
 
-    assertAnswersAtOnce(watch);
-    assertAnswersAtOnce(watch);
+    assertAnswersAtOnce(monitors);
+    assertAnswersAtOnce(monitors);
   }
 
-  private static void assertAnswersAtOnce(BackgroundMonitors watch) {
+  private static void assertAnswersAtOnce(BackgroundMonitors monitors) {
     long start = System.nanoTime();
 
-    assertThat(watch.violations()).isEmpty();
+    assertThat(monitors.violations()).isEmpty();
 
     assertThat(Duration.ofNanos(System.nanoTime() - start)).isLessThan(AT_ONCE);
   }

@@ -7,11 +7,11 @@ import java.util.stream.Stream;
 import labkit.cluster.CheckFailedError;
 import org.junit.jupiter.api.Test;
 
-/** A failure takes one screen, however much there is to say. */
+/** A failure report fits on one screen, however large the throwable is. */
 class FailureTextTest {
 
   @Test
-  void cutsALongMessage() {
+  void truncatesLongMessage() {
     String hundredLines = "one\n" + "more\n".repeat(99);
 
     assertThat(FailureText.of(failure(hundredLines)).lines())
@@ -22,18 +22,18 @@ class FailureTextTest {
   }
 
   @Test
-  void cutsALongLine() {
+  void truncatesLongLine() {
     assertThat(FailureText.of(failure("x".repeat(1_000_000))).lines())
         .allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(400));
   }
 
   @Test
-  void showsWhatATerminalWouldObey() {
+  void replacesControlCharacters() {
     assertThat(FailureText.of(failure("\u001b[2Jgone")).lines().getFirst()).endsWith("?[2Jgone");
   }
 
   @Test
-  void cutsALongStack() {
+  void truncatesLongStack() {
     Exception deep = new Exception("deep");
     deep.setStackTrace(
         IntStream.range(0, 1000)
@@ -59,7 +59,7 @@ class FailureTextTest {
   }
 
   @Test
-  void cutsALongChainOfCauses() {
+  void truncatesLongChainOfCauses() {
     Exception last =
         IntStream.range(0, 100)
             .mapToObj(i -> new Exception("cause " + i))
@@ -76,7 +76,7 @@ class FailureTextTest {
   }
 
   @Test
-  void doesWithoutAMessage() {
+  void describesAssertionWithoutMessage() {
     assertThat(FailureText.of(thrownInRaftTest(new AssertionError())).lines())
         .containsExactly("    RaftTest.java:5: assertion failed");
   }

@@ -12,33 +12,33 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** How the choices that may be adverse are typed. */
+/** The syntax of ONLY. */
 class ChoiceListTest {
 
   @ParameterizedTest
   @ValueSource(longs = {0, 1, -1, 35, 36, Long.MAX_VALUE, Long.MIN_VALUE})
-  void whatIsTypedIsWhatWasFound(long id) {
+  void roundTripsChoiceIds(long id) {
     AdverseChoice choice = new AdverseChoice(3, id, ChoiceKind.YIELD, 1, 2, "", "", "");
 
-    assertThat(ChoiceList.parse(ChoiceList.typed(List.of(choice))))
+    assertThat(ChoiceList.parse(ChoiceList.format(List.of(choice))))
         .isEqualTo(new AllowedChoices.Only(Set.of(id)));
   }
 
   @Test
-  void kindsAreTypedByTheirNames() {
+  void parsesKindNames() {
     assertThat(ChoiceList.parse(" lost-reply, yield"))
         .isEqualTo(new AllowedChoices.Kinds(Set.of(ChoiceKind.LOST_REPLY, ChoiceKind.YIELD)));
   }
 
   @Test
-  void nothingMeansAllAndNoneMeansNone() {
+  void parsesEmptyAsAllAndNoneAsNone() {
     assertThat(ChoiceList.parse("")).isEqualTo(AllowedChoices.ALL);
     assertThat(ChoiceList.parse("none")).isEqualTo(AllowedChoices.NONE);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"yeld", "none,yield", "a1", ",", "YIELD,yield"})
-  void whatIsNeitherIsRefusedWithTheKindsThatThereAre(String typed) {
+  void rejectsUnknownKindAndListsValidOnes(String typed) {
     assertThatIllegalArgumentException()
         .isThrownBy(() -> ChoiceList.parse(typed))
         .withMessageContaining(" order priority yield ");

@@ -24,16 +24,16 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** From thousands of choices to those that a failure takes, and what is said of them. */
+/** Minimization of fake failures whose causes are known. */
 class FailureMinimizerTest {
 
   private static final long SEED = 7;
 
   @Test
-  void aFailureThatTakesNothingIsFoundByOneRun() {
-    InventedTest test = new InventedTest(5000, _ -> true);
+  void needsOneRerunIfNoFaultIsRequired() {
+    FakeFailingTest test = new FakeFailingTest(5000, _ -> true);
 
-    FailureExplanation why = FailureMinimizer.of(test, SEED, Budget.SHORT);
+    FailureExplanation why = FailureMinimizer.minimize(test, SEED, Budget.QUICK);
 
     assertThat(why.kind()).isEqualTo(Kind.NOTHING_INJECTED);
     assertThat(why.only()).isEqualTo("none");
@@ -43,9 +43,10 @@ class FailureMinimizerTest {
   @ParameterizedTest
   @ValueSource(ints = {0, 1, 2500, 4999})
   void aSingleChoiceIsFound(int choice) {
-    FailureExplanation why = explain(new InventedTest(5000, adverse -> adverse.contains(choice)));
+    FailureExplanation why =
+        explain(new FakeFailingTest(5000, adverse -> adverse.contains(choice)));
 
-    assertThat(ids(why)).containsExactly(InventedTest.id(choice));
+    assertThat(ids(why)).containsExactly(FakeFailingTest.id(choice));
     assertThat(why.kind()).isEqualTo(Kind.FEW_CHOICES);
   }
 
@@ -54,37 +55,39 @@ class FailureMinimizerTest {
     Set<Integer> needed = Set.of(17, 1503, 3000, 4444);
 
     FailureExplanation why =
-        explain(new InventedTest(5000, adverse -> adverse.containsAll(needed)));
+        explain(new FakeFailingTest(5000, adverse -> adverse.containsAll(needed)));
 
     assertThat(ids(why))
         .containsExactly(
-            InventedTest.id(17),
-            InventedTest.id(1503),
-            InventedTest.id(3000),
-            InventedTest.id(4444));
+            FakeFailingTest.id(17),
+            FakeFailingTest.id(1503),
+            FakeFailingTest.id(3000),
+            FakeFailingTest.id(4444));
   }
 
-  /** One choice makes up for another: what is left is one of the two ways, not both. */
+  /** The failure has two independent causes, and the result must not contain both. */
   @Test
-  void ofTwoWaysToFailOneIsLeft() {
-    InventedTest test =
-        new InventedTest(
+  void keepsOnlyOneOfTwoCauses() {
+    FakeFailingTest test =
+        new FakeFailingTest(
             900, adverse -> adverse.containsAll(Set.of(5, 8)) || adverse.contains(700));
 
     assertThat(ids(explain(test))).hasSizeBetween(1, 2);
   }
 
   @Test
-  void aChoiceThatOnlyComesUpAfterAnotherIsKeptWithIt() {
-    InventedTest test = new InventedTest(300, adverse -> adverse.contains(101)).follows(101);
+  void keepsPrerequisiteOfNeededChoice() {
+    FakeFailingTest test =
+        new FakeFailingTest(300, adverse -> adverse.contains(101)).withDependentChoice(101);
 
-    assertThat(ids(explain(test))).containsExactly(InventedTest.id(100), InventedTest.id(101));
+    assertThat(ids(explain(test)))
+        .containsExactly(FakeFailingTest.id(100), FakeFailingTest.id(101));
   }
 
   @Test
-  void whatItSaysIsWhatFails() {
+  void reportedChoicesReproduceTheFailure() {
     Set<Integer> needed = Set.of(40, 41, 42);
-    InventedTest test = new InventedTest(100, adverse -> adverse.containsAll(needed));
+    FakeFailingTest test = new FakeFailingTest(100, adverse -> adverse.containsAll(needed));
     FailureExplanation why = explain(test);
 
     Result replayed =
@@ -99,11 +102,11 @@ class FailureMinimizerTest {
   }
 
   @Test
-  void manyChoicesAreAnAlignmentAndNoneIsListed() {
+  void reportsPreciseTimingIfManyChoicesAreNeeded() {
     Set<Integer> needed = Set.copyOf(IntStream.range(100, 140).boxed().toList());
 
     FailureExplanation why =
-        explain(new InventedTest(2000, adverse -> adverse.containsAll(needed)));
+        explain(new FakeFailingTest(2000, adverse -> adverse.containsAll(needed)));
 
     assertThat(why.kind()).isEqualTo(Kind.PRECISE_TIMING);
     assertThat(why.verdict()).contains("40 of 2,000");
@@ -112,28 +115,28 @@ class FailureMinimizerTest {
   }
 
   @Test
-  void aSeedNearbyThatShowsItMoreSimplyIsTaken() {
+  void prefersNearbySeedWithSimplerFailure() {
     Set<Integer> needed = Set.copyOf(IntStream.range(100, 140).boxed().toList());
-    InventedTest test =
-        new InventedTest(2000, adverse -> adverse.containsAll(needed))
+    FakeFailingTest test =
+        new FakeFailingTest(2000, adverse -> adverse.containsAll(needed))
             .withSeed(SEED + 4, adverse -> adverse.contains(30));
 
     FailureExplanation why = explain(test);
 
     assertThat(why.seed()).isEqualTo(SEED + 4);
-    assertThat(ids(why)).containsExactly(InventedTest.id(30));
+    assertThat(ids(why)).containsExactly(FakeFailingTest.id(30));
     assertThat(why.verdict()).contains("seed 11");
   }
 
   @Test
-  void aFailureThatDoesNotComeAgainIsNotExplained() {
-    assertThat(explain(new InventedTest(10, _ -> false)).kind()).isEqualTo(Kind.NOT_REPRODUCED);
+  void reportsFailureThatDoesNotReproduce() {
+    assertThat(explain(new FakeFailingTest(10, _ -> false)).kind()).isEqualTo(Kind.NOT_REPRODUCED);
   }
 
-  /** What has failed in another way has passed. */
+  /** A rerun that fails in a different way counts as passing. */
   @Test
-  void anotherFailureIsNoFailure() {
-    InventedTest inner = new InventedTest(200, adverse -> adverse.contains(66));
+  void ignoresDifferentFailure() {
+    FakeFailingTest inner = new FakeFailingTest(200, adverse -> adverse.contains(66));
     TestRerun test =
         (seed, allowed, notes, limit) -> {
           Result result = inner.run(seed, allowed, notes, limit);
@@ -145,50 +148,49 @@ class FailureMinimizerTest {
               result.adverse());
         };
 
-    assertThat(ids(FailureMinimizer.of(test, SEED, Budget.PATIENT)))
-        .containsExactly(InventedTest.id(66));
+    assertThat(ids(FailureMinimizer.minimize(test, SEED, Budget.THOROUGH)))
+        .containsExactly(FakeFailingTest.id(66));
   }
 
   @Test
-  void overSeedsItSaysWhatTheFailureNeeds() {
-    FailureExplanation why = explain(new InventedTest(90, adverse -> adverse.contains(31)));
+  void comparesKindsOfChoicesAcrossSeeds() {
+    FailureExplanation why = explain(new FakeFailingTest(90, adverse -> adverse.contains(31)));
 
     // Of 20 seeds, all fail; all fail with only that kind of choice, and none without it.
-    assertThat(numbersIn(why.needs())).containsExactly("20", "20", "20", "0");
+    assertThat(numbersIn(why.comparisons())).containsExactly("20", "20", "20", "0");
   }
 
   @Tag("long")
   @Test
   void aSearchEndsWithItsBudget() {
-    InventedTest test = new InventedTest(100_000, adverse -> adverse.size() > 60_000);
+    FakeFailingTest test = new FakeFailingTest(100_000, adverse -> adverse.size() > 60_000);
 
-    FailureExplanation why = FailureMinimizer.of(test, SEED, Budget.SHORT);
+    FailureExplanation why = FailureMinimizer.minimize(test, SEED, Budget.QUICK);
 
-    assertThat(test.runs).isLessThanOrEqualTo(Budget.SHORT.runs() + 2);
+    assertThat(test.runs).isLessThanOrEqualTo(Budget.QUICK.runs() + 2);
     assertThat(why.kind()).isEqualTo(Kind.INCONCLUSIVE);
   }
 
-  /** Two runs of a minute each are enough to say that a short search cannot tell more. */
   @Test
-  void ofLongRunsThereAreFew() {
-    InventedTest test =
-        new InventedTest(500, adverse -> adverse.size() > 300).ofSwitches(1_000_000);
+  void givesUpEarlyOnLongRuns() {
+    FakeFailingTest test =
+        new FakeFailingTest(500, adverse -> adverse.size() > 300).withSwitches(1_000_000);
 
-    FailureExplanation why = FailureMinimizer.of(test, SEED, Budget.SHORT);
+    FailureExplanation why = FailureMinimizer.minimize(test, SEED, Budget.QUICK);
 
     assertThat(test.runs).isEqualTo(2);
     assertThat(why.kind()).isEqualTo(Kind.INCONCLUSIVE);
     assertThat(why.only()).isEmpty();
   }
 
-  /** It could not end, so it would take many times as long as the run and say nothing. */
+  /** Such a search would take many times as long as the run and still be inconclusive. */
   @Test
-  void aSearchThatCannotEndDoesNotBegin() {
-    InventedTest test =
-        new InventedTest(5000, adverse -> adverse.contains(2500) && adverse.contains(2501))
-            .ofSwitches(43_000);
+  void skipsSearchThatCannotFinishWithinBudget() {
+    FakeFailingTest test =
+        new FakeFailingTest(5000, adverse -> adverse.contains(2500) && adverse.contains(2501))
+            .withSwitches(43_000);
 
-    FailureExplanation why = FailureMinimizer.of(test, SEED, Budget.SHORT);
+    FailureExplanation why = FailureMinimizer.minimize(test, SEED, Budget.QUICK);
 
     assertThat(test.runs).isLessThan(10);
     assertThat(why.kind()).isEqualTo(Kind.INCONCLUSIVE);
@@ -196,27 +198,28 @@ class FailureMinimizerTest {
 
   @Test
   void countsTheSeedsThatFailWithNothingInjected() {
-    assertThat(numbersIn(explain(failingInAllSeeds()).needs())).containsExactly("20", "20");
-    assertThat(numbersIn(explain(failingInTwoSeeds()).needs())).containsExactly("2", "20");
+    assertThat(numbersIn(explain(failingInAllSeeds()).comparisons())).containsExactly("20", "20");
+    assertThat(numbersIn(explain(failingInTwoSeeds()).comparisons())).containsExactly("2", "20");
   }
 
   @Tag("golden")
   @Test
   void explanationsMatchGoldenFile() {
-    InventedTest timing = new InventedTest(90, adverse -> adverse.size() > 80);
-    InventedTest slow = new InventedTest(90, adverse -> adverse.size() > 80).ofSwitches(1_000_000);
-    InventedTest simplerNearby =
-        new InventedTest(90, adverse -> adverse.size() > 80)
+    FakeFailingTest timing = new FakeFailingTest(90, adverse -> adverse.size() > 80);
+    FakeFailingTest slow =
+        new FakeFailingTest(90, adverse -> adverse.size() > 80).withSwitches(1_000_000);
+    FakeFailingTest simplerNearby =
+        new FakeFailingTest(90, adverse -> adverse.size() > 80)
             .withSeed(SEED + 4, adverse -> adverse.contains(30));
     String text =
         Stream.of(
                 explain(failingInAllSeeds()),
                 explain(failingInTwoSeeds()),
-                explain(new InventedTest(90, adverse -> adverse.contains(31))),
+                explain(new FakeFailingTest(90, adverse -> adverse.contains(31))),
                 explain(simplerNearby),
                 explain(timing),
-                FailureMinimizer.of(slow, SEED, Budget.SHORT),
-                explain(new InventedTest(10, _ -> false)))
+                FailureMinimizer.minimize(slow, SEED, Budget.QUICK),
+                explain(new FakeFailingTest(10, _ -> false)))
             .flatMap(why -> why.lines(name -> name).stream())
             .collect(Collectors.joining("\n"));
 
@@ -232,18 +235,20 @@ class FailureMinimizerTest {
       text.append(
           "%s: %s\n  %s\n"
               .formatted(
-                  kind, ChoiceText.of(kind).plural(), ChoiceText.line(choice, name -> name)));
+                  kind, ChoiceText.of(kind).plural(), ChoiceText.describe(choice, name -> name)));
     }
 
     GoldenFile.assertMatches("faults-and-delays", text.toString());
   }
 
-  private static InventedTest failingInAllSeeds() {
-    return new InventedTest(10, _ -> true);
+  private static FakeFailingTest failingInAllSeeds() {
+    return new FakeFailingTest(10, _ -> true);
   }
 
-  private static InventedTest failingInTwoSeeds() {
-    return new InventedTest(10, _ -> false).withSeed(SEED, _ -> true).withSeed(SEED + 5, _ -> true);
+  private static FakeFailingTest failingInTwoSeeds() {
+    return new FakeFailingTest(10, _ -> false)
+        .withSeed(SEED, _ -> true)
+        .withSeed(SEED + 5, _ -> true);
   }
 
   private static List<String> numbersIn(List<String> lines) {
@@ -254,8 +259,8 @@ class FailureMinimizerTest {
         .toList();
   }
 
-  private static FailureExplanation explain(InventedTest test) {
-    return FailureMinimizer.of(test, SEED, Budget.PATIENT);
+  private static FailureExplanation explain(FakeFailingTest test) {
+    return FailureMinimizer.minimize(test, SEED, Budget.THOROUGH);
   }
 
   private static List<Long> ids(FailureExplanation why) {

@@ -15,7 +15,7 @@ class LineStreamTest {
   private final PrintStream out = stream.toPrintStream();
 
   @Test
-  void handsOnEachLineWhenItEnds() {
+  void emitsEachLineWhenItEnds() {
     out.print("a");
     assertThat(lines).isEmpty();
 
@@ -25,7 +25,7 @@ class LineStreamTest {
   }
 
   @Test
-  void handsOnTheLastLineWhenAsked() {
+  void emitsUnterminatedLineOnRequest() {
     out.print("no end");
 
     stream.endLine();
@@ -35,7 +35,7 @@ class LineStreamTest {
   }
 
   @Test
-  void handsOnALongLineInPiecesAndLosesNothing() {
+  void splitsLongLineWithoutLoss() {
     String line = "0123456789".repeat(20_000);
 
     out.println(line);

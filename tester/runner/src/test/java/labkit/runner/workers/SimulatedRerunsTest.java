@@ -15,15 +15,15 @@ class SimulatedRerunsTest {
   private static final Violation WRONG_VOTE = violation("UpToDateVotes", Certainty.SURE);
   private static final Violation SUSPICION = violation("SilentLeader", Certainty.SUSPECTED);
 
-  private static Violation violation(String property, Certainty certainty) {
-    return new Violation(1, 1, certainty, property, "S0 does it", "", List.of(0));
+  private static Violation violation(String rule, Certainty certainty) {
+    return new Violation(1, 1, certainty, rule, "S0 does it", "", List.of(0));
   }
 
-  /** An attack crashes servers, and to survive that is the task of 3C. */
+  /** An attack crashes servers, which a solution need not survive until 3C. */
   @ParameterizedTest
   @ValueSource(strings = {"SavedFirst", "SavedTermAndVote"})
-  void testsBefore3CAttackNobodyWhoHasNotSavedSomething(String property) {
-    Violation unsaved = violation(property, Certainty.SURE);
+  void skipsAttacksBefore3CIfStateIsNotPersisted(String rule) {
+    Violation unsaved = violation(rule, Certainty.SURE);
     for (String test : List.of("TestTortureStarts3B", "TestTortureLag3B", "TestTorture3A")) {
       assertThat(SimulatedReruns.attackable(test, false, List.of(unsaved, WRONG_VOTE))).isEmpty();
     }
@@ -35,13 +35,13 @@ class SimulatedRerunsTest {
   }
 
   @Test
-  void aRunThatTakesLongBetweenItsSwitchesCountsAsALongOne() {
-    assertThat(SimulatedReruns.switchesFor(10_000, 100_000_000)).isEqualTo(10_000);
-    assertThat(SimulatedReruns.switchesFor(10_000, 40_000_000_000L)).isEqualTo(1_000_000);
+  void chargesCpuHeavyRunAsMoreSwitches() {
+    assertThat(SimulatedReruns.effectiveSwitches(10_000, 100_000_000)).isEqualTo(10_000);
+    assertThat(SimulatedReruns.effectiveSwitches(10_000, 40_000_000_000L)).isEqualTo(1_000_000);
   }
 
   @Test
-  void allTestsAttackAfterOtherViolationsThatAreSure() {
+  void attacksOnlyCertainViolations() {
     assertThat(
             SimulatedReruns.attackable(
                 "TestTortureStarts3B", false, List.of(WRONG_VOTE, SUSPICION)))

@@ -25,7 +25,7 @@ import labkit.runner.workers.WorkerSetup.SimulationSetup;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A user who stops the search for an explanation still learns why the test has failed. */
+/** A user who interrupts minimization still learns why the test failed. */
 class TaskRunnerTest {
 
   private static final WorkerSetup SETUP =
@@ -60,7 +60,7 @@ class TaskRunnerTest {
   private final TaskRunner runner = new TaskRunner(SETUP, FAILING, this::stopSearch);
 
   @AfterEach
-  void printAsBefore() { // a task takes over all output
+  void restoreOutput() { // running a task redirects all output
     System.setOut(out);
     System.setErr(err);
     TestOutput.harnessPrintsTo(null);
@@ -69,13 +69,13 @@ class TaskRunnerTest {
 
   private void stopSearch(WorkerMessage message) {
     if (message.doing() != null) {
-      TaskResult result = runner.cutShort(new Worker.Stop(INTERRUPT, true), printed::add);
+      TaskResult result = runner.abort(new Worker.Stop(INTERRUPT, true), printed::add);
       printed.addAll(result.theFailure().lines());
     }
   }
 
   @Test
-  void isPrintedIfTheSearchIsStopped() {
+  void printsFailureIfMinimizationIsInterrupted() {
     runner.run(new Task(1, "TestX", 7, new ReplayLine("rsm1", "some.Tests", List.of(), "")));
 
     assertThat(printed).startsWith("seed 7: Fatal: an entry is lost").endsWith("signal: interrupt");

@@ -12,10 +12,10 @@ import labkit.runner.workers.WorkerSetup.SimulationSetup;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Whatever a process does that should answer becomes an answer. Here it is a shell. */
+/** The parent copes with any behavior of a worker, which a shell script plays here. */
 class WorkerTest {
 
-  /** It reads the token and the setup, and {@code say} puts the token in front of a message. */
+  /** Reads the token and the setup, and defines {@code say} to send a message. */
   private static final String SAY = "read token; read setup; say() { echo \"$token$1\"; }; ";
 
   private static final String READY = SAY + "say '{\"tests\":[{\"name\":\"TestX\"}]}'; ";
@@ -42,10 +42,10 @@ class WorkerTest {
       };
 
   private static String passed(int task) {
-    return "read task; " + answer(task);
+    return "read task; " + sendResult(task);
   }
 
-  private static String answer(int task) {
+  private static String sendResult(int task) {
     return "say '"
         + WorkerMessage.result(TaskResult.of(task, TaskResult.Kind.PASSED, null, null, 5)).toJson()
         + "'; ";
@@ -60,7 +60,7 @@ class WorkerTest {
   }
 
   @Test
-  void tellsItsTestsAndPassesOnAnswersAndWhatIsPrinted() throws Exception {
+  void reportsTestsResultsAndOutput() throws Exception {
     try (Worker worker =
         worker(READY + "say '{\"printed\":\"hello\"}'; " + passed(1) + passed(2))) {
       assertThat(worker.tests()).extracting(test -> test.name()).containsExactly("TestX");
@@ -71,7 +71,7 @@ class WorkerTest {
   }
 
   @Test
-  void takesNothingForAnAnswerThatHasNotItsToken() throws Exception {
+  void ignoresResultWithoutToken() throws Exception {
     String forged =
         WorkerMessage.result(TaskResult.of(1, TaskResult.Kind.PASSED, null, null, 5)).toJson();
     try (Worker worker = worker(READY + "read task; echo '" + forged + "'; exit 0")) {
@@ -82,7 +82,7 @@ class WorkerTest {
   }
 
   @Test
-  void failsATaskWhoseAnswerIsThatOfAnother() throws Exception {
+  void rejectsResultForAnotherTask() throws Exception {
     try (Worker worker = worker(READY + passed(7) + passed(2))) {
       TaskResult result = worker.run(task(1)).orElseThrow();
       assertThat(result.kind()).isEqualTo(TaskResult.Kind.ENDED);
@@ -92,15 +92,15 @@ class WorkerTest {
   }
 
   @Test
-  void failsATaskThatAnAnswerGivenInAdvanceWouldHavePassed() throws Exception {
-    try (Worker worker = worker(READY + passed(1) + answer(1) + "read task; sleep 100")) {
+  void rejectsResultSentInAdvance() throws Exception {
+    try (Worker worker = worker(READY + passed(1) + sendResult(1) + "read task; sleep 100")) {
       assertThat(worker.run(task(1)).orElseThrow().kind()).isEqualTo(TaskResult.Kind.PASSED);
       assertThat(worker.run(task(2)).orElseThrow().kind()).isEqualTo(TaskResult.Kind.ENDED);
     }
   }
 
   @Test
-  void tellsTheExitStatusAndTheLastWords() throws Exception {
+  void reportsExitStatusAndLastOutput() throws Exception {
     try (Worker worker = worker(READY + "read task; echo '# a crash' >&2; exit 7")) {
       assertThat(worker.run(task(1))).isEqualTo(Optional.empty());
       assertThat(worker.whyItDied().lines())
@@ -112,17 +112,17 @@ class WorkerTest {
   }
 
   @Test
-  void killsAProcessThatGivesNoSignOfLife() throws Exception {
+  void killsUnresponsiveProcess() throws Exception {
     try (Worker worker = worker(READY + "read task; exec sleep 1000")) {
       assertThat(worker.run(task(1))).isEmpty();
-      assertThat(worker.wasSilent()).isTrue();
+      assertThat(worker.hasTimedOut()).isTrue();
       assertThat(worker.whyItDied().reason()).contains(" 2 s");
     }
   }
 
   @Tag("long")
   @Test
-  void anIdleWorkerIsNotSilent() throws Exception {
+  void idleWorkerDoesNotTimeOut() throws Exception {
     try (Worker worker = worker(READY + passed(1) + passed(2))) {
       assertThat(worker.run(task(1))).isPresent();
       Thread.sleep(Duration.ofSeconds(3));
@@ -131,15 +131,15 @@ class WorkerTest {
   }
 
   @Test
-  void onABusyMachineSilenceCountsForLess() {
-    assertThat(SilenceWatch.share(2, 8)).isEqualTo(0.25);
-    assertThat(SilenceWatch.share(2, 0.5)).isEqualTo(1);
-    assertThat(SilenceWatch.share(2, -1)).isEqualTo(1);
+  void extendsTimeoutOnBusyMachine() {
+    assertThat(KeepAliveWatchdog.cpuShare(2, 8)).isEqualTo(0.25);
+    assertThat(KeepAliveWatchdog.cpuShare(2, 0.5)).isEqualTo(1);
+    assertThat(KeepAliveWatchdog.cpuShare(2, -1)).isEqualTo(1);
   }
 
   @Tag("long")
   @Test
-  void waitsAsLongAsThereAreSignsOfLife() throws Exception {
+  void waitsWhileKeepAlivesArrive() throws Exception {
     String alive = "for i in 1 2 3 4 5; do sleep 1; say '{}'; done; ";
     try (Worker worker = worker(READY + alive + passed(1))) {
       assertThat(worker.run(task(1)).orElseThrow().kind()).isEqualTo(TaskResult.Kind.PASSED);
@@ -147,7 +147,7 @@ class WorkerTest {
   }
 
   @Test
-  void survivesALineWithoutAnEnd() throws Exception {
+  void survivesEndlessLine() throws Exception {
     try (Worker worker =
         worker(READY + "read task; head -c 50000000 /dev/zero | tr '\\0' x; exit 1")) {
       assertThat(worker.run(task(1))).isEmpty();
@@ -157,10 +157,10 @@ class WorkerTest {
   }
 
   @Test
-  void cutsAFloodThatDoesNotComeBySystemOut() throws Exception {
+  void limitsOutputThatBypassesSystemOut() throws Exception {
     String flood = "read task; yes 123456789 | head -n 300000; ";
     String next = "read task; echo hello; ";
-    try (Worker worker = worker(READY + flood + answer(1) + next + answer(2))) {
+    try (Worker worker = worker(READY + flood + sendResult(1) + next + sendResult(2))) {
       assertThat(worker.run(task(1))).isPresent();
       assertThat(printed)
           .hasSizeBetween(100_000, 110_000)
@@ -174,7 +174,7 @@ class WorkerTest {
   }
 
   @Test
-  void saysWhyNoProcessCanStart() {
+  void reportsWhyProcessCannotStart() {
     assertThatThrownBy(() -> worker("echo 'no such jar'; exit 1"))
         .isInstanceOf(Worker.NotStartedException.class)
         .hasMessageEndingWith(": no such jar");

@@ -10,15 +10,15 @@ import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
 
 /**
- * Reports a failed lab test as the runner does, when JUnit runs it without the runner, as editors
- * do. JUnit finds this listener by META-INF/services; the runner turns that search off.
+ * Prints the kit's failure report when an IDE runs a lab test directly through JUnit. JUnit finds
+ * this listener in META-INF/services; the kit's runner disables that lookup.
  */
-public final class EditorFailure implements TestExecutionListener {
+public final class IdeFailureListener implements TestExecutionListener {
 
   @Override
   public void executionStarted(TestIdentifier identifier) {
     if (identifier.isTest()) {
-      BackgroundMonitors.watchTests();
+      BackgroundMonitors.install();
       RecordedRun.forget();
     }
   }

@@ -15,10 +15,10 @@ import labkit.solution.SolutionBuild;
 import labkit.solution.SolutionRejectedException;
 
 /**
- * {@code ./lab play raft1}: serves the page on which a script is written with clicks. After each
- * save, the page runs it on the new solution.
+ * {@code ./lab play raft1}: serves the playground, a web page on which students build a script by
+ * clicking. Whenever a source file changes, it recompiles and the page reruns the script.
  */
-final class Play {
+final class Playground {
 
   private static final Path FILES = Path.of("target");
 
@@ -26,10 +26,8 @@ final class Play {
   private final WatchedFiles files;
   private final CurrentSolution solution = new CurrentSolution();
 
-  /**
-   * @param run of the lab's class for scripts
-   */
-  Play(LabRun run) {
+  /** The run's lab must have its script-running test class selected. */
+  Playground(LabRun run) {
     this.run = run;
     files = new WatchedFiles(run.variables());
   }
@@ -37,22 +35,23 @@ final class Play {
   /** Runs until the user ends the process. */
   void run() throws IOException, InterruptedException {
     Path folder = Path.of("scripts", run.lab().testPackage());
-    ScriptFolder scripts = new ScriptFolder(run.lab().name(), folder, run.program(), typedScript());
+    ScriptFolder scripts =
+        new ScriptFolder(run.lab().name(), folder, run.program(), initialScript());
     Drafts drafts = new Drafts(FILES.resolve("drafts").resolve(run.lab().testPackage()));
-    try (PlayServer server = new PlayServer(solution, scripts, drafts)) {
+    try (PlaygroundServer server = new PlaygroundServer(solution, scripts, drafts)) {
       System.out.println(
           "The playground is running at " + server.address() + " (press Ctrl-C to stop)");
-      open(server.address());
+      openBrowser(server.address());
       while (true) {
-        files.remember();
+        files.takeSnapshot();
         compile();
         files.awaitChange();
       }
     }
   }
 
-  /** The text of the script that the user has typed; empty if there is none. */
-  private String typedScript() {
+  /** The contents of the script that SCRIPT names, or an empty string. */
+  private String initialScript() {
     Optional<String> typed = run.variables().get("SCRIPT");
     try {
       return typed.isEmpty()
@@ -70,24 +69,24 @@ final class Play {
       String problems = Watch.compile(build);
       if (problems.isEmpty()) {
         player.open();
-        solution.change(player);
+        solution.replacePlayer(player);
       } else {
         player.close();
-        solution.change(problems.lines().toList());
+        solution.publish(problems.lines().toList());
       }
     } catch (SolutionRejectedException | Worker.NotStartedException e) {
-      solution.change(List.of(String.valueOf(e.getMessage())));
+      solution.publish(List.of(String.valueOf(e.getMessage())));
     }
   }
 
   /** Opens the user's browser, if this computer has one. */
-  private static void open(URI address) {
+  private static void openBrowser(URI address) {
     String system = System.getProperty("os.name").toLowerCase(Locale.ROOT);
-    boolean hasScreen =
+    boolean hasDisplay =
         System.getenv("DISPLAY") != null || System.getenv("WAYLAND_DISPLAY") != null;
     boolean isWindows = system.startsWith("windows");
     boolean isMac = system.startsWith("mac");
-    if (!isWindows && !isMac && !hasScreen) {
+    if (!isWindows && !isMac && !hasDisplay) {
       return;
     }
     String page = address.toString();
@@ -101,7 +100,7 @@ final class Play {
           .redirectOutput(ProcessBuilder.Redirect.DISCARD)
           .start();
     } catch (IOException _) {
-      // The user opens the address that was printed.
+      // The user can still open the printed URL.
     }
   }
 }

@@ -16,42 +16,40 @@ import labkit.simulator.AllowedChoices;
 import labkit.simulator.ChoiceKind;
 import labkit.simulator.ChoiceRecorder;
 
-/**
- * In place of a test that has failed: its choices are numbers, and which of them it takes is known.
- * All seeds draw the same ones, but for those that are calm with another seed.
- */
-final class InventedTest implements TestRerun {
+/** A stand-in for a failing test, with numbered choices and a known condition for failing. */
+final class FakeFailingTest implements TestRerun {
 
   private final int choices;
   private final Predicate<Set<Integer>> fails;
   private final Map<Long, Predicate<Set<Integer>>> withOtherSeeds = new HashMap<>();
-  private final Set<Integer> shadows = new HashSet<>();
+  private final Set<Integer> dependentChoices = new HashSet<>();
   private long switches = 100;
   int runs;
 
   /**
-   * @param choices that are adverse in a run where all may be
-   * @param fails given those that were
+   * Creates a test that behaves alike for all seeds.
+   *
+   * @param choices how many choices an unrestricted run injects
+   * @param fails decides from the injected choices whether a run fails
    */
-  InventedTest(int choices, Predicate<Set<Integer>> fails) {
+  FakeFailingTest(int choices, Predicate<Set<Integer>> fails) {
     this.choices = choices;
     this.fails = fails;
   }
 
-  /** With another seed it fails otherwise. */
-  InventedTest withSeed(long seed, Predicate<Set<Integer>> failsThen) {
+  /** Uses a different failure condition for one seed. */
+  FakeFailingTest withSeed(long seed, Predicate<Set<Integer>> failsThen) {
     withOtherSeeds.put(seed, failsThen);
     return this;
   }
 
-  /** This choice comes up only in a run where the one before it was adverse. */
-  InventedTest follows(int choice) {
-    shadows.add(choice);
+  /** Makes a choice arise only if the previous one was injected. */
+  FakeFailingTest withDependentChoice(int choice) {
+    dependentChoices.add(choice);
     return this;
   }
 
-  /** Each run has so many thread switches. */
-  InventedTest ofSwitches(long count) {
+  FakeFailingTest withSwitches(long count) {
     switches = count;
     return this;
   }
@@ -65,12 +63,12 @@ final class InventedTest implements TestRerun {
   }
 
   @Override
-  public Result run(long seed, AllowedChoices allowed, ChoiceRecorder notes, Duration limit) {
+  public Result run(long seed, AllowedChoices allowed, ChoiceRecorder recorder, Duration limit) {
     runs++;
     Set<Integer> adverse = new HashSet<>();
     List<AdverseChoice> taken = new ArrayList<>();
     for (int choice = 0; choice < choices; choice++) {
-      boolean comesUp = !shadows.contains(choice) || adverse.contains(choice - 1);
+      boolean comesUp = !dependentChoices.contains(choice) || adverse.contains(choice - 1);
       if (comesUp && allowed.allows(choice, id(choice), kind(choice))) {
         adverse.add(choice);
         taken.add(

@@ -13,24 +13,22 @@ import java.util.stream.Collectors;
 import labkit.runner.Variable;
 
 /**
- * Relative paths refer to the folder in which the user typed the command: {@code labs/lab
- * SOLUTION=mine raft1}. The script {@code lab} has changed to its own folder meanwhile.
- *
- * @param from the user's folder
+ * Resolves relative paths, as in {@code labs/lab SOLUTION=mine raft1}, against the folder in which
+ * the user ran the command. By now the {@code lab} script has changed to the project folder.
  */
-record TypedPaths(Path from) {
+record PathResolver(Path userFolder) {
 
-  /** The variable in which the script passes the user's folder, if it is another one. */
-  static final String FROM = "LAB_FROM";
+  /** Set by the {@code lab} script if the user's folder is not the project folder. */
+  static final String USER_FOLDER_VARIABLE = "LAB_FROM";
 
-  TypedWords resolve(TypedWords typed) {
-    Map<String, String> variables = new LinkedHashMap<>(typed.variables());
+  CommandLineArgs resolve(CommandLineArgs given) {
+    Map<String, String> variables = new LinkedHashMap<>(given.variables());
     variables.replaceAll(
         (name, value) -> holdsPaths(Variable.named(name)) ? resolve(value) : value);
     // Unlike the others, FOLDER is never a list, so a colon in it is part of a name.
     variables.computeIfPresent(
         LabRun.FOLDER, (_, folder) -> resolveOne(expandHome(folder).toString()));
-    List<String> flags = new ArrayList<>(typed.flags());
+    List<String> flags = new ArrayList<>(given.flags());
     for (int i = 0; i < flags.size(); i++) {
       String[] parts = flags.get(i).split("=", 2);
       String flag = parts[0].replaceFirst("^--", "-");
@@ -42,7 +40,7 @@ record TypedPaths(Path from) {
         }
       }
     }
-    return new TypedWords(variables, typed.targets(), flags);
+    return new CommandLineArgs(variables, given.targets(), flags);
   }
 
   private static boolean holdsPaths(Optional<Variable> variable) {
@@ -50,10 +48,10 @@ record TypedPaths(Path from) {
   }
 
   /** Some shells, such as zsh, pass the tilde in {@code FOLDER=~/books} on as it is. */
-  static Path expandHome(String typed) {
-    return typed.equals("~") || typed.startsWith("~/")
-        ? Path.of(System.getProperty("user.home"), typed.substring(1))
-        : Path.of(typed);
+  static Path expandHome(String given) {
+    return given.equals("~") || given.startsWith("~/")
+        ? Path.of(System.getProperty("user.home"), given.substring(1))
+        : Path.of(given);
   }
 
   private String resolve(String value) {
@@ -62,11 +60,11 @@ record TypedPaths(Path from) {
         .collect(Collectors.joining(File.pathSeparator));
   }
 
-  /** Earlier releases took all paths as those of the kit's folder, so a file there still counts. */
-  private String resolveOne(String typed) {
-    Path there = from.resolve(typed);
-    return typed.isEmpty() || (Files.exists(Path.of(typed)) && !Files.exists(there))
-        ? typed
-        : there.toString();
+  /** Falls back on the project folder, against which earlier releases resolved all paths. */
+  private String resolveOne(String given) {
+    Path resolved = userFolder.resolve(given);
+    return given.isEmpty() || (Files.exists(Path.of(given)) && !Files.exists(resolved))
+        ? given
+        : resolved.toString();
   }
 }

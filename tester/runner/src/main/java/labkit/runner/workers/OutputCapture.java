@@ -4,41 +4,41 @@ import java.util.function.Consumer;
 import labkit.events.TestOutput;
 
 /**
- * Passes on what a test prints, in whole lines and up to a limit, so that endless output neither
- * fills a disk nor delays the result. Thread-safe.
+ * Forwards a test's output in whole lines and up to a limit, so that endless output neither fills
+ * the disk nor delays the result. Thread-safe.
  */
-final class PrintedLines {
+final class OutputCapture {
 
   private static final int MAX_CHARACTERS = 1 << 20;
 
   private final Consumer<String> lines;
-  private final LineStream out = new LineStream(this::line);
-  private final LineStream err = new LineStream(this::line);
+  private final LineStream out = new LineStream(this::accept);
+  private final LineStream err = new LineStream(this::accept);
 
   // Guarded by this.
   private int characters;
 
-  PrintedLines(Consumer<String> lines) {
+  OutputCapture(Consumer<String> lines) {
     this.lines = lines;
   }
 
-  /** From now on all that this process prints comes here. The kit's own output has no limit. */
-  void takeOver(Consumer<String> ofKit) {
+  /** Redirects this process's output here. The kit's own output is exempt from the limit. */
+  void install(Consumer<String> kitOutput) {
     System.setOut(out.toPrintStream());
     System.setErr(err.toPrintStream());
-    TestOutput.harnessPrintsTo(new LineStream(ofKit).toPrintStream());
+    TestOutput.harnessPrintsTo(new LineStream(kitOutput).toPrintStream());
   }
 
-  synchronized void begin() {
+  synchronized void resetLimit() {
     characters = 0;
   }
 
-  void end() {
+  void flush() {
     out.endLine();
     err.endLine();
   }
 
-  void line(String line) {
+  void accept(String line) {
     boolean isLast;
     synchronized (this) {
       if (characters > MAX_CHARACTERS) {

@@ -24,11 +24,11 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Only the page that the command has opened reaches the solution. */
-class PlayServerTest {
+/** The playground's HTTP interface and access control. */
+class PlaygroundServerTest {
 
   private final CurrentSolution solution = new CurrentSolution();
-  private PlayServer server;
+  private PlaygroundServer server;
 
   @TempDir private Path scripts;
   @TempDir private Path drafts;
@@ -36,12 +36,12 @@ class PlayServerTest {
   @BeforeEach
   void start() throws IOException {
     server =
-        new PlayServer(
+        new PlaygroundServer(
             solution, new ScriptFolder("raft1", scripts, "make", ""), new Drafts(drafts));
   }
 
   @AfterEach
-  void end() {
+  void stop() {
     server.close();
   }
 
@@ -53,8 +53,9 @@ class PlayServerTest {
     return server.address().getPath();
   }
 
-  /** Sends a request as it is written here, which no browser would do. */
-  private String ask(String method, String path, String headers, String body) throws IOException {
+  /** Sends a raw request, so that tests can set headers that a browser would not. */
+  private String request(String method, String path, String headers, String body)
+      throws IOException {
     URI address = server.address();
     try (Socket socket = new Socket(address.getHost(), address.getPort())) {
       byte[] bytes = body.getBytes(UTF_8);
@@ -67,25 +68,25 @@ class PlayServerTest {
     }
   }
 
-  private String ask(String what) throws IOException {
-    return ask("GET", path() + what, "Host: " + host() + "\r\n", "");
+  private String request(String what) throws IOException {
+    return request("GET", path() + what, "Host: " + host() + "\r\n", "");
   }
 
   private String post(String what, String body) throws IOException {
-    return ask("POST", path() + what, "Host: " + host() + "\r\n", body);
+    return request("POST", path() + what, "Host: " + host() + "\r\n", body);
   }
 
   @ParameterizedTest
   @ValueSource(strings = {"play.css", "play.js", "edit.js", "actions.js", "lesson", "drafts"})
-  void thePageIsThere(String part) throws IOException {
-    assertThat(ask(part))
+  void servesEachResource(String part) throws IOException {
+    assertThat(request(part))
         .startsWith("HTTP/1.1 200")
         .containsIgnoringCase("content-security-policy: default-src 'none'");
   }
 
   @Test
   void thePlaygroundAllowsOnlyItsOwnScriptsAndNoFraming() throws IOException {
-    assertThat(ask(""))
+    assertThat(request(""))
         .startsWith("HTTP/1.1 200")
         .containsIgnoringCase("content-security-policy: frame-ancestors 'none'")
         .containsPattern("content=\"default-src 'none';.* script-src 'sha256-[^']+' 'self';");
@@ -100,12 +101,12 @@ class PlayServerTest {
     "HOST, http://example.org",
     "HOST, null",
   })
-  void aForeignPageIsRefused(String host, String origin) throws IOException {
+  void rejectsForeignHostOrOrigin(String host, String origin) throws IOException {
     String headers =
         "Host: %s\r\n%s"
             .formatted(
                 host.replace("HOST", host()), origin.isEmpty() ? "" : "Origin: " + origin + "\r\n");
-    assertThat(ask("POST", path() + "run", headers, "wait 1")).startsWith("HTTP/1.1 403");
+    assertThat(request("POST", path() + "run", headers, "wait 1")).startsWith("HTTP/1.1 403");
   }
 
   @ParameterizedTest
@@ -119,24 +120,25 @@ class PlayServerTest {
   })
   void aForwardedPortIsAccepted(String host, String others) throws IOException {
     String headers = "Host: %s\r\n%s\r\n".formatted(host, others.replace(";", "\r\n"));
-    assertThat(ask("POST", path() + "run", headers, "wait 1")).startsWith("HTTP/1.1 200");
+    assertThat(request("POST", path() + "run", headers, "wait 1")).startsWith("HTTP/1.1 200");
   }
 
   @Test
-  void whoDoesNotKnowTheSecretIsRefused() throws IOException {
+  void rejectsRequestWithoutSecret() throws IOException {
     String headers = "Host: " + host() + "\r\n";
-    assertThat(ask("GET", "/", headers, "")).startsWith("HTTP/1.1 403");
-    assertThat(ask("GET", "/aaaaaaaaaaaaaaaaaaaaaaaa/", headers, "")).startsWith("HTTP/1.1 403");
-    assertThat(ask("none")).startsWith("HTTP/1.1 404");
+    assertThat(request("GET", "/", headers, "")).startsWith("HTTP/1.1 403");
+    assertThat(request("GET", "/aaaaaaaaaaaaaaaaaaaaaaaa/", headers, ""))
+        .startsWith("HTTP/1.1 403");
+    assertThat(request("none")).startsWith("HTTP/1.1 404");
   }
 
   @Test
-  void aSolutionThatDoesNotCompileSaysWhy() throws IOException {
-    solution.change(List.of("Raft.java:1: error: <b>"));
+  void reportsCompileErrors() throws IOException {
+    solution.publish(List.of("Raft.java:1: error: <b>"));
     assertThat(post("run", "wait 1"))
         .contains("\"version\":1", "\"problem\":[\"Raft.java:1: error: <b>\"]", "\"data\":null");
-    assertThat(ask("solution?0")).endsWith("1");
-    assertThat(ask("solution?x")).startsWith("HTTP/1.1 400");
+    assertThat(request("solution?0")).endsWith("1");
+    assertThat(request("solution?x")).startsWith("HTTP/1.1 400");
   }
 
   @ParameterizedTest
@@ -148,7 +150,7 @@ class PlayServerTest {
 
   @Test
   void onlyPostSaves() throws IOException {
-    assertThat(ask("save?mine")).startsWith("HTTP/1.1 405");
+    assertThat(request("save?mine")).startsWith("HTTP/1.1 405");
     assertThat(scripts).isEmptyDirectory();
   }
 
@@ -179,7 +181,7 @@ class PlayServerTest {
 
   private String saveIfMatch(String etag, String script) throws IOException {
     String headers = "Host: %s\r\nIf-Match: %s\r\n".formatted(host(), etag);
-    return ask("POST", path() + "save?mine", headers, script);
+    return request("POST", path() + "save?mine", headers, script);
   }
 
   private static String etagOf(String response) {
@@ -198,7 +200,7 @@ class PlayServerTest {
     Files.delete(scripts);
     Files.createFile(scripts);
     assertNotSaved(post("save?mine", "wait 1"));
-    assertThat(ask("lesson")).startsWith("HTTP/1.1 200").contains("\"problems\":[\"");
+    assertThat(request("lesson")).startsWith("HTTP/1.1 200").contains("\"problems\":[\"");
     Files.delete(scripts);
   }
 
@@ -225,7 +227,7 @@ class PlayServerTest {
       post("save?" + name, "#".repeat(60_000));
     }
 
-    assertThat(ask("lesson"))
+    assertThat(request("lesson"))
         .startsWith("HTTP/1.1 200")
         .contains("\"a.play\"", "\"b.play\"", "\"c.play\"")
         .contains("dangling.play", "folder.play", "huge.play")
@@ -239,10 +241,10 @@ class PlayServerTest {
     post("draft?1-a", "wait");
     post("draft?1-a", text);
     assertThat(post("draft?..%2Fx", "wait 1")).startsWith("HTTP/1.1 400");
-    end();
+    stop();
     start();
 
-    assertThat(ask("drafts")).endsWith("[{\"id\":\"1-a\",\"text\":\"" + text + "\"}]");
+    assertThat(request("drafts")).endsWith("[{\"id\":\"1-a\",\"text\":\"" + text + "\"}]");
   }
 
   @Tag("golden")
@@ -251,10 +253,10 @@ class PlayServerTest {
     Files.writeString(scripts.resolve("theirs.play"), "heal");
     List<String> responses =
         List.of(
-            ask("GET", "/", "Host: " + host() + "\r\n", ""),
-            ask("none"),
-            ask("save?mine"),
-            ask("solution?x"),
+            request("GET", "/", "Host: " + host() + "\r\n", ""),
+            request("none"),
+            request("save?mine"),
+            request("solution?x"),
             post("draft?A", "wait 1"),
             post("run", "#".repeat(ScriptFile.MAX_BYTES + 1)),
             post("save?.hidden", "wait 1"),

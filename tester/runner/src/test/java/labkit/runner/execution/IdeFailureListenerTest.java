@@ -17,8 +17,8 @@ import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 import org.junit.platform.launcher.listeners.SummaryGeneratingListener;
 
-/** A lab test that is run from an editor, by JUnit alone. */
-class EditorFailureTest {
+/** A lab test that an IDE runs directly through JUnit. */
+class IdeFailureListenerTest {
 
   private static final String SEED = "lab.seed";
   private static final Path PAGE = Path.of("target/timeline/TestFailsWithServers-4711.html");
@@ -51,7 +51,7 @@ class EditorFailureTest {
   }
 
   @Test
-  void leavesThePictureAndSaysHowTheServersStood() {
+  void writesTimelineAndPrintsServerState() {
     assertThat(run("TestFailsWithServers"))
         .contains("server  role", "S2      down", "crashed")
         .contains("info: wrote history visualization to " + PAGE);
@@ -59,7 +59,7 @@ class EditorFailureTest {
   }
 
   @Test
-  void leavesNothingOfATestThatPasses() {
+  void printsNothingForPassingTest() {
     assertThat(run("TestPassesWithServers")).doesNotContain("visualization", "server  role");
   }
 }

@@ -8,44 +8,43 @@ import java.util.logging.LogRecord;
 import java.util.logging.Logger;
 
 /**
- * Notices that something is about to end the process: a call of System.exit, or a signal.
- *
- * <p>Not noticed: Runtime.halt.
+ * Intercepts {@code System.exit} and signals before they end the process. It cannot detect {@code
+ * Runtime.halt}.
  */
-public final class ExitWatch extends Handler {
+public final class ExitDetector extends Handler {
 
-  /** Called on the thread that ends the process, which ends when the method returns. */
+  /** Called on the exiting thread. The process ends when the method returns. */
   public interface Listener {
 
-    /** The code under test has called for instance {@code System.exit(3)}. */
+    /** The code under test made a call such as {@code System.exit(3)}. */
     void exitCalled(String call, Throwable stack);
 
-    /** A signal has come; the status is 128 and its number. */
-    void signalled(int status, String name);
+    /** The status is 128 plus the signal's number. */
+    void signalReceived(int status, String name);
 
-    /** The process ends for another reason: the code under test may have reset the loggers. */
-    void ending();
+    /** The fallback for any other exit, for example if the solution has reset the loggers. */
+    void shuttingDown();
   }
 
   private static final Map<Integer, String> SIGNALS =
       Map.of(129, "hangup", 130, "interrupt", 143, "terminated");
 
-  // The JDK logs each call of System.exit here, on the caller's thread, with its stack and status
-  // in a throwable "Runtime.exit(3)"; also its own calls after a signal. Kept in a field because an
-  // unreferenced logger loses its handlers.
+  // The JDK logs every System.exit here, including its own after a signal, on the calling thread
+  // and with a throwable such as "Runtime.exit(3)". Kept in a field because an unreferenced logger
+  // loses its handlers.
   private static final Logger EXITS = Logger.getLogger("java.lang.Runtime");
 
   private final Listener listener;
 
-  private ExitWatch(Listener listener) {
+  private ExitDetector(Listener listener) {
     this.listener = listener;
   }
 
-  public static void start(Listener listener) {
+  public static void install(Listener listener) {
     EXITS.setLevel(Level.FINE);
     EXITS.setUseParentHandlers(false);
-    EXITS.addHandler(new ExitWatch(listener));
-    Runtime.getRuntime().addShutdownHook(new Thread(listener::ending));
+    EXITS.addHandler(new ExitDetector(listener));
+    Runtime.getRuntime().addShutdownHook(new Thread(listener::shuttingDown));
   }
 
   @Override
@@ -60,7 +59,7 @@ public final class ExitWatch extends Handler {
             .anyMatch(frame -> frame.getClassName().startsWith("java.lang.Terminator"));
     if (isSignal) {
       int status = Integer.parseInt(message.replaceAll("\\D", ""));
-      listener.signalled(status, SIGNALS.getOrDefault(status, message));
+      listener.signalReceived(status, SIGNALS.getOrDefault(status, message));
     } else {
       listener.exitCalled(message.replace("Runtime", "System"), stack);
     }

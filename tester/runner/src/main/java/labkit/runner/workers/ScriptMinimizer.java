@@ -11,55 +11,57 @@ import java.util.function.Function;
 import labkit.report.RunFiles;
 import labkit.script.ScriptFile;
 
-/** Searches for the few lines of a script that its failure needs. */
-final class ShorterScript {
+/** Finds the lines of a script that its failure needs. */
+final class ScriptMinimizer {
 
   private static final int MAX_RUNS = 300;
-  private static final String ENDING = "-short";
+  private static final String SUFFIX = "-short";
   private static final String WAIT = "wait ";
 
   private final Function<ScriptFile, Optional<String>> failureOf;
   private int runs;
 
-  /**
-   * @param failureOf runs a script; has the same text for similar failures, and none if it passes
-   */
-  ShorterScript(Function<ScriptFile, Optional<String>> failureOf) {
+  /** The function runs a script, and returns its failure's grouping key; empty if it passes. */
+  ScriptMinimizer(Function<ScriptFile, Optional<String>> failureOf) {
     this.failureOf = failureOf;
   }
 
-  /** Writes the shorter script, and returns lines that say so; empty if the script passes now. */
-  Optional<List<String>> of(ScriptFile script) {
+  /** Saves the shortened script and returns lines that describe it; empty if the script passes. */
+  Optional<List<String>> minimize(ScriptFile script) {
     List<String> all = script.actions();
     return failureOf
-        .apply(with(script, all))
-        .map(failure -> lines(script, all.size(), joinWaits(needed(script, all, failure))));
+        .apply(withLines(script, all))
+        .map(failure ->
+            saveAndDescribe(script, all.size(), joinWaits(reduce(script, all, failure))));
   }
 
-  private List<String> needed(ScriptFile script, List<String> all, String failure) {
+  private List<String> reduce(ScriptFile script, List<String> all, String failure) {
     ListReduction<String> reduction =
         new ListReduction<>(
             all,
-            some -> {
+            subset -> {
               runs++;
-              return failureOf.apply(with(script, some)).filter(failure::equals).map(_ -> some);
+              return failureOf
+                  .apply(withLines(script, subset))
+                  .filter(failure::equals)
+                  .map(_ -> subset);
             },
             () -> runs >= MAX_RUNS);
     reduction.removeChunks();
     return reduction.smallest();
   }
 
-  private static ScriptFile with(ScriptFile script, List<String> lines) {
+  private static ScriptFile withLines(ScriptFile script, List<String> lines) {
     return new ScriptFile(script.name(), String.join("\n", lines) + "\n");
   }
 
-  /** The lines with one wait in place of several, one after another. */
+  /** Merges consecutive waits. */
   private static List<String> joinWaits(List<String> lines) {
     List<String> joined = new ArrayList<>();
     for (String line : lines) {
-      boolean isLonger =
+      boolean followsWait =
           line.startsWith(WAIT) && !joined.isEmpty() && joined.getLast().startsWith(WAIT);
-      joined.add(isLonger ? WAIT + seconds(joined.removeLast()).add(seconds(line)) : line);
+      joined.add(followsWait ? WAIT + seconds(joined.removeLast()).add(seconds(line)) : line);
     }
     return joined;
   }
@@ -68,14 +70,14 @@ final class ShorterScript {
     return new BigDecimal(wait.substring(WAIT.length()).strip());
   }
 
-  private List<String> lines(ScriptFile script, int all, List<String> needed) {
+  private List<String> saveAndDescribe(ScriptFile script, int all, List<String> needed) {
     if (needed.size() == all) {
       return List.of("why: the failure needs every line of the script");
     }
     List<String> lines = new ArrayList<>();
     lines.add("why: the failure needs only %d of %d lines:".formatted(needed.size(), all));
     needed.forEach(line -> lines.add("  " + line));
-    String name = script.test().endsWith(ENDING) ? script.test() : script.test() + ENDING;
+    String name = script.test().endsWith(SUFFIX) ? script.test() : script.test() + SUFFIX;
     Path file = RunFiles.FOLDER.resolve(name + ScriptFile.ENDING);
     try {
       Files.createDirectories(RunFiles.FOLDER);

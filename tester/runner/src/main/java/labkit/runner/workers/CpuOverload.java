@@ -14,36 +14,36 @@ import labkit.runner.execution.Failure;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Tells whether a test in real time was too slow because processors were busy, with the code under
- * test or with other programs. No simulation shows that: there only waiting takes time.
+ * Detects that a real-time test was too slow because the CPU was busy with the solution or with
+ * other programs. Simulation can't reproduce that, because it does not model CPU load.
  */
-final class BusyProcessors {
+final class CpuOverload {
 
-  /** The part of the test for which one processor ran this process; what only waits needs less. */
-  private static final double MUCH_OF_ONE = 0.5;
+  /** A process that uses this share of one core is computing rather than waiting. */
+  private static final double BUSY_PROCESS_SHARE = 0.5;
 
-  /** The part of the time of all processors that any program has used. */
-  private static final double MAX_TOTAL = 0.9;
+  /** The load, across all cores and programs, at which the machine counts as busy. */
+  private static final double BUSY_SYSTEM_LOAD = 0.9;
 
-  /** If an operation was completed so short before the end, the test did not hang. */
-  private static final Duration RECENTLY = Duration.ofSeconds(5);
+  /** If an operation completed this close to the end, the test was slow rather than hung. */
+  private static final Duration RECENT_PROGRESS = Duration.ofSeconds(5);
 
   private final OperatingSystemMXBean system =
       ManagementFactory.getPlatformMXBean(OperatingSystemMXBean.class);
   private final long startNanos = System.nanoTime();
-  private final long startOwnNanos = system.getProcessCpuTime();
+  private final long startCpuNanos = system.getProcessCpuTime();
 
-  /** Begins to measure. */
-  BusyProcessors() {
-    system.getCpuLoad(); // the next call tells the load since this one
+  /** Starts measuring. */
+  CpuOverload() {
+    system.getCpuLoad(); // starts the interval that the next call reports
   }
 
-  boolean explain(Failure failure) {
+  boolean explains(Failure failure) {
     List<RecordedEvent> events = LatestRun.log().map(EventLog::entries).orElse(List.of());
     return isTooSlow(failure.cause(), events)
-        && wereBusy(
+        && wasBusy(
             System.nanoTime() - startNanos,
-            system.getProcessCpuTime() - startOwnNanos,
+            system.getProcessCpuTime() - startCpuNanos,
             system.getCpuLoad());
   }
 
@@ -62,8 +62,8 @@ final class BusyProcessors {
                 && log.explanation().stream().noneMatch(Violation::isSure)));
   }
 
-  static boolean wereBusy(long nanos, long ownNanos, double loadOfAll) {
-    return ownNanos >= MUCH_OF_ONE * nanos || loadOfAll >= MAX_TOTAL;
+  static boolean wasBusy(long nanos, long cpuNanos, double systemLoad) {
+    return cpuNanos >= BUSY_PROCESS_SHARE * nanos || systemLoad >= BUSY_SYSTEM_LOAD;
   }
 
   static boolean isTooSlow(Cause cause, List<RecordedEvent> events) {
@@ -72,7 +72,8 @@ final class BusyProcessors {
       case OUT_OF_TIME ->
           events.stream()
               .filter(entry -> entry.event() instanceof Event.Returned)
-              .anyMatch(entry -> entry.nanos() > events.getLast().nanos() - RECENTLY.toNanos());
+              .anyMatch(
+                  entry -> entry.nanos() > events.getLast().nanos() - RECENT_PROGRESS.toNanos());
       case OTHER -> false;
     };
   }

@@ -19,7 +19,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Executors;
 import java.util.regex.Pattern;
-import labkit.command.CurrentSolution.Shown;
+import labkit.command.CurrentSolution.VersionedResult;
 import labkit.command.ScriptFolder.SaveResult;
 import labkit.report.RunPage;
 import labkit.script.ScriptFile;
@@ -30,12 +30,12 @@ import org.apache.commons.lang3.StringUtils;
  * Serves the playground on the IPv4 loopback address. A secret in the URL keeps out the other users
  * of this machine, and {@link RequestOrigin} keeps out other web sites.
  */
-final class PlayServer implements AutoCloseable {
+final class PlaygroundServer implements AutoCloseable {
 
   private static final Gson GSON = new GsonBuilder().disableHtmlEscaping().create();
   private static final int SECRET_CHARACTERS = 24;
   private static final String LOOPBACK = "127.0.0.1";
-  private static final long LONGEST_WAIT_MILLIS = 20_000;
+  private static final long LONG_POLL_MILLIS = 20_000;
   private static final Pattern VERSION = Pattern.compile("[0-9]{1,9}");
 
   /** The page carries the rest of its policy itself, but this directive works only in a header. */
@@ -57,40 +57,40 @@ final class PlayServer implements AutoCloseable {
   private final HttpServer server;
   private final String secret = RandomStringUtils.secure().nextAlphanumeric(SECRET_CHARACTERS);
 
-  /** What the page asks for, by the last part of its address. */
-  private final Map<String, Answer> answers =
+  /** Keyed by the last segment of the URL. */
+  private final Map<String, Handler> routes =
       Map.ofEntries(
           Map.entry("", _ -> new Reply(OK, "text/html", RunPage.html(resource("play.html")))),
-          Map.entry("play.css", file("text/css", "play.css")),
-          Map.entry("play.js", file("text/javascript", "play.js")),
-          Map.entry("edit.js", file("text/javascript", "edit.js")),
-          Map.entry("drafts.js", file("text/javascript", "drafts.js")),
-          Map.entry("files.js", file("text/javascript", "files.js")),
-          Map.entry("history.js", file("text/javascript", "history.js")),
-          Map.entry("actions.js", file("text/javascript", "actions.js")),
-          Map.entry("lesson", this::lesson),
+          Map.entry("play.css", staticFile("text/css", "play.css")),
+          Map.entry("play.js", staticFile("text/javascript", "play.js")),
+          Map.entry("edit.js", staticFile("text/javascript", "edit.js")),
+          Map.entry("drafts.js", staticFile("text/javascript", "drafts.js")),
+          Map.entry("files.js", staticFile("text/javascript", "files.js")),
+          Map.entry("history.js", staticFile("text/javascript", "history.js")),
+          Map.entry("actions.js", staticFile("text/javascript", "actions.js")),
+          Map.entry("lesson", this::catalog),
           Map.entry("solution", this::awaitSolution),
           Map.entry("drafts", this::recentDrafts),
-          Map.entry("draft", posted(Drafts.MAX_BYTES, this::storeDraft)),
-          Map.entry("run", posted(ScriptFile.MAX_BYTES, (_, script) -> run(script))),
-          Map.entry("save", posted(ScriptFile.MAX_BYTES, this::save)));
+          Map.entry("draft", postOnly(Drafts.MAX_BYTES, this::storeDraft)),
+          Map.entry("run", postOnly(ScriptFile.MAX_BYTES, (_, script) -> run(script))),
+          Map.entry("save", postOnly(ScriptFile.MAX_BYTES, this::save)));
 
-  /** A part of the page, or something that it asks for. */
   @FunctionalInterface
-  private interface Answer {
-    Reply to(HttpExchange request) throws IOException, InterruptedException;
+  private interface Handler {
+    Reply handle(HttpExchange request) throws IOException, InterruptedException;
   }
 
-  /** Answers a request that carries a script. */
+  /** Handles a request whose body is a script. */
   @FunctionalInterface
-  private interface ScriptAnswer {
-    Reply to(HttpExchange request, String script) throws IOException;
+  private interface ScriptHandler {
+    Reply handle(HttpExchange request, String script) throws IOException;
   }
 
   private record Reply(int status, String type, String text) {}
 
-  /** Starts the server at any free port. */
-  PlayServer(CurrentSolution solution, ScriptFolder scripts, Drafts drafts) throws IOException {
+  /** Starts the server on a free port. */
+  PlaygroundServer(CurrentSolution solution, ScriptFolder scripts, Drafts drafts)
+      throws IOException {
     this.solution = solution;
     this.scripts = scripts;
     this.drafts = drafts;
@@ -100,7 +100,7 @@ final class PlayServer implements AutoCloseable {
     server.start();
   }
 
-  /** What is typed into a browser. */
+  /** The playground's URL, including the secret. */
   URI address() {
     return URI.create(
         "http://%s:%d/%s/".formatted(LOOPBACK, server.getAddress().getPort(), secret));
@@ -138,42 +138,42 @@ final class PlayServer implements AutoCloseable {
     String path = exchange.getRequestURI().getPath();
     String prefix = "/" + secret + "/";
     if (!RequestOrigin.isPlayground(exchange.getRequestHeaders()) || !path.startsWith(prefix)) {
-      return refused(
+      return error(
           FORBIDDEN,
           "Access denied. Open the full URL that the play command printed, including the"
               + " part after the port.");
     }
-    Answer answer = answers.get(path.substring(prefix.length()));
+    Handler handler = routes.get(path.substring(prefix.length()));
     try {
-      return answer == null ? refused(NOT_FOUND, "Page not found.") : answer.to(exchange);
+      return handler == null ? error(NOT_FOUND, "Page not found.") : handler.handle(exchange);
     } catch (IOException | RuntimeException e) {
       // Without a reply, the playground would report that the command has ended.
-      return refused(INTERNAL_ERROR, "The request failed: " + e);
+      return error(INTERNAL_ERROR, "The request failed: " + e);
     }
   }
 
-  private static Answer file(String type, String name) {
+  private static Handler staticFile(String type, String name) {
     return _ -> new Reply(OK, type, resource(name));
   }
 
   /** Passes on the whole script or refuses it: a truncated one could pass, or be saved, wrongly. */
-  private static Answer posted(int maxBytes, ScriptAnswer answer) {
+  private static Handler postOnly(int maxBytes, ScriptHandler handler) {
     return request -> {
       if (!request.getRequestMethod().equals("POST")) {
         request.getResponseHeaders().set("Allow", "POST");
-        return refused(METHOD_NOT_ALLOWED, "Send the script with POST.");
+        return error(METHOD_NOT_ALLOWED, "Send the script with POST.");
       }
       byte[] body = request.getRequestBody().readNBytes(maxBytes + 1);
       return body.length > maxBytes
-          ? refused(
+          ? error(
               CONTENT_TOO_LARGE,
               "The script is too large: the limit is %,d bytes.".formatted(maxBytes))
-          : answer.to(request, new String(body, UTF_8));
+          : handler.handle(request, new String(body, UTF_8));
     };
   }
 
-  private static Reply refused(int status, String why) {
-    return new Reply(status, "text/plain", why);
+  private static Reply error(int status, String message) {
+    return new Reply(status, "text/plain", message);
   }
 
   private static Reply json(Object value) {
@@ -185,7 +185,7 @@ final class PlayServer implements AutoCloseable {
   }
 
   private static String resource(String name) throws IOException {
-    try (InputStream in = PlayServer.class.getResourceAsStream("page/" + name)) {
+    try (InputStream in = PlaygroundServer.class.getResourceAsStream("page/" + name)) {
       if (in == null) {
         throw new IOException("the kit is missing the resource page/" + name);
       }
@@ -193,10 +193,10 @@ final class PlayServer implements AutoCloseable {
     }
   }
 
-  // ---- What the page asks for
+  // ---- Handlers
 
-  private Reply lesson(HttpExchange request) {
-    return json(scripts.lesson(solution.forms()));
+  private Reply catalog(HttpExchange request) {
+    return json(scripts.catalog(solution.forms()));
   }
 
   private Reply recentDrafts(HttpExchange request) {
@@ -206,19 +206,19 @@ final class PlayServer implements AutoCloseable {
   private Reply storeDraft(HttpExchange request, String script) throws IOException {
     String id = query(request);
     if (!Drafts.isId(id)) {
-      return refused(
+      return error(
           BAD_REQUEST, "A draft ID may contain only lowercase letters, digits and hyphens.");
     }
     drafts.store(new Drafts.Draft(id, script));
     return json(id);
   }
 
-  /** Answers as soon as the solution is another than the one that the page knows. */
+  /** A long poll that returns when the solution's version differs from the browser's. */
   private Reply awaitSolution(HttpExchange request) throws InterruptedException {
     String known = query(request);
     return VERSION.matcher(known).matches()
-        ? json(solution.awaitAnother(Integer.parseInt(known), LONGEST_WAIT_MILLIS))
-        : refused(BAD_REQUEST, "The request must include a version number.");
+        ? json(solution.awaitNewVersion(Integer.parseInt(known), LONG_POLL_MILLIS))
+        : error(BAD_REQUEST, "The request must include a version number.");
   }
 
   /** Each tab sends back the ETag of its last save, so that it cannot overwrite another tab's. */
@@ -231,15 +231,15 @@ final class PlayServer implements AutoCloseable {
     return json(result.message());
   }
 
-  /** What the page gets besides the data of the run, which are JSON already. */
+  /** The reply to a run, apart from the timeline data, which is already JSON. */
   private record Result(int version, List<String> problem, List<String> printed) {}
 
   private Reply run(String script) throws IOException {
-    Shown shown = solution.show(new ScriptFile("script", script));
-    String data = shown.played().data();
+    VersionedResult played = solution.play(new ScriptFile("script", script));
+    String data = played.result().data();
     String result =
         GSON.toJson(
-            new Result(shown.version(), shown.played().problem(), shown.played().printed()));
+            new Result(played.version(), played.result().problem(), played.result().printed()));
     return new Reply(
         OK,
         "application/json",

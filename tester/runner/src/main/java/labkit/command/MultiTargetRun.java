@@ -12,28 +12,28 @@ import labkit.GivenPackages;
 import labkit.Lab;
 import labkit.solution.KitFiles;
 
-/** Runs several targets, each in a process of its own, because a run ends its process. */
-final class SeveralCommands {
+/** Runs several targets, each in its own process, because a test run ends by halting the JVM. */
+final class MultiTargetRun {
 
-  /** How long a run may need to print its result after Ctrl-C, which it gets, too. */
+  /** Ctrl-C also reaches the child, which may need this long to print its result. */
   private static final int GRACE_SECONDS = 5;
 
-  private static final String SOME_SEEDS = "1-20";
+  private static final String DEFAULT_SEEDS = "1-20";
   private static final String SOLUTION = "src/main/java";
 
-  private final TypedWords typed;
+  private final CommandLineArgs args;
   private final Variables variables;
-  private int worst;
+  private int worstStatus;
 
-  SeveralCommands(TypedWords typed, Variables variables) {
-    this.typed = typed;
+  MultiTargetRun(CommandLineArgs args, Variables variables) {
+    this.args = args;
     this.variables = variables;
   }
 
-  /** Runs each until one fails, as make does. Returns the highest exit status. */
+  /** Runs the targets until one fails, as make does. Returns the highest exit status. */
   int run(List<String> targets, List<Lab> labs) throws IOException, InterruptedException {
     Set<String> given = GivenPackages.usedBy(Path.of(""), variables.values()).keySet();
-    List<Lab> course =
+    List<Lab> studentLabs =
         labs.stream()
             .filter(lab -> !lab.isTorture())
             .filter(lab -> !given.contains(lab.testPackage()))
@@ -42,28 +42,28 @@ final class SeveralCommands {
     for (String target : targets) {
       switch (target) {
         case "all" -> {
-          for (Lab lab : course) {
-            if (worst == 0) {
+          for (Lab lab : studentLabs) {
+            if (worstStatus == 0) {
               run(lab.name());
             }
           }
         }
         case "test" -> {
-          String seeds = variables.get("SOME_SEEDS").orElse(SOME_SEEDS);
-          for (Lab lab : course) {
+          String seeds = variables.get("SOME_SEEDS").orElse(DEFAULT_SEEDS);
+          for (Lab lab : studentLabs) {
             run("SEEDS=" + seeds, "SEED=", "RUN=", lab.name());
           }
         }
         default -> run(target);
       }
-      if (worst != 0) {
+      if (worstStatus != 0) {
         break;
       }
     }
-    return worst;
+    return worstStatus;
   }
 
-  /** A solution that is older than Lab 2 need not have it. */
+  /** A solution written for an early release may lack the labs that were added later. */
   private boolean isInSolution(Lab lab) {
     Path solution = Path.of(variables.get("SOLUTION").orElse(SOLUTION));
     boolean isMissing = !Files.isDirectory(solution.resolve(lab.testPackage()));
@@ -76,20 +76,19 @@ final class SeveralCommands {
     return true;
   }
 
-  private void run(String... words) throws IOException, InterruptedException {
+  private void run(String... arguments) throws IOException, InterruptedException {
     List<String> all =
-        new ArrayList<>(
-            typed.variables().entrySet().stream().map(each -> each.toString()).toList());
-    all.addAll(List.of(words)); // of two values, the last counts
-    all.addAll(typed.flags());
+        new ArrayList<>(args.variables().entrySet().stream().map(each -> each.toString()).toList());
+    all.addAll(List.of(arguments)); // these come later, so they override the user's values
+    all.addAll(args.flags());
     Process process = new ProcessBuilder(JvmCaches.labCommand(all)).inheritIO().start();
-    Thread ending = new Thread(() -> waitForEnd(process));
-    Runtime.getRuntime().addShutdownHook(ending);
-    worst = Math.max(worst, process.waitFor());
-    Runtime.getRuntime().removeShutdownHook(ending);
+    Thread shutdownHook = new Thread(() -> awaitExit(process));
+    Runtime.getRuntime().addShutdownHook(shutdownHook);
+    worstStatus = Math.max(worstStatus, process.waitFor());
+    Runtime.getRuntime().removeShutdownHook(shutdownHook);
   }
 
-  private static void waitForEnd(Process process) {
+  private static void awaitExit(Process process) {
     try {
       if (!process.waitFor(GRACE_SECONDS, TimeUnit.SECONDS)) {
         process.destroy();
@@ -100,14 +99,14 @@ final class SeveralCommands {
     }
   }
 
-  /** Runs a target of the kit's Makefile, which has more than this program. */
+  /** Delegates a target that this program does not know to the kit's Makefile. */
   int runMake(String target) throws IOException, InterruptedException {
     List<String> command =
         Stream.of(
                 Stream.of("make", "--no-print-directory"),
-                typed.variables().entrySet().stream().map(each -> each.toString()),
+                args.variables().entrySet().stream().map(each -> each.toString()),
                 Stream.of(target))
-            .flatMap(words -> words)
+            .flatMap(arguments -> arguments)
             .toList();
     return new ProcessBuilder(command).inheritIO().start().waitFor();
   }

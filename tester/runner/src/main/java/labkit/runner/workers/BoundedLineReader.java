@@ -8,28 +8,28 @@ import java.nio.charset.StandardCharsets;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Reads lines of bounded length, since a writer may never end one. The rest of a longer line is
- * dropped. For one thread.
+ * Reads lines and truncates overlong ones, because the writer may never send a newline. Not
+ * thread-safe.
  */
-final class BoundedLines {
+final class BoundedLineReader {
 
   private final InputStream in;
-  private final int longest;
+  private final int maxLength;
 
-  BoundedLines(InputStream in, int longest) {
+  BoundedLineReader(InputStream in, int maxLength) {
     this.in = new BufferedInputStream(in, 1 << 16);
-    this.longest = longest;
+    this.maxLength = maxLength;
   }
 
-  /** The next line without its end, or the beginning of it; null: nothing more comes. */
-  @Nullable String next() throws IOException {
+  /** The next line without its terminator; null at the end of the stream. */
+  @Nullable String readLine() throws IOException {
     ByteArrayOutputStream line = new ByteArrayOutputStream(256);
     int read = in.read();
     if (read < 0) {
       return null;
     }
     for (; read >= 0 && read != '\n'; read = in.read()) {
-      if (line.size() < longest) {
+      if (line.size() < maxLength) {
         line.write(read);
       }
     }
