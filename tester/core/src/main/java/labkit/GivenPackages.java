@@ -15,8 +15,6 @@ import java.util.zip.ZipFile;
  */
 public final class GivenPackages {
 
-  private static final Path FOLDER = Path.of("lib");
-  private static final String OWN_SOLUTION = "src/main/java";
   private static final String RAFT = "raft";
   private static final String CLASS = ".class";
 
@@ -24,7 +22,7 @@ public final class GivenPackages {
 
   /** A given package's jar, relative to the project folder. */
   public static Path jar(String packageName) {
-    return FOLDER.resolve(packageName + ".jar");
+    return ProjectLayout.CURRENT.lib().resolve(packageName + ".jar");
   }
 
   /** Whether a jar in {@code lib} holds a given package rather than a library. */
@@ -37,14 +35,15 @@ public final class GivenPackages {
    *
    * @param variables SOLUTION selects the solution, and RAFT overrides its Raft
    */
-  public static Map<String, Path> usedBy(Path project, Map<String, String> variables) {
-    Path solution = project.resolve(variables.getOrDefault("SOLUTION", OWN_SOLUTION));
+  public static Map<String, Path> usedBy(ProjectLayout project, Map<String, String> variables) {
+    Path solution =
+        project.root().resolve(variables.getOrDefault("SOLUTION", ProjectLayout.DEFAULT_SOLUTION));
     Map<String, Path> used = new TreeMap<>();
-    if (!Files.exists(project.resolve("lib"))) {
+    if (!Files.exists(project.lib())) {
       return used; // return early, because a grading sandbox has no list of labs
     }
     for (String name : Lab.allPackages()) {
-      Path jar = project.resolve(jar(name));
+      Path jar = project.root().resolve(jar(name));
       boolean isOverridden = name.equals(RAFT) && variables.containsKey("RAFT");
       if (Files.exists(jar) && !isOverridden && !hasSourceFor(jar, solution, name)) {
         used.put(name, jar(name));

@@ -14,8 +14,8 @@ import java.util.stream.Stream;
 /** Locates kit.jar, which is shipped in a handout and built in the kit's own repository. */
 public final class KitJar {
 
-  private static final Path IN_HANDOUT = Path.of("lib", "kit.jar");
-  private static final Path BUILT = Path.of("target", "kit.jar");
+  private static final Path IN_HANDOUT = ProjectLayout.CURRENT.lib().resolve("kit.jar");
+  private static final Path BUILT = ProjectLayout.CURRENT.target().resolve("kit.jar");
 
   /** Other jars of a handout that are not libraries. */
   private static final List<String> OTHER_KIT_JARS = List.of("hooks.jar", "kit-sources.jar");

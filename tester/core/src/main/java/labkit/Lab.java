@@ -15,9 +15,11 @@ import java.util.TreeSet;
 /**
  * A lab: one line of {@code build/labs}, which explains the columns.
  *
+ * @param project the project that lists this lab
  * @param otherPackages the packages of other labs, which this one does not need
  */
 public record Lab(
+    ProjectLayout project,
     String name,
     String part,
     String testClass,
@@ -37,20 +39,34 @@ public record Lab(
   /** The suffix of a test class that runs a solution on the files in FOLDER. */
   private static final String FOLDER_TEST = ".FolderTest";
 
-  // The source roots: of the solution and the contracts, of the tests, and of the skeletons.
-  public static final Path MAIN = Path.of("src", "main", "java");
-  public static final Path TESTS = Path.of("src", "test", "java");
-  public static final Path SKELETONS = Path.of("src", "skeleton", "java");
+  // The current project's source roots.
+  public static final Path MAIN = ProjectLayout.CURRENT.mainSources();
+  public static final Path TESTS = ProjectLayout.CURRENT.testSources();
+  public static final Path SKELETONS = ProjectLayout.CURRENT.skeletons();
 
-  private static final Path LIST = Path.of("build", "labs");
   private static final int COLUMNS = 5;
   private static final String BYTE_ORDER_MARK = "\uFEFF";
 
-  /** The labs whose tests are present. A handout may include only some. */
+  /** A lab of the current project. */
+  public Lab(
+      String name,
+      String part,
+      String testClass,
+      Set<String> packages,
+      Set<String> otherPackages,
+      String description) {
+    this(ProjectLayout.CURRENT, name, part, testClass, packages, otherPackages, description);
+  }
+
   public static List<Lab> all() throws IOException {
+    return all(ProjectLayout.CURRENT);
+  }
+
+  /** The labs whose tests are present. A handout may include only some. */
+  public static List<Lab> all(ProjectLayout project) throws IOException {
     List<List<String>> lines = new ArrayList<>();
     Set<String> packages = new TreeSet<>(LATER_PACKAGES);
-    for (String rawLine : Files.readAllLines(LIST)) {
+    for (String rawLine : Files.readAllLines(project.labList())) {
       String line = rawLine.replace(BYTE_ORDER_MARK, ""); // which some editors write
       if (line.isBlank() || line.startsWith("#")) {
         continue;
@@ -58,12 +74,19 @@ public record Lab(
       List<String> columns = List.of(line.strip().split("\\s+", COLUMNS));
       if (columns.size() < COLUMNS) {
         throw new IOException(
-            LIST + ": expected at least " + COLUMNS + " columns in this line: " + line);
+            project.labList()
+                + ": expected at least "
+                + COLUMNS
+                + " columns in this line: "
+                + line);
       }
       lines.add(columns);
       packages.addAll(packages(columns));
     }
-    return lines.stream().map(columns -> of(columns, packages)).filter(Lab::hasTestSource).toList();
+    return lines.stream()
+        .map(columns -> of(project, columns, packages))
+        .filter(Lab::hasTestSource)
+        .toList();
   }
 
   /** The packages that all labs need, in the order of the labs. */
@@ -93,12 +116,12 @@ public record Lab(
     return new LinkedHashSet<>(List.of(columns.get(3).split(",")));
   }
 
-  private static Lab of(List<String> columns, Set<String> allPackages) {
+  private static Lab of(ProjectLayout project, List<String> columns, Set<String> allPackages) {
     Set<String> packages = packages(columns);
     Set<String> others = new TreeSet<>(allPackages);
     others.removeAll(packages);
     return new Lab(
-        columns.get(0), columns.get(1), columns.get(2), packages, others, columns.get(4));
+        project, columns.get(0), columns.get(1), columns.get(2), packages, others, columns.get(4));
   }
 
   /** This lab with its script-running test class; empty if it has none. */
@@ -112,7 +135,8 @@ public record Lab(
   }
 
   private Optional<Lab> withTestClass(String suffix) {
-    Lab variant = new Lab(name, part, testPackage() + suffix, packages, otherPackages, description);
+    Lab variant =
+        new Lab(project, name, part, testPackage() + suffix, packages, otherPackages, description);
     return variant.hasTestSource() ? Optional.of(variant) : Optional.empty();
   }
 
@@ -144,7 +168,7 @@ public record Lab(
   }
 
   private boolean hasTestSource() {
-    return Files.exists(TESTS.resolve(testClass.replace('.', '/') + ".java"));
+    return Files.exists(project.testSource(testClass));
   }
 
   /** Whether a test runs one of the kit's scripts. */

@@ -1,14 +1,14 @@
 package labkit;
 
 import java.io.IOException;
+import java.io.InputStream;
 import java.net.URL;
-import java.nio.file.Files;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -22,6 +22,9 @@ import org.jspecify.annotations.Nullable;
  * given Raft, are reported only if the stack has no frame whose source the user has.
  */
 public final class UserCode {
+
+  /** A resource, written beside a solution's classes, with the path of its precompiled Raft. */
+  public static final String RAFT_JAR_RESOURCE = "raft-jar.path";
 
   private static final String KIT_JAR = "kit.jar";
 
@@ -120,28 +123,25 @@ public final class UserCode {
    */
   private static final class CompiledRaft {
 
-    private static final String JAR = ".jar";
     private static final String CLASS = ".class";
-    private static final Path SHIPPED = Path.of("lib", "raft" + JAR);
 
     static final String NAME;
     static final Set<String> CLASSES;
 
     static {
-      Optional<Path> jar = chosen();
+      Optional<Path> jar = findJar();
       NAME = jar.map(path -> String.valueOf(path.getFileName())).orElse("");
       CLASSES = jar.map(CompiledRaft::classes).orElse(Set.of());
     }
 
-    /** The jar that RAFT names, or that of a handout whose students write no Raft. */
-    private static Optional<Path> chosen() {
-      String typed = System.getenv("RAFT");
-      if (typed != null) {
-        return Optional.of(typed).filter(name -> name.endsWith(JAR)).map(Path::of);
+    private static Optional<Path> findJar() {
+      try (InputStream in = UserCode.class.getResourceAsStream("/" + RAFT_JAR_RESOURCE)) {
+        return in == null
+            ? Optional.empty()
+            : Optional.of(Path.of(new String(in.readAllBytes(), StandardCharsets.UTF_8)));
+      } catch (IOException _) { // messages just won't name the jar
+        return Optional.empty();
       }
-      String solution = Objects.requireNonNullElse(System.getenv("SOLUTION"), "src/main/java");
-      boolean hasSource = Files.exists(Path.of(solution, "raft", "Raft.java"));
-      return Optional.of(SHIPPED).filter(shipped -> !hasSource && Files.exists(shipped));
     }
 
     private static Set<String> classes(Path jar) {

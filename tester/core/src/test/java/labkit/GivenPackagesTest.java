@@ -48,7 +48,7 @@ class GivenPackagesTest {
   }
 
   private Map<String, Path> used(Map<String, String> variables) {
-    return GivenPackages.usedBy(folder, variables);
+    return GivenPackages.usedBy(new ProjectLayout(folder), variables);
   }
 
   private void write(String file) throws IOException {

@@ -10,11 +10,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
+import labkit.ProjectLayout;
 
 /** The classes and members that a solution may use, read from {@code build/allowed}. */
 public final class AllowList {
 
-  private static final Path FILE = Path.of("build", "allowed");
+  private static final Path FILE = ProjectLayout.CURRENT.buildFile("allowed");
 
   /** Keyed by binary class name, such as {@code java.util.Map$Entry}. */
   final Map<String, Members> classes = new HashMap<>();

@@ -17,6 +17,7 @@ import java.util.stream.Stream;
 import labkit.GivenPackages;
 import labkit.KitJar;
 import labkit.Lab;
+import labkit.ProjectLayout;
 
 /**
  * What the user asked to build: SOLUTION, RAFT (a folder or a jar) and LIBS, plus the libraries in
@@ -27,7 +28,6 @@ import labkit.Lab;
 record BuildRequest(
     Path solution, Optional<Path> raft, List<Path> givenJars, List<Path> libraries) {
 
-  private static final String DEFAULT_SOLUTION = "src/main/java";
   private static final String RAFT = "raft";
   private static final Path RAFT_FILE = Path.of(RAFT, "Raft.java");
 
@@ -42,7 +42,8 @@ record BuildRequest(
   }
 
   static BuildRequest from(Map<String, String> variables) throws SolutionRejectedException {
-    Path solution = path("SOLUTION", variables.getOrDefault("SOLUTION", DEFAULT_SOLUTION));
+    Path solution =
+        path("SOLUTION", variables.getOrDefault("SOLUTION", ProjectLayout.DEFAULT_SOLUTION));
     require(Files.isDirectory(solution), "SOLUTION: no such folder: " + solution);
     Set<String> packages = new TreeSet<>(Lab.allPackages());
     if (!hasPackage(solution, packages)) {
@@ -50,7 +51,7 @@ record BuildRequest(
           "SOLUTION=%s: this folder contains none of the lab packages (%s)%s"
               .formatted(solution, String.join(", ", packages), suggestion(solution, packages)));
     }
-    Map<String, Path> given = GivenPackages.usedBy(Path.of(""), variables);
+    Map<String, Path> given = GivenPackages.usedBy(ProjectLayout.CURRENT, variables);
     Optional<Path> raft = raft(variables, Optional.ofNullable(given.remove(RAFT)));
     return new BuildRequest(solution, raft, List.copyOf(given.values()), libraries(variables));
   }
@@ -74,7 +75,7 @@ record BuildRequest(
             (path, file) -> file.isDirectory() && hasPackage(path, packages))) {
       return candidates
           .min(
-              Comparator.comparing((Path path) -> !path.endsWith(DEFAULT_SOLUTION))
+              Comparator.comparing((Path path) -> !path.endsWith(ProjectLayout.DEFAULT_SOLUTION))
                   .thenComparing(path -> path))
           .map(found -> "; did you mean SOLUTION=" + found + "?")
           .orElse("");

@@ -19,7 +19,7 @@ import javax.tools.JavaCompiler;
 import javax.tools.JavaFileObject;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
-import labkit.Lab;
+import labkit.ProjectLayout;
 import labkit.SourceText;
 
 /**
@@ -112,7 +112,7 @@ public record Compilation(
     // A solution written for an earlier release may use deprecated APIs; don't nag about them.
     options.add("-XDsuppressNotes");
     options.addAll(List.of("-d", folder.toString(), "-cp", classPath(classes)));
-    options.addAll(List.of("-sourcepath", Lab.TESTS.toString()));
+    options.addAll(List.of("-sourcepath", ProjectLayout.CURRENT.testSources().toString()));
     return options;
   }
 

@@ -21,12 +21,15 @@ import java.util.zip.ZipFile;
 import labkit.CodeOrigin;
 import labkit.KitJar;
 import labkit.Lab;
+import labkit.ProjectLayout;
 import labkit.SourceText;
 import labkit.TesterSources;
 import org.jspecify.annotations.Nullable;
 
 /** Tells the kit's files and packages from a solution's. Paths are relative to a source root. */
 public final class KitFiles {
+
+  private static final ProjectLayout PROJECT = ProjectLayout.CURRENT;
 
   private static final List<PathMatcher> LISTED_CONTRACTS = patternsIn("kit-files", "");
 
@@ -72,7 +75,7 @@ public final class KitFiles {
   private KitFiles() {}
 
   private static List<PathMatcher> patternsIn(String list, String prefix) {
-    Path file = Path.of("build", list);
+    Path file = PROJECT.buildFile(list);
     try {
       return (Files.exists(file) ? Files.readAllLines(file) : List.<String>of())
           .stream()
@@ -102,12 +105,12 @@ public final class KitFiles {
     if (folder == null
         || !folder.endsWith("rpc")
         || isCompiledIntoKit(file)
-        || !Files.exists(Lab.MAIN.resolve(file))) {
+        || !Files.exists(PROJECT.mainSources().resolve(file))) {
       return false;
     }
     // A package-info.java has no class file, so the other files of its package decide.
     return !file.endsWith("package-info.java")
-        || SourceFolder.read(Lab.MAIN.resolve(folder)).files().stream()
+        || SourceFolder.read(PROJECT.mainSources().resolve(folder)).files().stream()
             .noneMatch(sibling -> isCompiledIntoKit(folder.resolve(sibling)));
   }
 
@@ -126,7 +129,7 @@ public final class KitFiles {
             && file.getNameCount() == 2
             && LabPackages.ALL.contains(file.getName(0).toString())
             && !file.getFileName().toString().startsWith(KIT_TEST_PREFIX)
-            && Files.exists(Lab.TESTS.resolve(file)));
+            && Files.exists(PROJECT.testSources().resolve(file)));
   }
 
   private static final class LabPackages {
@@ -160,7 +163,7 @@ public final class KitFiles {
 
   /** Whether the file is the kit's own rather than a copy, as when a student works in the kit. */
   static boolean isOriginalKitFile(Path location, Path file) {
-    Path original = Lab.MAIN.resolve(file);
+    Path original = PROJECT.mainSources().resolve(file);
     try {
       return isContract(file) && Files.exists(original) && Files.isSameFile(location, original);
     } catch (IOException e) {
@@ -194,9 +197,9 @@ public final class KitFiles {
   /** Returns an empty string if the kit no longer has the file. */
   private static String originalText(Path file, @Nullable ZipFile jar) throws IOException {
     // In a handout the student may have edited the contracts too, so don't trust those.
-    List<Path> roots = new ArrayList<>(List.of(Lab.TESTS));
+    List<Path> roots = new ArrayList<>(List.of(PROJECT.testSources()));
     if (!KitJar.isInHandout()) {
-      roots.addFirst(Lab.MAIN);
+      roots.addFirst(PROJECT.mainSources());
       roots.addAll(TesterSources.roots());
     }
     for (Path root : roots) {
@@ -216,9 +219,9 @@ public final class KitFiles {
 
   /** The source files of the labs' tests. */
   public static List<Path> tests() {
-    return SourceFolder.read(Lab.TESTS).files().stream()
+    return SourceFolder.read(PROJECT.testSources()).files().stream()
         .filter(KitFiles::isLabTest)
-        .map(Lab.TESTS::resolve)
+        .map(PROJECT.testSources()::resolve)
         .toList();
   }
 
@@ -228,11 +231,12 @@ public final class KitFiles {
   }
 
   private static boolean isUnedited(Path file, String text) {
-    return hasContract(file) && haveSameLines(SourceText.of(Lab.MAIN.resolve(file)).text(), text);
+    return hasContract(file)
+        && haveSameLines(SourceText.of(PROJECT.mainSources().resolve(file)).text(), text);
   }
 
   private static boolean hasContract(Path file) {
-    return isContract(file) && Files.exists(Lab.MAIN.resolve(file));
+    return isContract(file) && Files.exists(PROJECT.mainSources().resolve(file));
   }
 
   /**

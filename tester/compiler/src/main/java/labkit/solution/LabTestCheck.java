@@ -16,6 +16,7 @@ import java.util.Locale;
 import java.util.Map;
 import java.util.Optional;
 import labkit.Lab;
+import labkit.ProjectLayout;
 
 /**
  * Checks that the labs' tests compile against a solution, without keeping the classes. This reveals
@@ -73,7 +74,8 @@ public final class LabTestCheck {
     all.add(classes);
     List<Lab> labs = labsOf(classes);
     Map<String, String> problems =
-        problems(labs.stream().map(Lab::testClass).toList(), Lab.TESTS, all);
+        problems(
+            labs.stream().map(Lab::testClass).toList(), ProjectLayout.CURRENT.testSources(), all);
     if (!problems.isEmpty()) {
       throw new SolutionRejectedException(describeProblems(problems, labs));
     }

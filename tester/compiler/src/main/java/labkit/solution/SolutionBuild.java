@@ -19,6 +19,7 @@ import labkit.FileTree;
 import labkit.KitJar;
 import labkit.Lab;
 import labkit.Sha256;
+import labkit.UserCode;
 
 /**
  * Compiles a solution and a lab's tests into a cached folder. The cache key is a fingerprint of all
@@ -45,8 +46,7 @@ public final class SolutionBuild {
   /** Named after the fingerprint, and contains the name of the class folder. */
   private final Path indexFile;
 
-  private record Spec(
-      Map<String, String> variables, String lab, String testClass, Collection<String> omitted) {}
+  private record Spec(Map<String, String> variables, Lab lab, Path home) {}
 
   /** Builds into the target folder if there is one, and otherwise into a cached or new folder. */
   private SolutionBuild(Spec spec, Optional<Path> targetFolder)
@@ -54,8 +54,8 @@ public final class SolutionBuild {
     this.spec = spec;
     request = BuildRequest.from(spec.variables);
     solution = SolutionSources.of(request);
-    files = solution.without(spec.omitted);
-    home = Files.createDirectories(Path.of("target", spec.lab));
+    files = solution.without(spec.lab.otherPackages());
+    home = Files.createDirectories(spec.home);
     indexFile = home.resolve(fingerprint());
     Optional<Path> cached = targetFolder.isPresent() ? Optional.empty() : cachedFolder();
     isCached = cached.isPresent();
@@ -66,13 +66,12 @@ public final class SolutionBuild {
    * Prepares a build without compiling anything yet.
    *
    * @param variables SOLUTION, RAFT and LIBS choose what is compiled
-   * @param lab names the cache folder below target/
-   * @param omitted packages that the lab does not need, so they need not compile
+   * @param lab other labs' packages are skipped, so they need not compile
+   * @param home the cache folder
    */
-  public static SolutionBuild of(
-      Map<String, String> variables, String lab, String testClass, Collection<String> omitted)
+  public static SolutionBuild of(Map<String, String> variables, Lab lab, Path home)
       throws SolutionRejectedException, IOException {
-    return new SolutionBuild(new Spec(variables, lab, testClass, omitted), Optional.empty());
+    return new SolutionBuild(new Spec(variables, lab, home), Optional.empty());
   }
 
   /** Prepares to rebuild the current sources into a new folder. */
@@ -127,7 +126,7 @@ public final class SolutionBuild {
 
   /** Hashes the text and these solution files, together with the tests, flags and jars. */
   private String fingerprint(String text, Collection<Path> solutionFiles) throws IOException {
-    Sha256 hash = new Sha256().add(spec.testClass + text + "\0");
+    Sha256 hash = new Sha256().add(spec.lab.testClass() + text + "\0");
     Compilation.FLAGS.forEach(flag -> hash.add(flag + "\0"));
     List<Path> sources = new ArrayList<>(solutionFiles);
     sources.addAll(KitFiles.tests());
@@ -155,6 +154,10 @@ public final class SolutionBuild {
       printIfChanged(VerifierCommand.summary(folder).orElse(""));
       addTests();
       TaskCalls.watch(folder, request.libraries());
+      Optional<Path> raftJar = request.raftJar();
+      if (raftJar.isPresent()) {
+        Files.writeString(folder.resolve(UserCode.RAFT_JAR_RESOURCE), raftJar.get().toString());
+      }
       Files.write(folder.resolve(NOTES_FILE), notes);
       isDone = true;
     } finally {
@@ -177,7 +180,7 @@ public final class SolutionBuild {
    * solution's signatures, so they are cached separately and survive most edits.
    */
   private void addTests() throws SolutionRejectedException, IOException {
-    Path test = Lab.TESTS.resolve(spec.testClass.replace('.', '/') + ".java");
+    Path test = spec.lab.project().testSource(spec.lab.testClass());
     Compilation tests = new Compilation(List.of(), List.of(test), classPath(), Compilation.FLAGS);
     Path cached = home.resolve("tests-" + fingerprint(ClassSignatures.of(folder), List.of()));
     FileTree.createOnce(cached, temporary -> tests.compileInto(temporary, new ArrayList<>()));

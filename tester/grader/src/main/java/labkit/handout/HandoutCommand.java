@@ -16,6 +16,7 @@ import java.util.stream.Stream;
 import java.util.stream.StreamSupport;
 import labkit.FileTree;
 import labkit.Lab;
+import labkit.ProjectLayout;
 import labkit.SourceText;
 import labkit.solution.AllowList;
 import labkit.solution.KitFiles;
@@ -32,7 +33,8 @@ public final class HandoutCommand {
 
   private static final int EXIT_USAGE = 2;
   private static final String NAME = "raft-labs";
-  private static final Path SCRIPTS = Path.of("scripts");
+  private static final ProjectLayout PROJECT = ProjectLayout.CURRENT;
+  private static final Path SCRIPTS = PROJECT.scripts();
   private static final Path DOCUMENTS = Path.of("docs");
   private static final Path RULES = DOCUMENTS.resolve("submission-rules.md");
   private static final Path PICTURES = DOCUMENTS.resolve("pictures");
@@ -56,6 +58,7 @@ public final class HandoutCommand {
 
   private final Path folder;
   private final List<Lab> labs;
+  private final Map<String, String> variables;
   private final LabPages pages;
 
   private final Set<String> studentPackages;
@@ -69,6 +72,7 @@ public final class HandoutCommand {
       throws IOException {
     this.folder = folder;
     this.labs = labs;
+    this.variables = variables;
     pages = new LabPages(labs, Lab.all());
     studentPackages = labs.stream().map(Lab::testPackage).collect(Collectors.toSet());
     neededPackages = Lab.packagesOf(labs);
@@ -100,7 +104,7 @@ public final class HandoutCommand {
     } catch (IllegalArgumentException e) {
       exitWithError(String.valueOf(e.getMessage()));
     }
-    SolutionLeaks leaks = SolutionLeaks.inContracts();
+    SolutionLeaks leaks = new SolutionLeaks(PROJECT);
     if (!leaks.errors().isEmpty()) {
       exitWithError(String.join("\n", leaks.errors()));
     }
@@ -111,11 +115,11 @@ public final class HandoutCommand {
     Path zip = out.resolve(NAME + ".zip");
     Files.deleteIfExists(zip);
     try {
-      new HandoutCommand(folder, labs, System.getenv()).write();
+      new HandoutCommand(folder, labs, System.getenv()).write(leaks);
     } catch (SolutionRejectedException e) {
       exitWithError(String.valueOf(e.getMessage()));
     }
-    SolutionLeaks.copiesIn(folder).forEach(HandoutCommand::printNote);
+    leaks.copiesIn(folder).forEach(HandoutCommand::printNote);
     DeadLinks.find(folder).forEach(System.err::println);
     Archive.write(zip, out, folder);
     System.out.printf("%s: %d files, %d KB%n", zip, filesIn(folder).size(), Files.size(zip) >> 10);
@@ -130,15 +134,17 @@ public final class HandoutCommand {
     System.exit(EXIT_USAGE);
   }
 
-  private void write() throws IOException, SolutionRejectedException {
-    HandoutLibraries libraries = new HandoutLibraries(folder.resolve("lib"), neededPackages);
+  private void write(SolutionLeaks leaks) throws IOException, SolutionRejectedException {
+    HandoutLibraries libraries =
+        new HandoutLibraries(new ProjectLayout(folder).lib(), neededPackages);
     writeLibraries(libraries);
     copyFiles();
     writeLists();
     // The skeletons, the contracts that they implement, and the tests.
-    copyPackages(Lab.SKELETONS, Lab.MAIN, studentPackages, _ -> true);
-    copyPackages(Lab.MAIN, Lab.MAIN, neededPackages, KitFiles::isContract);
-    copyTests();
+    copyPackages(PROJECT.skeletons(), PROJECT.mainSources(), studentPackages, _ -> true);
+    copyPackages(
+        PROJECT.mainSources(), PROJECT.mainSources(), neededPackages, KitFiles::isContract);
+    copyTests(leaks.privateTests());
     copyImportedContracts();
     Map<String, String> replacements =
         new HashMap<>(new LabTexts(folder, labs, precompiledPackages).placeholders());
@@ -201,26 +207,26 @@ public final class HandoutCommand {
     }
   }
 
-  private void copyTests() throws IOException {
-    Set<Path> withheld = SolutionLeaks.privateTests();
+  private void copyTests(Set<Path> withheld) throws IOException {
     copyPackages(
-        Lab.TESTS,
-        Lab.TESTS,
+        PROJECT.testSources(),
+        PROJECT.testSources(),
         neededPackages,
         file -> KitFiles.isLabTest(file) && !withheld.contains(file));
     withheld.forEach(file ->
         printNote(
-            Lab.TESTS.resolve(file)
+            PROJECT.testSources().resolve(file)
                 + " is left out of the handout, because build/lab-tests does not list it"));
   }
 
   /** Writes the files that depend on the chosen labs or on the location of kit.jar. */
   private void writeLists() throws IOException {
-    writeText(Path.of("build", "labs"), labLines());
+    writeText(PROJECT.labList(), labLines());
     writeText(RULES, LabTexts.withPackages(Files.readString(RULES), labs));
-    Stream<String> tests = KitFiles.tests().stream().map(file -> Lab.TESTS.relativize(file) + "\n");
-    writeText(Path.of("build", "lab-tests"), tests.sorted().collect(Collectors.joining()));
-    Path flags = Path.of("build", "sim.args");
+    Stream<String> tests =
+        KitFiles.tests().stream().map(file -> PROJECT.testSources().relativize(file) + "\n");
+    writeText(PROJECT.buildFile("lab-tests"), tests.sorted().collect(Collectors.joining()));
+    Path flags = PROJECT.buildFile("sim.args");
     writeText(flags, Files.readString(flags).replace("target/kit.jar", "lib/kit.jar"));
   }
 
@@ -238,9 +244,9 @@ public final class HandoutCommand {
 
   private void writeLibraries(HandoutLibraries libraries)
       throws IOException, SolutionRejectedException {
-    Path classes = Files.createTempDirectory(Path.of("target"), "given-");
+    Path classes = Files.createTempDirectory(PROJECT.target(), "given-");
     try {
-      SolutionCommand.compilePackages(System.getenv(), precompiledPackages, classes);
+      SolutionCommand.compilePackages(variables, precompiledPackages, classes);
       libraries.write(classes, precompiledPackages);
     } finally {
       FileTree.delete(classes);
@@ -254,7 +260,7 @@ public final class HandoutCommand {
             .filter(lab -> neededPackages.contains(lab.testPackage()))
             .map(Lab::name)
             .collect(Collectors.toSet());
-    return Files.readAllLines(Path.of("build", "labs")).stream()
+    return Files.readAllLines(PROJECT.labList()).stream()
         .filter(line -> line.startsWith("#") || names.contains(line.replaceFirst("\\s.*", "")))
         .map(line -> line + "\n")
         .collect(Collectors.joining());
@@ -265,7 +271,7 @@ public final class HandoutCommand {
     Set<String> others = new TreeSet<>(Lab.all().stream().map(Lab::testPackage).toList());
     others.removeAll(neededPackages);
     Set<Path> imported = new TreeSet<>();
-    for (Path file : filesIn(folder.resolve(Lab.MAIN))) {
+    for (Path file : filesIn(folder.resolve(PROJECT.mainSources()))) {
       IMPORT
           .matcher(Files.readString(file))
           .results()
@@ -273,7 +279,10 @@ public final class HandoutCommand {
           .forEach(imported::add);
     }
     copyPackages(
-        Lab.MAIN, Lab.MAIN, others, it -> KitFiles.isContract(it) && imported.contains(it));
+        PROJECT.mainSources(),
+        PROJECT.mainSources(),
+        others,
+        it -> KitFiles.isContract(it) && imported.contains(it));
   }
 
   private void copyPackages(Path from, Path to, Set<String> packages, Predicate<Path> isWanted)

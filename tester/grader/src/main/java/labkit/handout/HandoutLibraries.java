@@ -22,7 +22,7 @@ import java.util.jar.Manifest;
 import java.util.stream.Collectors;
 import labkit.GivenPackages;
 import labkit.KitJar;
-import labkit.Lab;
+import labkit.ProjectLayout;
 import labkit.TesterSources;
 import labkit.solution.KitFiles;
 
@@ -139,7 +139,7 @@ final class HandoutLibraries {
     for (Path root : TesterSources.roots()) {
       addSources(root, _ -> true, entries);
     }
-    addSources(Lab.MAIN, KitFiles::isContract, entries);
+    addSources(ProjectLayout.CURRENT.mainSources(), KitFiles::isContract, entries);
     Archive.write(folder.resolve("kit-sources.jar"), entries);
   }
 

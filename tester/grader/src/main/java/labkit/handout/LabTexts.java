@@ -15,6 +15,7 @@ import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import labkit.Lab;
+import labkit.ProjectLayout;
 
 /**
  * Generates the lab-specific text in a handout's README and IDE settings. It is derived from the
@@ -129,8 +130,9 @@ final class LabTexts {
   }
 
   private static List<String> skeletons(String packageName) throws IOException {
-    return HandoutCommand.filesIn(Lab.SKELETONS).stream()
-        .map(Lab.SKELETONS::relativize)
+    Path skeletons = ProjectLayout.CURRENT.skeletons();
+    return HandoutCommand.filesIn(skeletons).stream()
+        .map(skeletons::relativize)
         .filter(file -> file.startsWith(packageName))
         .map(file -> "`" + file.getFileName().toString().replace(".java", "") + "`")
         .toList();

@@ -10,54 +10,56 @@ import java.util.Map;
 import java.util.Set;
 import java.util.stream.Collectors;
 import labkit.Lab;
+import labkit.ProjectLayout;
 import labkit.SourceText;
 import labkit.solution.KitFiles;
 
 /** Looks for an instructor's private files among those that a handout would contain. */
 final class SolutionLeaks {
 
+  private final ProjectLayout project;
   private final List<String> errors = new ArrayList<>();
   private final List<String> notes = new ArrayList<>();
 
-  private SolutionLeaks() {}
-
   /** Checks the contracts of all labs, because each handout has them all in {@code kit.jar}. */
-  static SolutionLeaks inContracts() throws IOException {
-    List<String> named = Files.readAllLines(Path.of("build", "kit-files"));
+  SolutionLeaks(ProjectLayout project) throws IOException {
+    this.project = project;
+    List<String> named = Files.readAllLines(project.buildFile("kit-files"));
     List<String> roots = new ArrayList<>();
     Map<Path, String> byPattern = new HashMap<>();
-    List<Path> contracts = javaFiles(Lab.MAIN).stream().filter(KitFiles::isContract).toList();
+    List<Path> contracts =
+        javaFiles(project.mainSources()).stream().filter(KitFiles::isContract).toList();
     for (Path file : contracts) {
-      String text = text(Lab.MAIN.resolve(file));
+      String text = text(project.mainSources().resolve(file));
       if (isInRpcPackage(file) && !named.contains(file.toString())) {
         byPattern.put(file, text);
       } else {
         roots.add(text);
       }
     }
-    javaFiles(Lab.SKELETONS).forEach(file -> roots.add(text(Lab.SKELETONS.resolve(file))));
+    javaFiles(project.skeletons())
+        .forEach(file -> roots.add(text(project.skeletons().resolve(file))));
     KitFiles.tests().forEach(file -> roots.add(text(file)));
     Set<Path> labsWithNamedContracts =
         contracts.stream()
             .filter(file -> !isInRpcPackage(file))
             .map(file -> file.getName(0))
             .collect(Collectors.toSet());
-    SolutionLeaks leaks = new SolutionLeaks();
+
     for (Path file : SourceUses.unused(roots, byPattern)) {
       // A lab that keeps its whole contract in rpc may offer message types that no test needs.
       boolean mayBeOffered =
           !labsWithNamedContracts.contains(file.getName(0))
-              && !SourceUses.declaresClass(text(Lab.MAIN.resolve(file)));
-      (mayBeOffered ? leaks.notes : leaks.errors).add(describeUnused(file));
+              && !SourceUses.declaresClass(text(project.mainSources().resolve(file)));
+      (mayBeOffered ? notes : errors).add(describeUnused(file));
     }
-    return leaks;
   }
 
-  private static String describeUnused(Path file) {
+  private String describeUnused(Path file) {
     return ("students get every file in an rpc package, but no skeleton or test uses %s. If it is part"
             + " of your solution, add the line !%s to build/kit-files; if students should have it,"
             + " add the line %s")
-        .formatted(Lab.MAIN.resolve(file), file, file);
+        .formatted(project.mainSources().resolve(file), file, file);
   }
 
   /** Reasons not to write a handout. */
@@ -74,22 +76,22 @@ final class SolutionLeaks {
    * This applies only to packages of which that file lists something. Paths are below the source
    * root.
    */
-  static Set<Path> privateTests() throws IOException {
-    List<Path> tests = KitFiles.tests().stream().map(Lab.TESTS::relativize).toList();
+  Set<Path> privateTests() throws IOException {
+    List<Path> tests = KitFiles.tests().stream().map(project.testSources()::relativize).toList();
     Set<Path> packagesWithList =
         tests.stream()
             .filter(KitFiles::isListedTest)
             .map(file -> file.getName(0))
             .collect(Collectors.toSet());
     List<String> roots = new ArrayList<>();
-    for (Lab lab : Lab.all()) {
+    for (Lab lab : Lab.all(project)) {
       roots.add(lab.testClass());
       lab.forScripts().ifPresent(scripts -> roots.add(scripts.testClass()));
       lab.forFolder().ifPresent(folder -> roots.add(folder.testClass()));
     }
     Map<Path, String> unlisted = new HashMap<>();
     for (Path file : tests) {
-      String text = text(Lab.TESTS.resolve(file));
+      String text = text(project.testSources().resolve(file));
       if (packagesWithList.contains(file.getName(0)) && !KitFiles.isListedTest(file)) {
         unlisted.put(file, text);
       } else {
@@ -100,11 +102,11 @@ final class SolutionLeaks {
   }
 
   /** A note for each file of a finished handout that is identical to a file of the solution. */
-  static List<String> copiesIn(Path handout) throws IOException {
+  List<String> copiesIn(Path handout) throws IOException {
     List<Path> files = HandoutCommand.filesIn(handout);
     List<String> copies = new ArrayList<>();
-    for (Path relative : javaFiles(Lab.MAIN)) {
-      Path solution = Lab.MAIN.resolve(relative);
+    for (Path relative : javaFiles(project.mainSources())) {
+      Path solution = project.mainSources().resolve(relative);
       if (KitFiles.isContract(relative) || text(solution).contains("Your code here")) {
         continue;
       }

@@ -15,6 +15,7 @@ import java.util.stream.Stream;
 import labkit.FileTree;
 import labkit.KitJar;
 import labkit.Lab;
+import labkit.ProjectLayout;
 import labkit.processes.NodeCommand;
 import labkit.runner.Flags;
 import labkit.runner.Launch;
@@ -33,7 +34,7 @@ import labkit.solution.SolutionRejectedException;
  */
 final class JvmCaches {
 
-  private static final Path TARGET = Path.of("target");
+  private static final Path TARGET = ProjectLayout.CURRENT.target();
 
   /** A temporary folder that doubles as a lock. A stale one is deleted after a timeout. */
   private static final Path RECORDING = TARGET.resolve("recording");
@@ -175,12 +176,7 @@ final class JvmCaches {
   static int train() throws IOException, InterruptedException {
     Lab lab = Lab.all().getFirst();
     try {
-      SolutionBuild.of(
-              Map.of(),
-              TARGET.relativize(RECORDING.resolve("build")).toString(),
-              lab.testClass(),
-              lab.otherPackages())
-          .compile();
+      SolutionBuild.of(Map.of(), lab, RECORDING.resolve("build")).compile();
     } catch (SolutionRejectedException _) {
       // Most of the compiler has been loaded anyway.
     }

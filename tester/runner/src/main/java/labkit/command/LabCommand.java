@@ -7,6 +7,7 @@ import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -15,6 +16,7 @@ import labkit.GivenPackages;
 import labkit.KitJar;
 import labkit.KitVersion;
 import labkit.Lab;
+import labkit.ProjectLayout;
 import labkit.runner.CheckHistoryCommand;
 import labkit.runner.UsageException;
 import labkit.solution.SolutionCommand;
@@ -49,14 +51,22 @@ public final class LabCommand {
   /** The ways in which a {@code -run} pattern can select parts of Lab 4. */
   private static final List<String> LAB_4_PARTS = List.of("4A", "4B", "4C", "4[");
 
+  private final ProjectLayout project;
+  private final UserShell shell;
   private final CommandLineArgs args;
   private final Variables variables;
   private final List<Lab> labs;
 
-  private LabCommand(CommandLineArgs args) throws IOException {
-    this.args = args;
-    variables = Variables.of(args.variables(), System.getenv());
-    labs = Lab.all();
+  private LabCommand(ProjectLayout project, Map<String, String> environment, String... arguments)
+      throws IOException {
+    this.project = project;
+    requireProject(project);
+    shell = UserShell.of(environment);
+    CommandLineArgs parsed = CommandLineArgs.parse(List.of(arguments));
+    String userFolder = environment.get(PathResolver.USER_FOLDER_VARIABLE);
+    args = userFolder == null ? parsed : new PathResolver(Path.of(userFolder)).resolve(parsed);
+    variables = Variables.of(args.variables(), environment);
+    labs = Lab.all(project);
   }
 
   public static void main(String[] arguments) throws InterruptedException {
@@ -73,8 +83,7 @@ public final class LabCommand {
 
   private static int execute(String... arguments) throws InterruptedException {
     try {
-      requireProject();
-      return new LabCommand(parse(arguments)).run();
+      return new LabCommand(ProjectLayout.CURRENT, System.getenv(), arguments).run();
     } catch (UsageException e) {
       System.err.println(e.getMessage());
       return EXIT_USAGE;
@@ -86,12 +95,6 @@ public final class LabCommand {
     }
   }
 
-  private static CommandLineArgs parse(String... arguments) {
-    CommandLineArgs args = CommandLineArgs.parse(List.of(arguments));
-    String from = System.getenv(PathResolver.USER_FOLDER_VARIABLE);
-    return from == null ? args : new PathResolver(Path.of(from)).resolve(args);
-  }
-
   /** Prints why a solution was rejected, and returns the exit status. */
   static int report(SolutionRejectedException rejection) {
     if (!String.valueOf(rejection.getMessage()).isEmpty()) {
@@ -100,13 +103,13 @@ public final class LabCommand {
     return rejection.status();
   }
 
-  private static void requireProject() throws IOException {
-    if (!Files.exists(Path.of("build", "labs"))) {
+  private static void requireProject(ProjectLayout project) throws IOException {
+    if (!Files.exists(project.labList())) {
       throw new UsageException(
           "Cannot find build/labs. Run this command from the lab folder, which contains"
               + " lib/kit.jar");
     }
-    if (!isWritable(Path.of("target"))) {
+    if (!isWritable(project.target())) {
       throw new UsageException(
           "Cannot write to target/. Take ownership of that folder or delete it");
     }
@@ -132,7 +135,7 @@ public final class LabCommand {
     boolean wantsWhy = targets.remove(WHY);
     if (wantsWhy && targets.isEmpty()) {
       throw new UsageException(
-          "'why' needs the arguments of a replay line: why SIM=1 SEED=..." + " RUN=\"...\" raft1");
+          "'why' needs the arguments of a replay line: why SIM=1 SEED=... RUN=\"...\" raft1");
     }
     boolean wantsPlayground = targets.remove(PLAY);
     if (wantsPlayground && targets.isEmpty()) {
@@ -153,20 +156,19 @@ public final class LabCommand {
       return printClassPath(targets.subList(1, targets.size()));
     }
     if (targets.size() > 1 || isAggregate(targets.getFirst())) {
-      return new MultiTargetRun(args, variables).run(targets, labs);
+      return new MultiTargetRun(project, args, variables).run(targets, labs);
     }
     String target = targets.getFirst();
     Optional<Lab> lab = resolveLab(target);
     if (wantsPlayground) {
       Lab played = lab.orElseThrow(() -> new UsageException("Unknown lab " + target));
-      new Playground(new LabRun(forScripts(played), variables, args.flags(), program(), false))
-          .run();
+      new Playground(new LabRun(forScripts(played), variables, args.flags(), shell, false)).run();
     }
     if (lab.isPresent()) {
       variables.notes().forEach(System.err::println);
       List<String> flags = new ArrayList<>(args.flags());
       boolean isWatched = flags.remove(WATCH) || variables.isOn("WATCH");
-      LabRun run = new LabRun(selectTestClass(lab.get()), variables, flags, program(), wantsWhy);
+      LabRun run = new LabRun(selectTestClass(lab.get()), variables, flags, shell, wantsWhy);
       if (isWatched) {
         new Watch(run).run();
       }
@@ -208,7 +210,7 @@ public final class LabCommand {
     for (String name : names) {
       Lab lab = find(name).orElseThrow(() -> new UsageException("Unknown lab " + name));
       System.out.println(
-          new LabRun(selectTestClass(lab), variables, List.of(), "", false).compiledClassPath());
+          new LabRun(selectTestClass(lab), variables, List.of(), shell, false).compiledClassPath());
     }
     return 0;
   }
@@ -222,7 +224,7 @@ public final class LabCommand {
     // In release 4575b3f this target covered Labs 3 and 4, and its old commands must still work.
     String flags = variables.get("RUN").orElse("") + args.flags();
     if (LAB_4_PARTS.stream().anyMatch(flags::contains)
-        || GivenPackages.usedBy(Path.of(""), variables.values()).containsKey("raft")) {
+        || GivenPackages.usedBy(project, variables.values()).containsKey("raft")) {
       return lab4Torture;
     }
     System.err.println("note: torture covers only Lab 3; run torture4 to include Lab 4");
@@ -231,14 +233,6 @@ public final class LabCommand {
 
   private Optional<Lab> find(String name) {
     return labs.stream().filter(lab -> lab.name().equals(name)).findFirst();
-  }
-
-  /** How the user invoked the kit, such as {@code make} or {@code ./lab}. */
-  private static String program() {
-    if (System.getenv(Variables.MAKE_VARIABLE_NAMES) != null) {
-      return "make";
-    }
-    return Optional.ofNullable(System.getenv("LAB_PROGRAM")).orElse("java -jar " + KitJar.path());
   }
 
   private int runUtility(String target)
@@ -251,7 +245,7 @@ public final class LabCommand {
       case "check" -> {
         return CheckHistoryCommand.run(variables.get("HISTORY").orElse(""));
       }
-      case "clean" -> FileTree.delete(Path.of("target"));
+      case "clean" -> FileTree.delete(project.target());
       case "record-caches" -> JvmCaches.record();
       case "train" -> {
         return JvmCaches.train();
@@ -259,9 +253,13 @@ public final class LabCommand {
       default -> {
         if (KitJar.isInHandout()) {
           throw new UsageException(
-              "Unknown target " + target + "; run " + program() + " help for a list of targets");
+              "Unknown target "
+                  + target
+                  + "; run "
+                  + shell.program()
+                  + " help for a list of targets");
         }
-        return new MultiTargetRun(args, variables).runMake(target);
+        return new MultiTargetRun(project, args, variables).runMake(target);
       }
     }
     return 0;
@@ -269,7 +267,7 @@ public final class LabCommand {
 
   /** The {@code lab} script prints the same text when there is no JDK. */
   private void printHelp() throws IOException {
-    for (String line : Files.readAllLines(Path.of("build", "usage"))) {
+    for (String line : Files.readAllLines(project.buildFile("usage"))) {
       if (line.equals("@labs")) {
         labs.stream()
             .filter(lab -> !isAlias(lab))
@@ -290,7 +288,7 @@ public final class LabCommand {
   }
 
   private boolean checkSubmission() throws IOException, SolutionRejectedException {
-    Path folder = Files.createTempDirectory(Path.of("target").toAbsolutePath(), "check-");
+    Path folder = Files.createTempDirectory(project.target().toAbsolutePath(), "check-");
     try {
       SolutionCommand.compileAll(variables.values(), folder);
       return VerifierCommand.verify(folder, List.of());

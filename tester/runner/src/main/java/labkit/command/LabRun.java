@@ -1,6 +1,5 @@
 package labkit.command;
 
-import java.io.Console;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -30,7 +29,7 @@ import org.apache.commons.lang3.math.NumberUtils;
  *
  * @param wantsWhy whether the user asked for a thorough minimization of failures
  */
-record LabRun(Lab lab, Variables variables, List<String> flags, String program, boolean wantsWhy) {
+record LabRun(Lab lab, Variables variables, List<String> flags, UserShell shell, boolean wantsWhy) {
 
   /** The variable that names a folder of input files to run the solution on. */
   static final String FOLDER = "FOLDER";
@@ -58,9 +57,9 @@ record LabRun(Lab lab, Variables variables, List<String> flags, String program, 
     }
     Launch launch =
         new Launch(
-            program,
+            shell.program(),
             classPath(build),
-            isTerminal(),
+            shell.isTerminal(),
             folder.isPresent(),
             isServerDebugged ? port : 0,
             workerOptions);
@@ -103,11 +102,11 @@ record LabRun(Lab lab, Variables variables, List<String> flags, String program, 
     Map<String, String> values = new HashMap<>(variables.values());
     values.keySet().removeAll(Set.of("SEED", "SEEDS", "PROCESS"));
     values.put("SIM", "1");
-    return parse(values, new Launch(program, classPath(build), false, false, 0, List.of()));
+    return parse(values, new Launch(shell.program(), classPath(build), false, false, 0, List.of()));
   }
 
   SolutionBuild build() throws SolutionRejectedException, IOException {
-    return SolutionBuild.of(variables.values(), lab.name(), lab.testClass(), lab.otherPackages());
+    return SolutionBuild.of(variables.values(), lab, lab.project().target().resolve(lab.name()));
   }
 
   /** Compiles the lab and returns the class path with which its tests run. */
@@ -120,16 +119,6 @@ record LabRun(Lab lab, Variables variables, List<String> flags, String program, 
   private static String classPath(SolutionBuild build) {
     return Jvm.classPath(
         Stream.concat(KitJar.classPath().stream(), build.classPath().stream()).toList());
-  }
-
-  /**
-   * Whether errors go to a terminal: the script {@code lab} has looked; Java cannot tell exactly.
-   */
-  private static boolean isTerminal() {
-    String known = System.getenv("LAB_TERMINAL");
-    return known == null
-        ? Optional.ofNullable(System.console()).filter(Console::isTerminal).isPresent()
-        : known.equals("1");
   }
 
   /** The user's folder, if FOLDER names one. */

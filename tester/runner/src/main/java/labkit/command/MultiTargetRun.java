@@ -10,6 +10,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 import labkit.GivenPackages;
 import labkit.Lab;
+import labkit.ProjectLayout;
 import labkit.solution.KitFiles;
 
 /** Runs several targets, each in its own process, because a test run ends by halting the JVM. */
@@ -19,20 +20,21 @@ final class MultiTargetRun {
   private static final int GRACE_SECONDS = 5;
 
   private static final String DEFAULT_SEEDS = "1-20";
-  private static final String SOLUTION = "src/main/java";
 
+  private final ProjectLayout project;
   private final CommandLineArgs args;
   private final Variables variables;
   private int worstStatus;
 
-  MultiTargetRun(CommandLineArgs args, Variables variables) {
+  MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables variables) {
+    this.project = project;
     this.args = args;
     this.variables = variables;
   }
 
   /** Runs the targets until one fails, as make does. Returns the highest exit status. */
   int run(List<String> targets, List<Lab> labs) throws IOException, InterruptedException {
-    Set<String> given = GivenPackages.usedBy(Path.of(""), variables.values()).keySet();
+    Set<String> given = GivenPackages.usedBy(project, variables.values()).keySet();
     List<Lab> studentLabs =
         labs.stream()
             .filter(lab -> !lab.isTorture())
@@ -65,7 +67,7 @@ final class MultiTargetRun {
 
   /** A solution written for an early release may lack the labs that were added later. */
   private boolean isInSolution(Lab lab) {
-    Path solution = Path.of(variables.get("SOLUTION").orElse(SOLUTION));
+    Path solution = variables.get("SOLUTION").map(Path::of).orElse(project.mainSources());
     boolean isMissing = !Files.isDirectory(solution.resolve(lab.testPackage()));
     if (isMissing && KitFiles.isLaterLabPackage(lab.testPackage())) {
       System.err.printf(

@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import labkit.ProjectLayout;
 import labkit.runner.ScriptPlayer;
 import labkit.runner.UsageException;
 import labkit.runner.workers.Worker;
@@ -20,24 +21,24 @@ import labkit.solution.SolutionRejectedException;
  */
 final class Playground {
 
-  private static final Path FILES = Path.of("target");
-
   private final LabRun run;
+  private final ProjectLayout project;
   private final WatchedFiles files;
   private final CurrentSolution solution = new CurrentSolution();
 
   /** The run's lab must have its script-running test class selected. */
   Playground(LabRun run) {
     this.run = run;
-    files = new WatchedFiles(run.variables());
+    project = run.lab().project();
+    files = new WatchedFiles(project, run.variables());
   }
 
   /** Runs until the user ends the process. */
   void run() throws IOException, InterruptedException {
-    Path folder = Path.of("scripts", run.lab().testPackage());
+    Path folder = project.scripts().resolve(run.lab().testPackage());
     ScriptFolder scripts =
-        new ScriptFolder(run.lab().name(), folder, run.program(), initialScript());
-    Drafts drafts = new Drafts(FILES.resolve("drafts").resolve(run.lab().testPackage()));
+        new ScriptFolder(run.lab().name(), folder, run.shell().program(), initialScript());
+    Drafts drafts = new Drafts(project.target().resolve("drafts").resolve(run.lab().testPackage()));
     try (PlaygroundServer server = new PlaygroundServer(solution, scripts, drafts)) {
       System.out.println(
           "The playground is running at " + server.address() + " (press Ctrl-C to stop)");
@@ -65,7 +66,7 @@ final class Playground {
   private void compile() throws IOException {
     try {
       SolutionBuild build = run.build().inNewFolder();
-      ScriptPlayer player = new ScriptPlayer(run.simulatedFlags(build), FILES);
+      ScriptPlayer player = new ScriptPlayer(run.simulatedFlags(build), project.target());
       String problems = Watch.compile(build);
       if (problems.isEmpty()) {
         player.open();
@@ -80,13 +81,12 @@ final class Playground {
   }
 
   /** Opens the user's browser, if this computer has one. */
-  private static void openBrowser(URI address) {
+  private void openBrowser(URI address) {
     String system = System.getProperty("os.name").toLowerCase(Locale.ROOT);
-    boolean hasDisplay =
-        System.getenv("DISPLAY") != null || System.getenv("WAYLAND_DISPLAY") != null;
+
     boolean isWindows = system.startsWith("windows");
     boolean isMac = system.startsWith("mac");
-    if (!isWindows && !isMac && !hasDisplay) {
+    if (!isWindows && !isMac && !run.shell().hasDisplay()) {
       return;
     }
     String page = address.toString();

@@ -13,6 +13,7 @@ import java.util.TreeSet;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import labkit.ProjectLayout;
 import labkit.runner.Flags;
 import labkit.runner.UsageException;
 import labkit.runner.Variable;
@@ -161,7 +162,8 @@ public record Variables(Map<String, String> values, List<String> notes) {
     StringBuilder prefix = new StringBuilder();
     for (Variable variable : Variable.values()) {
       String value = values.get(variable.name());
-      boolean isDefault = variable == Variable.SOLUTION && "src/main/java".equals(value);
+      boolean isDefault =
+          variable == Variable.SOLUTION && ProjectLayout.DEFAULT_SOLUTION.equals(value);
       if (variable.has(Trait.REPLAYED) && value != null && !isDefault) {
         prefix.append(variable).append('=').append(quoted(value)).append(' ');
       }

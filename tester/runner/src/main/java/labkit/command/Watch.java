@@ -38,7 +38,7 @@ final class Watch {
   Watch(LabRun run) {
     this.run = run;
     seeds = run.variables().get("SEEDS").orElse(DEFAULT_SEEDS);
-    files = new WatchedFiles(run.variables());
+    files = new WatchedFiles(run.lab().project(), run.variables());
     screen = new WatchScreen(run.lab().name());
   }
 

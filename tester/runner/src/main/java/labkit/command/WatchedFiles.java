@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.Stream;
+import labkit.ProjectLayout;
 
 /**
  * Detects changes to the Java files of the solution and the tests. It polls, because a scan takes a
@@ -22,12 +23,12 @@ final class WatchedFiles {
   private final List<Path> folders;
   private Map<Path, String> snapshot = Map.of();
 
-  WatchedFiles(Variables variables) {
+  WatchedFiles(ProjectLayout project, Variables variables) {
     folders =
         Stream.concat(
-                Stream.of("src/main/java", "src/test/java"),
-                Stream.of("SOLUTION", "RAFT").flatMap(name -> variables.get(name).stream()))
-            .map(Path::of)
+                Stream.of(project.mainSources(), project.testSources()),
+                Stream.of("SOLUTION", "RAFT")
+                    .flatMap(name -> variables.get(name).map(Path::of).stream()))
             .filter(Files::isDirectory)
             .toList();
   }

@@ -6,7 +6,6 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
-import org.apache.commons.lang3.StringUtils;
 
 /**
  * Shows progress on stderr. On a terminal it redraws one line. Elsewhere it prints an occasional
@@ -30,14 +29,10 @@ final class ProgressLine {
   }
 
   static ProgressLine onStderr(boolean isTerminal) {
-    boolean isInPlace =
-        isTerminal
-            && !"dumb".equals(System.getenv("TERM"))
-            && StringUtils.isEmpty(System.getenv("CI"));
     return new ProgressLine(
         new FileOutputStream(FileDescriptor.err),
-        isInPlace,
-        isInPlace ? TERMINAL_INTERVAL : LOG_INTERVAL);
+        isTerminal,
+        isTerminal ? TERMINAL_INTERVAL : LOG_INTERVAL);
   }
 
   /** Shows the progress, unless it was shown a short time ago. */

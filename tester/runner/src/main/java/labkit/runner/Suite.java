@@ -16,6 +16,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.GivenPackages;
 import labkit.Lab;
+import labkit.ProjectLayout;
 import labkit.runner.execution.TestMethod;
 import labkit.script.ScriptFile;
 import org.apache.commons.text.similarity.LevenshteinDistance;
@@ -45,7 +46,8 @@ record Suite(
   }
 
   static Suite of(Flags flags, List<TestMethod> all) {
-    Suite suite = of(flags, all, GivenPackages.usedBy(Path.of(""), flags.variables).keySet());
+    Suite suite =
+        of(flags, all, GivenPackages.usedBy(ProjectLayout.CURRENT, flags.variables).keySet());
     List<String> notes = Stream.concat(suite.notes.stream(), suite.editedScriptNotes()).toList();
     return new Suite(suite.testClass, all, suite.selected, notes);
   }

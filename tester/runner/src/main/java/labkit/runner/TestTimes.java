@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Properties;
 import labkit.AtomicFile;
+import labkit.ProjectLayout;
 import org.apache.commons.lang3.math.NumberUtils;
 
 /**
@@ -17,7 +18,7 @@ import org.apache.commons.lang3.math.NumberUtils;
  */
 final class TestTimes {
 
-  static final Path MEASURED = Path.of("target", "test-times.properties");
+  static final Path MEASURED = ProjectLayout.CURRENT.target().resolve("test-times.properties");
 
   private final Path file;
   private final String prefix;

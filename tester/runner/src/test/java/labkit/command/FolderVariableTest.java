@@ -20,7 +20,7 @@ class FolderVariableTest {
   private static Optional<Path> folder(String folder, String sim) throws IOException {
     Lab lab = Lab.all().stream().filter(it -> it.name().equals("mr")).findFirst().orElseThrow();
     Variables variables = new Variables(Map.of("FOLDER", folder, "SIM", sim), List.of());
-    return new LabRun(lab, variables, List.of(), "make", false).folder();
+    return new LabRun(lab, variables, List.of(), UserShell.of(Map.of()), false).folder();
   }
 
   private static Map<String, String> resolvedIn(Path from, String word) {

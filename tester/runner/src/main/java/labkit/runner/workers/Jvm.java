@@ -7,6 +7,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.stream.Collectors;
 import labkit.KitJar;
+import labkit.ProjectLayout;
 
 /** Builds the command line of every JVM that the runner starts, using the current JDK. */
 public final class Jvm {
@@ -21,7 +22,7 @@ public final class Jvm {
     NODE;
 
     public Path file() {
-      return Path.of("target", name().toLowerCase(Locale.ROOT) + ".aot");
+      return ProjectLayout.CURRENT.target().resolve(name().toLowerCase(Locale.ROOT) + ".aot");
     }
 
     /** A cache that is older than the kit may hold other classes. */

@@ -5,6 +5,7 @@ import java.lang.management.ManagementFactory;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.stream.Stream;
+import labkit.ProjectLayout;
 import labkit.cluster.ProcessMode.Which;
 import labkit.runner.workers.WorkerSetup.Races;
 import labkit.simulator.Simulation;
@@ -79,7 +80,7 @@ public final class WorkerCommand {
   }
 
   private static List<String> simulationFlags(Races races) {
-    List<String> flags = new ArrayList<>(List.of("@build/sim.args"));
+    List<String> flags = new ArrayList<>(List.of(argumentFile("sim.args")));
     if (races != Races.IGNORED) {
       flags.add("-D" + Simulation.RACES + "=true");
     }
@@ -105,8 +106,13 @@ public final class WorkerCommand {
     return (int) Math.clamp(workers, 1, Integer.MAX_VALUE);
   }
 
+  private static String argumentFile(String name) {
+    return "@" + ProjectLayout.CURRENT.buildFile(name);
+  }
+
   private static List<String> command(List<String> flags, String classPath) {
-    List<String> options = Stream.concat(Stream.of("@build/jvm.args"), flags.stream()).toList();
+    List<String> options =
+        Stream.concat(Stream.of(argumentFile("jvm.args")), flags.stream()).toList();
     return Jvm.command(options, classPath, WorkerMain.class);
   }
 }

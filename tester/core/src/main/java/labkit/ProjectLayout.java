@@ -1,0 +1,53 @@
+package labkit;
+
+import java.nio.file.Path;
+
+/** Where things are in a project: the kit's repository, a handout or an autograder export. */
+public record ProjectLayout(Path root) {
+
+  /** The project in the working directory. Its paths are relative, as messages show them. */
+  public static final ProjectLayout CURRENT = new ProjectLayout(Path.of(""));
+
+  /** The default value of SOLUTION, as users and replay commands spell it. */
+  public static final String DEFAULT_SOLUTION = "src/main/java";
+
+  /** The source root of the contracts and the default solution. */
+  public Path mainSources() {
+    return root.resolve(DEFAULT_SOLUTION);
+  }
+
+  public Path testSources() {
+    return root.resolve("src/test/java");
+  }
+
+  public Path testSource(String className) {
+    return testSources().resolve(className.replace('.', '/') + ".java");
+  }
+
+  public Path skeletons() {
+    return root.resolve("src/skeleton/java");
+  }
+
+  public Path scripts() {
+    return root.resolve("scripts");
+  }
+
+  /** A handout's jars. */
+  public Path lib() {
+    return root.resolve("lib");
+  }
+
+  /** Where builds and runs write everything. */
+  public Path target() {
+    return root.resolve("target");
+  }
+
+  /** One of the configuration files in {@code build}, such as {@code sim.args}. */
+  public Path buildFile(String name) {
+    return root.resolve("build").resolve(name);
+  }
+
+  public Path labList() {
+    return buildFile("labs");
+  }
+}

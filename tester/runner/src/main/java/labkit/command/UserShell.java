@@ -1,0 +1,36 @@
+package labkit.command;
+
+import java.io.Console;
+import java.util.Map;
+import labkit.KitJar;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What the environment says about the shell in which the user ran the command.
+ *
+ * @param program how the user invoked the kit, such as {@code make} or {@code ./lab}
+ * @param isTerminal whether stderr is a terminal that can redraw a progress line
+ * @param hasDisplay whether an X11 or Wayland display is available
+ */
+record UserShell(String program, boolean isTerminal, boolean hasDisplay) {
+
+  static UserShell of(Map<String, String> environment) {
+    return new UserShell(
+        environment.containsKey(Variables.MAKE_VARIABLE_NAMES)
+            ? "make"
+            : environment.getOrDefault("LAB_PROGRAM", "java -jar " + KitJar.path()),
+        isTerminal(environment.get("LAB_TERMINAL"))
+            && !"dumb".equals(environment.get("TERM"))
+            && environment.getOrDefault("CI", "").isEmpty(),
+        environment.containsKey("DISPLAY") || environment.containsKey("WAYLAND_DISPLAY"));
+  }
+
+  /** Prefers the {@code lab} script's answer, because Java cannot check stderr itself. */
+  private static boolean isTerminal(@Nullable String scriptAnswer) {
+    if (scriptAnswer != null) {
+      return scriptAnswer.equals("1");
+    }
+    Console console = System.console();
+    return console != null && console.isTerminal();
+  }
+}
