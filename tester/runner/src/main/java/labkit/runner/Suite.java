@@ -1,22 +1,21 @@
 package labkit.runner;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
+import java.io.UncheckedIOException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.GivenPackages;
 import labkit.Lab;
 import labkit.ProjectLayout;
+import labkit.runner.execution.TestClasses;
 import labkit.runner.execution.TestMethod;
 import labkit.script.ScriptFile;
 import org.apache.commons.text.similarity.LevenshteinDistance;
@@ -30,12 +29,6 @@ record Suite(
     String testClass, List<TestMethod> all, List<TestMethod> selected, List<String> notes) {
 
   private static final String NO_TESTS = "testing: warning: no tests to run";
-
-  private static final Path TESTS = Path.of("src", "test", "java");
-  private static final Pattern TEST = Pattern.compile("void (Test\\w+)\\(");
-
-  /** A class whose tests run with those of another one. */
-  private static final Pattern INCLUDED = Pattern.compile("(\\w+Test)\\.class");
 
   private static final LevenshteinDistance DISTANCE = LevenshteinDistance.getDefaultInstance();
 
@@ -158,26 +151,13 @@ record Suite(
   /** The first lab that has a matching test. */
   private static Optional<Lab> labWithTest(TestSelection wanted) {
     try {
-      for (Lab lab : Lab.all()) {
-        if (!lab.isTorture() && tests(lab).stream().anyMatch(wanted::matches)) {
-          return Optional.of(lab);
-        }
-      }
-    } catch (IOException _) {
-      // This folder has no list of labs, or no sources.
+      List<Lab> labs = Lab.all().stream().filter(lab -> !lab.isTorture()).toList();
+      return TestClasses.inSources(labs).entrySet().stream()
+          .filter(lab -> lab.getValue().stream().anyMatch(test -> wanted.matches(test.name())))
+          .map(Map.Entry::getKey)
+          .findFirst();
+    } catch (IOException | UncheckedIOException _) { // there is no list of labs, or no sources
+      return Optional.empty();
     }
-    return Optional.empty();
-  }
-
-  private static List<String> tests(Lab lab) throws IOException {
-    Path file = TESTS.resolve(lab.testClass().replace('.', '/') + ".java");
-    StringBuilder sources = new StringBuilder(Files.readString(file));
-    for (Matcher included = INCLUDED.matcher(sources.toString()); included.find(); ) {
-      Path other = file.resolveSibling(included.group(1) + ".java");
-      sources.append(Files.exists(other) ? Files.readString(other) : "");
-    }
-    List<String> tests = new ArrayList<>();
-    TEST.matcher(sources).results().map(found -> found.group(1)).forEach(tests::add);
-    return tests;
   }
 }

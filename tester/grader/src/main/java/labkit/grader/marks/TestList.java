@@ -1,21 +1,20 @@
 package labkit.grader.marks;
 
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
-import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.Optional;
 import java.util.SequencedMap;
 import java.util.Set;
 import java.util.stream.Collectors;
 import labkit.Lab;
+import labkit.runner.execution.TestClasses;
+import labkit.runner.execution.TestClasses.Found;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,18 +23,21 @@ import org.jspecify.annotations.Nullable;
  */
 public final class TestList {
 
-  private static final Path SOURCES = Path.of("src", "test", "java");
-
   private static @Nullable TestList cached;
 
-  private final Path sources;
   private final List<Lab> labs;
   private final List<Entry> all = new ArrayList<>();
   private final SequencedMap<String, Entry> byName = new LinkedHashMap<>();
 
-  private TestList(Path sources, List<Lab> labs) {
-    this.sources = sources;
+  TestList(List<Lab> labs) {
     this.labs = labs;
+    Set<Found<Path>> seen = new HashSet<>();
+    TestClasses.inSources(labs)
+        .forEach((lab, tests) ->
+            tests.stream()
+                .filter(seen::add)
+                .forEach(test -> all.add(new Entry(test.name(), test.declaredIn(), lab))));
+    all.forEach(test -> byName.putIfAbsent(test.name(), test));
   }
 
   /** A test, its source file, and the first lab that includes it. */
@@ -73,41 +75,10 @@ public final class TestList {
   public static synchronized TestList read() throws IOException {
     TestList parsed = cached;
     if (parsed == null) {
-      parsed = read(SOURCES, Lab.all());
+      parsed = new TestList(Lab.all());
       cached = parsed;
     }
     return parsed;
-  }
-
-  static TestList read(Path sources, List<Lab> labs) throws IOException {
-    TestList list = new TestList(sources, labs);
-    Map<Path, TestSource> parsed = new HashMap<>();
-    for (Lab lab : labs) {
-      Path first = sources.resolve(lab.testClass().replace('.', '/') + ".java");
-      list.add(lab, first, parsed, new HashSet<>());
-    }
-    return list;
-  }
-
-  /** Adds a class's tests, then those of the classes in its {@code @LabTest(with = ...)}. */
-  private void add(Lab lab, Path file, Map<Path, TestSource> parsed, Set<Path> seen)
-      throws IOException {
-    if (!seen.add(file) || !Files.exists(file)) {
-      return;
-    }
-    TestSource source = parsed.get(file);
-    if (source == null) { // otherwise an earlier lab has already added its tests
-      source = TestSource.read(sources, file);
-      parsed.put(file, source);
-      for (String name : source.tests()) {
-        Entry test = new Entry(name, file, lab);
-        all.add(test);
-        byName.putIfAbsent(name, test);
-      }
-    }
-    for (Path included : source.included()) {
-      add(lab, included, parsed, seen);
-    }
   }
 
   // ---- Single tests

@@ -8,6 +8,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Set;
 import labkit.Lab;
+import labkit.ProjectLayout;
 import labkit.grader.marks.Plan.LabPart;
 import labkit.grader.marks.Plan.PlannedTest;
 import org.junit.jupiter.api.Test;
@@ -16,14 +17,15 @@ import org.junit.jupiter.api.io.TempDir;
 /** Covers both the kit's tests and custom labs. */
 class TestListTest {
 
-  @TempDir private Path sources;
+  @TempDir private Path root;
 
   private Lab lab(String name, String part, String testClass, String text) throws IOException {
-    Path file = sources.resolve(testClass.replace('.', '/') + ".java");
+    ProjectLayout project = new ProjectLayout(root);
+    Path file = project.testSource(testClass);
     Files.createDirectories(file.getParent());
     Files.writeString(file, text);
     String packageName = testClass.replaceFirst("\\..*", "");
-    return new Lab(name, part, testClass, Set.of(packageName), Set.of(), "");
+    return new Lab(project, name, part, testClass, Set.of(packageName), Set.of(), "");
   }
 
   @Test
@@ -46,7 +48,7 @@ class TestListTest {
             }
             """);
 
-    Plan plan = DefaultPlan.of(TestList.read(sources, List.of(backup)), List.of("backup"), 40);
+    Plan plan = DefaultPlan.of(new TestList(List.of(backup)), List.of("backup"), 40);
 
     assertThat(plan.name()).isEqualTo("backup");
     assertThat(plan.parts()).extracting(LabPart::name).containsExactly("backup");
@@ -66,7 +68,7 @@ class TestListTest {
             "shardkv.ShardTest",
             "class ShardTest { @Test void TestJoin5A() {} @Test void TestMove5B() {} }");
 
-    TestList testList = TestList.read(sources, List.of(shards));
+    TestList testList = new TestList(List.of(shards));
 
     assertThat(DefaultPlan.of(testList, List.of("5"), 1).parts())
         .extracting(LabPart::name)
@@ -80,7 +82,7 @@ class TestListTest {
     Lab one = lab("one", "one", "one.OneTest", "class OneTest { @Test void TestPut() {} }");
     Lab two = lab("two", "two", "two.TwoTest", "class TwoTest { @Test void TestPut() {} }");
 
-    TestList testList = TestList.read(sources, List.of(one, two));
+    TestList testList = new TestList(List.of(one, two));
 
     assertThat(testList.problem("TestPut").orElseThrow())
         .contains("TestPut")

@@ -1,22 +1,17 @@
 package labkit.runner.execution;
 
 import java.time.Duration;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import labkit.cluster.RunSettings;
-import labkit.cluster.raft.PlaysScript;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.engine.JupiterTestEngine;
+import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestExecutionResult;
-import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.Launcher;
+import org.junit.platform.launcher.PostDiscoveryFilter;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
-import org.junit.platform.launcher.TestPlan;
 import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
@@ -29,7 +24,6 @@ public final class JUnitTestExecutor implements TestExecutor {
 
   private final Class<?> testClass;
   private final Launcher launcher = newLauncher();
-  private final Map<String, UniqueId> ids = new HashMap<>();
 
   public JUnitTestExecutor(Class<?> testClass) {
     this.testClass = testClass;
@@ -50,38 +44,16 @@ public final class JUnitTestExecutor implements TestExecutor {
   }
 
   @Override
-  public List<TestMethod> tests() {
-    List<Class<?>> classes = TestClasses.of(testClass);
-    TestPlan plan =
-        launcher.discover(
-            LauncherDiscoveryRequestBuilder.request()
-                .selectors(classes.stream().map(DiscoverySelectors::selectClass).toList())
-                .enableImplicitConfigurationParameters(false)
-                .build());
-    plan.getRoots().stream()
-        .flatMap(root -> plan.getDescendants(root).stream())
-        .forEach(test -> {
-          if (test.getSource().orElse(null) instanceof MethodSource method
-              && !method.getJavaMethod().isAnnotationPresent(PlaysScript.class)) {
-            ids.put(method.getMethodName(), test.getUniqueIdObject());
-          }
-        });
-    List<String> order =
-        classes.stream().flatMap(type -> TestClasses.methodNames(type).stream()).toList();
-    return ids.keySet().stream()
-        .sorted(Comparator.<String>comparingInt(order::indexOf).thenComparing(name -> name))
-        .map(name -> TestMethod.of(TestClasses.ownerOf(name, testClass), name))
-        .toList();
-  }
-
-  @Override
   public TestOutcome execute(String test, RunSettings settings) {
     long startNanos = System.nanoTime();
     Collector collector = new Collector();
     try {
       launcher.execute(
           LauncherDiscoveryRequestBuilder.request()
-              .selectors(DiscoverySelectors.selectUniqueId(ids.get(test)))
+              .selectors(
+                  DiscoverySelectors.selectClass(
+                      TestClasses.named(test, testClass).orElseThrow().owner()))
+              .filters(onlyMethod(test))
               .enableImplicitConfigurationParameters(false)
               .configurationParameters(settings.asParameters())
               .build(),
@@ -90,6 +62,14 @@ public final class JUnitTestExecutor implements TestExecutor {
       collector.failure = e;
     }
     return collector.outcome(Duration.ofNanos(System.nanoTime() - startNanos));
+  }
+
+  /** Unlike a method selector, a filter also finds inherited tests of {@code @Nested} classes. */
+  private static PostDiscoveryFilter onlyMethod(String name) {
+    return test ->
+        FilterResult.includedIf(
+            test.getSource().orElse(null) instanceof MethodSource method
+                && method.getMethodName().equals(name));
   }
 
   private static final class Collector implements TestExecutionListener {

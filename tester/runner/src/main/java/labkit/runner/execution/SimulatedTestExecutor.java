@@ -1,7 +1,6 @@
 package labkit.runner.execution;
 
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -69,19 +68,23 @@ public final class SimulatedTestExecutor implements TestExecutor {
     }
   }
 
-  @Override
-  public List<TestMethod> tests() {
-    return TestClasses.of(testClass).stream().flatMap(SimulatedTestExecutor::testsOf).toList();
+  /** A user's script is not a method, so it runs as part of the main test class. */
+  private Class<?> ownerOf(String test) {
+    return TestClasses.named(test, testClass).<Class<?>>map(LoadedTest::owner).orElse(testClass);
   }
 
-  private static Stream<TestMethod> testsOf(Class<?> type) {
-    return TestClasses.testMethods(type).stream().map(test -> TestMethod.of(type, test.getName()));
+  private Optional<ScriptFile> bundledScript(String test) {
+    return TestClasses.named(test, testClass).flatMap(LoadedTest::script);
   }
 
   @Override
   public TestOutcome execute(String test, RunSettings settings) {
-    Class<?> type = TestClasses.ownerOf(test, testClass);
-    String disabled = TestMethod.of(type, test).disabled();
+    Class<?> type = ownerOf(test);
+    String disabled =
+        TestClasses.named(test, testClass)
+            .flatMap(it -> LoadedTest.disabledReason(it.method()))
+            .or(() -> LoadedTest.disabledReason(type))
+            .orElse(null);
     prepare();
     if (disabled != null || initializationFailure != null) {
       return TestOutcome.notRun(disabled, disabled == null ? initializationFailure : null);
@@ -95,9 +98,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
 
   @Override
   public boolean playsStrictScript(String test) {
-    return TestClasses.script(TestClasses.ownerOf(test, testClass), test)
-        .filter(script -> !script.skipsIfUnreachable())
-        .isPresent();
+    return bundledScript(test).filter(script -> !script.skipsIfUnreachable()).isPresent();
   }
 
   @Override
@@ -113,7 +114,8 @@ public final class SimulatedTestExecutor implements TestExecutor {
     isPrepared = true;
     try {
       Simulation.prepare(
-          Stream.concat(TestClasses.of(testClass).stream(), Stream.of(SimulatedTest.class))
+          Stream.concat(
+                  TestClasses.withIncluded(testClass).stream(), Stream.of(SimulatedTest.class))
               .map(Class::getName)
               .toArray(String[]::new));
     } catch (Throwable e) {
@@ -129,7 +131,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
   /** Reruns a test with different options. Must be called after {@link #execute}. */
   public Simulation.Outcome rerun(
       String test, RunSettings settings, SimulationOptions rerunOptions) {
-    Class<?> type = TestClasses.ownerOf(test, testClass);
+    Class<?> type = ownerOf(test);
     isRepetition = true;
     try {
       Simulation.Outcome run =
@@ -143,7 +145,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
   }
 
   private Simulation.Body body(Class<?> type, String test, RunSettings settings) {
-    Optional<ScriptFile> script = settings.script().or(() -> TestClasses.script(type, test));
+    Optional<ScriptFile> script = settings.script().or(() -> bundledScript(test));
     scriptHasPause = script.filter(SimulatedTestExecutor::hasPause).isPresent();
     return () -> SimulatedTest.run(type.getName(), test, settings.with(script));
   }

@@ -33,17 +33,19 @@ final class SimulationLimits {
 
   private SimulationLimits() {}
 
-  /** The first reason why these classes cannot be simulated together; empty if they can. */
-  static Optional<String> firstViolation(List<Class<?>> classes) {
-    return classes.stream()
-        .flatMap(type -> Stream.concat(unsupportedAnnotations(type), unresolvedParameters(type)))
+  /** The first reason why a class, or one that runs with it, cannot be simulated. */
+  static Optional<String> firstViolation(Class<?> testClass) {
+    List<LoadedTest> tests = TestClasses.load(testClass);
+    return TestClasses.withIncluded(testClass).stream()
+        .flatMap(
+            type -> Stream.concat(unsupportedAnnotations(type), unresolvedParameters(type, tests)))
         .findFirst()
         .map(problem -> problem + USE_REAL_TIME)
-        .or(() -> duplicateName(classes));
+        .or(() -> duplicateName(tests));
   }
 
   private static Stream<String> unsupportedAnnotations(Class<?> testClass) {
-    return TestClasses.hierarchy(testClass).stream()
+    return TestClasses.<Class<?>>hierarchy(testClass, ClassOutline::of)
         .flatMap(SimulationLimits::elements)
         .flatMap(element ->
             annotationsOf(element).stream()
@@ -77,8 +79,9 @@ final class SimulationLimits {
   }
 
   /** JUnit would supply the arguments, such as a {@code TestInfo}. */
-  private static Stream<String> unresolvedParameters(Class<?> type) {
-    List<Method> tests = TestClasses.testMethods(type);
+  private static Stream<String> unresolvedParameters(Class<?> type, List<LoadedTest> all) {
+    List<Method> tests =
+        all.stream().filter(test -> test.owner() == type).map(LoadedTest::method).toList();
     boolean needsArguments =
         !tests.isEmpty()
             && Arrays.stream(type.getDeclaredConstructors())
@@ -91,17 +94,15 @@ final class SimulationLimits {
   }
 
   /** A run names its test without the class, so only one of two such tests would ever run. */
-  private static Optional<String> duplicateName(List<Class<?>> classes) {
+  private static Optional<String> duplicateName(List<LoadedTest> tests) {
     Map<String, Class<?>> owners = new HashMap<>();
-    for (Class<?> type : classes) {
-      for (Method test : TestClasses.testMethods(type)) {
-        Class<?> other = owners.put(test.getName(), type);
-        if (other != null) {
-          return Optional.of(
-              ("%s and %s both have a test named %s; rename one, because tests that run"
-                      + " together need distinct names")
-                  .formatted(other.getName(), type.getName(), test.getName()));
-        }
+    for (LoadedTest test : tests) {
+      Class<?> other = owners.put(test.name(), test.owner());
+      if (other != null) {
+        return Optional.of(
+            ("%s and %s both have a test named %s; rename one, because tests that run"
+                    + " together need distinct names")
+                .formatted(other.getName(), test.owner().getName(), test.name()));
       }
     }
     return Optional.empty();

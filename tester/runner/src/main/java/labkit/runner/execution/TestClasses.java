@@ -1,168 +1,176 @@
 package labkit.runner.execution;
 
-import java.io.IOException;
-import java.io.InputStream;
-import java.io.UncheckedIOException;
-import java.lang.classfile.ClassFile;
-import java.lang.reflect.Method;
-import java.lang.reflect.Modifier;
+import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.Comparator;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.function.Function;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
-import labkit.CodeOrigin;
-import labkit.cluster.LabTest;
-import labkit.cluster.raft.PlaysScript;
-import labkit.script.ScriptFile;
+import labkit.Lab;
+import labkit.runner.execution.ClassOutline.Member;
 import org.apache.commons.lang3.StringUtils;
-import org.junit.jupiter.api.Tag;
-import org.junit.jupiter.api.Test;
-import org.junit.platform.commons.support.AnnotationSupport;
-import org.junit.platform.commons.support.HierarchyTraversalMode;
 
 /**
- * The classes that are run together: the given one, and those that its {@link LabTest} names. No
- * two of them have tests of the same name.
+ * Decides which tests a class has, and in what order. The rules work on {@link ClassOutline}s, so
+ * they are the same for a worker, which has loaded the class, and for the grader, which has only
+ * its source.
+ *
+ * <p>A class's tests are the inherited ones and then its own, each in source order. Those of the
+ * classes in its {@code @LabTest(with = ...)} follow, depth first. Tests in {@code @Nested} classes
+ * precede them all, sorted by name.
  */
 public final class TestClasses {
 
-  private static final String QUICK = "quick";
+  /**
+   * A test method.
+   *
+   * @param owner the class as part of which it runs, which may inherit or enclose it
+   */
+  public record Found<C>(C owner, C declaredIn, String name) {}
 
   /** Cached, because a sweep looks up a test for each of its runs. */
-  private static final ClassValue<List<Method>> TEST_METHODS =
+  private static final ClassValue<List<LoadedTest>> LOADED =
       new ClassValue<>() {
         @Override
-        protected List<Method> computeValue(Class<?> type) {
-          return findTestMethods(type);
+        protected List<LoadedTest> computeValue(Class<?> type) {
+          Map<Class<?>, ClassOutline<Class<?>>> outlines = new HashMap<>();
+          return TestClasses.<Class<?>>find(
+                  type, it -> outlines.computeIfAbsent(it, ClassOutline::of))
+              .stream()
+              .map(LoadedTest::of)
+              .toList();
         }
       };
 
   private TestClasses() {}
 
-  /** In the order in which they are run. */
-  static List<Class<?>> of(Class<?> testClass) {
-    List<Class<?>> classes = new ArrayList<>();
-    add(testClass, classes);
-    return classes;
-  }
-
-  private static void add(Class<?> testClass, List<Class<?>> classes) {
-    if (!classes.contains(testClass)) {
-      classes.add(testClass);
-      LabTest labTest = testClass.getAnnotation(LabTest.class);
-      if (labTest != null) {
-        List.of(labTest.with()).forEach(other -> add(other, classes));
+  private static <C> List<Found<C>> find(C root, Function<C, ClassOutline<C>> read) {
+    List<Found<C>> nested = new ArrayList<>();
+    List<Found<C>> plain = new ArrayList<>();
+    Function<C, Stream<C>> inner =
+        type -> hierarchy(type, read).flatMap(it -> read.apply(it).nested().stream());
+    for (C owner : reachable(root, type -> read.apply(type).included().stream())) {
+      for (C type : reachable(owner, inner)) {
+        testsOf(owner, type, read).forEach(type.equals(owner) ? plain::add : nested::add);
       }
     }
-  }
-
-  /** The class that declares or inherits a test. */
-  static Class<?> ownerOf(String test, Class<?> testClass) {
-    List<Class<?>> classes = of(testClass);
-    return classes.stream()
-        .filter(type -> testMethod(type, test).isPresent())
-        .findFirst()
-        // Other kinds of tests, such as parameterized ones, which run only in real time.
-        .or(() -> classes.stream().filter(type -> methodNames(type).contains(test)).findFirst())
-        .orElse(testClass);
-  }
-
-  /** The {@code @Test} methods of a class, inherited ones first, each in source order. */
-  static List<Method> testMethods(Class<?> type) {
-    return TEST_METHODS.get(type);
-  }
-
-  static Optional<Method> testMethod(Class<?> type, String name) {
-    return testMethods(type).stream().filter(method -> method.getName().equals(name)).findFirst();
-  }
-
-  /** Uses JUnit's own search, so that overriding and interfaces work as they do in real time. */
-  private static List<Method> findTestMethods(Class<?> type) {
-    List<String> order = methodNames(type);
-    return AnnotationSupport.findAnnotatedMethods(type, Test.class, HierarchyTraversalMode.TOP_DOWN)
-        .stream()
-        .filter(method -> method.getDeclaringClass() == type || isInherited(method))
-        .sorted(Comparator.comparingInt(method -> order.indexOf(method.getName())))
+    return Stream.concat(nested.stream().sorted(Comparator.comparing(Found::name)), plain.stream())
         .toList();
   }
 
-  private static boolean isInherited(Method test) {
-    return !Modifier.isPrivate(test.getModifiers()) && !Modifier.isStatic(test.getModifiers());
+  /** As in JUnit, a method that overrides a test is a test only if it is annotated itself. */
+  private static <C> Stream<Found<C>> testsOf(C owner, C type, Function<C, ClassOutline<C>> read) {
+    Map<String, Optional<Found<C>>> bySignature = new LinkedHashMap<>();
+    for (C declaring : hierarchy(type, read).toList()) {
+      for (Member method : read.apply(declaring).methods()) {
+        if (declaring.equals(type) || method.isInheritable()) {
+          bySignature.put(
+              method.name() + "/" + method.parameters(),
+              Optional.of(new Found<>(owner, declaring, method.name()))
+                  .filter(_ -> method.isTest()));
+        }
+      }
+    }
+    return bySignature.values().stream().flatMap(Optional::stream);
   }
 
   /** A class and its supertypes outside the JDK, supertypes first. */
-  static List<Class<?>> hierarchy(Class<?> type) {
-    Stream<Class<?>> supertypes =
-        Stream.concat(Stream.ofNullable(type.getSuperclass()), Stream.of(type.getInterfaces()))
-            .filter(supertype -> CodeOrigin.of(supertype.getName()) != CodeOrigin.JDK)
-            .flatMap(supertype -> hierarchy(supertype).stream());
-    return Stream.concat(supertypes, Stream.of(type)).distinct().toList();
+  static <C> Stream<C> hierarchy(C type, Function<C, ClassOutline<C>> read) {
+    Stream<C> supertypes =
+        read.apply(type).supertypes().stream().flatMap(it -> hierarchy(it, read));
+    return Stream.concat(supertypes, Stream.of(type)).distinct();
   }
 
-  /** The script that a test runs; empty if it has a plan of its own. */
-  static Optional<ScriptFile> script(Class<?> type, String test) {
-    return testMethod(type, test)
-        .flatMap(method ->
-            Optional.ofNullable(method.getAnnotation(PlaysScript.class))
-                .map(script ->
-                    ScriptFile.ofKit(method.getDeclaringClass().getPackageName(), script.value())));
-  }
-
-  /** Inherited ones first, each in source order, which a class file has and reflection does not. */
-  static List<String> methodNames(Class<?> type) {
-    return hierarchy(type).stream().flatMap(TestClasses::declaredMethodNames).toList();
-  }
-
-  private static Stream<String> declaredMethodNames(Class<?> type) {
-    String file = "/" + type.getName().replace('.', '/') + ".class";
-    try (InputStream in = type.getResourceAsStream(file)) {
-      return ClassFile.of().parse(in.readAllBytes()).methods().stream()
-          .map(method -> method.methodName().stringValue());
-    } catch (IOException e) {
-      throw new UncheckedIOException(e);
+  /** The start and everything reachable from it, depth first. Cycles are allowed. */
+  private static <C> Set<C> reachable(C start, Function<C, Stream<C>> edges) {
+    Set<C> seen = new LinkedHashSet<>();
+    List<C> pending = new ArrayList<>(List.of(start));
+    while (!pending.isEmpty()) {
+      C next = pending.removeFirst();
+      if (seen.add(next)) {
+        pending.addAll(0, edges.apply(next).toList());
+      }
     }
+    return seen;
+  }
+
+  /** Each lab's tests, read from their source files. */
+  public static Map<Lab, List<Found<Path>>> inSources(List<Lab> labs) {
+    Map<Path, ClassOutline<Path>> outlines = new HashMap<>();
+    Map<Lab, List<Found<Path>>> tests = new LinkedHashMap<>();
+    for (Lab lab : labs) {
+      Function<Path, ClassOutline<Path>> parse = file -> SourceOutline.read(lab.project(), file);
+      tests.put(
+          lab,
+          find(
+              lab.project().testSource(lab.testClass()),
+              file -> outlines.computeIfAbsent(file, parse)));
+    }
+    return tests;
+  }
+
+  static List<LoadedTest> load(Class<?> testClass) {
+    return LOADED.get(testClass);
+  }
+
+  static Optional<LoadedTest> named(String name, Class<?> testClass) {
+    return load(testClass).stream().filter(test -> test.name().equals(name)).findFirst();
+  }
+
+  /** A class and the classes that run with it. */
+  static List<Class<?>> withIncluded(Class<?> testClass) {
+    return List.copyOf(
+        TestClasses.<Class<?>>reachable(
+            testClass, type -> ClassOutline.of(type).included().stream()));
+  }
+
+  /** The tests that can be simulated, in source order. */
+  public static List<TestMethod> forSimulation(Class<?> testClass) {
+    return load(testClass).stream().map(LoadedTest::describe).toList();
+  }
+
+  /** The tests that can run in real time, in source order. */
+  public static List<TestMethod> forRealTime(Class<?> testClass) {
+    return load(testClass).stream()
+        .filter(LoadedTest::runsInRealTime)
+        .map(LoadedTest::describe)
+        .distinct()
+        .toList();
   }
 
   /**
-   * The order in which tests run: that of their source files, but in each part of a lab, such as
-   * 3B, scripts and the tests that are tagged {@code quick} come first. These take tenths of a
-   * second, and their failures would otherwise come minutes later.
+   * Puts tests in run order: within each part of a lab, such as 3B, scripts and tests tagged {@code
+   * quick} move to the front. They take a fraction of a second, and their failures would otherwise
+   * show up minutes later.
    */
   public static List<TestMethod> quickFirst(Class<?> testClass, List<TestMethod> tests) {
-    List<String> quick =
-        of(testClass).stream()
-            .flatMap(type -> testMethods(type).stream())
-            .filter(TestClasses::isQuick)
-            .map(Method::getName)
-            .toList();
-    List<TestMethod> others = tests.stream().filter(test -> !quick.contains(test.name())).toList();
+    Predicate<TestMethod> isQuick =
+        test -> named(test.name(), testClass).filter(LoadedTest::isQuick).isPresent();
+    List<TestMethod> others = tests.stream().filter(isQuick.negate()).toList();
     List<TestMethod> order = new ArrayList<>(others);
-    for (TestMethod test : tests) {
-      if (quick.contains(test.name())) {
-        Optional<TestMethod> firstOfPart =
-            others.stream().filter(other -> part(other).equals(part(test))).findFirst();
-        order.add(firstOfPart.map(order::indexOf).orElse(0), test);
-      }
+    for (TestMethod test : tests.stream().filter(isQuick).toList()) {
+      Optional<TestMethod> firstOfPart =
+          others.stream().filter(other -> part(other).equals(part(test))).findFirst();
+      order.add(firstOfPart.map(order::indexOf).orElse(0), test);
     }
     return order;
   }
 
-  /** The end of its name, such as 3B; empty if it names no part. */
+  /** The suffix of a test's name, such as 3B; empty if it names no part. */
   private static String part(TestMethod test) {
-    String end = StringUtils.right(test.name(), 2);
-    return end.matches("\\d[A-Z]") ? end : "";
+    String suffix = StringUtils.right(test.name(), 2);
+    return suffix.matches("\\d[A-Z]") ? suffix : "";
   }
 
-  private static boolean isQuick(Method method) {
-    return method.isAnnotationPresent(PlaysScript.class)
-        || Arrays.stream(method.getAnnotationsByType(Tag.class))
-            .anyMatch(tag -> tag.value().equals(QUICK));
-  }
-
-  /** Why a test class cannot be simulated, which is done without JUnit; empty if it can. */
+  /** Why a test class cannot be simulated; empty if it can. */
   public static Optional<String> whyNotSimulated(Class<?> testClass) {
-    return SimulationLimits.firstViolation(of(testClass));
+    return SimulationLimits.firstViolation(testClass);
   }
 }

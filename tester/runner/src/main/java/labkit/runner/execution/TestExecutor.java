@@ -1,12 +1,9 @@
 package labkit.runner.execution;
 
-import java.util.List;
 import labkit.cluster.RunSettings;
 
 /** Runs the tests of a class one at a time, in real time or simulated. */
 public interface TestExecutor {
-
-  List<TestMethod> tests();
 
   TestOutcome execute(String test, RunSettings settings);
 

@@ -99,7 +99,7 @@ public final class WorkerMain implements ExitDetector.Listener {
     }
     Thread.ofPlatform().daemon().name("worker-input").start(this::readRequests);
     Thread.ofPlatform().daemon().name("worker-alive").start(this::sendKeepAlives);
-    write(WorkerMessage.ready(tests(testClass, executor)));
+    write(WorkerMessage.ready(tests(testClass)));
     try {
       taskRunner.installHandlers();
       while (true) {
@@ -140,9 +140,13 @@ public final class WorkerMain implements ExitDetector.Listener {
     }
   }
 
-  private List<TestMethod> tests(Class<?> testClass, TestExecutor executor) {
+  private List<TestMethod> tests(Class<?> testClass) {
     return setup.scripts().isEmpty()
-        ? TestClasses.quickFirst(testClass, executor.tests())
+        ? TestClasses.quickFirst(
+            testClass,
+            setup.simulation() == null
+                ? TestClasses.forRealTime(testClass)
+                : TestClasses.forSimulation(testClass))
         : setup.scripts().stream()
             .map(script -> new TestMethod(testClass.getPackageName(), script.test(), null))
             .toList();

@@ -84,6 +84,10 @@ public record WorkerSetup(
           Set.of(), Races.IGNORED, Runs.ONCE, timeout.toMillis(), "", Search.NONE);
     }
 
+    public SimulationSetup with(Races newRaces, String newOnly, Search newSearch) {
+      return new SimulationSetup(faults, newRaces, runs, patienceMillis, newOnly, newSearch);
+    }
+
     private SimulationSetup withoutSearch(Runs newRuns) {
       return new SimulationSetup(faults, races, newRuns, patienceMillis, only, Search.NONE);
     }
@@ -154,8 +158,7 @@ public record WorkerSetup(
         topics,
         new FailureArtifacts(FailureArtifacts.Drawn.DATA, data.toString(), Messages.SHORT),
         ProcessMode.NONE,
-        new SimulationSetup(
-            Set.of(), Races.IGNORED, Runs.ONCE, timeout.toMillis(), ChoiceList.NONE, Search.NONE),
+        SimulationSetup.usual(timeout).with(Races.IGNORED, ChoiceList.NONE, Search.NONE),
         List.of());
   }
 

@@ -14,9 +14,7 @@ import labkit.events.TestOutput;
 import labkit.events.Traces;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.FailureArtifacts;
-import labkit.runner.execution.SimulatedTestExecutor.Runs;
 import labkit.runner.execution.TestExecutor;
-import labkit.runner.execution.TestMethod;
 import labkit.runner.execution.TestOutcome;
 import labkit.runner.workers.WorkerSetup.Monitors;
 import labkit.runner.workers.WorkerSetup.Races;
@@ -36,17 +34,13 @@ class TaskRunnerTest {
           Set.of(),
           FailureArtifacts.NONE,
           ProcessMode.NONE,
-          new SimulationSetup(Set.of(), Races.IGNORED, Runs.ONCE, 1000, "", Search.IF_CHEAP),
+          SimulationSetup.usual(Duration.ofSeconds(1)).with(Races.IGNORED, "", Search.IF_CHEAP),
           List.of());
 
   private static final Failure INTERRUPT = Failure.of(Failure.Kind.STOPPED, "signal: interrupt");
 
   private static final TestExecutor FAILING =
       new TestExecutor() {
-        @Override
-        public List<TestMethod> tests() {
-          return List.of();
-        }
 
         @Override
         public TestOutcome execute(String test, RunSettings settings) {

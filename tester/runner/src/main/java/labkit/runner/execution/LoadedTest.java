@@ -1,0 +1,63 @@
+package labkit.runner.execution;
+
+import java.lang.reflect.AnnotatedElement;
+import java.lang.reflect.Method;
+import java.util.Optional;
+import java.util.stream.Stream;
+import labkit.cluster.raft.PlaysScript;
+import labkit.script.ScriptFile;
+import org.junit.jupiter.api.Disabled;
+import org.junit.jupiter.api.Tag;
+import org.junit.jupiter.api.Test;
+import org.junit.platform.commons.support.AnnotationSupport;
+
+/** A test in a worker, and what its annotations say. It runs as part of the class {@code owner}. */
+record LoadedTest(Class<?> owner, Method method) {
+
+  static LoadedTest of(TestClasses.Found<Class<?>> test) {
+    return new LoadedTest(
+        test.owner(),
+        Stream.of(test.declaredIn().getDeclaredMethods())
+            .filter(method -> method.getName().equals(test.name()) && ClassOutline.isTest(method))
+            .findFirst()
+            .orElseThrow());
+  }
+
+  String name() {
+    return method.getName();
+  }
+
+  TestMethod describe() {
+    return new TestMethod(
+        owner.getPackageName(),
+        name(),
+        disabledReason(method).or(() -> disabledReason(owner)).orElse(null),
+        hasTag(method, "speed") || hasTag(owner, "speed"));
+  }
+
+  /** The bundled script that the test runs, if any. */
+  Optional<ScriptFile> script() {
+    return Optional.ofNullable(method.getAnnotation(PlaysScript.class))
+        .map(it -> ScriptFile.ofKit(method.getDeclaringClass().getPackageName(), it.value()));
+  }
+
+  boolean isQuick() {
+    return method.isAnnotationPresent(PlaysScript.class) || hasTag(method, "quick");
+  }
+
+  /** Scripts need the simulator, and JUnit ignores private, static and non-void test methods. */
+  boolean runsInRealTime() {
+    return !method.isAnnotationPresent(PlaysScript.class)
+        && ClassOutline.isInheritable(method.getModifiers())
+        && (method.getReturnType() == void.class || !method.isAnnotationPresent(Test.class));
+  }
+
+  static Optional<String> disabledReason(AnnotatedElement element) {
+    return AnnotationSupport.findAnnotation(element, Disabled.class).map(Disabled::value);
+  }
+
+  private static boolean hasTag(AnnotatedElement element, String name) {
+    return Stream.of(element.getAnnotationsByType(Tag.class))
+        .anyMatch(it -> it.value().equals(name));
+  }
+}

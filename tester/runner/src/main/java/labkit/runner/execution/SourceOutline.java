@@ -1,0 +1,98 @@
+package labkit.runner.execution;
+
+import com.sun.source.tree.AnnotationTree;
+import com.sun.source.tree.ClassTree;
+import com.sun.source.tree.CompilationUnitTree;
+import com.sun.source.tree.MemberSelectTree;
+import com.sun.source.tree.MethodTree;
+import com.sun.source.tree.ModifiersTree;
+import com.sun.source.util.JavacTask;
+import com.sun.source.util.TreeScanner;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.Stream;
+import javax.tools.JavaCompiler;
+import javax.tools.StandardJavaFileManager;
+import javax.tools.ToolProvider;
+import labkit.ProjectLayout;
+import labkit.cluster.LabTest;
+import labkit.runner.execution.ClassOutline.Member;
+import org.junit.jupiter.api.Test;
+
+/**
+ * Parses a test's source file into a {@link ClassOutline}, for callers that have no solution to
+ * compile it against. It treats the file as one class, and does not resolve supertypes.
+ */
+final class SourceOutline extends TreeScanner<Void, Void> {
+
+  private final List<Member> tests = new ArrayList<>();
+  private final List<String> included = new ArrayList<>();
+
+  private SourceOutline() {}
+
+  static ClassOutline<Path> read(ProjectLayout project, Path file) {
+    JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
+    try (StandardJavaFileManager manager = compiler.getStandardFileManager(null, null, null)) {
+      JavacTask task =
+          (JavacTask)
+              compiler.getTask(null, manager, null, null, null, manager.getJavaFileObjects(file));
+      CompilationUnitTree unit = task.parse().iterator().next();
+      SourceOutline source = new SourceOutline();
+      source.scan(unit, null);
+      List<Path> included =
+          source.included.stream().flatMap(name -> resolve(project, unit, name)).toList();
+      return new ClassOutline<>(List.of(), included, List.of(), source.tests);
+    } catch (IOException e) {
+      throw new UncheckedIOException(e);
+    }
+  }
+
+  /** The source of a class that the unit mentions; empty if it is not among the tests. */
+  private static Stream<Path> resolve(
+      ProjectLayout project, CompilationUnitTree unit, String type) {
+    Stream<String> imported =
+        unit.getImports().stream()
+            .map(line -> line.getQualifiedIdentifier().toString())
+            .filter(name -> name.endsWith("." + type) || name.endsWith(".*"))
+            .map(name -> name.replace("*", type));
+    return Stream.concat(imported, Stream.of(unit.getPackageName() + "." + type, type))
+        .map(project::testSource)
+        .filter(Files::exists)
+        .limit(1);
+  }
+
+  @Override
+  public Void visitClass(ClassTree type, Void unused) {
+    annotations(type.getModifiers(), LabTest.class)
+        .forEach(annotation -> new ClassLiterals().scan(annotation.getArguments(), included));
+    return super.visitClass(type, null);
+  }
+
+  @Override
+  public Void visitMethod(MethodTree method, Void unused) {
+    if (annotations(method.getModifiers(), Test.class).findAny().isPresent()) {
+      tests.add(new Member(method.getName().toString(), method.getParameters().size(), true, true));
+    }
+    return super.visitMethod(method, null);
+  }
+
+  private static Stream<? extends AnnotationTree> annotations(ModifiersTree tree, Class<?> type) {
+    return tree.getAnnotations().stream()
+        .filter(it -> it.getAnnotationType().toString().equals(type.getSimpleName()));
+  }
+
+  private static final class ClassLiterals extends TreeScanner<Void, List<String>> {
+
+    @Override
+    public Void visitMemberSelect(MemberSelectTree select, List<String> found) {
+      if (select.getIdentifier().contentEquals("class")) {
+        found.add(select.getExpression().toString());
+      }
+      return null;
+    }
+  }
+}
