@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import java.util.Comparator;
 import java.util.List;
 import java.util.stream.Stream;
-import labkit.runner.execution.JUnitTestExecutor;
 import labkit.runner.execution.TestClasses;
 import labkit.runner.execution.TestMethod;
 import org.junit.jupiter.api.Test;
@@ -39,7 +38,7 @@ class TestOrderTest {
   @Test
   void theTestsOfAClerkAloneComeFirstAndTheOthersInTheirOrder() throws ClassNotFoundException {
     Class<?> testClass = Class.forName("kvraft.KvRaftTest");
-    List<TestMethod> inSource = new JUnitTestExecutor(testClass).tests();
+    List<TestMethod> inSource = TestClasses.forRealTime(testClass);
     List<TestMethod> inRun = TestClasses.quickFirst(testClass, inSource);
 
     assertThat(inRun)
