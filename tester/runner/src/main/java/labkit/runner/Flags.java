@@ -242,13 +242,14 @@ public final class Flags {
       new FlagRules(flags).checkSweep(isSeedGiven);
     }
     flags.verbose |= flags.json;
+    flags.simulation.faults = List.copyOf(flags.simulation.faults);
     return flags;
   }
 
   /** Unless a seed is given, scripts run with nothing injected, which is easiest to follow. */
   private void readScripts(Path file, boolean isSeedGiven) {
     try {
-      scripts = ScriptFile.find(file, packageName());
+      scripts = List.copyOf(ScriptFile.find(file, packageName()));
     } catch (ScriptException e) {
       throw new UsageException(String.valueOf(e.getMessage()));
     }

@@ -4,11 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import java.io.IOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.constant.ClassDesc;
+import java.net.URISyntaxException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import labkit.FileTree;
 import labkit.GoldenFile;
 import labkit.runner.workers.Jit;
 import labkit.runner.workers.WorkerCommand;
@@ -98,6 +110,30 @@ class FlagsTest {
     assertThatThrownBy(() -> parse("-run=X/seed=2|Y/seed=7"))
         .isInstanceOf(UsageException.class)
         .hasMessageContaining("-seeds=2-7");
+  }
+
+  @Test
+  void noOtherClassAssignsAFlag() throws IOException, URISyntaxException {
+    Path folder =
+        Path.of(Objects.requireNonNull(Flags.class.getResource("Flags.class")).toURI()).getParent();
+    Set<ClassDesc> owners =
+        Set.of(ClassDesc.of(Flags.class.getName()), ClassDesc.of(SimulationFlags.class.getName()));
+    Set<ClassDesc> writers = new HashSet<>();
+    for (Path file : FileTree.files(folder)) {
+      if (file.toString().endsWith(".class")) {
+        ClassModel type = ClassFile.of().parse(file);
+        type.methods().stream()
+            .flatMap(method -> method.code().stream())
+            .flatMap(CodeModel::elementStream)
+            .filter(it ->
+                it instanceof FieldInstruction field
+                    && field.opcode() == Opcode.PUTFIELD
+                    && owners.contains(field.owner().asSymbol()))
+            .forEach(_ -> writers.add(type.thisClass().asSymbol()));
+      }
+    }
+
+    assertThat(writers).isEqualTo(owners);
   }
 
   @Test
