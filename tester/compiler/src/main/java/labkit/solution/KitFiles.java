@@ -26,7 +26,10 @@ import labkit.SourceText;
 import labkit.TesterSources;
 import org.jspecify.annotations.Nullable;
 
-/** Tells the kit's files and packages from a solution's. Paths are relative to a source root. */
+/**
+ * Distinguishes the kit's files and packages from a solution's. Paths are relative to a source
+ * root.
+ */
 public final class KitFiles {
 
   private static final ProjectLayout PROJECT = ProjectLayout.CURRENT;
@@ -99,7 +102,7 @@ public final class KitFiles {
         && !isPrivateRpcFile(file);
   }
 
-  /** The build leaves out a package {@code rpc} that only the instructor's solution uses. */
+  /** The build omits an {@code rpc} package that only the instructor's solution uses. */
   private static boolean isPrivateRpcFile(Path file) {
     Path folder = file.getParent();
     if (folder == null
@@ -227,15 +230,15 @@ public final class KitFiles {
 
   /** Whether the file is a contract and this text differs from it, ignoring line endings. */
   public static boolean isEditedContract(Path file, String text) {
-    return hasContract(file) && !isUnedited(file, text);
+    return isExistingContract(file) && !isUnedited(file, text);
   }
 
   private static boolean isUnedited(Path file, String text) {
-    return hasContract(file)
+    return isExistingContract(file)
         && haveSameLines(SourceText.of(PROJECT.mainSources().resolve(file)).text(), text);
   }
 
-  private static boolean hasContract(Path file) {
+  private static boolean isExistingContract(Path file) {
     return isContract(file) && Files.exists(PROJECT.mainSources().resolve(file));
   }
 

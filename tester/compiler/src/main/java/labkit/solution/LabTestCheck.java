@@ -30,8 +30,8 @@ public final class LabTestCheck {
   private LabTestCheck() {}
 
   public static void main(String[] arguments) {
-    List<String> words = List.of(arguments);
-    problems(words.subList(2, words.size()), Path.of(words.get(0)), List.of(Path.of(words.get(1))))
+    List<String> args = List.of(arguments);
+    problems(args.subList(2, args.size()), Path.of(args.get(0)), List.of(Path.of(args.get(1))))
         .forEach((testClass, reason) -> System.out.println(testClass + " " + reason));
   }
 
@@ -68,7 +68,7 @@ public final class LabTestCheck {
   }
 
   /** Throws unless the tests compile for every lab that the solution implements. */
-  static void requireCompiling(Path classes, List<Path> libraries)
+  static void requireTestsCompile(Path classes, List<Path> libraries)
       throws SolutionRejectedException, IOException {
     List<Path> all = new ArrayList<>(libraries);
     all.add(classes);

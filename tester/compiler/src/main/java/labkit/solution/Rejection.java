@@ -29,8 +29,8 @@ public record Rejection(String file, int line, Rule rule, Kind kind, String what
           .thenComparing(Rejection::kind)
           .thenComparing(Rejection::what);
 
-  public Rejection(String file, int line, Rule rule, String what) {
-    this(file, line, rule, Kind.NAME, what);
+  public Rejection(String file, int line, Rule rule, String name) {
+    this(file, line, rule, Kind.NAME, name);
   }
 
   /** How messages refer to the construct. */

@@ -143,7 +143,8 @@ public final class SharedStatics {
     return model.thisClass().asInternalName().replace('/', '.').replace('$', '.') + "." + member;
   }
 
-  private void report(int line, Rejection.Kind kind, String what) {
-    found.add(new Rejection(Verifier.fileOf(model), line, Rule.SHARED_BY_SERVERS, kind, what));
+  private void report(int line, Rejection.Kind kind, String displayName) {
+    found.add(
+        new Rejection(Verifier.fileOf(model), line, Rule.SHARED_BY_SERVERS, kind, displayName));
   }
 }

@@ -39,14 +39,14 @@ public final class SolutionBuild {
   private final BuildRequest request;
   private final SolutionSources solution;
   private final Collection<Path> files;
-  private final Path home;
+  private final Path cacheFolder;
   private final Path folder;
   private final boolean isCached;
 
   /** Named after the fingerprint, and contains the name of the class folder. */
   private final Path indexFile;
 
-  private record Spec(Map<String, String> variables, Lab lab, Path home) {}
+  private record Spec(Map<String, String> variables, Lab lab, Path cacheFolder) {}
 
   /** Builds into the target folder if there is one, and otherwise into a cached or new folder. */
   private SolutionBuild(Spec spec, Optional<Path> targetFolder)
@@ -55,8 +55,8 @@ public final class SolutionBuild {
     request = BuildRequest.from(spec.variables);
     solution = SolutionSources.of(request);
     files = solution.without(spec.lab.otherPackages());
-    home = Files.createDirectories(spec.home);
-    indexFile = home.resolve(fingerprint());
+    cacheFolder = Files.createDirectories(spec.cacheFolder);
+    indexFile = cacheFolder.resolve(fingerprint());
     Optional<Path> cached = targetFolder.isPresent() ? Optional.empty() : cachedFolder();
     isCached = cached.isPresent();
     folder = cached.or(() -> targetFolder).orElseGet(this::newFolder);
@@ -69,9 +69,9 @@ public final class SolutionBuild {
    * @param lab other labs' packages are skipped, so they need not compile
    * @param home the cache folder
    */
-  public static SolutionBuild of(Map<String, String> variables, Lab lab, Path home)
+  public static SolutionBuild of(Map<String, String> variables, Lab lab, Path cacheFolder)
       throws SolutionRejectedException, IOException {
-    return new SolutionBuild(new Spec(variables, lab, home), Optional.empty());
+    return new SolutionBuild(new Spec(variables, lab, cacheFolder), Optional.empty());
   }
 
   /** Prepares to rebuild the current sources into a new folder. */
@@ -86,8 +86,8 @@ public final class SolutionBuild {
 
   private Path newFolder() {
     try {
-      Path created = Files.createTempDirectory(home.toAbsolutePath(), "classes-");
-      return home.resolve(created.getFileName());
+      Path created = Files.createTempDirectory(cacheFolder.toAbsolutePath(), "classes-");
+      return cacheFolder.resolve(created.getFileName());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -97,7 +97,7 @@ public final class SolutionBuild {
     if (!Files.exists(indexFile)) {
       return Optional.empty();
     }
-    Path cached = home.resolve(Files.readString(indexFile));
+    Path cached = cacheFolder.resolve(Files.readString(indexFile));
     return Files.exists(cached.resolve(NOTES_FILE)) ? Optional.of(cached) : Optional.empty();
   }
 
@@ -124,7 +124,7 @@ public final class SolutionBuild {
     return fingerprint("", files);
   }
 
-  /** Hashes the text and these solution files, together with the tests, flags and jars. */
+  /** Hashes the extra text and these solution files, together with the tests, flags and jars. */
   private String fingerprint(String text, Collection<Path> solutionFiles) throws IOException {
     Sha256 hash = new Sha256().add(spec.lab.testClass() + text + "\0");
     Compilation.FLAGS.forEach(flag -> hash.add(flag + "\0"));
@@ -169,7 +169,7 @@ public final class SolutionBuild {
     }
     // If a file was edited during the build, we can't tell which version was compiled: don't cache.
     if (indexFile.endsWith(fingerprint())) {
-      Path temporary = Files.createTempFile(home.toAbsolutePath(), "entry-", "");
+      Path temporary = Files.createTempFile(cacheFolder.toAbsolutePath(), "entry-", "");
       Files.writeString(temporary, folder.getFileName().toString());
       Files.move(temporary, indexFile, StandardCopyOption.REPLACE_EXISTING);
     }
@@ -182,7 +182,8 @@ public final class SolutionBuild {
   private void addTests() throws SolutionRejectedException, IOException {
     Path test = spec.lab.project().testSource(spec.lab.testClass());
     Compilation tests = new Compilation(List.of(), List.of(test), classPath(), Compilation.FLAGS);
-    Path cached = home.resolve("tests-" + fingerprint(ClassSignatures.of(folder), List.of()));
+    Path cached =
+        cacheFolder.resolve("tests-" + fingerprint(ClassSignatures.of(folder), List.of()));
     FileTree.createOnce(cached, temporary -> tests.compileInto(temporary, new ArrayList<>()));
     // Keep deleteExpired() from removing it.
     Files.setLastModifiedTime(cached, FileTime.from(Instant.now()));
@@ -191,7 +192,7 @@ public final class SolutionBuild {
 
   /** Prints the note only once, because the course may allow what it warns about. */
   private void printIfChanged(String line) throws IOException {
-    Path lastNote = home.resolve(LAST_NOTE_FILE);
+    Path lastNote = cacheFolder.resolve(LAST_NOTE_FILE);
     if (!Files.exists(lastNote) || !Files.readString(lastNote).equals(line)) {
       Files.writeString(lastNote, line);
       if (!line.isEmpty()) {
@@ -202,7 +203,7 @@ public final class SolutionBuild {
 
   private void deleteExpired() throws IOException {
     FileTime cutoff = FileTime.from(Instant.now().minus(MAX_AGE));
-    try (DirectoryStream<Path> entries = Files.newDirectoryStream(home)) {
+    try (DirectoryStream<Path> entries = Files.newDirectoryStream(cacheFolder)) {
       for (Path path : entries) {
         if (Files.getLastModifiedTime(path).compareTo(cutoff) < 0) {
           FileTree.delete(path);

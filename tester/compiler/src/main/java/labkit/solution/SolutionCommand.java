@@ -109,7 +109,7 @@ public final class SolutionCommand {
     BuildRequest request = BuildRequest.from(variables);
     extractPackages(request, folder);
     compile(SolutionSources.of(request), request, folder, Compilation.FLAGS);
-    LabTestCheck.requireCompiling(folder, request.libraries());
+    LabTestCheck.requireTestsCompile(folder, request.libraries());
   }
 
   private static void extractPackages(BuildRequest request, Path folder)

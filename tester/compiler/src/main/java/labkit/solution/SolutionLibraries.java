@@ -24,7 +24,7 @@ final class SolutionLibraries {
   private static final List<String> NATIVE = List.of(".so", ".dylib", ".jnilib", ".dll");
 
   private final List<String> notes = new ArrayList<>();
-  private final List<String> refusals = new ArrayList<>();
+  private final List<String> rejections = new ArrayList<>();
 
   private SolutionLibraries() {}
 
@@ -34,8 +34,8 @@ final class SolutionLibraries {
     for (Path jar : jars) {
       libraries.check(jar, false);
     }
-    if (!libraries.refusals.isEmpty()) {
-      throw new SolutionRejectedException(libraries.refusals);
+    if (!libraries.rejections.isEmpty()) {
+      throw new SolutionRejectedException(libraries.rejections);
     }
     return libraries.notes;
   }
@@ -78,24 +78,24 @@ final class SolutionLibraries {
         } else if (isKitClass || (isRaft && isInKitPackage(name))) {
           kitClasses.add(name);
         } else if (isInKitPackage(name)) {
-          refusals.add(
+          rejections.add(
               "%s is not allowed: its class %s is in a package reserved by the kit"
                   .formatted(jar, name));
         }
       }
     }
-    note(jar, kitClasses, "ignored, because the kit uses its own classes");
-    note(
+    addNote(jar, kitClasses, "ignored, because the kit uses its own classes");
+    addNote(
         jar,
         kitLibraryClasses,
         "ignored; the kit uses its own copy, which runs outside the simulation");
-    note(jar, natives, "native code is not simulated");
+    addNote(jar, natives, "native code is not simulated");
   }
 
-  private void note(Path jar, List<String> found, String what) {
+  private void addNote(Path jar, List<String> found, String consequence) {
     if (!found.isEmpty()) {
       String more = found.size() == 1 ? "" : " (and %d more)".formatted(found.size() - 1);
-      notes.add("note: %s: %s%s: %s".formatted(jar, found.getFirst(), more, what));
+      notes.add("note: %s: %s%s: %s".formatted(jar, found.getFirst(), more, consequence));
     }
   }
 

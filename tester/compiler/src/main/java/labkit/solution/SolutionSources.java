@@ -110,11 +110,11 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
     private final Map<Path, Path> files = new TreeMap<>();
     private final Map<Path, Path> copies = new LinkedHashMap<>();
     private final Map<Path, Path> kitOriginals = new LinkedHashMap<>();
-    private final List<String> refusals = new ArrayList<>();
+    private final List<String> rejections = new ArrayList<>();
 
     void add(Path folder, Predicate<Path> isNeeded) {
       SourceFolder read = SourceFolder.read(folder);
-      refusals.addAll(read.refusals());
+      rejections.addAll(read.rejections());
       Set<Path> kitCopies = KitFiles.copiesIn(read.files(), file -> text(folder.resolve(file)));
       for (Path file : read.files()) {
         Path location = folder.resolve(file);
@@ -127,7 +127,7 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
         } else if (isNeeded.test(file)) {
           Path other = files.putIfAbsent(file, location);
           if (other != null && !KitFiles.haveSameLines(text(location), text(other))) {
-            refusals.add(
+            rejections.add(
                 "%s is not allowed: it conflicts with a different %s at %s"
                     .formatted(SourceFolder.label(folder, file), file, other));
           }
@@ -136,14 +136,16 @@ record SolutionSources(Map<Path, Path> files, List<String> notes) {
     }
 
     SolutionSources result() throws SolutionRejectedException {
-      if (!refusals.isEmpty()) {
-        throw new SolutionRejectedException(refusals);
+      if (!rejections.isEmpty()) {
+        throw new SolutionRejectedException(rejections);
       }
       List<String> notes = new ArrayList<>();
-      List<Path> others = KitFiles.editedCopies(copies);
-      if (!others.isEmpty()) { // a single note, because a solution may include a whole older kit
-        String few = SourceNames.abbreviate(others.stream().map(SourceFolder::label).toList());
-        notes.add("note: ignoring these files, because the kit uses its own versions: " + few);
+      List<Path> editedCopies = KitFiles.editedCopies(copies);
+      if (!editedCopies
+          .isEmpty()) { // a single note, because a solution may include a whole older kit
+        String names =
+            SourceNames.abbreviate(editedCopies.stream().map(SourceFolder::label).toList());
+        notes.add("note: ignoring these files, because the kit uses its own versions: " + names);
       }
       KitFiles.editedCopies(kitOriginals).stream()
           .map("note: %s belongs to the kit, so your changes to it are ignored"::formatted)

@@ -15,7 +15,7 @@ import java.util.List;
 import java.util.regex.Pattern;
 
 /** The non-hidden Java files in a folder, and a message for each file that is not allowed. */
-record SourceFolder(List<Path> files, List<String> refusals) {
+record SourceFolder(List<Path> files, List<String> rejections) {
 
   static SourceFolder read(Path folder) {
     try {
@@ -24,7 +24,7 @@ record SourceFolder(List<Path> files, List<String> refusals) {
           folder, EnumSet.of(FileVisitOption.FOLLOW_LINKS), Integer.MAX_VALUE, reader);
       return new SourceFolder(
           reader.files.stream().sorted(Comparator.comparing(Path::toString)).toList(),
-          reader.refusals.stream().sorted().toList());
+          reader.rejections.stream().sorted().toList());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -54,7 +54,7 @@ record SourceFolder(List<Path> files, List<String> refusals) {
   private static final class Reader extends SimpleFileVisitor<Path> {
 
     private final List<Path> files = new ArrayList<>();
-    private final List<String> refusals = new ArrayList<>();
+    private final List<String> rejections = new ArrayList<>();
     private final Path folder;
     private final Path realFolder;
 
@@ -72,7 +72,7 @@ record SourceFolder(List<Path> files, List<String> refusals) {
         return FileVisitResult.SKIP_SUBTREE;
       }
       if (isEscapingLink(visited)) {
-        refuse(
+        reject(
             visited,
             "it is a symbolic link that points outside the folder; copy the files in instead");
         return FileVisitResult.SKIP_SUBTREE;
@@ -87,16 +87,16 @@ record SourceFolder(List<Path> files, List<String> refusals) {
       }
       Path file = folder.relativize(visited);
       if (!label(folder, file).equals(visited.toString())) {
-        refuse(visited, "names may contain only letters, digits, _ and $");
+        reject(visited, "names may contain only letters, digits, _ and $");
       } else if (isEscapingLink(visited)) {
-        refuse(
+        reject(
             visited,
             "it is a symbolic link that is broken or points outside the folder; copy the"
                 + " file in instead");
       } else if (!attributes.isRegularFile()) {
-        refuse(visited, "it is not a regular file");
+        reject(visited, "it is not a regular file");
       } else if (file.endsWith("module-info.java")) {
-        refuse(visited, "a solution must not be a Java module; delete this file");
+        reject(visited, "a solution must not be a Java module; delete this file");
       } else {
         files.add(file);
       }
@@ -106,7 +106,7 @@ record SourceFolder(List<Path> files, List<String> refusals) {
     @Override
     public FileVisitResult visitFileFailed(Path visited, IOException failure) {
       if (!isHidden(visited)) {
-        refuse(visited, "it is unreadable, or is a broken or circular symbolic link");
+        reject(visited, "it is unreadable, or is a broken or circular symbolic link");
       }
       return FileVisitResult.CONTINUE;
     }
@@ -124,8 +124,8 @@ record SourceFolder(List<Path> files, List<String> refusals) {
       return visited.getFileName().toString().startsWith(".");
     }
 
-    private void refuse(Path visited, String reason) {
-      refusals.add(label(folder, folder.relativize(visited)) + " is not allowed: " + reason);
+    private void reject(Path visited, String reason) {
+      rejections.add(label(folder, folder.relativize(visited)) + " is not allowed: " + reason);
     }
   }
 }

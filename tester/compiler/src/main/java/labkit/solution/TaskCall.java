@@ -30,8 +30,8 @@ record TaskCall(String wrapperMethod, ClassDesc taskType, List<ClassDesc> laterA
 
   private static final String CONCURRENT = "java.util.concurrent";
 
-  // execute() is missing because a task that throws there kills its thread, which already fails the
-  // test. The exception is a scheduler's execute(), which wraps the task in a future.
+  // execute() is not listed, because a task that throws there kills its thread, which already fails
+  // the test. A scheduler's execute() wraps the task in a future, and is handled separately.
   private static final Set<String> SWALLOWING_METHODS = Set.of("submit", "schedule");
   private static final Set<String> SCHEDULERS =
       Set.of("ScheduledExecutorService", "ScheduledThreadPoolExecutor");

@@ -50,9 +50,9 @@ public final class TaskCalls {
                       .orElse(ClassHierarchyResolver.defaultResolver())));
       for (Path file :
           FileTree.files(folder).stream().filter(it -> isSolutionClass(folder, it)).toList()) {
-        Optional<byte[]> watched = instrument(classFile, Files.readAllBytes(file));
-        if (watched.isPresent()) {
-          Files.write(file, watched.get());
+        Optional<byte[]> instrumented = instrument(classFile, Files.readAllBytes(file));
+        if (instrumented.isPresent()) {
+          Files.write(file, instrumented.get());
         }
       }
     }

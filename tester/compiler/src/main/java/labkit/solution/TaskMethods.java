@@ -90,7 +90,8 @@ final class TaskMethods {
       body.forEach(code::with);
       Label end = code.newBoundLabel();
       code.dup().invokestatic(TaskCall.WATCHED_TASKS, "thrown", TAKES_THROWABLE).athrow();
-      code.exceptionCatchAll(begin, end, end); // after the method's own handlers
+      code.exceptionCatchAll(
+          begin, end, end); // registered last, so that the method's own handlers take precedence
     }
   }
 }

@@ -30,7 +30,7 @@ public final class Verifier {
     this.classes = new SolutionClasses(classes);
   }
 
-  /** Returns the findings in a folder of classes, sorted by location. If none, they may run. */
+  /** Returns the findings in a folder of classes, sorted by location. */
   public static List<Rejection> verify(AllowList allowList, Path folder) throws IOException {
     List<ClassModel> classes = SolutionClasses.readAll(folder);
     Verifier verifier = new Verifier(allowList, classes);
@@ -124,15 +124,15 @@ public final class Verifier {
     }
   }
 
-  private void reject(String className, String what, String file, int line) {
+  private void reject(String className, String displayName, String file, int line) {
     Rule rule =
         switch (CodeOrigin.of(className)) {
-          case JDK -> Rule.forJdkName(what);
+          case JDK -> Rule.forJdkName(displayName);
           case LIBRARY -> Rule.OTHER;
           case KIT, SIMULATED_KIT, USER ->
               classes.find(className.replace('.', '/')).isPresent() ? Rule.KIT : Rule.UNKNOWN;
         };
-    rejections.add(new Rejection(file, line, rule, what));
+    rejections.add(new Rejection(file, line, rule, displayName));
   }
 
   private static String displayName(String owner, MemberReference member) {

@@ -60,12 +60,12 @@ public final class VerifierCommand {
 
   /** Returns a one-line warning if a grader with the default rules would reject these classes. */
   public static Optional<String> summary(Path folder) throws IOException {
-    List<Rejection> refused =
+    List<Rejection> rejected =
         Verifier.verify(AllowList.ofKit(), folder).stream()
             .filter(each -> !isHarmless(each))
             .sorted()
             .toList();
-    return refused.stream()
+    return rejected.stream()
         .findFirst()
         .map(first ->
             NOTE_PREFIX
@@ -73,7 +73,7 @@ public final class VerifierCommand {
                     .formatted(
                         first.location(),
                         first.what(),
-                        refused.size() > 1 ? " and %d more".formatted(refused.size() - 1) : ""));
+                        rejected.size() > 1 ? " and %d more".formatted(rejected.size() - 1) : ""));
   }
 
   /**
@@ -84,7 +84,7 @@ public final class VerifierCommand {
   public static boolean verify(Path folder, Collection<String> allowed) throws IOException {
     List<Rejection> found = new ArrayList<>(Verifier.verify(AllowList.ofKit(), folder));
     found.addAll(SharedStatics.find(folder));
-    boolean isRefused = false;
+    boolean isRejected = false;
     for (Rejection each : found.stream().sorted().toList()) {
       if (isAllowed(allowed, each)) {
         System.out.println(
@@ -93,15 +93,15 @@ public final class VerifierCommand {
         System.out.println(NOTE_PREFIX + each.note());
       } else {
         System.out.println(each.message());
-        isRefused = true;
+        isRejected = true;
       }
     }
     System.out.println(
-        isRefused
+        isRejected
             ? "check-submission: rejected; fix the problems listed above"
             : "check-submission: accepted (classes checked: %d)"
                 .formatted(SolutionClasses.readAll(folder).size()));
-    return !isRefused;
+    return !isRejected;
   }
 
   private static boolean isHarmless(Rejection rejection) {
@@ -117,11 +117,11 @@ public final class VerifierCommand {
                     && rejection.what().startsWith(name + ".")));
   }
 
-  private static boolean matchesAny(Collection<String> names, String what) {
+  private static boolean matchesAny(Collection<String> names, String name) {
     return names.stream()
         .anyMatch(name ->
             name.endsWith(".*")
-                ? (what + ".").startsWith(name.substring(0, name.length() - 1))
-                : what.equals(name));
+                ? (name + ".").startsWith(name.substring(0, name.length() - 1))
+                : name.equals(name));
   }
 }

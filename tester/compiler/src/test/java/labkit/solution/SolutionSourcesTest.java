@@ -58,7 +58,7 @@ class SolutionSourcesTest {
   void rejectsHostileFileAndFolderNames(String name) throws IOException {
     write("raft/" + name + ".java", "");
     write("raft/" + name + "/Deep.java", "");
-    assertThat(refusals(() -> sources(folder)))
+    assertThat(rejections(() -> sources(folder)))
         .hasSize(2)
         .allMatch(line -> line.startsWith("\"" + folder + "/raft/"));
   }
@@ -137,7 +137,9 @@ class SolutionSourcesTest {
     Files.createSymbolicLink(folder.resolve("other"), elsewhere);
     Files.createSymbolicLink(folder.resolve("raft/Gone.java"), Path.of("nowhere"));
     Files.createSymbolicLink(folder.resolve("raft/circle"), Path.of("."));
-    assertThat(refusals(() -> sources(folder))).hasSize(4).allMatch(line -> line.contains("link"));
+    assertThat(rejections(() -> sources(folder)))
+        .hasSize(4)
+        .allMatch(line -> line.contains("link"));
   }
 
   @Test
@@ -165,7 +167,7 @@ class SolutionSourcesTest {
         .containsEntry(Path.of("rsm/Rsm.java"), folder.resolve("rsm/Rsm.java"));
 
     write("wal/Wal.java", "package wal; public class Wal { int mine; }");
-    assertThat(refusals(() -> SolutionSources.of(request)))
+    assertThat(rejections(() -> SolutionSources.of(request)))
         .singleElement()
         .asString()
         .contains(folder + "/wal/Wal.java", other + "/wal/Wal.java");
@@ -177,10 +179,10 @@ class SolutionSourcesTest {
   @MethodSource("hostileNames")
   @ValueSource(strings = {"a*", ""})
   void rejectsHostilePaths(String value) {
-    assertThat(refusals(() -> BuildRequest.from(Map.of("SOLUTION", value)))).hasSize(1);
+    assertThat(rejections(() -> BuildRequest.from(Map.of("SOLUTION", value)))).hasSize(1);
     if (!value.isEmpty()) { // an empty value means none
-      assertThat(refusals(() -> BuildRequest.from(Map.of("RAFT", value)))).hasSize(1);
-      assertThat(refusals(() -> BuildRequest.from(Map.of("LIBS", value)))).hasSize(1);
+      assertThat(rejections(() -> BuildRequest.from(Map.of("RAFT", value)))).hasSize(1);
+      assertThat(rejections(() -> BuildRequest.from(Map.of("LIBS", value)))).hasSize(1);
     }
   }
 
@@ -188,7 +190,7 @@ class SolutionSourcesTest {
   void suggestsTheSourceRootWhenGivenAProjectFolder(@TempDir Path elsewhere) throws IOException {
     Map<String, String> value = Map.of("SOLUTION", elsewhere.toString());
     String packages = String.join(", ", new TreeSet<>(Lab.packagesOf(Lab.all())));
-    assertThat(refusals(() -> BuildRequest.from(value)))
+    assertThat(rejections(() -> BuildRequest.from(value)))
         .singleElement()
         .asString()
         .contains("SOLUTION=" + elsewhere, packages)
@@ -196,7 +198,7 @@ class SolutionSourcesTest {
 
     write(elsewhere, "src/skeleton/java/raft/Raft.java", "");
     write(elsewhere, "src/main/java/rsm/Rsm.java", "");
-    assertThat(refusals(() -> BuildRequest.from(value)))
+    assertThat(rejections(() -> BuildRequest.from(value)))
         .singleElement()
         .asString()
         .endsWith("SOLUTION=" + elsewhere + "/src/main/java?");
@@ -212,11 +214,12 @@ class SolutionSourcesTest {
 
   @Test
   void rejectsMissingPaths() {
-    assertThat(refusals(() -> BuildRequest.from(Map.of("SOLUTION", folder + "/none"))))
+    assertThat(rejections(() -> BuildRequest.from(Map.of("SOLUTION", folder + "/none"))))
         .singleElement()
         .asString()
         .contains("SOLUTION", folder + "/none");
-    assertThat(refusals(() -> BuildRequest.from(Map.of("LIBS", folder + "/none.jar")))).hasSize(1);
+    assertThat(rejections(() -> BuildRequest.from(Map.of("LIBS", folder + "/none.jar"))))
+        .hasSize(1);
   }
 
   // ---- Libraries
@@ -259,7 +262,7 @@ class SolutionSourcesTest {
       strings = {"labkit/checker/Mine.class", "META-INF/versions/21/labkit/cluster/Mine.class"})
   void rejectsALibraryWithClassesInKitPackages(String entry) throws IOException {
     Path jar = jar(entry);
-    assertThat(refusals(() -> SolutionLibraries.check(List.of(jar))))
+    assertThat(rejections(() -> SolutionLibraries.check(List.of(jar))))
         .singleElement()
         .asString()
         .contains("Mine");
@@ -276,15 +279,15 @@ class SolutionSourcesTest {
     write("module-info.java", "");
     Files.createSymbolicLink(folder.resolve("raft/Gone.java"), Path.of("nowhere"));
     Files.createSymbolicLink(folder.resolve("raft/circle"), Path.of("."));
-    lines.addAll(refusals(() -> sources(folder)));
+    lines.addAll(rejections(() -> sources(folder)));
     for (String variable : List.of("SOLUTION", "RAFT", "LIBS")) {
-      lines.addAll(refusals(() -> BuildRequest.from(Map.of(variable, "none"))));
+      lines.addAll(rejections(() -> BuildRequest.from(Map.of(variable, "none"))));
     }
     for (String solution : List.of("", "a;b", "docs")) {
-      lines.addAll(refusals(() -> BuildRequest.from(Map.of("SOLUTION", solution))));
+      lines.addAll(rejections(() -> BuildRequest.from(Map.of("SOLUTION", solution))));
     }
     Path jar = jar("labkit/checker/Mine.class");
-    lines.addAll(refusals(() -> SolutionLibraries.check(List.of(jar))));
+    lines.addAll(rejections(() -> SolutionLibraries.check(List.of(jar))));
 
     GoldenFile.assertMatches(
         "solution-messages",
@@ -317,9 +320,9 @@ class SolutionSourcesTest {
     return jar;
   }
 
-  private static List<String> refusals(ThrowingCallable refused) {
-    Throwable refusal = org.assertj.core.api.Assertions.catchThrowable(refused);
-    assertThat(refusal).isInstanceOf(SolutionRejectedException.class);
-    return String.valueOf(refusal.getMessage()).lines().toList();
+  private static List<String> rejections(ThrowingCallable code) {
+    Throwable rejection = org.assertj.core.api.Assertions.catchThrowable(code);
+    assertThat(rejection).isInstanceOf(SolutionRejectedException.class);
+    return String.valueOf(rejection.getMessage()).lines().toList();
   }
 }

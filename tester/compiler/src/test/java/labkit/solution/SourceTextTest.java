@@ -24,7 +24,7 @@ class SourceTextTest {
 
   @TempDir private Path folder;
 
-  record Saved(String description, byte[] bytes) {
+  record EncodedFile(String description, byte[] bytes) {
 
     @Override
     public String toString() {
@@ -32,37 +32,37 @@ class SourceTextTest {
     }
   }
 
-  static Stream<Saved> saved() {
+  static Stream<EncodedFile> encodedFiles() {
     return Stream.of(
-        new Saved("most editors", TEXT.getBytes(UTF_8)),
-        new Saved("UTF-8 with a mark", ("\uFEFF" + TEXT).getBytes(UTF_8)),
-        new Saved("UTF-16", ("\uFEFF" + TEXT).getBytes(UTF_16LE)),
-        new Saved("UTF-16, big-endian", ("\uFEFF" + TEXT).getBytes(UTF_16BE)),
-        new Saved("old editors of Windows", TEXT.getBytes(Charset.forName("windows-1252"))));
+        new EncodedFile("plain UTF-8", TEXT.getBytes(UTF_8)),
+        new EncodedFile("UTF-8 with a byte order mark", ("\uFEFF" + TEXT).getBytes(UTF_8)),
+        new EncodedFile("UTF-16", ("\uFEFF" + TEXT).getBytes(UTF_16LE)),
+        new EncodedFile("UTF-16, big-endian", ("\uFEFF" + TEXT).getBytes(UTF_16BE)),
+        new EncodedFile("old Windows editors", TEXT.getBytes(Charset.forName("windows-1252"))));
   }
 
   @ParameterizedTest
-  @MethodSource("saved")
-  void decodesEveryEncodingToTheSameText(Saved file) {
+  @MethodSource("encodedFiles")
+  void decodesEveryEncodingToTheSameText(EncodedFile file) {
     assertThat(SourceText.of(file.bytes()).text()).isEqualTo(TEXT);
   }
 
   @ParameterizedTest
-  @MethodSource("saved")
-  void compilesEveryEncoding(Saved saved) throws Exception {
-    Path file = Files.write(folder.resolve("Greeting.java"), saved.bytes());
+  @MethodSource("encodedFiles")
+  void compilesEveryEncoding(EncodedFile encoded) throws Exception {
+    Path file = Files.write(folder.resolve("Greeting.java"), encoded.bytes());
     Path classes = Files.createDirectory(folder.resolve("classes"));
     List<String> flags = List.of("-encoding", "UTF-8", "-proc:none");
     List<String> notes = new ArrayList<>();
     new Compilation(List.of(file), List.of(), List.of(), flags).compileInto(classes, notes);
     assertThat(Files.readAllBytes(classes.resolve("raft/Greeting.class")))
         .containsSequence("Grüße".getBytes(UTF_8));
-    assertThat(notes).hasSize(saved.description().startsWith("old") ? 1 : 0);
+    assertThat(notes).hasSize(encoded.description().startsWith("old") ? 1 : 0);
   }
 
   @Test
   void onlyPlainUtf8IsLeftToTheCompiler() {
-    assertThat(saved().filter(file -> SourceText.of(file.bytes()).isPlain())).hasSize(1);
+    assertThat(encodedFiles().filter(file -> SourceText.of(file.bytes()).isPlain())).hasSize(1);
     assertThat(SourceText.of(new byte[0])).isEqualTo(new SourceText("", true, true));
   }
 }

@@ -27,13 +27,13 @@ public record ClassResults(Path out, List<SubmissionResult> results, List<Missin
    * Reads a result from each non-hidden folder in {@code out}. A corrupt result does not prevent
    * the others from being read.
    */
-  public static ClassResults read(Path out) throws IOException {
-    if (!Files.isDirectory(out)) {
-      throw new NotDirectoryException(out.toString());
+  public static ClassResults read(Path resultsFolder) throws IOException {
+    if (!Files.isDirectory(resultsFolder)) {
+      throw new NotDirectoryException(resultsFolder.toString());
     }
     List<SubmissionResult> results = new ArrayList<>();
     List<Missing> missing = new ArrayList<>();
-    for (Path folder : submissions(out)) {
+    for (Path folder : submissions(resultsFolder)) {
       String id = folder.getFileName().toString();
       if (Files.notExists(folder.resolve(SubmissionResult.NAME))) {
         missing.add(new Missing(id, "this submission has not been graded yet"));
@@ -45,11 +45,11 @@ public record ClassResults(Path out, List<SubmissionResult> results, List<Missin
         missing.add(new Missing(id, String.valueOf(e.getMessage())));
       }
     }
-    return new ClassResults(out, results, missing);
+    return new ClassResults(resultsFolder, results, missing);
   }
 
-  private static List<Path> submissions(Path out) throws IOException {
-    try (Stream<Path> entries = Files.list(out)) {
+  private static List<Path> submissions(Path resultsFolder) throws IOException {
+    try (Stream<Path> entries = Files.list(resultsFolder)) {
       return entries
           .filter(Files::isDirectory)
           .filter(entry -> !entry.getFileName().toString().startsWith("."))

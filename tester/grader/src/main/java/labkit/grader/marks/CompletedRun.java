@@ -30,7 +30,8 @@ public record CompletedRun(
 
   /**
    * Hashes of everything that a submission's runs depend on: its files, the plan's run settings,
-   * the kit, and the seed key. A stored run counts only if all four match.
+   * the kit, and the secret key from which hidden seeds are derived. A stored run counts only if
+   * all four match.
    */
   public record GradingIdentity(String submission, String plan, String kit, String key) {
 
@@ -66,7 +67,7 @@ public record CompletedRun(
    */
   public static final String DOES_NOT_APPLY = "DOES_NOT_APPLY";
 
-  /** Orders runs by content, so that results do not depend on which journal has which run. */
+  /** Orders runs by content, so that results do not depend on which journal holds which run. */
   static final Comparator<CompletedRun> CANONICAL_ORDER =
       Comparator.comparing(CompletedRun::outcome)
           .thenComparing(CompletedRun::kind)

@@ -30,7 +30,7 @@ import java.util.List;
  */
 public final class FileFormat {
 
-  static final int FIRST = 1;
+  static final int ORIGINAL = 1;
   static final int WITH_SKIPPED_RUNS = 2;
 
   private static final int LATEST = WITH_SKIPPED_RUNS;
@@ -69,12 +69,12 @@ public final class FileFormat {
     if (number == null) {
       return;
     }
-    if (!JsonShape.isIntegerInRange(number, FIRST, Long.MAX_VALUE)) {
+    if (!JsonShape.isIntegerInRange(number, ORIGINAL, Long.MAX_VALUE)) {
       throw new UnknownFormatException(
           "%s: format must be a whole number, at least 1, not %s"
               .formatted(location, PlainText.line(number.toString(), 40)));
     }
-    if (!JsonShape.isIntegerInRange(number, FIRST, LATEST)) {
+    if (!JsonShape.isIntegerInRange(number, ORIGINAL, LATEST)) {
       throw new UnknownFormatException(
           "%s uses format %s, but this kit supports only formats up to %d; use the newer kit that wrote the file"
               .formatted(location, PlainText.line(number.toString(), 40), LATEST));
@@ -113,7 +113,7 @@ public final class FileFormat {
     JsonObject fields = json.getAsJsonObject();
     boolean hasSkipped = fields.get(SKIPPED) instanceof JsonArray runs && !runs.isEmpty();
     JsonObject versioned = new JsonObject();
-    versioned.addProperty(FIELD, hasSkipped ? WITH_SKIPPED_RUNS : FIRST);
+    versioned.addProperty(FIELD, hasSkipped ? WITH_SKIPPED_RUNS : ORIGINAL);
     fields.asMap().forEach(versioned::add);
     if (!hasSkipped) {
       versioned.remove(SKIPPED);

@@ -11,7 +11,7 @@ import labkit.grader.marks.SubmissionResult.Status;
  * it, results can be recomputed without the submission's files.
  *
  * @param submission the hash of its files; empty if they could not be read
- * @param status GRADED if it can be run; otherwise the reason why not
+ * @param status GRADED if it can be run; otherwise why it cannot
  */
 public record IntakeFile(
     String id, String source, String submission, String kit, Status status, List<String> why) {

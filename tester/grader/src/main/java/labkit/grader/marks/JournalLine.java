@@ -26,7 +26,7 @@ final class JournalLine {
   static String format(CompletedRun run) {
     String json = GSON.toJson(run);
     String start =
-        FileFormat.linePrefix(run.isSkipped() ? FileFormat.WITH_SKIPPED_RUNS : FileFormat.FIRST);
+        FileFormat.linePrefix(run.isSkipped() ? FileFormat.WITH_SKIPPED_RUNS : FileFormat.ORIGINAL);
     return "%s\"check\":\"%s\",\"run\":%s}".formatted(start, ShortHash.of(json), json);
   }
 

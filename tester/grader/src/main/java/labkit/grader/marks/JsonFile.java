@@ -160,7 +160,8 @@ public final class JsonFile {
     int number = 0;
     for (String line : readLines(file)) {
       number++;
-      if (!line.startsWith(FileFormat.linePrefix(FileFormat.FIRST))) { // avoids parsing most lines
+      if (!line.startsWith(
+          FileFormat.linePrefix(FileFormat.ORIGINAL))) { // avoids parsing most lines
         FileFormat.requireSupported(file + ", line " + number, parse(line));
       }
     }

@@ -14,7 +14,7 @@ import java.util.List;
 record PartCalculation(
     double earned, double possible, double floor, double maxPoints, double multiplier) {
 
-  /** With no floors and no excluded tests, the part's points are the sum of its tests'. */
+  /** With no floor and no excluded tests, the part's points are simply the sum over its tests. */
   private boolean isSum() {
     return floor == 0 && possible == maxPoints;
   }

@@ -100,11 +100,11 @@ final class PartScorer {
   }
 
   /** The earlier parts whose failed runs may affect a test, directly or through other parts. */
-  private Stream<String> failedPartsBefore(PlannedTest test) {
+  private Stream<String> failedEarlierParts(PlannedTest test) {
     return earlierSuspects(test)
         .flatMap(earlier ->
             result(earlier).hasPassed()
-                ? failedPartsBefore(earlier)
+                ? failedEarlierParts(earlier)
                 : Stream.of(result(earlier).part()));
   }
 
@@ -181,7 +181,7 @@ final class PartScorer {
 
   private String namesOfFailedParts(List<PlannedTest> subset) {
     return subset.stream()
-        .flatMap(this::failedPartsBefore)
+        .flatMap(this::failedEarlierParts)
         .distinct()
         .collect(Collectors.joining(" or "));
   }

@@ -20,9 +20,10 @@ import org.jspecify.annotations.Nullable;
  * A grading plan: which tests run, and what they are worth.
  *
  * @param name also determines the hidden seeds, so renaming the plan changes them
- * @param raft the Rafts that Lab 4's tests run on
+ * @param raft whether Lab 4's tests run on the student's Raft, the kit's or both
  * @param isolation the weakest isolation that is acceptable
- * @param allowed the allowances for individual submissions, by id
+ * @param stops when to stop running a failing test early
+ * @param allowed exceptions for individual submissions, by id; see {@link #allowed(String)}
  * @param given packages that students received precompiled; a submission that lacks one is graded
  *     with the kit's
  */

@@ -124,8 +124,8 @@ public record Scorer(
   // ---- Tests
 
   /**
-   * The first Raft on which the test still needs runs; empty if the test is complete. A test that
-   * passes every applicable run on one Raft is not run on the other.
+   * Which Raft (the student's or the kit's) the test needs to run on next; empty if the test is
+   * complete. A test that passes every applicable run on one is not run on the other.
    */
   public Optional<RaftChoice> nextRaftToRun(PlannedTest test, RunJournal journal) {
     for (RaftChoice raft : plan.rafts(testList.lab(test.name()))) {
@@ -151,7 +151,7 @@ public record Scorer(
             .reduce((best, next) -> isBetter(next.result(), best.result()) ? next : best);
   }
 
-  /** A Raft on which no run applies must not hide the failures on the other one. */
+  /** Prefers more credit, but never lets a Raft on which nothing ran hide the other's failures. */
   private static boolean isBetter(TestResult next, TestResult best) {
     return next.credit() > best.credit() || best.seeds() == 0 || best.failedForMissingClasses();
   }

@@ -18,8 +18,8 @@ import labkit.runner.execution.TestClasses.Found;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The tests of all labs in {@code build/labs}. They are parsed from source, because test classes
- * cannot be loaded without a solution.
+ * The tests of all labs in {@code build/labs}, by lab and part. They are found in the sources,
+ * because test classes cannot be compiled without a solution.
  */
 public final class TestList {
 
@@ -89,7 +89,7 @@ public final class TestList {
 
   /** The lab of a test, which must exist. */
   public Lab lab(String test) {
-    return test(test).lab();
+    return entry(test).lab();
   }
 
   Set<String> packages() {
@@ -105,10 +105,10 @@ public final class TestList {
 
   /** The part of a test, which must exist. */
   public Part part(String test) {
-    return test(test).part();
+    return entry(test).part();
   }
 
-  private Entry test(String name) {
+  private Entry entry(String name) {
     Entry test = byName.get(name);
     if (test == null) {
       throw new IllegalArgumentException("unknown test " + name);

@@ -87,7 +87,7 @@ public record TestResult(
     return seeds > 0 && passed == seeds;
   }
 
-  /** Whether the test counts: at least one of its runs applied to the submission. */
+  /** Whether the test counts, because at least one of its runs could set up its scenario. */
   boolean applies() {
     return seeds > 0 && format1SkipReason().isEmpty();
   }

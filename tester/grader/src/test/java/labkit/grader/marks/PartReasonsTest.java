@@ -12,7 +12,7 @@ import labkit.grader.marks.SubmissionResult.PartResult;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** The explanation of a part's points says only what happened. */
+/** A part's explanation mentions only what actually affected its points. */
 @Tag("golden")
 class PartReasonsTest {
 

@@ -69,13 +69,13 @@ class PlanFileTest {
   }
 
   @Test
-  void readsPerSubmissionExceptions() throws Exception {
+  void readsPerSubmissionAllowances() throws Exception {
     Plan plan = read(PLAN);
     String allowed = "\"allowed\": {\"ada\": [\"java.io.File\"]}, ";
     Plan other = read(PLAN.replace("\"seeds\": 7", allowed + "\"seeds\": 7"));
     assertThat(other.allowed("ada")).containsExactly("java.io.File");
     assertThat(other.allowed("bob")).isEmpty();
-    assertThat(other.hash()).as("it changes no marks of others").isEqualTo(plan.hash());
+    assertThat(other.hash()).as("allowances do not affect other grades").isEqualTo(plan.hash());
 
     Path copy = folder.resolve("copy.json");
     PlanFile.write(copy, other);

@@ -42,7 +42,7 @@ public final class Samples {
         null);
   }
 
-  /** A copy of the plan with these per-submission exceptions. */
+  /** A copy of the plan with these per-submission allowances. */
   public static Plan allowing(Plan plan, Map<String, List<String>> allowed) {
     return new Plan(
         plan.name(),

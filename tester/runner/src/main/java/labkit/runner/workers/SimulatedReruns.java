@@ -143,13 +143,13 @@ record SimulatedReruns(
   }
 
   private static List<AttackPlan> attacks(List<Violation> violations) {
-    Set<RuleId> monitors = new HashSet<>();
+    Set<RuleId> seenRules = new HashSet<>();
     List<Violation> first = new ArrayList<>();
     List<Violation> later = new ArrayList<>();
     violations.stream()
         .filter(violation -> violation.isSure() && !violation.servers().isEmpty())
         .filter(violation -> ServerId.groupOf(violation.servers().getFirst()) == 0)
-        .forEach(violation -> (monitors.add(violation.rule()) ? first : later).add(violation));
+        .forEach(violation -> (seenRules.add(violation.rule()) ? first : later).add(violation));
     return Stream.concat(first.stream(), later.stream())
         .flatMap(violation ->
             Stream.of(AttackPlan.Next.values()).map(next -> new AttackPlan(violation, next)))
