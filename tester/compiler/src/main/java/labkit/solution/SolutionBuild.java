@@ -67,7 +67,7 @@ public final class SolutionBuild {
    *
    * @param variables SOLUTION, RAFT and LIBS choose what is compiled
    * @param lab other labs' packages are skipped, so they need not compile
-   * @param home the cache folder
+   * @param cacheFolder where this lab's builds are kept
    */
   public static SolutionBuild of(Map<String, String> variables, Lab lab, Path cacheFolder)
       throws SolutionRejectedException, IOException {
