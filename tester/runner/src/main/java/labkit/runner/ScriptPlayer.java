@@ -12,7 +12,7 @@ import java.util.List;
 import labkit.report.RunPage;
 import labkit.runner.RunList.Run;
 import labkit.runner.execution.Failure;
-import labkit.runner.execution.ScriptRunner;
+import labkit.runner.execution.ScriptSupport;
 import labkit.runner.workers.Worker;
 import labkit.runner.workers.WorkerCommand;
 import labkit.script.Forms;
@@ -96,7 +96,7 @@ public final class ScriptPlayer implements AutoCloseable {
     // The test class is trusted, and is not initialized, so no solution code runs here.
     try (URLClassLoader loader = new URLClassLoader(urls.toArray(URL[]::new))) {
       Class<?> test = Class.forName(flags.testClass, false, loader);
-      return ScriptRunner.formsOf(test);
+      return ScriptSupport.formsOf(test);
     } catch (ClassNotFoundException e) {
       throw new IOException(flags.testClass + " was not compiled", e);
     }

@@ -17,7 +17,7 @@ import java.util.concurrent.locks.LockSupport;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.FailureText;
 import labkit.runner.execution.JUnitTestExecutor;
-import labkit.runner.execution.ScriptRunner;
+import labkit.runner.execution.ScriptSupport;
 import labkit.runner.execution.SimulatedTestExecutor;
 import labkit.runner.execution.TestClasses;
 import labkit.runner.execution.TestExecutor;
@@ -133,7 +133,7 @@ public final class WorkerMain implements ExitDetector.Listener {
   private void requireScriptsSupported(Class<?> testClass) throws RefusedException {
     try {
       for (ScriptFile script : setup.scripts()) {
-        ScriptRunner.requireSupported(script, testClass);
+        ScriptSupport.requireSupported(script, testClass);
       }
     } catch (ScriptException e) {
       throw new RefusedException(String.valueOf(e.getMessage()));

@@ -1,19 +1,14 @@
 package labkit.runner.execution;
 
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Optional;
 import labkit.Lab;
 import labkit.cluster.RunSettings;
-import labkit.cluster.raft.RunsScripts;
 import labkit.events.Event;
 import labkit.events.RecordedEvent;
 import labkit.events.RecordedRun;
 import labkit.events.Traces;
-import labkit.script.Action;
-import labkit.script.Forms;
-import labkit.script.Script;
 import labkit.script.ScriptException;
 import labkit.script.ScriptFile;
 import labkit.simulator.AllowedChoices;
@@ -71,7 +66,7 @@ public final class ScriptRunner {
    * @throws ScriptException if the script is malformed or uses an action that the lab lacks
    */
   public ScriptRun run(ScriptFile script) throws ScriptException {
-    requireSupported(script, testClass);
+    ScriptSupport.requireSupported(script, testClass);
     RunSettings settings = RunSettings.withSeed(1).with(Traces.KEPT).with(Optional.of(script));
     RecordedRun.forget();
     TestOutcome outcome = executor.execute(script.test(), settings);
@@ -100,24 +95,5 @@ public final class ScriptRunner {
       }
     }
     return lines;
-  }
-
-  /** Checks that a lab's test can run a script, without initializing the solution. */
-  public static void requireSupported(ScriptFile file, Class<?> testClass) throws ScriptException {
-    if (!testClass.isAnnotationPresent(RunsScripts.class)) {
-      throw new ScriptException(testClass.getName() + " does not support scripts");
-    }
-    Script _ = Script.parse(file, formsOf(testClass));
-  }
-
-  /** The script syntax that a test class supports. */
-  public static Forms formsOf(Class<?> testClass) {
-    return Forms.of(testClass.getPackageName(), action -> isSupported(action, testClass));
-  }
-
-  private static boolean isSupported(Action action, Class<?> testClass) {
-    return action instanceof Action.OfNetwork
-        || Arrays.stream(testClass.getAnnotation(RunsScripts.class).value())
-            .anyMatch(group -> group.isInstance(action));
   }
 }

@@ -1,0 +1,34 @@
+package labkit.runner.execution;
+
+import java.util.Arrays;
+import labkit.cluster.raft.RunsScripts;
+import labkit.script.Action;
+import labkit.script.Forms;
+import labkit.script.Script;
+import labkit.script.ScriptException;
+import labkit.script.ScriptFile;
+
+/** Works out which script actions a test class supports. */
+public final class ScriptSupport {
+
+  private ScriptSupport() {}
+
+  /** Checks that a lab's test can run a script, without initializing the solution. */
+  public static void requireSupported(ScriptFile file, Class<?> testClass) throws ScriptException {
+    if (!testClass.isAnnotationPresent(RunsScripts.class)) {
+      throw new ScriptException(testClass.getName() + " does not support scripts");
+    }
+    Script _ = Script.parse(file, formsOf(testClass));
+  }
+
+  /** The script syntax that a test class supports. */
+  public static Forms formsOf(Class<?> testClass) {
+    return Forms.of(testClass.getPackageName(), action -> isSupported(action, testClass));
+  }
+
+  private static boolean isSupported(Action action, Class<?> testClass) {
+    return action instanceof Action.OfNetwork
+        || Arrays.stream(testClass.getAnnotation(RunsScripts.class).value())
+            .anyMatch(group -> group.isInstance(action));
+  }
+}
