@@ -1,10 +1,10 @@
 package labkit;
 
+import java.io.File;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URL;
 import java.nio.charset.StandardCharsets;
-import java.nio.file.Path;
 import java.util.Arrays;
 import java.util.HashSet;
 import java.util.List;
@@ -102,15 +102,15 @@ public final class UserCode {
     String known = JARS.get(className);
     if (known == null) {
       String file = className.replace('.', '/') + ".class";
-      known = jarIn(className, UserCode.class.getClassLoader().getResource(file));
+      known = jarIn(file, UserCode.class.getClassLoader().getResource(file));
       JARS.put(className, known);
     }
     return known;
   }
 
-  private static String jarIn(String className, @Nullable URL place) {
+  private static String jarIn(String file, @Nullable URL place) {
     if (place == null || !place.getProtocol().equals("jar")) {
-      return CompiledRaft.CLASSES.contains(className) ? CompiledRaft.NAME : "";
+      return CompiledRaft.IN_USE.files.contains(file) ? CompiledRaft.IN_USE.jarName : "";
     }
     String jar = place.getPath().substring(0, place.getPath().indexOf('!'));
     String name = jar.substring(jar.lastIndexOf('/') + 1);
@@ -121,39 +121,23 @@ public final class UserCode {
    * A precompiled Raft. Its classes are extracted next to the solution's, so their location does
    * not reveal the jar.
    */
-  private static final class CompiledRaft {
+  private record CompiledRaft(String jarName, Set<String> files) {
 
-    private static final String CLASS = ".class";
+    static final CompiledRaft IN_USE = read();
 
-    static final String NAME;
-    static final Set<String> CLASSES;
-
-    static {
-      Optional<Path> jar = findJar();
-      NAME = jar.map(path -> String.valueOf(path.getFileName())).orElse("");
-      CLASSES = jar.map(CompiledRaft::classes).orElse(Set.of());
-    }
-
-    private static Optional<Path> findJar() {
+    private static CompiledRaft read() {
       try (InputStream in = UserCode.class.getResourceAsStream("/" + RAFT_JAR_RESOURCE)) {
-        return in == null
-            ? Optional.empty()
-            : Optional.of(Path.of(new String(in.readAllBytes(), StandardCharsets.UTF_8)));
-      } catch (IOException _) { // messages just won't name the jar
-        return Optional.empty();
+        if (in != null) {
+          File jar = new File(new String(in.readAllBytes(), StandardCharsets.UTF_8));
+          try (ZipFile zip = new ZipFile(jar)) {
+            return new CompiledRaft(
+                jar.getName(), zip.stream().map(ZipEntry::getName).collect(Collectors.toSet()));
+          }
+        }
+      } catch (IOException _) {
+        // The jar was deleted since the build, so messages won't name it.
       }
-    }
-
-    private static Set<String> classes(Path jar) {
-      try (ZipFile zip = new ZipFile(jar.toFile())) {
-        return zip.stream()
-            .map(ZipEntry::getName)
-            .filter(name -> name.endsWith(CLASS))
-            .map(name -> name.substring(0, name.length() - CLASS.length()).replace('/', '.'))
-            .collect(Collectors.toUnmodifiableSet());
-      } catch (IOException _) { // deleted since the solution was compiled
-        return Set.of();
-      }
+      return new CompiledRaft("", Set.of());
     }
   }
 }

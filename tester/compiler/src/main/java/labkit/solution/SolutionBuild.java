@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import labkit.AtomicFile;
 import labkit.FileTree;
 import labkit.KitJar;
 import labkit.Lab;
@@ -169,9 +170,7 @@ public final class SolutionBuild {
     }
     // If a file was edited during the build, we can't tell which version was compiled: don't cache.
     if (indexFile.endsWith(fingerprint())) {
-      Path temporary = Files.createTempFile(cacheFolder.toAbsolutePath(), "entry-", "");
-      Files.writeString(temporary, folder.getFileName().toString());
-      Files.move(temporary, indexFile, StandardCopyOption.REPLACE_EXISTING);
+      AtomicFile.write(indexFile, folder.getFileName().toString());
     }
   }
 

@@ -43,10 +43,7 @@ public final class SolutionCommand {
         default -> throw new IllegalArgumentException("no command " + arguments[0]);
       }
     } catch (SolutionRejectedException e) {
-      if (!String.valueOf(e.getMessage()).isEmpty()) {
-        System.err.println(e.getMessage());
-      }
-      System.exit(e.status());
+      System.exit(e.report());
     }
   }
 

@@ -23,7 +23,11 @@ public final class SolutionRejectedException extends Exception {
     return new SolutionRejectedException(2, reason);
   }
 
-  public int status() {
+  /** Prints the reasons, unless javac has already done so, and returns the exit status. */
+  public int report() {
+    if (!String.valueOf(getMessage()).isEmpty()) {
+      System.err.println(getMessage());
+    }
     return status;
   }
 }

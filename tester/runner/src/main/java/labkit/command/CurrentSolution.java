@@ -62,8 +62,12 @@ final class CurrentSolution {
   /** Runs a script on the newest solution. */
   VersionedResult play(ScriptFile script) throws IOException {
     synchronized (playerLock) {
-      int current = version();
-      List<String> messages = errors();
+      int current;
+      List<String> messages;
+      synchronized (this) {
+        current = version;
+        messages = errors;
+      }
       if (!messages.isEmpty() || player == null) {
         return new VersionedResult(current, Result.notRun(messages));
       }
@@ -73,14 +77,6 @@ final class CurrentSolution {
         return new VersionedResult(current, Result.notRun(List.of(String.valueOf(e.getMessage()))));
       }
     }
-  }
-
-  private synchronized List<String> errors() {
-    return errors;
-  }
-
-  private synchronized int version() {
-    return version;
   }
 
   /** Waits until the version changes or the timeout expires, and returns the current version. */

@@ -88,11 +88,12 @@ final class JvmCaches {
     List<String> lowPriority = new ArrayList<>(List.of("nice"));
     lowPriority.addAll(command);
     if (!tryStart(lowPriority)) {
-      tryStart(command);
+      tryStart(command); // if this fails too, runs just start more slowly
     }
   }
 
-  private static boolean tryStart(List<String> command) {
+  /** Starts a process whose output is discarded; returns false if that fails. */
+  static boolean tryStart(List<String> command) {
     try {
       new ProcessBuilder(command)
           .redirectErrorStream(true)
@@ -101,7 +102,7 @@ final class JvmCaches {
           .getOutputStream()
           .close();
       return true;
-    } catch (IOException _) { // without the caches, runs just start more slowly
+    } catch (IOException _) {
       return false;
     }
   }

@@ -88,19 +88,11 @@ public final class LabCommand {
       System.err.println(e.getMessage());
       return EXIT_USAGE;
     } catch (SolutionRejectedException e) {
-      return report(e);
+      return e.report();
     } catch (IOException e) {
       System.err.println("Cannot read or write a file: " + e);
       return EXIT_USAGE;
     }
-  }
-
-  /** Prints why a solution was rejected, and returns the exit status. */
-  static int report(SolutionRejectedException rejection) {
-    if (!String.valueOf(rejection.getMessage()).isEmpty()) {
-      System.err.println(rejection.getMessage());
-    }
-    return rejection.status();
   }
 
   private static void requireProject(ProjectLayout project) throws IOException {

@@ -71,7 +71,7 @@ record LabRun(Lab lab, Variables variables, List<String> flags, UserShell shell,
             try {
               build.compile();
             } catch (SolutionRejectedException e) {
-              return LabCommand.report(e);
+              return e.report();
             }
             Locale.setDefault(Locale.US); // some locales would print seeds in non-ASCII digits
             return 0;

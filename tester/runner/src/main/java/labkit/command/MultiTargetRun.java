@@ -7,7 +7,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
-import java.util.stream.Stream;
 import labkit.GivenPackages;
 import labkit.Lab;
 import labkit.ProjectLayout;
@@ -79,8 +78,7 @@ final class MultiTargetRun {
   }
 
   private void run(String... arguments) throws IOException, InterruptedException {
-    List<String> all =
-        new ArrayList<>(args.variables().entrySet().stream().map(each -> each.toString()).toList());
+    List<String> all = assignments();
     all.addAll(List.of(arguments)); // these come later, so they override the user's values
     all.addAll(args.flags());
     Process process = new ProcessBuilder(JvmCaches.labCommand(all)).inheritIO().start();
@@ -88,6 +86,10 @@ final class MultiTargetRun {
     Runtime.getRuntime().addShutdownHook(shutdownHook);
     worstStatus = Math.max(worstStatus, process.waitFor());
     Runtime.getRuntime().removeShutdownHook(shutdownHook);
+  }
+
+  private List<String> assignments() {
+    return new ArrayList<>(args.variables().entrySet().stream().map(Object::toString).toList());
   }
 
   private static void awaitExit(Process process) {
@@ -103,13 +105,9 @@ final class MultiTargetRun {
 
   /** Delegates a target that this program does not know to the kit's Makefile. */
   int runMake(String target) throws IOException, InterruptedException {
-    List<String> command =
-        Stream.of(
-                Stream.of("make", "--no-print-directory"),
-                args.variables().entrySet().stream().map(each -> each.toString()),
-                Stream.of(target))
-            .flatMap(arguments -> arguments)
-            .toList();
+    List<String> command = assignments();
+    command.addAll(0, List.of("make", "--no-print-directory"));
+    command.add(target);
     return new ProcessBuilder(command).inheritIO().start().waitFor();
   }
 }

@@ -94,13 +94,6 @@ final class Playground {
         isWindows
             ? List.of("rundll32", "url.dll,FileProtocolHandler", page)
             : List.of(isMac ? "open" : "xdg-open", page);
-    try {
-      new ProcessBuilder(command)
-          .redirectErrorStream(true)
-          .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-          .start();
-    } catch (IOException _) {
-      // The user can still open the printed URL.
-    }
+    JvmCaches.tryStart(command); // if this fails, the user can still open the printed URL
   }
 }

@@ -78,7 +78,7 @@ final class Console {
     test = name;
   }
 
-  /** The test has ended; the action is pass, fail or skip. */
+  /** Ends the current test with the action pass, fail or skip. */
   synchronized void testEnded(String action, double elapsedSeconds) {
     writeEvent(action, elapsedSeconds, null);
     test = null;

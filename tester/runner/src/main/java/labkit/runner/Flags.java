@@ -143,12 +143,10 @@ public final class Flags {
   final Map<String, String> variables;
 
   final Launch launch;
-  final String classPath;
 
   private Flags(Map<String, String> variables, Launch launch) {
     this.variables = Map.copyOf(variables);
     this.launch = launch;
-    this.classPath = launch.classPath();
   }
 
   /** Holds the flags' specifications, so that they are built on first use. */
@@ -318,11 +316,11 @@ public final class Flags {
 
   List<String> workerCommand() {
     if (isSweep()) {
-      return WorkerCommand.ofSweep(simulation.races(), classPath);
+      return WorkerCommand.ofSweep(simulation.races(), launch.classPath());
     }
     return isParallel()
-        ? WorkerCommand.parallel(setup(), classPath)
-        : WorkerCommand.single(setup(), classPath, launch.workerOptions());
+        ? WorkerCommand.parallel(setup(), launch.classPath())
+        : WorkerCommand.single(setup(), launch.classPath(), launch.workerOptions());
   }
 
   WorkerSetup setup() {

@@ -70,7 +70,7 @@ public final class ScriptPlayer implements AutoCloseable {
     this.flags = flags;
     dataFile = folder.resolve("run-" + ProcessHandle.current().pid() + ".json").toAbsolutePath();
     dataFile.toFile().deleteOnExit();
-    List<String> command = WorkerCommand.single(flags.setup(), flags.classPath, List.of());
+    List<String> command = WorkerCommand.single(flags.setup(), flags.launch.classPath(), List.of());
     slot =
         new WorkerSlot(
             flags, command, flags.setup().forPlayground(dataFile, HANG_TIMEOUT), new Output());
@@ -90,7 +90,7 @@ public final class ScriptPlayer implements AutoCloseable {
 
   private static Forms formsOf(Flags flags) throws IOException {
     List<URL> urls = new ArrayList<>();
-    for (String entry : StringUtils.split(flags.classPath, File.pathSeparator)) {
+    for (String entry : StringUtils.split(flags.launch.classPath(), File.pathSeparator)) {
       urls.add(Path.of(entry).toUri().toURL());
     }
     // The test class is trusted, and is not initialized, so no solution code runs here.

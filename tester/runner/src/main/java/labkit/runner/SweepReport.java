@@ -112,7 +112,7 @@ final class SweepReport extends Reporter {
       return tally.failureLines(commands);
     }
     shortened++;
-    return tally.firstFailureLines(commands);
+    return tally.failureLines(commands, 1);
   }
 
   private void showProgress() {

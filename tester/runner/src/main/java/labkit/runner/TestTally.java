@@ -183,12 +183,7 @@ final class TestTally {
     return failureLines(commands, MAX_KINDS_SHOWN);
   }
 
-  /** Like {@link #failureLines}, but only the first kind. */
-  List<String> firstFailureLines(SuggestedCommands commands) {
-    return failureLines(commands, 1);
-  }
-
-  private List<String> failureLines(SuggestedCommands commands, int maxKinds) {
+  List<String> failureLines(SuggestedCommands commands, int maxKinds) {
     List<Group> shown =
         failures.values().stream()
             .sorted(Comparator.comparingLong(Group::first))

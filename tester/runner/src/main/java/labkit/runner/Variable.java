@@ -38,9 +38,9 @@ public enum Variable {
 
   /** How a variable differs from most. */
   public enum Trait {
-    /** It holds one or more paths, which may be relative to the user's folder. */
+    /** Holds one or more paths, which may be relative to the user's folder. */
     PATHS,
-    /** It selects what is tested, so replay commands repeat it, in the order of this table. */
+    /** Selects what is tested, so replay commands repeat it, in the order of this table. */
     REPLAYED,
     /** Other programs export it so often that a note about an invalid value would be a nuisance. */
     COMMON,

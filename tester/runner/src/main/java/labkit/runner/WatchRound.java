@@ -61,7 +61,7 @@ public final class WatchRound {
   }
 
   private WorkerSlot newSlot(WorkerSetup setup) {
-    List<String> command = WorkerCommand.single(setup, flags.classPath, List.of());
+    List<String> command = WorkerCommand.single(setup, flags.launch.classPath(), List.of());
     return new WorkerSlot(flags, command, setup, new Output());
   }
 

@@ -120,14 +120,10 @@ public final class WatchScreen {
   }
 
   private String failedSuffix() {
-    return failed.isEmpty() ? "" : "; failed: " + failedNames();
-  }
-
-  private String failedNames() {
     List<String> few = failed.subList(0, Math.min(MAX_NAMES, failed.size()));
     String more =
         failed.size() > MAX_NAMES ? " and %d more".formatted(failed.size() - MAX_NAMES) : "";
-    return String.join(", ", few) + more;
+    return failed.isEmpty() ? "" : "; failed: " + String.join(", ", few) + more;
   }
 
   private void showStatus(String text) {

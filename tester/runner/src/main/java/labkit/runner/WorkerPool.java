@@ -93,7 +93,8 @@ final class WorkerPool implements TestPool {
   }
 
   private WorkerSlot slotForComparison() {
-    List<String> sweepCommand = WorkerCommand.ofSweep(flags.simulation.races(), flags.classPath);
+    List<String> sweepCommand =
+        WorkerCommand.ofSweep(flags.simulation.races(), flags.launch.classPath());
     WorkerSlot slot =
         new WorkerSlot(
             flags, sweepCommand, flags.setup().forComparison(), new Worker.Listener() {});

@@ -8,6 +8,8 @@ import java.lang.reflect.Method;
 import java.lang.reflect.Modifier;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Stream;
 import labkit.CodeOrigin;
 import labkit.cluster.LabTest;
@@ -29,7 +31,14 @@ record ClassOutline<C>(List<C> supertypes, List<C> included, List<C> nested, Lis
 
   record Member(String name, int parameters, boolean isTest, boolean isInheritable) {}
 
+  /** Cached, because each worker asks several times while it starts. */
+  private static final Map<Class<?>, ClassOutline<Class<?>>> CACHE = new ConcurrentHashMap<>();
+
   static ClassOutline<Class<?>> of(Class<?> type) {
+    return CACHE.computeIfAbsent(type, ClassOutline::read);
+  }
+
+  private static ClassOutline<Class<?>> read(Class<?> type) {
     LabTest labTest = type.getAnnotation(LabTest.class);
     List<String> order = namesInSourceOrder(type);
     return new ClassOutline<>(

@@ -4,6 +4,7 @@ import java.time.Duration;
 import labkit.cluster.RunSettings;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.engine.JupiterTestEngine;
+import org.junit.platform.engine.DiscoverySelector;
 import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestExecutionResult;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
@@ -50,9 +51,7 @@ public final class JUnitTestExecutor implements TestExecutor {
     try {
       launcher.execute(
           LauncherDiscoveryRequestBuilder.request()
-              .selectors(
-                  DiscoverySelectors.selectClass(
-                      TestClasses.named(test, testClass).orElseThrow().owner()))
+              .selectors(selector(TestClasses.named(test, testClass).orElseThrow()))
               .filters(onlyMethod(test))
               .enableImplicitConfigurationParameters(false)
               .configurationParameters(settings.asParameters())
@@ -64,7 +63,13 @@ public final class JUnitTestExecutor implements TestExecutor {
     return collector.outcome(Duration.ofNanos(System.nanoTime() - startNanos));
   }
 
-  /** Unlike a method selector, a filter also finds inherited tests of {@code @Nested} classes. */
+  /** A test in a {@code @Nested} class is selected through its owner, and then filtered by name. */
+  private static DiscoverySelector selector(LoadedTest test) {
+    return test.method().getDeclaringClass().isAssignableFrom(test.owner())
+        ? DiscoverySelectors.selectMethod(test.owner(), test.method())
+        : DiscoverySelectors.selectClass(test.owner());
+  }
+
   private static PostDiscoveryFilter onlyMethod(String name) {
     return test ->
         FilterResult.includedIf(

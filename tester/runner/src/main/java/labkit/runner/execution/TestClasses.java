@@ -10,6 +10,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -28,26 +29,11 @@ import org.apache.commons.lang3.StringUtils;
  */
 public final class TestClasses {
 
-  /**
-   * A test method.
-   *
-   * @param owner the class as part of which it runs, which may inherit or enclose it
-   */
+  /** A test method. It runs as part of {@code owner}, which may inherit or enclose it. */
   public record Found<C>(C owner, C declaredIn, String name) {}
 
   /** Cached, because a sweep looks up a test for each of its runs. */
-  private static final ClassValue<List<LoadedTest>> LOADED =
-      new ClassValue<>() {
-        @Override
-        protected List<LoadedTest> computeValue(Class<?> type) {
-          Map<Class<?>, ClassOutline<Class<?>>> outlines = new HashMap<>();
-          return TestClasses.<Class<?>>find(
-                  type, it -> outlines.computeIfAbsent(it, ClassOutline::of))
-              .stream()
-              .map(LoadedTest::of)
-              .toList();
-        }
-      };
+  private static final Map<Class<?>, List<LoadedTest>> LOADED = new ConcurrentHashMap<>();
 
   private TestClasses() {}
 
@@ -107,17 +93,16 @@ public final class TestClasses {
     Map<Lab, List<Found<Path>>> tests = new LinkedHashMap<>();
     for (Lab lab : labs) {
       Function<Path, ClassOutline<Path>> parse = file -> SourceOutline.read(lab.project(), file);
-      tests.put(
-          lab,
-          find(
-              lab.project().testSource(lab.testClass()),
-              file -> outlines.computeIfAbsent(file, parse)));
+      Path root = lab.project().testSource(lab.testClass());
+      tests.put(lab, find(root, file -> outlines.computeIfAbsent(file, parse)));
     }
     return tests;
   }
 
   static List<LoadedTest> load(Class<?> testClass) {
-    return LOADED.get(testClass);
+    Function<Class<?>, ClassOutline<Class<?>>> read = ClassOutline::of;
+    return LOADED.computeIfAbsent(
+        testClass, type -> find(type, read).stream().map(LoadedTest::of).toList());
   }
 
   static Optional<LoadedTest> named(String name, Class<?> testClass) {
