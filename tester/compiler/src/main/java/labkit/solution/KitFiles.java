@@ -148,11 +148,6 @@ public final class KitFiles {
     }
   }
 
-  /** Whether the package belongs to a lab that was added after the first release. */
-  public static boolean isLaterLabPackage(String packageName) {
-    return Lab.LATER_PACKAGES.contains(packageName);
-  }
-
   /** Whether the file is a contract in the kit's jar, or a lab's test. */
   public static boolean has(Path file) {
     return (isContract(file) && isCompiledIntoKit(file)) || isLabTest(file);

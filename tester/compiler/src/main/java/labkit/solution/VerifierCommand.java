@@ -117,11 +117,11 @@ public final class VerifierCommand {
                     && rejection.what().startsWith(name + ".")));
   }
 
-  private static boolean matchesAny(Collection<String> names, String name) {
-    return names.stream()
-        .anyMatch(name ->
-            name.endsWith(".*")
-                ? (name + ".").startsWith(name.substring(0, name.length() - 1))
-                : name.equals(name));
+  private static boolean matchesAny(Collection<String> patterns, String name) {
+    return patterns.stream()
+        .anyMatch(pattern ->
+            pattern.endsWith(".*")
+                ? (name + ".").startsWith(pattern.substring(0, pattern.length() - 1))
+                : name.equals(pattern));
   }
 }

@@ -10,7 +10,6 @@ import java.util.concurrent.TimeUnit;
 import labkit.GivenPackages;
 import labkit.Lab;
 import labkit.ProjectLayout;
-import labkit.solution.KitFiles;
 
 /** Runs several targets, each in its own process, because a test run ends by halting the JVM. */
 final class MultiTargetRun {
@@ -68,7 +67,7 @@ final class MultiTargetRun {
   private boolean isInSolution(Lab lab) {
     Path solution = variables.get("SOLUTION").map(Path::of).orElse(project.mainSources());
     boolean isMissing = !Files.isDirectory(solution.resolve(lab.testPackage()));
-    if (isMissing && KitFiles.isLaterLabPackage(lab.testPackage())) {
+    if (isMissing && Lab.LATER_PACKAGES.contains(lab.testPackage())) {
       System.err.printf(
           "note: skipping %s because %s has no %s package%n",
           lab.name(), solution, lab.testPackage());
