@@ -73,7 +73,7 @@ class XmlReportTest {
   }
 
   @Test
-  void hasThePermissionsOfAnyNewFile() throws Exception {
+  void usesDefaultFilePermissions() throws Exception {
     begin("TestBasic4A");
 
     assertThat(Files.getPosixFilePermissions(folder.resolve("report.xml")))
