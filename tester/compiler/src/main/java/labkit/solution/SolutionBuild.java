@@ -15,10 +15,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.Stream;
+import labkit.AtomicFile;
 import labkit.FileTree;
 import labkit.KitJar;
 import labkit.Lab;
 import labkit.Sha256;
+import labkit.UserCode;
 
 /**
  * Compiles a solution and a lab's tests into a cached folder. The cache key is a fingerprint of all
@@ -38,15 +40,14 @@ public final class SolutionBuild {
   private final BuildRequest request;
   private final SolutionSources solution;
   private final Collection<Path> files;
-  private final Path home;
+  private final Path cacheFolder;
   private final Path folder;
   private final boolean isCached;
 
   /** Named after the fingerprint, and contains the name of the class folder. */
   private final Path indexFile;
 
-  private record Spec(
-      Map<String, String> variables, String lab, String testClass, Collection<String> omitted) {}
+  private record Spec(Map<String, String> variables, Lab lab, Path cacheFolder) {}
 
   /** Builds into the target folder if there is one, and otherwise into a cached or new folder. */
   private SolutionBuild(Spec spec, Optional<Path> targetFolder)
@@ -54,9 +55,9 @@ public final class SolutionBuild {
     this.spec = spec;
     request = BuildRequest.from(spec.variables);
     solution = SolutionSources.of(request);
-    files = solution.without(spec.omitted);
-    home = Files.createDirectories(Path.of("target", spec.lab));
-    indexFile = home.resolve(fingerprint());
+    files = solution.without(spec.lab.otherPackages());
+    cacheFolder = Files.createDirectories(spec.cacheFolder);
+    indexFile = cacheFolder.resolve(fingerprint());
     Optional<Path> cached = targetFolder.isPresent() ? Optional.empty() : cachedFolder();
     isCached = cached.isPresent();
     folder = cached.or(() -> targetFolder).orElseGet(this::newFolder);
@@ -66,13 +67,12 @@ public final class SolutionBuild {
    * Prepares a build without compiling anything yet.
    *
    * @param variables SOLUTION, RAFT and LIBS choose what is compiled
-   * @param lab names the cache folder below target/
-   * @param omitted packages that the lab does not need, so they need not compile
+   * @param lab other labs' packages are skipped, so they need not compile
+   * @param cacheFolder where this lab's builds are kept
    */
-  public static SolutionBuild of(
-      Map<String, String> variables, String lab, String testClass, Collection<String> omitted)
+  public static SolutionBuild of(Map<String, String> variables, Lab lab, Path cacheFolder)
       throws SolutionRejectedException, IOException {
-    return new SolutionBuild(new Spec(variables, lab, testClass, omitted), Optional.empty());
+    return new SolutionBuild(new Spec(variables, lab, cacheFolder), Optional.empty());
   }
 
   /** Prepares to rebuild the current sources into a new folder. */
@@ -87,8 +87,8 @@ public final class SolutionBuild {
 
   private Path newFolder() {
     try {
-      Path created = Files.createTempDirectory(home.toAbsolutePath(), "classes-");
-      return home.resolve(created.getFileName());
+      Path created = Files.createTempDirectory(cacheFolder.toAbsolutePath(), "classes-");
+      return cacheFolder.resolve(created.getFileName());
     } catch (IOException e) {
       throw new UncheckedIOException(e);
     }
@@ -98,7 +98,7 @@ public final class SolutionBuild {
     if (!Files.exists(indexFile)) {
       return Optional.empty();
     }
-    Path cached = home.resolve(Files.readString(indexFile));
+    Path cached = cacheFolder.resolve(Files.readString(indexFile));
     return Files.exists(cached.resolve(NOTES_FILE)) ? Optional.of(cached) : Optional.empty();
   }
 
@@ -125,9 +125,9 @@ public final class SolutionBuild {
     return fingerprint("", files);
   }
 
-  /** Hashes the text and these solution files, together with the tests, flags and jars. */
+  /** Hashes the extra text and these solution files, together with the tests, flags and jars. */
   private String fingerprint(String text, Collection<Path> solutionFiles) throws IOException {
-    Sha256 hash = new Sha256().add(spec.testClass + text + "\0");
+    Sha256 hash = new Sha256().add(spec.lab.testClass() + text + "\0");
     Compilation.FLAGS.forEach(flag -> hash.add(flag + "\0"));
     List<Path> sources = new ArrayList<>(solutionFiles);
     sources.addAll(KitFiles.tests());
@@ -155,6 +155,10 @@ public final class SolutionBuild {
       printIfChanged(VerifierCommand.summary(folder).orElse(""));
       addTests();
       TaskCalls.watch(folder, request.libraries());
+      Optional<Path> raftJar = request.raftJar();
+      if (raftJar.isPresent()) {
+        Files.writeString(folder.resolve(UserCode.RAFT_JAR_RESOURCE), raftJar.get().toString());
+      }
       Files.write(folder.resolve(NOTES_FILE), notes);
       isDone = true;
     } finally {
@@ -166,9 +170,7 @@ public final class SolutionBuild {
     }
     // If a file was edited during the build, we can't tell which version was compiled: don't cache.
     if (indexFile.endsWith(fingerprint())) {
-      Path temporary = Files.createTempFile(home.toAbsolutePath(), "entry-", "");
-      Files.writeString(temporary, folder.getFileName().toString());
-      Files.move(temporary, indexFile, StandardCopyOption.REPLACE_EXISTING);
+      AtomicFile.write(indexFile, folder.getFileName().toString());
     }
   }
 
@@ -177,9 +179,10 @@ public final class SolutionBuild {
    * solution's signatures, so they are cached separately and survive most edits.
    */
   private void addTests() throws SolutionRejectedException, IOException {
-    Path test = Lab.TESTS.resolve(spec.testClass.replace('.', '/') + ".java");
+    Path test = spec.lab.project().testSource(spec.lab.testClass());
     Compilation tests = new Compilation(List.of(), List.of(test), classPath(), Compilation.FLAGS);
-    Path cached = home.resolve("tests-" + fingerprint(ClassSignatures.of(folder), List.of()));
+    Path cached =
+        cacheFolder.resolve("tests-" + fingerprint(ClassSignatures.of(folder), List.of()));
     FileTree.createOnce(cached, temporary -> tests.compileInto(temporary, new ArrayList<>()));
     // Keep deleteExpired() from removing it.
     Files.setLastModifiedTime(cached, FileTime.from(Instant.now()));
@@ -188,7 +191,7 @@ public final class SolutionBuild {
 
   /** Prints the note only once, because the course may allow what it warns about. */
   private void printIfChanged(String line) throws IOException {
-    Path lastNote = home.resolve(LAST_NOTE_FILE);
+    Path lastNote = cacheFolder.resolve(LAST_NOTE_FILE);
     if (!Files.exists(lastNote) || !Files.readString(lastNote).equals(line)) {
       Files.writeString(lastNote, line);
       if (!line.isEmpty()) {
@@ -199,7 +202,7 @@ public final class SolutionBuild {
 
   private void deleteExpired() throws IOException {
     FileTime cutoff = FileTime.from(Instant.now().minus(MAX_AGE));
-    try (DirectoryStream<Path> entries = Files.newDirectoryStream(home)) {
+    try (DirectoryStream<Path> entries = Files.newDirectoryStream(cacheFolder)) {
       for (Path path : entries) {
         if (Files.getLastModifiedTime(path).compareTo(cutoff) < 0) {
           FileTree.delete(path);

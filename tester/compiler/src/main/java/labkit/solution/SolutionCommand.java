@@ -43,10 +43,7 @@ public final class SolutionCommand {
         default -> throw new IllegalArgumentException("no command " + arguments[0]);
       }
     } catch (SolutionRejectedException e) {
-      if (!String.valueOf(e.getMessage()).isEmpty()) {
-        System.err.println(e.getMessage());
-      }
-      System.exit(e.status());
+      System.exit(e.report());
     }
   }
 
@@ -109,7 +106,7 @@ public final class SolutionCommand {
     BuildRequest request = BuildRequest.from(variables);
     extractPackages(request, folder);
     compile(SolutionSources.of(request), request, folder, Compilation.FLAGS);
-    LabTestCheck.requireCompiling(folder, request.libraries());
+    LabTestCheck.requireTestsCompile(folder, request.libraries());
   }
 
   private static void extractPackages(BuildRequest request, Path folder)

@@ -1,57 +1,53 @@
 package labkit.runner;
 
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.ArrayList;
+import java.io.UncheckedIOException;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import labkit.GivenPackages;
 import labkit.Lab;
+import labkit.ProjectLayout;
+import labkit.runner.execution.TestClasses;
 import labkit.runner.execution.TestMethod;
 import labkit.script.ScriptFile;
 import org.apache.commons.text.similarity.LevenshteinDistance;
 
 /**
- * The tests of a class, in the order in which they run, and those that are asked for.
+ * A class's tests in run order, and the ones that the flags select.
  *
- * @param notes what the user must know of this choice
+ * @param notes messages to the user about the selection
  */
-record Suite(String testClass, List<TestMethod> all, List<TestMethod> asked, List<String> notes) {
+record Suite(
+    String testClass, List<TestMethod> all, List<TestMethod> selected, List<String> notes) {
 
-  private static final String NOTHING = "testing: warning: no tests to run";
-
-  private static final Path TESTS = Path.of("src", "test", "java");
-  private static final Pattern TEST = Pattern.compile("void (Test\\w+)\\(");
-
-  /** A class whose tests run with those of another one. */
-  private static final Pattern INCLUDED = Pattern.compile("(\\w+Test)\\.class");
+  private static final String NO_TESTS = "testing: warning: no tests to run";
 
   private static final LevenshteinDistance DISTANCE = LevenshteinDistance.getDefaultInstance();
 
   Suite {
     all = List.copyOf(all);
-    asked = List.copyOf(asked);
+    selected = List.copyOf(selected);
     notes = List.copyOf(notes);
   }
 
   static Suite of(Flags flags, List<TestMethod> all) {
-    Suite suite = of(flags, all, GivenPackages.usedBy(Path.of(""), flags.variables).keySet());
-    List<String> notes = Stream.concat(suite.notes.stream(), suite.editedScripts()).toList();
-    return new Suite(suite.testClass, all, suite.asked, notes);
+    Suite suite =
+        of(flags, all, GivenPackages.usedBy(ProjectLayout.CURRENT, flags.variables).keySet());
+    List<String> notes = Stream.concat(suite.notes.stream(), suite.editedScriptNotes()).toList();
+    return new Suite(suite.testClass, all, suite.selected, notes);
   }
 
   /** Script tests ignore the files in scripts/, which surprises anyone who has just edited one. */
-  private Stream<String> editedScripts() {
-    return asked.stream()
+  private Stream<String> editedScriptNotes() {
+    return selected.stream()
         .filter(test -> Lab.isScriptTest(test.name()))
         .map(TestMethod::packageName)
         .distinct()
@@ -63,11 +59,12 @@ record Suite(String testClass, List<TestMethod> all, List<TestMethod> asked, Lis
   }
 
   /**
-   * The tests of a package that was given to the student run only if {@code -run} or the target
-   * names them: they take most of the time, and test nothing that the student has written.
+   * Skips the tests of precompiled packages unless {@code -run} or the target names them. They take
+   * most of the time, and check nothing that the student wrote.
    */
   static Suite of(Flags flags, List<TestMethod> all, Set<String> given) {
-    List<TestMethod> matching = all.stream().filter(test -> isAsked(flags, test.name())).toList();
+    List<TestMethod> matching =
+        all.stream().filter(test -> isSelected(flags, test.name())).toList();
     if (!flags.run.toString().isEmpty()) {
       return new Suite(flags.testClass, all, matching, List.of());
     }
@@ -96,30 +93,30 @@ record Suite(String testClass, List<TestMethod> all, List<TestMethod> asked, Lis
                         .collect(Collectors.joining(" and "))));
   }
 
-  private static boolean isAsked(Flags flags, String name) {
-    return flags.run.match(name)
-        && !flags.skip.matchWithAllSeeds(name)
+  private static boolean isSelected(Flags flags, String name) {
+    return flags.run.matches(name)
+        && !flags.skip.matchesAllSeeds(name)
         && (flags.seeds == null || !seeds(flags, flags.seeds, name).isEmpty());
   }
 
   static List<SeedRange> seeds(Flags flags, SeedRange all, String test) {
-    List<SeedRange> asked =
-        flags.run.matchWithAllSeeds(test)
+    List<SeedRange> selected =
+        flags.run.matchesAllSeeds(test)
             ? List.of(all)
             : flags.run.seeds(test).stream()
                 .filter(all::contains)
                 .map(seed -> new SeedRange(seed, seed))
                 .toList();
     for (long skipped : flags.skip.seeds(test)) {
-      asked = asked.stream().flatMap(seeds -> seeds.without(skipped).stream()).toList();
+      selected = selected.stream().flatMap(seeds -> seeds.without(skipped).stream()).toList();
     }
-    return asked;
+    return selected;
   }
 
-  /** The message if no test matches the flags, with what the user probably means. */
-  String nothingToRun(Flags flags) {
-    if (all.stream().map(TestMethod::name).anyMatch(flags.run::match)) {
-      return NOTHING; // -skip or the seeds leave nothing
+  /** The message when no test matches, with a guess at what the user meant. */
+  String noTestsMessage(Flags flags) {
+    if (all.stream().map(TestMethod::name).anyMatch(flags.run::matches)) {
+      return NO_TESTS; // -run matched, but -skip or the seeds excluded everything
     }
     String wanted = flags.run.toString().replaceAll("/.*|\\W", "");
     Optional<String> similar =
@@ -128,52 +125,39 @@ record Suite(String testClass, List<TestMethod> all, List<TestMethod> asked, Lis
             .filter(name -> DISTANCE.apply(wanted, name) <= wanted.length() / 4)
             .min(Comparator.comparing(name -> DISTANCE.apply(wanted, name)))
             .map(name -> "; did you mean " + name + "?");
-    return NOTHING
-        + otherCase(flags)
-            .or(() -> labOf(flags.run).map(lab -> whyNotHere(lab, flags)))
+    return NO_TESTS
+        + caseHint(flags)
+            .or(() -> labWithTest(flags.run).map(lab -> labHint(lab, flags)))
             .or(() -> similar)
             .orElse("");
   }
 
-  /** Names have capitals: {@code -run 5A}. */
-  private Optional<String> otherCase(Flags flags) {
+  /** A hint for a pattern that matches only if case is ignored, such as {@code -run 5a}. */
+  private Optional<String> caseHint(Flags flags) {
     Pattern anyCase = Pattern.compile(flags.run.toString(), Pattern.CASE_INSENSITIVE);
     return all.stream()
         .map(TestMethod::name)
-        .filter(name -> anyCase.matcher(name).find() && !flags.run.match(name))
+        .filter(name -> anyCase.matcher(name).find() && !flags.run.matches(name))
         .findFirst()
         .map("; test names are case-sensitive, as in %s"::formatted);
   }
 
-  private static String whyNotHere(Lab lab, Flags flags) {
+  private static String labHint(Lab lab, Flags flags) {
     return lab.testClass().equals(flags.testClass)
         ? "; the matching test runs only in simulation, so add SIM=1"
         : "; there is a matching test in %s".formatted(lab.name());
   }
 
-  /** The first lab with a test that matches, such as {@code lock1}. */
-  private static Optional<Lab> labOf(TestSelection wanted) {
+  /** The first lab that has a matching test. */
+  private static Optional<Lab> labWithTest(TestSelection wanted) {
     try {
-      for (Lab lab : Lab.all()) {
-        if (!lab.isTorture() && tests(lab).stream().anyMatch(wanted::match)) {
-          return Optional.of(lab);
-        }
-      }
-    } catch (IOException _) {
-      // This folder has no list of labs, or no sources.
+      List<Lab> labs = Lab.all().stream().filter(lab -> !lab.isTorture()).toList();
+      return TestClasses.inSources(labs).entrySet().stream()
+          .filter(lab -> lab.getValue().stream().anyMatch(test -> wanted.matches(test.name())))
+          .map(Map.Entry::getKey)
+          .findFirst();
+    } catch (IOException | UncheckedIOException _) { // there is no list of labs, or no sources
+      return Optional.empty();
     }
-    return Optional.empty();
-  }
-
-  private static List<String> tests(Lab lab) throws IOException {
-    Path file = TESTS.resolve(lab.testClass().replace('.', '/') + ".java");
-    StringBuilder sources = new StringBuilder(Files.readString(file));
-    for (Matcher included = INCLUDED.matcher(sources.toString()); included.find(); ) {
-      Path other = file.resolveSibling(included.group(1) + ".java");
-      sources.append(Files.exists(other) ? Files.readString(other) : "");
-    }
-    List<String> tests = new ArrayList<>();
-    TEST.matcher(sources).results().map(found -> found.group(1)).forEach(tests::add);
-    return tests;
   }
 }

@@ -8,16 +8,17 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.Properties;
 import labkit.AtomicFile;
+import labkit.ProjectLayout;
 import org.apache.commons.lang3.math.NumberUtils;
 
 /**
  * How long a lab's tests are expected to take in real time: as long as when they last passed in a
  * parallel run, or else as long as with the reference solution. The times only decide the {@link
- * StartOrder}, so a missing or damaged file is no error. Not thread-safe.
+ * StartOrder}, so a missing or damaged file is ignored. Not thread-safe.
  */
 final class TestTimes {
 
-  static final Path MEASURED = Path.of("target", "test-times.properties");
+  static final Path MEASURED = ProjectLayout.CURRENT.target().resolve("test-times.properties");
 
   private final Path file;
   private final String prefix;

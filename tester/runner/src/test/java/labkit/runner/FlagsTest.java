@@ -4,11 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
+import java.io.IOException;
+import java.lang.classfile.ClassFile;
+import java.lang.classfile.ClassModel;
+import java.lang.classfile.CodeModel;
+import java.lang.classfile.Opcode;
+import java.lang.classfile.instruction.FieldInstruction;
+import java.lang.constant.ClassDesc;
+import java.net.URISyntaxException;
 import java.nio.file.Path;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import labkit.FileTree;
 import labkit.GoldenFile;
 import labkit.runner.workers.Jit;
 import labkit.runner.workers.WorkerCommand;
@@ -23,7 +35,7 @@ import org.junit.jupiter.params.provider.Arguments;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.MethodSource;
 
-/** The flags: which are taken, in which notations, and what is said about those that are not. */
+/** Flag syntax, defaults and error messages. */
 class FlagsTest {
 
   @Test
@@ -50,9 +62,9 @@ class FlagsTest {
           -v                           | verbose | true
           -v=true                      | verbose | true
           -v=false                     | verbose | false
-          ''                           | drawn   | FAILED
-          -vis always                  | drawn   | ALL
-          -vis=never                   | drawn   | NONE
+          ''                           | timelines | FAILED
+          -vis always                  | timelines | ALL
+          -vis=never                   | timelines | NONE
           # Durations as Go writes them.
           -timeout 90s                 | timeout | PT1M30S
           -timeout 10m                 | timeout | PT10M
@@ -76,7 +88,7 @@ class FlagsTest {
   }
 
   @Test
-  void theMonitorsShowWhenToAttackInTortureUnlessToldOtherwise() {
+  void tortureTestsDefaultToAttackMode() {
     assertThat(monitors("raft.RaftTest")).isEqualTo(Monitors.EXPLAIN);
     assertThat(monitors("raft.RaftTest", "-monitors=strict")).isEqualTo(Monitors.STRICT);
     assertThat(monitors("raft.TortureTest")).isEqualTo(Monitors.ATTACK);
@@ -89,7 +101,7 @@ class FlagsTest {
   }
 
   @Test
-  void drawsASeedIfNoneIsGiven() {
+  void picksRandomSeedByDefault() {
     assertThat(parse("").seed).isBetween(1L, 999_999L);
   }
 
@@ -98,6 +110,30 @@ class FlagsTest {
     assertThatThrownBy(() -> parse("-run=X/seed=2|Y/seed=7"))
         .isInstanceOf(UsageException.class)
         .hasMessageContaining("-seeds=2-7");
+  }
+
+  @Test
+  void noOtherClassAssignsAFlag() throws IOException, URISyntaxException {
+    Path folder =
+        Path.of(Objects.requireNonNull(Flags.class.getResource("Flags.class")).toURI()).getParent();
+    Set<ClassDesc> owners =
+        Set.of(ClassDesc.of(Flags.class.getName()), ClassDesc.of(SimulationFlags.class.getName()));
+    Set<ClassDesc> writers = new HashSet<>();
+    for (Path file : FileTree.files(folder)) {
+      if (file.toString().endsWith(".class")) {
+        ClassModel type = ClassFile.of().parse(file);
+        type.methods().stream()
+            .flatMap(method -> method.code().stream())
+            .flatMap(CodeModel::elementStream)
+            .filter(it ->
+                it instanceof FieldInstruction field
+                    && field.opcode() == Opcode.PUTFIELD
+                    && owners.contains(field.owner().asSymbol()))
+            .forEach(_ -> writers.add(type.thisClass().asSymbol()));
+      }
+    }
+
+    assertThat(writers).isEqualTo(owners);
   }
 
   @Test

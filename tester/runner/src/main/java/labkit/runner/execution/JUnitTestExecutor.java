@@ -1,42 +1,37 @@
 package labkit.runner.execution;
 
 import java.time.Duration;
-import java.util.Comparator;
-import java.util.HashMap;
-import java.util.List;
-import java.util.Map;
 import labkit.cluster.RunSettings;
-import labkit.cluster.raft.PlaysScript;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.engine.JupiterTestEngine;
+import org.junit.platform.engine.DiscoverySelector;
+import org.junit.platform.engine.FilterResult;
 import org.junit.platform.engine.TestExecutionResult;
-import org.junit.platform.engine.UniqueId;
 import org.junit.platform.engine.discovery.DiscoverySelectors;
 import org.junit.platform.engine.support.descriptor.MethodSource;
 import org.junit.platform.launcher.Launcher;
+import org.junit.platform.launcher.PostDiscoveryFilter;
 import org.junit.platform.launcher.TestExecutionListener;
 import org.junit.platform.launcher.TestIdentifier;
-import org.junit.platform.launcher.TestPlan;
 import org.junit.platform.launcher.core.LauncherConfig;
 import org.junit.platform.launcher.core.LauncherDiscoveryRequestBuilder;
 import org.junit.platform.launcher.core.LauncherFactory;
 
 /**
- * Runs tests by JUnit, in real time. Each test is an execution of its own for JUnit, so that a run
- * can stop after any of them.
+ * Runs tests in real time through JUnit. Each test is a separate JUnit execution, so that a run can
+ * stop after any of them.
  */
 public final class JUnitTestExecutor implements TestExecutor {
 
   private final Class<?> testClass;
   private final Launcher launcher = newLauncher();
-  private final Map<String, UniqueId> ids = new HashMap<>();
 
   public JUnitTestExecutor(Class<?> testClass) {
     this.testClass = testClass;
-    BackgroundMonitors.watchTests();
+    BackgroundMonitors.install();
   }
 
-  // Nothing is looked up on the class path: that takes time, and a test run must not depend on it.
+  // Disables class path scanning, which is slow and could make a run depend on unrelated jars.
   private static Launcher newLauncher() {
     return LauncherFactory.create(
         LauncherConfig.builder()
@@ -50,38 +45,14 @@ public final class JUnitTestExecutor implements TestExecutor {
   }
 
   @Override
-  public List<TestMethod> tests() {
-    List<Class<?>> classes = TestClasses.of(testClass);
-    TestPlan plan =
-        launcher.discover(
-            LauncherDiscoveryRequestBuilder.request()
-                .selectors(classes.stream().map(DiscoverySelectors::selectClass).toList())
-                .enableImplicitConfigurationParameters(false)
-                .build());
-    plan.getRoots().stream()
-        .flatMap(root -> plan.getDescendants(root).stream())
-        .forEach(test -> {
-          if (test.getSource().orElse(null) instanceof MethodSource method
-              && !method.getJavaMethod().isAnnotationPresent(PlaysScript.class)) {
-            ids.put(method.getMethodName(), test.getUniqueIdObject());
-          }
-        });
-    List<String> order =
-        classes.stream().flatMap(type -> TestClasses.methodNames(type).stream()).toList();
-    return ids.keySet().stream()
-        .sorted(Comparator.<String>comparingInt(order::indexOf).thenComparing(name -> name))
-        .map(name -> TestMethod.of(TestClasses.having(name, testClass), name))
-        .toList();
-  }
-
-  @Override
   public TestOutcome execute(String test, RunSettings settings) {
     long startNanos = System.nanoTime();
     Collector collector = new Collector();
     try {
       launcher.execute(
           LauncherDiscoveryRequestBuilder.request()
-              .selectors(DiscoverySelectors.selectUniqueId(ids.get(test)))
+              .selectors(selector(TestClasses.named(test, testClass).orElseThrow()))
+              .filters(onlyMethod(test))
               .enableImplicitConfigurationParameters(false)
               .configurationParameters(settings.asParameters())
               .build(),
@@ -90,6 +61,20 @@ public final class JUnitTestExecutor implements TestExecutor {
       collector.failure = e;
     }
     return collector.outcome(Duration.ofNanos(System.nanoTime() - startNanos));
+  }
+
+  /** A test in a {@code @Nested} class is selected through its owner, and then filtered by name. */
+  private static DiscoverySelector selector(LoadedTest test) {
+    return test.method().getDeclaringClass().isAssignableFrom(test.owner())
+        ? DiscoverySelectors.selectMethod(test.owner(), test.method())
+        : DiscoverySelectors.selectClass(test.owner());
+  }
+
+  private static PostDiscoveryFilter onlyMethod(String name) {
+    return test ->
+        FilterResult.includedIf(
+            test.getSource().orElse(null) instanceof MethodSource method
+                && method.getMethodName().equals(name));
   }
 
   private static final class Collector implements TestExecutionListener {
@@ -103,13 +88,13 @@ public final class JUnitTestExecutor implements TestExecutor {
       skipped = skipped == null ? reason : skipped;
     }
 
-    // An assumption that does not hold in a running test is a failure: the code under test could
-    // throw the same exception, and would skip the test that it fails.
+    // A failed assumption counts as a failure. Otherwise a solution could throw the same exception
+    // to skip a test that it fails.
     @Override
     public void executionFinished(TestIdentifier identifier, TestExecutionResult result) {
       if (result.getStatus() == TestExecutionResult.Status.SUCCESSFUL) {
         hasPassed |= identifier.isTest();
-      } else if (failure == null) { // the first one says the most
+      } else if (failure == null) { // the first failure is the most informative
         failure = result.getThrowable().orElseGet(() -> new AssertionError("failed"));
       }
     }

@@ -1,7 +1,6 @@
 package labkit.runner.execution;
 
 import java.util.LinkedHashSet;
-import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.Stream;
@@ -21,12 +20,12 @@ import labkit.simulator.SimulationOptions;
 import labkit.simulator.rewriting.StaticState;
 import org.jspecify.annotations.Nullable;
 
-/** Runs tests in simulations. One at a time: a process has one simulation. */
+/** Runs tests under the simulator, one at a time, because a process has only one simulation. */
 public final class SimulatedTestExecutor implements TestExecutor {
 
   public enum Runs {
     ONCE,
-    /** The two runs must be the same. */
+    /** Runs each seed twice, and fails if the runs differ. */
     TWICE
   }
 
@@ -40,51 +39,55 @@ public final class SimulatedTestExecutor implements TestExecutor {
   private final Set<String> pendingNotes = new LinkedHashSet<>();
 
   private boolean isPrepared;
-  private @Nullable Throwable unprepared;
+  private @Nullable Throwable initializationFailure;
   private volatile boolean isRepetition;
 
-  /** Of the test that runs. */
-  private volatile boolean doesScriptPause;
+  /** Whether the running test's script pauses a server. */
+  private volatile boolean scriptHasPause;
 
   public SimulatedTestExecutor(Class<?> testClass, SimulationOptions options, Runs runs) {
     this.testClass = testClass;
     this.options = options;
     this.runs = runs;
-    EventLog.watchWith(() -> new GuardedMonitors(pace(), this::noteOfMonitors));
+    EventLog.watchWith(() -> new GuardedMonitors(pace(), this::addMonitorNote));
   }
 
-  /** Faults delay servers, as scripts can do, and the monitors must not report that. */
+  /** Faults and scripts can delay servers, and the monitors must not blame the solution. */
   private MonitorRunner.Pace pace() {
-    return Simulation.faults().isEmpty() && !doesScriptPause
+    return Simulation.faults().isEmpty() && !scriptHasPause
         ? MonitorRunner.Pace.STEADY
         : MonitorRunner.Pace.MAY_PAUSE;
   }
 
-  private static boolean doesPause(ScriptFile script) {
+  private static boolean hasPause(ScriptFile script) {
     try {
       return Script.parse(script).lines().stream()
           .anyMatch(line -> line.action() instanceof Action.Pause);
     } catch (ScriptException _) {
-      return false; // its test says what is wrong
+      return false; // running the script will report the error
     }
   }
 
-  @Override
-  public List<TestMethod> tests() {
-    return TestClasses.of(testClass).stream().flatMap(SimulatedTestExecutor::testsOf).toList();
+  /** A user's script is not a method, so it runs as part of the main test class. */
+  private Class<?> ownerOf(String test) {
+    return TestClasses.named(test, testClass).<Class<?>>map(LoadedTest::owner).orElse(testClass);
   }
 
-  private static Stream<TestMethod> testsOf(Class<?> type) {
-    return TestClasses.testMethods(type).stream().map(test -> TestMethod.of(type, test.getName()));
+  private Optional<ScriptFile> bundledScript(String test) {
+    return TestClasses.named(test, testClass).flatMap(LoadedTest::script);
   }
 
   @Override
   public TestOutcome execute(String test, RunSettings settings) {
-    Class<?> type = TestClasses.having(test, testClass);
-    String disabled = TestMethod.of(type, test).disabled();
+    Class<?> type = ownerOf(test);
+    String disabled =
+        TestClasses.named(test, testClass)
+            .flatMap(it -> LoadedTest.disabledReason(it.method()))
+            .or(() -> LoadedTest.disabledReason(type))
+            .orElse(null);
     prepare();
-    if (disabled != null || unprepared != null) {
-      return TestOutcome.notRun(disabled, disabled == null ? unprepared : null);
+    if (disabled != null || initializationFailure != null) {
+      return TestOutcome.notRun(disabled, disabled == null ? initializationFailure : null);
     }
     try {
       return simulate(type, test, settings);
@@ -95,9 +98,7 @@ public final class SimulatedTestExecutor implements TestExecutor {
 
   @Override
   public boolean playsStrictScript(String test) {
-    return TestClasses.script(TestClasses.having(test, testClass), test)
-        .filter(script -> !script.skipsIfUnreachable())
-        .isPresent();
+    return bundledScript(test).filter(script -> !script.skipsIfUnreachable()).isPresent();
   }
 
   @Override
@@ -113,27 +114,29 @@ public final class SimulatedTestExecutor implements TestExecutor {
     isPrepared = true;
     try {
       Simulation.prepare(
-          Stream.concat(TestClasses.of(testClass).stream(), Stream.of(SimulatedTest.class))
+          Stream.concat(
+                  TestClasses.withIncluded(testClass).stream(), Stream.of(SimulatedTest.class))
               .map(Class::getName)
               .toArray(String[]::new));
     } catch (Throwable e) {
-      unprepared = e;
+      initializationFailure = e;
     }
   }
 
   /** Whether all classes that the tests need could be initialized. */
   public boolean canRepeat() {
-    return isPrepared && unprepared == null;
+    return isPrepared && initializationFailure == null;
   }
 
-  /** Repeats a test with other options. Must be called after {@link #execute}. */
-  public Simulation.Outcome again(String test, RunSettings settings, SimulationOptions others) {
-    Class<?> type = TestClasses.having(test, testClass);
+  /** Reruns a test with different options. Must be called after {@link #execute}. */
+  public Simulation.Outcome rerun(
+      String test, RunSettings settings, SimulationOptions rerunOptions) {
+    Class<?> type = ownerOf(test);
     isRepetition = true;
     try {
       Simulation.Outcome run =
           Simulation.run(
-              settings.seed(), withFaultProfile(type, others), body(type, test, settings));
+              settings.seed(), withFaultProfile(type, rerunOptions), body(type, test, settings));
       addNotes(run);
       return run;
     } finally {
@@ -142,18 +145,18 @@ public final class SimulatedTestExecutor implements TestExecutor {
   }
 
   private Simulation.Body body(Class<?> type, String test, RunSettings settings) {
-    Optional<ScriptFile> script = settings.script().or(() -> TestClasses.script(type, test));
-    doesScriptPause = script.filter(SimulatedTestExecutor::doesPause).isPresent();
+    Optional<ScriptFile> script = settings.script().or(() -> bundledScript(test));
+    scriptHasPause = script.filter(SimulatedTestExecutor::hasPause).isPresent();
     return () -> SimulatedTest.run(type.getName(), test, settings.with(script));
   }
 
   private TestOutcome simulate(Class<?> type, String test, RunSettings settings) {
     Simulation.Body body = body(type, test, settings);
-    SimulationOptions conditions = withFaultProfile(type, options);
+    SimulationOptions runOptions = withFaultProfile(type, options);
     Simulation.Outcome run =
         switch (runs) {
-          case ONCE -> Simulation.run(settings.seed(), conditions, body);
-          case TWICE -> simulateTwice(settings.seed(), conditions, body);
+          case ONCE -> Simulation.run(settings.seed(), runOptions, body);
+          case TWICE -> simulateTwice(settings.seed(), runOptions, body);
         };
     if (run.difference().isPresent()) {
       Throwable difference =
@@ -161,13 +164,13 @@ public final class SimulatedTestExecutor implements TestExecutor {
       return new TestOutcome(null, difference, run.virtualTime(), null);
     }
     if (!run.races().isEmpty()) {
-      run = withMoreRaces(settings.seed(), conditions, run, body);
+      run = withMoreRaces(settings.seed(), runOptions, run, body);
     }
     addNotes(run);
     return new TestOutcome(null, run.failure(), run.virtualTime(), run.hash());
   }
 
-  private void noteOfMonitors(String note) {
+  private void addMonitorNote(String note) {
     if (Simulation.isRunning()) {
       pendingNotes.add(note);
     } else {
@@ -193,22 +196,22 @@ public final class SimulatedTestExecutor implements TestExecutor {
         .forEach(failed -> RunNotes.add("note: " + failed.describe()));
   }
 
-  /** Repeats the run, which shows more of its races now that their places are known. */
+  /** Reruns the test, which finds more races now that the racy locations are known. */
   private Simulation.Outcome withMoreRaces(
-      long seed, SimulationOptions conditions, Simulation.Outcome run, Simulation.Body body) {
+      long seed, SimulationOptions runOptions, Simulation.Outcome run, Simulation.Body body) {
     isRepetition = true;
-    Simulation.Outcome again = Simulation.runAgain(seed, conditions, run, body);
+    Simulation.Outcome again = Simulation.runAgain(seed, runOptions, run, body);
     isRepetition = false;
     return again.hash() == run.hash() ? again : run;
   }
 
   private Simulation.Outcome simulateTwice(
-      long seed, SimulationOptions conditions, Simulation.Body body) {
+      long seed, SimulationOptions runOptions, Simulation.Body body) {
     isRepetition = true;
     boolean[] first = {true};
     return Simulation.runTwice(
         seed,
-        conditions,
+        runOptions,
         () -> {
           isRepetition = first[0];
           first[0] = false;
@@ -216,10 +219,10 @@ public final class SimulatedTestExecutor implements TestExecutor {
         });
   }
 
-  private static SimulationOptions withFaultProfile(Class<?> type, SimulationOptions conditions) {
-    LabTest asked = type.getAnnotation(LabTest.class);
-    return asked != null && asked.faultProfile() == LabTest.FaultProfile.TORTURE
-        ? conditions.in(FaultProfile.TORTURE)
-        : conditions;
+  private static SimulationOptions withFaultProfile(Class<?> type, SimulationOptions runOptions) {
+    LabTest labTest = type.getAnnotation(LabTest.class);
+    return labTest != null && labTest.faultProfile() == LabTest.FaultProfile.TORTURE
+        ? runOptions.in(FaultProfile.TORTURE)
+        : runOptions;
   }
 }

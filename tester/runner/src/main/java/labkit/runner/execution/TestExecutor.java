@@ -1,16 +1,13 @@
 package labkit.runner.execution;
 
-import java.util.List;
 import labkit.cluster.RunSettings;
 
 /** Runs the tests of a class one at a time, in real time or simulated. */
 public interface TestExecutor {
 
-  List<TestMethod> tests();
-
   TestOutcome execute(String test, RunSettings settings);
 
-  /** Whether a test runs a bundled script that fails if its situation is not reached. */
+  /** Whether a test runs a bundled script that fails if it cannot set up its scenario. */
   default boolean playsStrictScript(String test) {
     return false;
   }

@@ -14,9 +14,7 @@ import labkit.events.TestOutput;
 import labkit.events.Traces;
 import labkit.runner.execution.Failure;
 import labkit.runner.execution.FailureArtifacts;
-import labkit.runner.execution.SimulatedTestExecutor.Runs;
 import labkit.runner.execution.TestExecutor;
-import labkit.runner.execution.TestMethod;
 import labkit.runner.execution.TestOutcome;
 import labkit.runner.workers.WorkerSetup.Monitors;
 import labkit.runner.workers.WorkerSetup.Races;
@@ -25,7 +23,7 @@ import labkit.runner.workers.WorkerSetup.SimulationSetup;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
-/** A user who stops the search for an explanation still learns why the test has failed. */
+/** A user who interrupts minimization still learns why the test failed. */
 class TaskRunnerTest {
 
   private static final WorkerSetup SETUP =
@@ -36,17 +34,13 @@ class TaskRunnerTest {
           Set.of(),
           FailureArtifacts.NONE,
           ProcessMode.NONE,
-          new SimulationSetup(Set.of(), Races.IGNORED, Runs.ONCE, 1000, "", Search.IF_CHEAP),
+          SimulationSetup.usual(Duration.ofSeconds(1)).with(Races.IGNORED, "", Search.IF_CHEAP),
           List.of());
 
   private static final Failure INTERRUPT = Failure.of(Failure.Kind.STOPPED, "signal: interrupt");
 
   private static final TestExecutor FAILING =
       new TestExecutor() {
-        @Override
-        public List<TestMethod> tests() {
-          return List.of();
-        }
 
         @Override
         public TestOutcome execute(String test, RunSettings settings) {
@@ -60,7 +54,7 @@ class TaskRunnerTest {
   private final TaskRunner runner = new TaskRunner(SETUP, FAILING, this::stopSearch);
 
   @AfterEach
-  void printAsBefore() { // a task takes over all output
+  void restoreOutput() { // running a task redirects all output
     System.setOut(out);
     System.setErr(err);
     TestOutput.harnessPrintsTo(null);
@@ -69,13 +63,13 @@ class TaskRunnerTest {
 
   private void stopSearch(WorkerMessage message) {
     if (message.doing() != null) {
-      TaskResult result = runner.cutShort(new Worker.Stop(INTERRUPT, true), printed::add);
+      TaskResult result = runner.abort(new Worker.Stop(INTERRUPT, true), printed::add);
       printed.addAll(result.theFailure().lines());
     }
   }
 
   @Test
-  void isPrintedIfTheSearchIsStopped() {
+  void printsFailureIfMinimizationIsInterrupted() {
     runner.run(new Task(1, "TestX", 7, new ReplayLine("rsm1", "some.Tests", List.of(), "")));
 
     assertThat(printed).startsWith("seed 7: Fatal: an entry is lost").endsWith("signal: interrupt");

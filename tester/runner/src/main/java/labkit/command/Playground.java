@@ -6,6 +6,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Locale;
 import java.util.Optional;
+import labkit.ProjectLayout;
 import labkit.runner.ScriptPlayer;
 import labkit.runner.UsageException;
 import labkit.runner.workers.Worker;
@@ -15,44 +16,43 @@ import labkit.solution.SolutionBuild;
 import labkit.solution.SolutionRejectedException;
 
 /**
- * {@code ./lab play raft1}: serves the page on which a script is written with clicks. After each
- * save, the page runs it on the new solution.
+ * {@code ./lab play raft1}: serves the playground, a web page on which students build a script by
+ * clicking. Whenever a source file changes, it recompiles and the page reruns the script.
  */
-final class Play {
-
-  private static final Path FILES = Path.of("target");
+final class Playground {
 
   private final LabRun run;
+  private final ProjectLayout project;
   private final WatchedFiles files;
   private final CurrentSolution solution = new CurrentSolution();
 
-  /**
-   * @param run of the lab's class for scripts
-   */
-  Play(LabRun run) {
+  /** The run's lab must have its script-running test class selected. */
+  Playground(LabRun run) {
     this.run = run;
-    files = new WatchedFiles(run.variables());
+    project = run.lab().project();
+    files = new WatchedFiles(project, run.variables());
   }
 
   /** Runs until the user ends the process. */
   void run() throws IOException, InterruptedException {
-    Path folder = Path.of("scripts", run.lab().testPackage());
-    ScriptFolder scripts = new ScriptFolder(run.lab().name(), folder, run.program(), typedScript());
-    Drafts drafts = new Drafts(FILES.resolve("drafts").resolve(run.lab().testPackage()));
-    try (PlayServer server = new PlayServer(solution, scripts, drafts)) {
+    Path folder = project.scripts().resolve(run.lab().testPackage());
+    ScriptFolder scripts =
+        new ScriptFolder(run.lab().name(), folder, run.shell().program(), initialScript());
+    Drafts drafts = new Drafts(project.target().resolve("drafts").resolve(run.lab().testPackage()));
+    try (PlaygroundServer server = new PlaygroundServer(solution, scripts, drafts)) {
       System.out.println(
           "The playground is running at " + server.address() + " (press Ctrl-C to stop)");
-      open(server.address());
+      openBrowser(server.address());
       while (true) {
-        files.remember();
+        files.takeSnapshot();
         compile();
         files.awaitChange();
       }
     }
   }
 
-  /** The text of the script that the user has typed; empty if there is none. */
-  private String typedScript() {
+  /** The contents of the script that SCRIPT names, or an empty string. */
+  private String initialScript() {
     Optional<String> typed = run.variables().get("SCRIPT");
     try {
       return typed.isEmpty()
@@ -66,28 +66,27 @@ final class Play {
   private void compile() throws IOException {
     try {
       SolutionBuild build = run.build().inNewFolder();
-      ScriptPlayer player = new ScriptPlayer(run.simulatedFlags(build), FILES);
+      ScriptPlayer player = new ScriptPlayer(run.simulatedFlags(build), project.target());
       String problems = Watch.compile(build);
       if (problems.isEmpty()) {
         player.open();
-        solution.change(player);
+        solution.replacePlayer(player);
       } else {
         player.close();
-        solution.change(problems.lines().toList());
+        solution.publish(problems.lines().toList());
       }
     } catch (SolutionRejectedException | Worker.NotStartedException e) {
-      solution.change(List.of(String.valueOf(e.getMessage())));
+      solution.publish(List.of(String.valueOf(e.getMessage())));
     }
   }
 
   /** Opens the user's browser, if this computer has one. */
-  private static void open(URI address) {
+  private void openBrowser(URI address) {
     String system = System.getProperty("os.name").toLowerCase(Locale.ROOT);
-    boolean hasScreen =
-        System.getenv("DISPLAY") != null || System.getenv("WAYLAND_DISPLAY") != null;
+
     boolean isWindows = system.startsWith("windows");
     boolean isMac = system.startsWith("mac");
-    if (!isWindows && !isMac && !hasScreen) {
+    if (!isWindows && !isMac && !run.shell().hasDisplay()) {
       return;
     }
     String page = address.toString();
@@ -95,13 +94,6 @@ final class Play {
         isWindows
             ? List.of("rundll32", "url.dll,FileProtocolHandler", page)
             : List.of(isMac ? "open" : "xdg-open", page);
-    try {
-      new ProcessBuilder(command)
-          .redirectErrorStream(true)
-          .redirectOutput(ProcessBuilder.Redirect.DISCARD)
-          .start();
-    } catch (IOException _) {
-      // The user opens the address that was printed.
-    }
+    JvmCaches.tryStart(command); // if this fails, the user can still open the printed URL
   }
 }

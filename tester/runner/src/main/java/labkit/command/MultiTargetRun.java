@@ -1,0 +1,112 @@
+package labkit.command;
+
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.TimeUnit;
+import labkit.GivenPackages;
+import labkit.Lab;
+import labkit.ProjectLayout;
+
+/** Runs several targets, each in its own process, because a test run ends by halting the JVM. */
+final class MultiTargetRun {
+
+  /** Ctrl-C also reaches the child, which may need this long to print its result. */
+  private static final int GRACE_SECONDS = 5;
+
+  private static final String DEFAULT_SEEDS = "1-20";
+
+  private final ProjectLayout project;
+  private final CommandLineArgs args;
+  private final Variables variables;
+  private int worstStatus;
+
+  MultiTargetRun(ProjectLayout project, CommandLineArgs args, Variables variables) {
+    this.project = project;
+    this.args = args;
+    this.variables = variables;
+  }
+
+  /** Runs the targets until one fails, as make does. Returns the highest exit status. */
+  int run(List<String> targets, List<Lab> labs) throws IOException, InterruptedException {
+    Set<String> given = GivenPackages.usedBy(project, variables.values()).keySet();
+    List<Lab> studentLabs =
+        labs.stream()
+            .filter(lab -> !lab.isTorture())
+            .filter(lab -> !given.contains(lab.testPackage()))
+            .filter(this::isInSolution)
+            .toList();
+    for (String target : targets) {
+      switch (target) {
+        case "all" -> {
+          for (Lab lab : studentLabs) {
+            if (worstStatus == 0) {
+              run(lab.name());
+            }
+          }
+        }
+        case "test" -> {
+          String seeds = variables.get("SOME_SEEDS").orElse(DEFAULT_SEEDS);
+          for (Lab lab : studentLabs) {
+            run("SEEDS=" + seeds, "SEED=", "RUN=", lab.name());
+          }
+        }
+        default -> run(target);
+      }
+      if (worstStatus != 0) {
+        break;
+      }
+    }
+    return worstStatus;
+  }
+
+  /** A solution written for an early release may lack the labs that were added later. */
+  private boolean isInSolution(Lab lab) {
+    Path solution = variables.get("SOLUTION").map(Path::of).orElse(project.mainSources());
+    boolean isMissing = !Files.isDirectory(solution.resolve(lab.testPackage()));
+    if (isMissing && Lab.LATER_PACKAGES.contains(lab.testPackage())) {
+      System.err.printf(
+          "note: skipping %s because %s has no %s package%n",
+          lab.name(), solution, lab.testPackage());
+      return false;
+    }
+    return true;
+  }
+
+  private void run(String... arguments) throws IOException, InterruptedException {
+    List<String> all = assignments();
+    all.addAll(List.of(arguments)); // these come later, so they override the user's values
+    all.addAll(args.flags());
+    Process process = new ProcessBuilder(JvmCaches.labCommand(all)).inheritIO().start();
+    Thread shutdownHook = new Thread(() -> awaitExit(process));
+    Runtime.getRuntime().addShutdownHook(shutdownHook);
+    worstStatus = Math.max(worstStatus, process.waitFor());
+    Runtime.getRuntime().removeShutdownHook(shutdownHook);
+  }
+
+  private List<String> assignments() {
+    return new ArrayList<>(args.variables().entrySet().stream().map(Object::toString).toList());
+  }
+
+  private static void awaitExit(Process process) {
+    try {
+      if (!process.waitFor(GRACE_SECONDS, TimeUnit.SECONDS)) {
+        process.destroy();
+        process.waitFor(GRACE_SECONDS, TimeUnit.SECONDS);
+      }
+    } catch (InterruptedException _) {
+      Thread.currentThread().interrupt();
+    }
+  }
+
+  /** Delegates a target that this program does not know to the kit's Makefile. */
+  int runMake(String target) throws IOException, InterruptedException {
+    List<String> command = assignments();
+    command.addAll(0, List.of("make", "--no-print-directory"));
+    command.add(target);
+    return new ProcessBuilder(command).inheritIO().start().waitFor();
+  }
+}
